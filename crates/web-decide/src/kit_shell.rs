@@ -60,7 +60,7 @@ pub fn routes() -> Vec<Route> {
 #[template(path = "decide/kit_shell/shell.html")]
 struct OfflineAppShellPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// URLs and labels of the equivalent pages that work without JavaScript.
     ways: Vec<(String, String)>,
     /// Translation key and text of everything that the script displays.
@@ -77,7 +77,7 @@ fn render_offline_app_shell(ctx: &RequestContext, ways: Vec<(String, String)>) -
     let said = keys.map(|key| (key.clone(), w.t(&key))).collect();
     Page(OfflineAppShellPage {
         layout: PageLayout::new(&ctx.to_anonymous()),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         ways,
         said,
         hamlets: Vec::new(),

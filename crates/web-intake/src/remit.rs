@@ -56,7 +56,7 @@ async fn load_routing_table(ctx: &RequestContext, asked: &FormState) -> Result<O
 #[template(path = "intake/referral/remits.html")]
 struct OfficeRoutingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
     title: String,
     at: String,
@@ -72,7 +72,7 @@ struct OfficeRoutingPage {
 fn build_office_routing_page(
     ctx: &RequestContext,
     table: &OfficeRoutingTable,
-    f: FormState,
+    form: FormState,
     done: bool,
 ) -> Result<Page<OfficeRoutingPage>> {
     let (w, own) = (ctx.locale(), table.line.first().ok_or(Error::NotFound)?);
@@ -117,7 +117,7 @@ fn build_office_routing_page(
             .map(|one| (one.code.to_string(), one.name.clone()))
             .collect(),
         done,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &table.line),
     }))
 }
@@ -128,17 +128,17 @@ async fn show_office_routing(ctx: RequestContext, asked: FormState) -> Result<Re
     build_office_routing_page(&ctx, &table, FormState::empty(&ctx.app), asked.has_value("done", "1"))?.render_ok()
 }
 
-async fn set_office_for_category(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let table = load_routing_table(&ctx, &f).await?;
+async fn set_office_for_category(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let table = load_routing_table(&ctx, &form).await?;
     let post = ctx.authorise(&table.path, Visibility::Public)?;
-    let (w, ends) = (ctx.locale(), f.value("office") == INHERIT_OFFICE_FORM_VALUE);
-    let office = if ends { None } else { parse_office_field(&mut f, &table.offices, &w).map(|one| one.id) };
-    let category = f.parse_enum::<Category>("category", &w);
-    let Some(category) = category.filter(|_| f.is_valid()) else {
-        return build_office_routing_page(&ctx, &table, f, false)?.render_unprocessable();
+    let (w, ends) = (ctx.locale(), form.value("office") == INHERIT_OFFICE_FORM_VALUE);
+    let office = if ends { None } else { parse_office_field(&mut form, &table.offices, &w).map(|one| one.id) };
+    let category = form.parse_enum::<Category>("category", &w);
+    let Some(category) = category.filter(|_| form.is_valid()) else {
+        return build_office_routing_page(&ctx, &table, form, false)?.render_unprocessable();
     };
     let (place, code) = table.line.first().map(|own| (own.id, own.code)).ok_or(Error::NotFound)?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         if !ends {
             remit::upsert_routing_rule(uow, place, category, office)?;
         } else if !remit::end_own_routing_rule(uow, place, category)? {
@@ -147,6 +147,8 @@ async fn set_office_for_category(ctx: RequestContext, mut f: FormState) -> Resul
         Ok(format!("/remits?at={code}&done=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "office", &ctx, async |f| build_office_routing_page(&ctx, &table, f, false))
-        .await
+    form.respond_or_redisplay_form(written, "office", &ctx, async |form| {
+        build_office_routing_page(&ctx, &table, form, false)
+    })
+    .await
 }

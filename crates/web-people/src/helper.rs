@@ -36,7 +36,7 @@ pub fn routes() -> Vec<Route> {
 #[template(path = "people/helper/find.html")]
 struct HelperSearchPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     searched: bool,
     people: Vec<ResidentMatchView>,
     full: bool,
@@ -71,15 +71,15 @@ async fn show_resident_search(ctx: RequestContext, fields: FormState) -> Result<
     ctx.set_access_log_subjects(found.iter().map(|one| one.id.uuid()));
     let full = found.len() >= usize::try_from(RESIDENT_MATCHES_MAX).unwrap_or(usize::MAX);
     let people = found.into_iter().map(ResidentMatchView::from).collect();
-    let f = FormState::default().with_value("q", fields.value("q"));
-    Page(HelperSearchPage { layout: PageLayout::new(&ctx), f, searched, people, full }).render_ok()
+    let form = FormState::default().with_value("q", fields.value("q"));
+    Page(HelperSearchPage { layout: PageLayout::new(&ctx), form, searched, people, full }).render_ok()
 }
 
 #[derive(Template)]
 #[template(path = "people/helper/ask.html")]
 struct HelperConsentPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     name: String,
     errands: Vec<(String, String)>,
@@ -107,14 +107,14 @@ async fn load_resident_to_help(ctx: &RequestContext, id: ResidentId) -> Result<R
     .await
 }
 
-fn build_consent_page(ctx: &RequestContext, person: ResidentToHelp, f: FormState) -> Page<HelperConsentPage> {
+fn build_consent_page(ctx: &RequestContext, person: ResidentToHelp, form: FormState) -> Page<HelperConsentPage> {
     let w = ctx.locale();
     let since = |(errand, day): &(DelegatedTask, Day)| {
         w.t2("helper-since", "errand", w.enum_label(*errand), "day", w.format_day(day, &ctx.today))
     };
     Page(HelperConsentPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         action: ctx.path.clone(),
         errands: DelegatedTask::ALL.iter().map(|errand| (errand.as_str().to_owned(), w.enum_label(*errand))).collect(),
         standing: person.standing.iter().map(since).collect(),

@@ -20,7 +20,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[template(path = "people/quiet_hours.html")]
 struct QuietHoursPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
     /// The current setting, or `None` for an account without a phone.
     current: Option<String>,
@@ -57,14 +57,14 @@ async fn load_own_quiet_hours(ctx: &RequestContext) -> Result<Option<QuietHours>
 fn build_quiet_hours_page(
     ctx: &RequestContext,
     current: Option<QuietHours>,
-    f: FormState,
+    form: FormState,
     done: bool,
 ) -> Page<QuietHoursPage> {
     let w = ctx.locale();
     let hours = (0..24).map(|n: i64| (n.to_string(), format_hour(n, &w))).collect();
     Page(QuietHoursPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         done,
         current: current.map(|hours| format_quiet_hours(hours, &w)),
         hours,
@@ -74,23 +74,23 @@ fn build_quiet_hours_page(
 async fn show_quiet_hours(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let current = load_own_quiet_hours(&ctx).await?;
     let (from, until) = current.unwrap_or_default().start_and_end_hour();
-    let f = FormState::empty(&ctx.app).with_value("from", from.to_string()).with_value("until", until.to_string());
-    build_quiet_hours_page(&ctx, current, f, asked.has_value("done", "1")).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("from", from.to_string()).with_value("until", until.to_string());
+    build_quiet_hours_page(&ctx, current, form, asked.has_value("done", "1")).render_ok()
 }
 
-async fn update_quiet_hours(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn update_quiet_hours(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (current, id) = (load_own_quiet_hours(&ctx).await?, ctx.account()?);
-    let [from, until] = ["from", "until"].map(|name| f.value(name).parse().unwrap_or(-1));
+    let [from, until] = ["from", "until"].map(|name| form.value(name).parse().unwrap_or(-1));
     match QuietHours::new(from, until) {
         _ if current.is_none() => {}
-        Err(refusal) => f.add_refusal_error(&refusal, "until", &ctx.locale(), &ctx.today),
+        Err(refusal) => form.add_refusal_error(&refusal, "until", &ctx.locale(), &ctx.today),
         Ok(hours) => {
-            return idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {
+            return idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Preference, move |tx| {
                 quiet_hours::upsert(tx, id, hours)?;
                 Ok("/mine/quiet?done=1".to_owned())
             })
             .await;
         }
     }
-    build_quiet_hours_page(&ctx, current, f, false).render_unprocessable()
+    build_quiet_hours_page(&ctx, current, form, false).render_unprocessable()
 }

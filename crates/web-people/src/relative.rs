@@ -45,7 +45,7 @@ struct Delegation {
 #[template(path = "people/helper/relatives.html")]
 struct RelativesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     saved: bool,
     delegations: Vec<Delegation>,
     /// Empty unless the user is on a roll.
@@ -93,7 +93,7 @@ fn load_delegations(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<Delegat
     Ok(all)
 }
 
-async fn build_page(ctx: &RequestContext, f: FormState, saved: bool) -> Result<Page<RelativesPage>> {
+async fn build_page(ctx: &RequestContext, form: FormState, saved: bool) -> Result<Page<RelativesPage>> {
     let reader = ctx.clone();
     let delegations = ctx.read_transaction(move |tx| load_delegations(tx, &reader)).await?;
     let tasks = ctx
@@ -102,7 +102,7 @@ async fn build_page(ctx: &RequestContext, f: FormState, saved: bool) -> Result<P
         .unwrap_or_default();
     Ok(Page(RelativesPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         saved,
         delegations,
         tasks,
@@ -116,12 +116,12 @@ async fn show_relatives(ctx: RequestContext, query: FormState) -> Result<Respons
 }
 
 /// The outcome does not depend on whether the number has an account, so the form reveals nobody.
-fn name_relative(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, f: &FormState) -> Result<()> {
+fn name_relative(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, form: &FormState) -> Result<()> {
     let who = ctx.signed_in_resident_id()?.ok_or_else(|| Error::invalid("relative-not-on-roll", None))?;
     check_sign_in_may_change_setting(uow.tx, ctx)?;
-    let phone = civic::text::parse_phone(f.value("phone")).ok_or(AccountRefusal::Phone).refuse()?;
+    let phone = civic::text::parse_phone(form.value("phone")).ok_or(AccountRefusal::Phone).refuse()?;
     let mut tasks = list_lasting_tasks();
-    tasks.retain(|task| f.has_value("errand", task.as_str()));
+    tasks.retain(|task| form.has_value("errand", task.as_str()));
     if tasks.is_empty() {
         return Err(Error::invalid("field-choose", Some("errand")));
     }
@@ -169,16 +169,16 @@ fn end_delegation(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, id: &str) 
     Ok(())
 }
 
-async fn submit_relative_form(ctx: RequestContext, f: FormState) -> Result<Response> {
+async fn submit_relative_form(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (user, typed) = (ctx.clone(), f.clone());
-    if !f.value("act").is_empty() {
+    let (user, typed) = (ctx.clone(), form.clone());
+    if !form.value("act").is_empty() {
         let all = ctx.read_transaction(move |tx| load_delegations(tx, &user)).await?;
-        let chosen = all.iter().find(|one| one.helps && f.has_value("act", &one.id)).ok_or(Error::NotFound)?;
+        let chosen = all.iter().find(|one| one.helps && form.has_value("act", &one.id)).ok_or(Error::NotFound)?;
         crate::helper::switch_without_new_consent(&ctx, Some(chosen.resident)).await?;
         return Ok(redirect_see_other("/"));
     }
-    let written = idempotent_write(&ctx, None, &f, move |uow| {
+    let written = idempotent_write(&ctx, None, &form, move |uow| {
         match typed.value("end") {
             "" => name_relative(uow, &user, &typed)?,
             id => end_delegation(uow, &user, id)?,
@@ -186,5 +186,5 @@ async fn submit_relative_form(ctx: RequestContext, f: FormState) -> Result<Respo
         Ok(SAVED_URL.to_owned())
     })
     .await;
-    f.respond_or_redisplay_form(written, "phone", &ctx, |f| build_page(&ctx, f, false)).await
+    form.respond_or_redisplay_form(written, "phone", &ctx, |form| build_page(&ctx, form, false)).await
 }

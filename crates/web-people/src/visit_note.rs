@@ -137,7 +137,7 @@ async fn delete_note_as_resident(ctx: RequestContext, fields: FormState) -> Resu
 #[template(path = "people/visit_note/new.html")]
 struct NoteFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     words_max: usize,
     days_max: i32,
@@ -154,11 +154,11 @@ fn authorise_visited_resident(ctx: &RequestContext) -> Result<Option<ActingResid
     Ok(resident)
 }
 
-fn build_form_page(ctx: &RequestContext, resident: ActingResident, f: FormState) -> Page<NoteFormPage> {
+fn build_form_page(ctx: &RequestContext, resident: ActingResident, form: FormState) -> Page<NoteFormPage> {
     let name = resident.name.unwrap_or_default();
     Page(NoteFormPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         name,
         words_max: NOTE_CHARS_MAX,
         days_max: RETENTION_DAYS_MAX,
@@ -167,36 +167,36 @@ fn build_form_page(ctx: &RequestContext, resident: ActingResident, f: FormState)
 
 async fn show_note_form(ctx: RequestContext) -> Result<Response> {
     let Some(resident) = authorise_visited_resident(&ctx)? else { return Ok(redirect_see_other("/helper")) };
-    let f = FormState::empty(&ctx.app).with_value("for", resident.id.to_string());
-    build_form_page(&ctx, resident, f.with_value("until", ctx.today.plus_days(DEFAULT_RETENTION_DAYS).to_string()))
+    let form = FormState::empty(&ctx.app).with_value("for", resident.id.to_string());
+    build_form_page(&ctx, resident, form.with_value("until", ctx.today.plus_days(DEFAULT_RETENTION_DAYS).to_string()))
         .render_ok()
 }
 
-async fn create_note(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn create_note(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let resident = authorise_visited_resident(&ctx)?.ok_or(Error::Malformed)?;
     let w = ctx.locale();
     // The helper may have switched to another resident in another window.
-    if !f.has_value("for", &resident.id.to_string()) {
-        f = f.with_replaced_value("for", resident.id.to_string());
-        f.add_error("words", w.t1("need-for-changed", "name", resident.name.clone().unwrap_or_default()));
+    if !form.has_value("for", &resident.id.to_string()) {
+        form = form.with_replaced_value("for", resident.id.to_string());
+        form.add_error("words", w.t1("need-for-changed", "name", resident.name.clone().unwrap_or_default()));
     }
     let typed = VisitNote {
         id: VisitNoteId::generate(ctx.now, &mut ctx.app.entropy()),
         resident: resident.id,
         place: *resident.home.first().ok_or(Error::NotFound)?,
         author: ctx.account()?,
-        words: f.value("words").to_owned(),
+        words: form.value("words").to_owned(),
         noted: ctx.today,
-        until: f.parse_day("until", &w).unwrap_or(ctx.today),
+        until: form.parse_day("until", &w).unwrap_or(ctx.today),
     };
-    let note = match typed.validate(f.has_value("agreed", "1")) {
-        Ok(note) if f.is_valid() => note,
+    let note = match typed.validate(form.has_value("agreed", "1")) {
+        Ok(note) if form.is_valid() => note,
         refused => {
-            f.add_refusal_errors(&refused.err().unwrap_or_default(), "words", &w, &ctx.today);
-            return build_form_page(&ctx, resident, f).render_unprocessable();
+            form.add_refusal_errors(&refused.err().unwrap_or_default(), "words", &w, &ctx.today);
+            return build_form_page(&ctx, resident, form).render_unprocessable();
         }
     };
-    idempotent_unaudited_write(&ctx.to_anonymous(), &f, UnauditedWriteReason::VisitNote, move |tx| {
+    idempotent_unaudited_write(&ctx.to_anonymous(), &form, UnauditedWriteReason::VisitNote, move |tx| {
         visit_note::insert(tx, &note)?;
         Ok("/visits?done=kept".to_owned())
     })

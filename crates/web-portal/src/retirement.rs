@@ -51,14 +51,14 @@ async fn list_retirement_notices(ctx: RequestContext) -> Result<Response> {
 #[template(path = "retirement/keep.html")]
 struct ManageRetirementNoticesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     notices: Vec<(String, RetirementNotice)>,
     proposed: Vec<String>,
     functions: Vec<(String, String)>,
     notice_hint: String,
 }
 
-async fn build_manage_page(ctx: &RequestContext, f: FormState) -> Result<Page<ManageRetirementNoticesPage>> {
+async fn build_manage_page(ctx: &RequestContext, form: FormState) -> Result<Page<ManageRetirementNoticesPage>> {
     let (county, today, w) = (ctx.county.clone(), ctx.today, ctx.locale());
     let read = move |tx: &mut Tx<'_>| {
         Ok::<_, Error>((retirement::list_active(tx)?, list_unused_features(tx, &county, today)?))
@@ -68,7 +68,7 @@ async fn build_manage_page(ctx: &RequestContext, f: FormState) -> Result<Page<Ma
         [RetirableFeature::Poll, RetirableFeature::Installation].map(|function| i64::from(function.notice_days()));
     Ok(Page(ManageRetirementNoticesPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         notices: pair_notices_with_headlines(ctx, standing),
         proposed: unused
             .iter()
@@ -87,14 +87,14 @@ async fn show_manage_page(ctx: RequestContext) -> Result<Response> {
     build_manage_page(&ctx, FormState::empty(&ctx.app).with_value("until", until.to_string())).await?.render_ok()
 }
 
-async fn announce_feature_retirement(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn announce_feature_retirement(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (post, w) = (ctx.authorise_at_any_place()?, ctx.locale());
-    let (function, until) = (f.parse_enum::<RetirableFeature>("function", &w), f.parse_day("until", &w));
+    let (function, until) = (form.parse_enum::<RetirableFeature>("function", &w), form.parse_day("until", &w));
     let [reason, alternative] =
-        ["reason", "alternative"].map(|name| f.parse_multiline_text(name, law::NOTICE_TEXT_CHARS_MAX, &w));
+        ["reason", "alternative"].map(|name| form.parse_multiline_text(name, law::NOTICE_TEXT_CHARS_MAX, &w));
     if let (Some(function), Some(until), Some(reason), Some(alternative)) = (function, until, reason, alternative) {
         let place = ctx.authorised_place().ok_or(Error::Forbidden)?;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let (id, standing) = (uow.new_id(), retirement::list_active(uow.tx)?);
             let one =
                 law::announce_retirement((id, place), function, until, (&reason, &alternative), &standing, uow.today)?;
@@ -103,17 +103,17 @@ async fn announce_feature_retirement(ctx: RequestContext, mut f: FormState) -> R
         })
         .await;
         ctx.app.retirement_notice_cache().invalidate(ctx.county.id);
-        if let Some(done) = f.catch_refusal_as_field_error(written, "function", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "function", &ctx)? {
             return Ok(done);
         }
     }
-    build_manage_page(&ctx, f).await?.render_unprocessable()
+    build_manage_page(&ctx, form).await?.render_unprocessable()
 }
 
-async fn cancel_feature_retirement(ctx: RequestContext, f: FormState) -> Result<Response> {
+async fn cancel_feature_retirement(ctx: RequestContext, form: FormState) -> Result<Response> {
     let post = ctx.authorise_at_any_place()?;
-    let id = RetirementId::parse(f.value("retirement")).ok_or(Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let id = RetirementId::parse(form.value("retirement")).ok_or(Error::Malformed)?;
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let one = uow.get(id)?.cancel_retirement(uow.today).refuse()?;
         uow.update(&one, AuditVerb::Cancel)?;
         Ok("/retirements".to_owned())

@@ -9,7 +9,7 @@ use std::fmt::Display;
 /// One form field: its label, the entered value and its error.
 #[derive(Clone, Copy)]
 pub struct Control<'a> {
-    f: &'a FormState,
+    form: &'a FormState,
     name: &'a str,
     label: &'a str,
     hint: &'a str,
@@ -20,8 +20,8 @@ pub struct Control<'a> {
 }
 
 /// Creates the control for the field `name`. `at` is the prefix of its id.
-pub fn control<'a>(f: &'a FormState, name: &'a str, label: &'a str, hint: &'a str, at: &'a str) -> Control<'a> {
-    Control { f, name, label, hint, at, need: false, opt: false }
+pub fn control<'a>(form: &'a FormState, name: &'a str, label: &'a str, hint: &'a str, at: &'a str) -> Control<'a> {
+    Control { form, name, label, hint, at, need: false, opt: false }
 }
 
 /// Lets templates pass either a `bool` or a reference to one.
@@ -84,7 +84,7 @@ impl<'a> Control<'a> {
     }
     /// A photo input. If `covers` is set, a script shrinks the photo and lets the user mask parts of it.
     pub fn photo(self, layout: &'a PageLayout, many: impl BoolArg, covers: impl BoolArg) -> PhotoInput<'a> {
-        let kept = self.f.all_values(&format!("{}_kept", self.name)).map(str::to_owned).collect();
+        let kept = self.form.all_values(&format!("{}_kept", self.name)).map(str::to_owned).collect();
         PhotoInput {
             c: self,
             layout,
@@ -94,10 +94,10 @@ impl<'a> Control<'a> {
         }
     }
     fn value(&self) -> &'a str {
-        self.f.value(self.name)
+        self.form.value(self.name)
     }
     fn error(&self) -> Option<&'a str> {
-        self.f.error_for(self.name)
+        self.form.error_for(self.name)
     }
 }
 
@@ -171,14 +171,14 @@ pub struct PhotoInput<'a> {
 #[derive(Template)]
 #[template(path = "parts/control.html", block = "faults")]
 pub struct ErrorSummary<'a> {
-    f: &'a FormState,
+    form: &'a FormState,
     heading: &'a str,
     at: &'a str,
 }
 
 /// Creates the error summary, which renders nothing if there are no errors.
-pub fn error_summary<'a>(f: &'a FormState, heading: &'a str, at: &'a str) -> ErrorSummary<'a> {
-    ErrorSummary { f, heading, at }
+pub fn error_summary<'a>(form: &'a FormState, heading: &'a str, at: &'a str) -> ErrorSummary<'a> {
+    ErrorSummary { form, heading, at }
 }
 
 /// The hidden fields of a form: its token and, if any, its idempotency key.
@@ -186,9 +186,9 @@ pub fn error_summary<'a>(f: &'a FormState, heading: &'a str, at: &'a str) -> Err
 #[template(path = "parts/control.html", block = "keys")]
 pub struct CsrfAndIdempotencyFields<'a> {
     layout: &'a PageLayout,
-    f: &'a FormState,
+    form: &'a FormState,
 }
 
-pub fn hidden_key_fields<'a>(layout: &'a PageLayout, f: &'a FormState) -> CsrfAndIdempotencyFields<'a> {
-    CsrfAndIdempotencyFields { layout, f }
+pub fn hidden_key_fields<'a>(layout: &'a PageLayout, form: &'a FormState) -> CsrfAndIdempotencyFields<'a> {
+    CsrfAndIdempotencyFields { layout, form }
 }

@@ -31,12 +31,12 @@ pub(crate) async fn open_file(ctx: &RequestContext, purpose: &str, token: &str) 
 }
 
 /// Lets the same person send the form again without choosing the file again.
-pub async fn hold_upload(ctx: &RequestContext, f: &mut FormState, bytes: &[u8]) -> Result<()> {
-    f.remove_field(UPLOAD_FIELD);
-    f.push_value(UPLOAD_FIELD, &hold_file(ctx, &ctx.idempotency_key_owner(), bytes.to_vec(), UPLOAD_SECONDS).await?);
+pub async fn hold_upload(ctx: &RequestContext, form: &mut FormState, bytes: &[u8]) -> Result<()> {
+    form.remove_field(UPLOAD_FIELD);
+    form.push_value(UPLOAD_FIELD, &hold_file(ctx, &ctx.idempotency_key_owner(), bytes.to_vec(), UPLOAD_SECONDS).await?);
     Ok(())
 }
 
-pub async fn open_upload(ctx: &RequestContext, f: &FormState) -> Option<Vec<u8>> {
-    open_file(ctx, &ctx.idempotency_key_owner(), f.value(UPLOAD_FIELD)).await
+pub async fn open_upload(ctx: &RequestContext, form: &FormState) -> Option<Vec<u8>> {
+    open_file(ctx, &ctx.idempotency_key_owner(), form.value(UPLOAD_FIELD)).await
 }

@@ -97,7 +97,7 @@ impl PageLayout {
 #[template(path = "frame/outbox.html")]
 struct OutboxPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// Whether this is the copy that the service worker shows when a page fails to load.
     offline: bool,
 }
@@ -108,9 +108,9 @@ struct OutboxPage {
 /// script requests that page without cookies, so it passes the language and display mode in the query.
 async fn show_outbox(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let f = FormState::empty(&ctx.app);
+    let form = FormState::empty(&ctx.app);
     if !asked.has_value("copy", "1") {
-        return Page(OutboxPage { layout: PageLayout::new(&ctx), f, offline: false }).render_ok();
+        return Page(OutboxPage { layout: PageLayout::new(&ctx), form, offline: false }).render_ok();
     }
     let mut nobody = ctx.to_anonymous();
     nobody.lang = Lang::parse(asked.value("lang")).unwrap_or_default();
@@ -126,5 +126,5 @@ async fn show_outbox(ctx: RequestContext, asked: FormState) -> Result<Response> 
         retirement: None,
         ..PageLayout::new(&nobody)
     };
-    Page(OutboxPage { layout, f, offline: true }).render_ok()
+    Page(OutboxPage { layout, form, offline: true }).render_ok()
 }

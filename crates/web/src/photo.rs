@@ -70,35 +70,35 @@ pub async fn check_upload_limit(ctx: &RequestContext, kind: &str, max: i64) -> R
 
 /// Saves the photos of a form field, and attaches any error to the field.
 ///
-/// A browser sends a chosen file only once. So `f` gets a signed receipt for each photo in the field `<name>_kept`, and
+/// A browser sends a chosen file only once. So `form` gets a signed receipt for each photo in the field `<name>_kept`, and
 /// a redisplayed form sends the receipts instead. New files replace them.
 pub async fn save_photos(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     counts: (usize, usize),
 ) -> Result<Vec<StoredPhoto>> {
-    save_uploads(ctx, f, name, counts, AcceptedFiles::Photos).await
+    save_uploads(ctx, form, name, counts, AcceptedFiles::Photos).await
 }
 
 /// Like `save_photos`, for electronic invoices in PDF or OFD. They are stored byte for byte, because they carry a
 /// signature.
 pub async fn save_documents(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     most: usize,
 ) -> Result<Vec<StoredPhoto>> {
-    save_uploads(ctx, f, name, (0, most), AcceptedFiles::Documents).await
+    save_uploads(ctx, form, name, (0, most), AcceptedFiles::Documents).await
 }
 
 pub async fn save_photos_or_documents(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     most: usize,
 ) -> Result<Vec<StoredPhoto>> {
-    save_uploads(ctx, f, name, (0, most), AcceptedFiles::Both).await
+    save_uploads(ctx, form, name, (0, most), AcceptedFiles::Both).await
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -186,19 +186,19 @@ async fn save_document_bytes(
 
 async fn save_uploads(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     (least, most): (usize, usize),
     accepted: AcceptedFiles,
 ) -> Result<Vec<StoredPhoto>> {
     let (w, kept) = (ctx.locale(), format!("{name}_kept"));
-    let (uploads, receipts) = (f.take_uploads(name), f.remove_field(&kept));
+    let (uploads, receipts) = (form.take_uploads(name), form.remove_field(&kept));
     let count = if uploads.is_empty() { receipts.len() } else { uploads.len() };
     let mut taken = Vec::new();
     if count < least {
-        f.add_error(name, w.t("scan-missing"));
+        form.add_error(name, w.t("scan-missing"));
     } else if count > most {
-        f.add_error(name, w.t1("scan-too-many", "max", most));
+        form.add_error(name, w.t1("scan-too-many", "max", most));
     } else if uploads.is_empty() {
         for given in &receipts {
             let kept = find_photo_by_signed_digest(ctx, given).await.filter(|one| {
@@ -212,7 +212,7 @@ async fn save_uploads(
         let mut files: Vec<_> = uploads.into_iter().map(|one| one.bytes).collect();
         if accepted == AcceptedFiles::Photos {
             files = split_scans_into_pages(ctx, files, most).await?.unwrap_or_else(|why| {
-                f.add_error(name, why);
+                form.add_error(name, why);
                 Vec::new()
             });
         }
@@ -221,7 +221,7 @@ async fn save_uploads(
                 && let Some(why) =
                     describe_unreadable_photo(&bytes, &w).filter(|_| detect_document_type(&bytes).is_none())
             {
-                f.add_error(name, why);
+                form.add_error(name, why);
                 continue;
             }
             taken.push(match accepted {
@@ -237,10 +237,10 @@ async fn save_uploads(
     for one in taken {
         match one {
             Ok(photo) => {
-                f.push_value(&kept, &sign_uploaded_file_digest(ctx, &photo.digest));
+                form.push_value(&kept, &sign_uploaded_file_digest(ctx, &photo.digest));
                 photos.push(photo);
             }
-            Err(key) => f.add_error(name, w.t(key)),
+            Err(key) => form.add_error(name, w.t(key)),
         }
     }
     Ok(photos)

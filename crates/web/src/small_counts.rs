@@ -23,10 +23,10 @@ pub fn format_people_count(n: i64, w: &Locale) -> String {
 pub async fn load_matter_with_audience(
     ctx: &RequestContext,
     number: &str,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<(MatterWithPlace, Option<StaffRole>)> {
     let (mut about, post) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
-    let circle = about.line.iter().position(|place| f.has_value("circle", &place.code.to_string()));
+    let circle = about.line.iter().position(|place| form.has_value("circle", &place.code.to_string()));
     let Some(wider) = circle.filter(|at| *at > 0) else { return Ok((about, post)) };
     about.line.drain(..wider);
     let post = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;

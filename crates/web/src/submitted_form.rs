@@ -165,7 +165,7 @@ mod tests {
                     continue;
                 }
                 let source = std::fs::read_to_string(&path).unwrap();
-                for call in ["field::password(f, \"", "field::once(f, \""] {
+                for call in ["field::password(form, \"", "field::once(form, \""] {
                     for rest in source.split(call).skip(1).filter(|_| !path.ends_with("parts/field.html")) {
                         let name = rest.split('"').next().unwrap();
                         assert!(SECRET_FIELDS.contains(&name), "{name} in {}", path.display());

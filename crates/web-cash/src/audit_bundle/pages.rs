@@ -47,13 +47,16 @@ struct BundleView {
 #[template(path = "cash/audit_bundle/bundles.html")]
 struct BundlesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     at: String,
     taken: Vec<BundleView>,
 }
 
-async fn load_authorised_place(ctx: &RequestContext, f: &FormState) -> Result<(Place, Vec<Place>, Option<StaffRole>)> {
-    let (line, own) = read_at_requested_place(ctx, f, |_, own, _| Ok(own.clone())).await?;
+async fn load_authorised_place(
+    ctx: &RequestContext,
+    form: &FormState,
+) -> Result<(Place, Vec<Place>, Option<StaffRole>)> {
+    let (line, own) = read_at_requested_place(ctx, form, |_, own, _| Ok(own.clone())).await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     Ok((own, line, post))
@@ -87,7 +90,7 @@ async fn build_bundles_page(
     ctx: &RequestContext,
     own: &Place,
     line: &[Place],
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<BundlesPage>> {
     let id = own.id;
     let taken = ctx.read_transaction(move |tx| {
@@ -98,23 +101,23 @@ async fn build_bundles_page(
             .collect::<Result<Vec<_>>>()
     });
     let taken = taken.await?.iter().map(|(seal, one)| build_bundle_view(ctx, one, *seal)).collect();
-    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, line), f, at: own.code.to_string(), taken }))
+    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, line), form, at: own.code.to_string(), taken }))
 }
 
-pub(super) async fn list_bundles(ctx: RequestContext, f: FormState) -> Result<Response> {
-    let (own, line, _) = load_authorised_place(&ctx, &f).await?;
+pub(super) async fn list_bundles(ctx: RequestContext, form: FormState) -> Result<Response> {
+    let (own, line, _) = load_authorised_place(&ctx, &form).await?;
     build_bundles_page(&ctx, &own, &line, params::with_default_period(&ctx, FormState::empty(&ctx.app)))
         .await?
         .render_ok()
 }
 
-pub(super) async fn create_bundle(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let (own, line, post) = load_authorised_place(&ctx, &f).await?;
-    let Some(period) = params::parse_period(&ctx, &mut f) else {
-        return build_bundles_page(&ctx, &own, &line, f).await?.render_unprocessable();
+pub(super) async fn create_bundle(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let (own, line, post) = load_authorised_place(&ctx, &form).await?;
+    let Some(period) = params::parse_period(&ctx, &mut form) else {
+        return build_bundles_page(&ctx, &own, &line, form).await?.render_unprocessable();
     };
-    let written = write_and_seal_bundle(&ctx, &own, period, post, &f).await;
-    f.respond_or_redisplay_form(written, "until", &ctx, |f| build_bundles_page(&ctx, &own, &line, f)).await
+    let written = write_and_seal_bundle(&ctx, &own, period, post, &form).await;
+    form.respond_or_redisplay_form(written, "until", &ctx, |form| build_bundles_page(&ctx, &own, &line, form)).await
 }
 
 async fn write_and_seal_bundle(
@@ -122,7 +125,7 @@ async fn write_and_seal_bundle(
     own: &Place,
     period: Period,
     post: Option<StaffRole>,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<Response> {
     let turn = BUNDLE_WRITE_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
     let (asker, place) = (ctx.clone(), own.id);
@@ -133,9 +136,10 @@ async fn write_and_seal_bundle(
     });
     let made = made.await?;
     let (bundle, to) = (made.bundle.clone(), format!("/audit-bundles?at={}#taken", own.code));
-    let answer =
-        idempotent_write(ctx, post, f, move |uow| Ok(uow.insert(&bundle, AuditVerb::Create).map(|()| to.clone())?))
-            .await?;
+    let answer = idempotent_write(ctx, post, form, move |uow| {
+        Ok(uow.insert(&bundle, AuditVerb::Create).map(|()| to.clone())?)
+    })
+    .await?;
     let asker = ctx.clone();
     run_blocking(move || made.seal_and_store(&asker.app, &asker.county)).await?;
     Ok(answer)

@@ -39,7 +39,7 @@ pub(super) fn handover_batch_url(book: CashbookId, number: i64) -> String {
 #[template(path = "cash/bill/bundles.html")]
 struct HandoverBatchListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: (String, String),
     action: String,
     hands: bool,
@@ -56,7 +56,7 @@ struct HandoverBatchListPage {
 async fn build_handover_batches_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
-    f: Option<FormState>,
+    form: Option<FormState>,
 ) -> Result<Page<HandoverBatchListPage>> {
     let (w, book, path) = (ctx.locale(), loaded.book.id, loaded.place_and_ancestor_ids());
     let (paid, mut bundles) = ctx
@@ -71,7 +71,7 @@ async fn build_handover_batches_page(
     let more = (ready.len() > BILLS_PER_BUNDLE_MAX).then(|| w.t1("bundle-more", "max", BILLS_PER_BUNDLE_MAX));
     ready.truncate(BILLS_PER_BUNDLE_MAX);
     let all_ticked =
-        || ready.iter().fold(FormState::empty(&ctx.app), |f, one| f.with_value("bill", one.id.to_string()));
+        || ready.iter().fold(FormState::empty(&ctx.app), |form, one| form.with_value("bill", one.id.to_string()));
     let older = truncate_to_page(&mut bundles, LISTED_HANDOVER_BATCHES_MAX);
     let listed = |one: &bill::HandoverBatchSummary| ListItemLinkView {
         href: handover_batch_url(book, one.number),
@@ -87,7 +87,7 @@ async fn build_handover_batches_page(
     };
     Ok(Page(HandoverBatchListPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f: f.unwrap_or_else(all_ticked),
+        form: form.unwrap_or_else(all_ticked),
         back: (bill_list_url(book), loaded.name(&w)),
         action: handover_batches_url(book),
         hands: ctx.is_allowed(Action::KeepCash, &path),
@@ -107,28 +107,28 @@ pub(super) async fn list_bundles(ctx: RequestContext, Path(id): Path<String>) ->
 pub(super) async fn create_handover_batch(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let mut ids: Vec<BillId> = f.all_values("bill").filter_map(BillId::parse).collect();
+    let mut ids: Vec<BillId> = form.all_values("bill").filter_map(BillId::parse).collect();
     ids.sort_unstable();
     ids.dedup();
     if let Some(first) = ids.first().copied().filter(|_| ids.len() <= BILLS_PER_BUNDLE_MAX) {
         let (app, book) = (ctx.app.clone(), loaded.book.id);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let number = bill::hand_bills_to_accounting_agency(uow, book, &ids)??;
             let handed = uow.get(first)?;
             notify_staff_of_next_step(uow, &app, &handed)?;
             Ok(handover_batch_url(book, number))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "bill", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "bill", &ctx)? {
             return Ok(done);
         }
     } else {
-        f.add_error("bill", ctx.locale().t1("bundle-choose", "max", BILLS_PER_BUNDLE_MAX));
+        form.add_error("bill", ctx.locale().t1("bundle-choose", "max", BILLS_PER_BUNDLE_MAX));
     }
-    build_handover_batches_page(&ctx, &loaded, Some(f)).await?.render_unprocessable()
+    build_handover_batches_page(&ctx, &loaded, Some(form)).await?.render_unprocessable()
 }
 
 /// One bill in the printed bundle.

@@ -29,7 +29,7 @@ struct BillListPage {
     bundles: Option<String>,
     first: Option<String>,
     next: Option<String>,
-    f: FormState,
+    form: FormState,
     queue: Vec<super::queue::QueuedBillView>,
 }
 
@@ -58,7 +58,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     Page(BillListPage {
         layout: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
         book: (cashbook_href(book), loaded.name(&w)),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         queue: if title.is_none() && before.is_none() {
             super::queue::list_signable_bills(&ctx, &loaded).await?
         } else {

@@ -42,7 +42,7 @@ struct SignForm {
 struct BillPage {
     layout: PageLayout,
     /// The state of the rejected form; `sent` holds that form's name.
-    f: FormState,
+    form: FormState,
     sent: &'static str,
     /// The default values for all other forms on the page.
     blank: FormState,
@@ -86,13 +86,13 @@ struct BillPage {
 
 impl BillPage {
     fn form_state_for(&self, name: &str) -> &FormState {
-        if self.sent == name { &self.f } else { &self.blank }
+        if self.sent == name { &self.form } else { &self.blank }
     }
     fn can_take_step(&self, step: &str) -> bool {
         self.steps.contains(&step)
     }
     fn has_reason_error(&self, name: &str) -> bool {
-        self.sent == name && self.f.error_for("reason").is_some()
+        self.sent == name && self.form.error_for("reason").is_some()
     }
 }
 
@@ -185,7 +185,7 @@ pub(super) async fn render_bill_page(
         .with_value("amount", one.says.amount.to_string())
         .with_value("day", one.paid.as_ref().map_or(today, |paid| book.clamp_to_open_period(paid.on)).to_string())
         .with_value("till", tills.first().map(|till| till.id.to_string()).unwrap_or_default());
-    let (sent, f) = refused.unwrap_or_else(|| ("", FormState::default()));
+    let (sent, form) = refused.unwrap_or_else(|| ("", FormState::default()));
     let came_back = matches!(state, BillState::Returned | BillState::SentBack | BillState::Withdrawn);
     let page = BillPage {
         layout: PageLayout::for_place(ctx, &found.loaded.line),
@@ -254,7 +254,7 @@ pub(super) async fn render_bill_page(
             .map(|n| (super::bundle::handover_batch_url(book.id, n), w.t1("bundle-print", "n", n))),
         blank,
         sent,
-        f,
+        form,
     };
     if sent.is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
 }

@@ -33,18 +33,22 @@ struct BillStepContext {
 async fn run_bill_step<F>(
     ctx: &RequestContext,
     found: &BillWithCashbook,
-    mut f: FormState,
+    mut form: FormState,
     (name, fields): (&'static str, &[&'static str]),
     step: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>, &BillStepContext) -> Result<Bill> + Send + 'static,
 {
-    if f.is_valid() {
+    if form.is_valid() {
         let (app, by) = (ctx.app.clone(), (found.post.ok_or(Error::Forbidden)?, ctx.today));
-        let with =
-            BillStepContext { id: found.detail.bill.id, rules: app.rules(ctx.county.id).await?, typed: f.clone(), by };
-        let written = idempotent_write(ctx, found.post, &f, move |uow| {
+        let with = BillStepContext {
+            id: found.detail.bill.id,
+            rules: app.rules(ctx.county.id).await?,
+            typed: form.clone(),
+            by,
+        };
+        let written = idempotent_write(ctx, found.post, &form, move |uow| {
             let after = step(uow, &with)?;
             notify_staff_of_next_step(uow, &app, &after)?;
             if with.typed.has_value("then", "list") {
@@ -64,18 +68,20 @@ where
             }
             error
         });
-        if let Some(done) = f.catch_refusal_as_field_error(written, fields.first().copied().unwrap_or_default(), ctx)? {
+        if let Some(done) =
+            form.catch_refusal_as_field_error(written, fields.first().copied().unwrap_or_default(), ctx)?
+        {
             return Ok(done);
         }
     }
-    render_bill_page(ctx, found, Some((name, f))).await
+    render_bill_page(ctx, found, Some((name, form))).await
 }
 
 /// Signs the bill, or returns it with a reason if the `step=back` button was pressed.
-async fn sign_or_decline(ctx: &RequestContext, id: &str, f: FormState, role: SignerRole) -> Result<Response> {
+async fn sign_or_decline(ctx: &RequestContext, id: &str, form: FormState, role: SignerRole) -> Result<Response> {
     let found = load_authorised_bill(ctx, id).await?;
     let referred = ctx.app.locale(app::Lang::Zh).t("bill-referred");
-    run_bill_step(ctx, &found, f, (sign_route_and_button_key(role).0, &["step", "reason"]), move |uow, step| {
+    run_bill_step(ctx, &found, form, (sign_route_and_button_key(role).0, &["step", "reason"]), move |uow, step| {
         let old = uow.get(step.id)?;
         if step.typed.has_value("step", "back") {
             return Ok(uow.update(
@@ -96,30 +102,30 @@ async fn sign_or_decline(ctx: &RequestContext, id: &str, f: FormState, role: Sig
     .await
 }
 
-pub(super) async fn sign_as_witness(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    sign_or_decline(&ctx, &id, f, SignerRole::Witness).await
+pub(super) async fn sign_as_witness(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    sign_or_decline(&ctx, &id, form, SignerRole::Witness).await
 }
 
-pub(super) async fn sign_as_checker(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    sign_or_decline(&ctx, &id, f, SignerRole::Checker).await
+pub(super) async fn sign_as_checker(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    sign_or_decline(&ctx, &id, form, SignerRole::Checker).await
 }
 
-pub(super) async fn sign_as_approver(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    sign_or_decline(&ctx, &id, f, SignerRole::Approver).await
+pub(super) async fn sign_as_approver(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    sign_or_decline(&ctx, &id, form, SignerRole::Approver).await
 }
 
 pub(super) async fn record_reviewer_agreements(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    let minutes = if f.has_value("in_minutes", "1") && f.value("minutes").trim().is_empty() {
+    let minutes = if form.has_value("in_minutes", "1") && form.value("minutes").trim().is_empty() {
         ctx.app.locale(app::Lang::Zh).t("bill-in-minutes")
     } else {
-        f.value("minutes").to_owned()
+        form.value("minutes").to_owned()
     };
-    run_bill_step(&ctx, &found, f, ("agreed", &["body", "day", "minutes"]), move |uow, step| {
+    run_bill_step(&ctx, &found, form, ("agreed", &["body", "day", "minutes"]), move |uow, step| {
         let (old, typed) = (uow.get(step.id)?, &step.typed);
         let review = bill::load_requirements(uow.tx, &step.rules, &old, uow.today)?.review;
         let bodies: Vec<ReviewingBody> = typed.all_values("body").filter_map(ReviewingBody::parse).collect();
@@ -135,9 +141,9 @@ pub(super) async fn record_reviewer_agreements(
     .await
 }
 
-pub(super) async fn link_resolution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn link_resolution(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    run_bill_step(&ctx, &found, f, ("resolution", &["resolution"]), |uow, step| {
+    run_bill_step(&ctx, &found, form, ("resolution", &["resolution"]), |uow, step| {
         let old = uow.get(step.id)?;
         let all = bill::list_citable_resolutions(uow.tx, &old, uow.today)?;
         let chosen = all.iter().find(|one| step.typed.has_value("resolution", &one.id.to_string()));
@@ -162,26 +168,26 @@ pub(super) async fn pay_bill(ctx: RequestContext, Path(id): Path<String>, f: For
     .await
 }
 
-pub(super) async fn reverse_payment(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn reverse_payment(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    run_bill_step(&ctx, &found, f, ("take-back", &["reason", "day"]), |uow, step| {
+    run_bill_step(&ctx, &found, form, ("take-back", &["reason", "day"]), |uow, step| {
         Ok(bill::reverse_payment(uow, step.id, Day::parse(step.typed.value("day")), step.typed.value("reason"))??)
     })
     .await
 }
 
-pub(super) async fn withdraw_bill(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn withdraw_bill(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    run_bill_step(&ctx, &found, f, ("withdraw", &["reason"]), |uow, step| {
+    run_bill_step(&ctx, &found, form, ("withdraw", &["reason"]), |uow, step| {
         Ok(bill::withdraw(uow, step.id, step.typed.value("reason"))??)
     })
     .await
 }
 
-pub(super) async fn answer_query(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn answer_query(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    let papers = read_uploads(&ctx, &mut f).await?;
-    run_bill_step(&ctx, &found, f, ("answer", &["reason", "photos"]), move |uow, step| {
+    let papers = read_uploads(&ctx, &mut form).await?;
+    run_bill_step(&ctx, &found, form, ("answer", &["reason", "photos"]), move |uow, step| {
         let files = insert_upload_rows(uow, &papers)?;
         Ok(bill::answer_returned_bill(uow, step.id, step.typed.value("reason"), &files)??)
     })
@@ -192,10 +198,10 @@ pub(super) async fn answer_query(ctx: RequestContext, Path(id): Path<String>, mu
 pub(super) async fn record_accounting_agency_decision(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
-    run_bill_step(&ctx, &found, f, ("take", &["voucher", "reason"]), |uow, step| {
+    run_bill_step(&ctx, &found, form, ("take", &["voucher", "reason"]), |uow, step| {
         let old = uow.get(step.id)?;
         let (after, verb) = if step.typed.has_value("step", "back") {
             (old.return_from_accounting_agency(step.typed.value("reason"), step.by), AuditVerb::Object)

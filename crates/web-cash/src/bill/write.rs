@@ -30,7 +30,7 @@ use web::{FormState, Page, PageLayout, RequestContext, StoredPhoto, idempotent_w
 #[template(path = "cash/bill/form.html")]
 struct BillFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     about: String,
     back: String,
@@ -50,7 +50,7 @@ impl BillFormPage {
 
     /// Whether a rarely used field is shown: it has a value or an error.
     fn should_show_optional_field(&self, name: &str) -> bool {
-        !self.f.value(name).is_empty() || self.f.error_for(name).is_some()
+        !self.form.value(name).is_empty() || self.form.error_for(name).is_some()
     }
 }
 
@@ -74,9 +74,9 @@ fn parse_target_from_url(ctx: &RequestContext) -> Result<BillChargeTarget> {
 }
 
 /// Reads the form's photos and documents. Errors are attached to their fields.
-pub(crate) async fn read_uploads(ctx: &RequestContext, f: &mut FormState) -> Result<Vec<StoredPhoto>> {
-    let mut papers = save_photos(ctx, f, "photos", (0, BILL_ATTACHMENTS_MAX)).await?;
-    papers.extend(save_documents(ctx, f, "files", BILL_ATTACHMENTS_MAX).await?);
+pub(crate) async fn read_uploads(ctx: &RequestContext, form: &mut FormState) -> Result<Vec<StoredPhoto>> {
+    let mut papers = save_photos(ctx, form, "photos", (0, BILL_ATTACHMENTS_MAX)).await?;
+    papers.extend(save_documents(ctx, form, "files", BILL_ATTACHMENTS_MAX).await?);
     Ok(papers)
 }
 
@@ -84,8 +84,8 @@ pub(super) fn insert_upload_rows(uow: &mut UnitOfWork<'_, '_>, papers: &[StoredP
     papers.iter().map(|one| Ok(one.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?)).collect()
 }
 
-fn read_bill_form(f: &FormState) -> BillForm {
-    let text = |name: &str| f.value(name).to_owned();
+fn read_bill_form(form: &FormState) -> BillForm {
+    let text = |name: &str| form.value(name).to_owned();
     BillForm {
         purpose: text("purpose"),
         payee: text("payee"),
@@ -93,28 +93,28 @@ fn read_bill_form(f: &FormState) -> BillForm {
         payees: text("payees"),
         amount: text("amount"),
         whole: text("whole"),
-        day: Day::parse(f.value("day")),
+        day: Day::parse(form.value("day")),
         receipt: text("receipt"),
-        purse: Id::parse(f.value("purse")),
-        item: CashCategory::parse(f.value("item")),
+        purse: Id::parse(form.value("purse")),
+        item: CashCategory::parse(form.value("item")),
         line: text("line"),
         witness: text("witness"),
-        late: f.has_value("late", "1"),
-        another: f.has_value("another", "1"),
+        late: form.has_value("late", "1"),
+        another: form.has_value("another", "1"),
     }
 }
 
 /// An invoice that draws on two purses becomes two bills, each a part of its whole.
-fn split_between_purses(f: &mut FormState, w: &app::Locale) -> Vec<BillForm> {
-    let first = read_bill_form(f);
-    let is_split = ["second_purse", "second_amount"].iter().any(|name| !f.value(name).trim().is_empty());
+fn split_between_purses(form: &mut FormState, w: &app::Locale) -> Vec<BillForm> {
+    let first = read_bill_form(form);
+    let is_split = ["second_purse", "second_amount"].iter().any(|name| !form.value(name).trim().is_empty());
     let Some(all) = Fen::parse_positive_yuan(&first.amount).filter(|_| is_split) else { return vec![first] };
-    let purse = Id::parse(f.value("second_purse")).filter(|id| Some(*id) != first.purse);
+    let purse = Id::parse(form.value("second_purse")).filter(|id| Some(*id) != first.purse);
     if purse.is_none() {
-        f.add_error("second_purse", w.t("bill-second-purse-other"));
+        form.add_error("second_purse", w.t("bill-second-purse-other"));
     }
-    let Some(part) = Fen::parse_positive_yuan(f.value("second_amount")).filter(|part| *part < all) else {
-        f.add_error("second_amount", w.t1("bill-second-amount-below", "money", w.format_money(&all)));
+    let Some(part) = Fen::parse_positive_yuan(form.value("second_amount")).filter(|part| *part < all) else {
+        form.add_error("second_amount", w.t1("bill-second-amount-below", "money", w.format_money(&all)));
         return Vec::new();
     };
     let whole = if first.whole.trim().is_empty() { &first.amount } else { &first.whole };
@@ -129,7 +129,7 @@ async fn build_form_page(
     loaded: &CashbookWithPlace,
     about: BillChargeTarget,
     old: Option<&Bill>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<BillFormPage>> {
     let (w, book) = (ctx.locale(), loaded.book.id);
     let own = old.cloned();
@@ -173,7 +173,7 @@ async fn build_form_page(
         } else {
             [unchosen("bill-no-line")].into_iter().chain(lines).collect()
         },
-        f,
+        form,
     }))
 }
 
@@ -183,11 +183,11 @@ pub(super) async fn show_new_bill_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
-    let mut f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    let mut form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
     if let Some(like) = civic::id::BillId::parse(asked.value("like")) {
         let earlier = ctx.read_transaction(move |tx| Ok(tx.get(like)?)).await?;
         if earlier.cashbook == loaded.book.id && !earlier.says.personal {
-            f = f
+            form = form
                 .with_value("purpose", earlier.says.purpose)
                 .with_value("payee", earlier.says.payee)
                 .with_value("purse", earlier.says.purse.to_string())
@@ -198,7 +198,7 @@ pub(super) async fn show_new_bill_form(
         let book = loaded.book.clone();
         ctx.read_transaction(move |tx| crate::cashbook::refuse_project_outside_books(tx, &book, project)).await?;
     }
-    build_form_page(&ctx, &loaded, parse_bill_target(&asked)?, None, f).await?.render_ok()
+    build_form_page(&ctx, &loaded, parse_bill_target(&asked)?, None, form).await?.render_ok()
 }
 
 pub(super) async fn create_bill(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
@@ -227,10 +227,10 @@ pub(super) async fn create_bill(ctx: RequestContext, Path(id): Path<String>, mut
     build_form_page(&ctx, &loaded, about, None, f).await?.render_unprocessable()
 }
 
-fn prefill_form(f: FormState, bill: &Bill) -> FormState {
+fn prefill_form(form: FormState, bill: &Bill) -> FormState {
     let says = &bill.says;
     let on_paper = bill.witness.as_ref().filter(|one| one.account.is_none());
-    f.with_value("purpose", says.purpose.as_str())
+    form.with_value("purpose", says.purpose.as_str())
         .with_value(
             if says.personal { "person" } else { "payee" },
             if says.payees.is_empty() { says.payee.as_str() } else { "" },

@@ -34,8 +34,8 @@ const PROJECTS_OR_FACILITIES_LOADED_MAX: u32 = 200;
 /// The values of the `kind` field, one for each form.
 const MOVEMENT_FORM_KINDS: [&str; 4] = ["in", "tills", "purses", "refund"];
 
-fn parse_form_kind(f: &FormState) -> &'static str {
-    MOVEMENT_FORM_KINDS.into_iter().find(|kind| f.has_value("kind", kind)).unwrap_or("in")
+fn parse_form_kind(form: &FormState) -> &'static str {
+    MOVEMENT_FORM_KINDS.into_iter().find(|kind| form.has_value("kind", kind)).unwrap_or("in")
 }
 
 /// Encodes a fund's purpose (earmark) as a select option value. The fund need not exist yet.
@@ -72,10 +72,10 @@ fn list_fund_choices(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<FundWithTit
 fn find_or_create_fund(
     uow: &mut UnitOfWork<'_, '_>,
     book: &Cashbook,
-    f: &FormState,
+    form: &FormState,
     field: &'static str,
 ) -> Result<Purse> {
-    let (kind, subject) = f.value(field).split_once('.').unwrap_or((f.value(field), ""));
+    let (kind, subject) = form.value(field).split_once('.').unwrap_or((form.value(field), ""));
     let earmark = FundKind::parse(kind)
         .and_then(|kind| FundPurpose::from_kind(kind, ProjectId::parse(subject), FacilityId::parse(subject)));
     let earmark = earmark.ok_or(CashRefusal::Choose { field }).refuse()?;
@@ -102,8 +102,8 @@ fn find_or_create_fund(
     Ok(purse::get_or_create_fund(uow, book.id, earmark)?)
 }
 
-fn parse_account_field(f: &FormState, field: &'static str) -> Result<TillId> {
-    TillId::parse(f.value(field)).ok_or(CashRefusal::Choose { field }).refuse()
+fn parse_account_field(form: &FormState, field: &'static str) -> Result<TillId> {
+    TillId::parse(form.value(field)).ok_or(CashRefusal::Choose { field }).refuse()
 }
 
 fn build_fund_transfer_draft(
@@ -163,7 +163,7 @@ fn build_movement_draft(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook, f: &FormS
 #[template(path = "cash/cashbook/enter.html")]
 struct MovementFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     book: String,
     title: String,
@@ -180,9 +180,9 @@ struct MovementFormPage {
 async fn build_form_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Page<MovementFormPage>> {
-    let (book, w, kind) = (loaded.book.clone(), ctx.locale(), parse_form_kind(&f));
+    let (book, w, kind) = (loaded.book.clone(), ctx.locale(), parse_form_kind(&form));
     let (tills, all, balances) = ctx
         .read_transaction(move |tx| {
             Ok((
@@ -200,7 +200,7 @@ async fn build_form_page(
         _ => named.purse.earmark == FundPurpose::Own || balances.fund_balance(named.purse.id) > Fen::default(),
     };
     if let ("tills", Some((second, _))) = (kind, tills.get(1)) {
-        f = f.with_value("to", second.clone());
+        form = form.with_value("to", second.clone());
     }
     let (book, title) = (cashbook_href(loaded.book.id), |kind: &str| w.t(&format!("cash-enter-{kind}")));
     let link =
@@ -219,7 +219,7 @@ async fn build_form_page(
         tills,
         book,
         kind,
-        f,
+        form,
     }))
 }
 
@@ -230,19 +230,23 @@ pub(super) async fn show_movement_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
-    let f =
+    let form =
         FormState::empty(&ctx.app).with_value("kind", parse_form_kind(&asked)).with_value("day", ctx.today.to_string());
-    let f = asked.all_values("purse").fold(f, |f, purse| f.with_value("purse", purse));
+    let form = asked.all_values("purse").fold(form, |form, purse| form.with_value("purse", purse));
     let corrects = text::parse_count(asked.value("corrects"), u32::MAX).map(|number| number.to_string());
-    build_form_page(&ctx, &loaded, f.with_value("corrects", corrects.unwrap_or_default())).await?.render_ok()
+    build_form_page(&ctx, &loaded, form.with_value("corrects", corrects.unwrap_or_default())).await?.render_ok()
 }
 
-pub(super) async fn create_movement(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_movement(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let day: Option<Day> = f.parse_day("day", &ctx.locale());
-    let Some(day) = day else { return build_form_page(&ctx, &loaded, f).await?.render_unprocessable() };
-    let (book, typed) = (loaded.book.clone(), f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let day: Option<Day> = form.parse_day("day", &ctx.locale());
+    let Some(day) = day else { return build_form_page(&ctx, &loaded, form).await?.render_unprocessable() };
+    let (book, typed) = (loaded.book.clone(), form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let line = build_movement_draft(uow, &book, &typed)?;
         if let Some(reference) = &line.reference {
             law::check_reference_not_booked(&line, &movement::list_by_reference(uow.tx, book.id, reference)?)
@@ -255,6 +259,6 @@ pub(super) async fn create_movement(ctx: RequestContext, Path(id): Path<String>,
             .map_or_else(|| cashbook_href(book.id), |one| format!("{}?done=1", fund_movement_href(one.id))))
     })
     .await;
-    let fallback = if parse_form_kind(&f) == "purses" { "corrects" } else { "till" };
-    f.respond_or_redisplay_form(written, fallback, &ctx, |f| build_form_page(&ctx, &loaded, f)).await
+    let fallback = if parse_form_kind(&form) == "purses" { "corrects" } else { "till" };
+    form.respond_or_redisplay_form(written, fallback, &ctx, |form| build_form_page(&ctx, &loaded, form)).await
 }

@@ -30,7 +30,7 @@ struct TillView {
 #[template(path = "cash/cashbook/keep.html")]
 struct SettingsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     book: String,
     tills: Vec<TillView>,
@@ -47,7 +47,7 @@ struct SettingsPage {
 async fn build_settings_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
-    f: FormState,
+    form: FormState,
     done: bool,
 ) -> Result<Page<SettingsPage>> {
     let (book, today, w) = (loaded.book.clone(), ctx.today, ctx.locale());
@@ -76,7 +76,7 @@ async fn build_settings_page(
     let no_choice = (projects.len() > 1).then(|| (String::new(), w.t("field-choose")));
     Ok(Page(SettingsPage {
         // A submitted `reporter` value takes precedence over this default.
-        f: f.with_value("reporter", loaded.book.reporter.to_string()),
+        form: form.with_value("reporter", loaded.book.reporter.to_string()),
         name: loaded.name(&w),
         book: cashbook_href(loaded.book.id),
         tills: tills.iter().map(view).collect(),
@@ -106,37 +106,38 @@ type SettingsChangeFn = fn(&mut UnitOfWork<'_, '_>, &Cashbook, &FormState) -> Re
 pub(super) async fn apply_settings_change(
     ctx: RequestContext,
     id: &str,
-    f: FormState,
+    form: FormState,
     fallback: &str,
     change: SettingsChangeFn,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, id).await?;
-    let (id, typed) = (loaded.book.id, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, typed) = (loaded.book.id, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let book = uow.get(id)?;
         change(uow, &book, &typed)?;
         Ok(format!("{}/keep?done=1", cashbook_href(id)))
     })
     .await;
-    f.respond_or_redisplay_form(written, fallback, &ctx, |f| build_settings_page(&ctx, &loaded, f, false)).await
+    form.respond_or_redisplay_form(written, fallback, &ctx, |form| build_settings_page(&ctx, &loaded, form, false))
+        .await
 }
 
 /// Adds a bank account or a cash box.
-pub(super) async fn add_till(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_settings_change(ctx, &id, f, "name", |uow, book, f| {
-        let kind = CashOrBankKind::parse(f.value("kind")).ok_or(CashRefusal::Choose { field: "kind" }).refuse()?;
+pub(super) async fn add_till(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_settings_change(ctx, &id, form, "name", |uow, book, form| {
+        let kind = CashOrBankKind::parse(form.value("kind")).ok_or(CashRefusal::Choose { field: "kind" }).refuse()?;
         let others = till::list_by_book(uow.tx, book.id)?;
-        let made =
-            law::open_till((uow.new_id(), book.id), kind, (f.value("name"), f.value("digits")), &others).refuse()?;
+        let made = law::open_till((uow.new_id(), book.id), kind, (form.value("name"), form.value("digits")), &others)
+            .refuse()?;
         Ok(uow.insert(&made, AuditVerb::Create)?)
     })
     .await
 }
 
 /// Closes a cash or bank account that holds no money.
-pub(super) async fn close_till(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_settings_change(ctx, &id, f, "till", |uow, book, f| {
-        let (all, id) = (till::list_by_book(uow.tx, book.id)?, TillId::parse(f.value("till")));
+pub(super) async fn close_till(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_settings_change(ctx, &id, form, "till", |uow, book, form| {
+        let (all, id) = (till::list_by_book(uow.tx, book.id)?, TillId::parse(form.value("till")));
         let one = all.iter().find(|one| Some(one.id) == id).ok_or(CashRefusal::Foreign).refuse()?;
         let closed = one
             .close(balance::load_current_balances(uow.tx, book.id)?.account_balance(one.id), &all, uow.today)
@@ -147,9 +148,9 @@ pub(super) async fn close_till(ctx: RequestContext, Path(id): Path<String>, f: F
     .await
 }
 
-pub(super) async fn set_reporter(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_settings_change(ctx, &id, f, "reporter", |uow, book, f| {
-        let reporter = parse_reporter_field(uow.tx, book.village, uow.today, f)?;
+pub(super) async fn set_reporter(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_settings_change(ctx, &id, form, "reporter", |uow, book, form| {
+        let reporter = parse_reporter_field(uow.tx, book.village, uow.today, form)?;
         uow.update(&Cashbook { reporter, ..book.clone() }, AuditVerb::Change)?;
         Ok(())
     })

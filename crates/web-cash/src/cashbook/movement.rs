@@ -84,7 +84,7 @@ async fn load_authorised_movement(ctx: &RequestContext, id: &str) -> Result<(Mov
 #[template(path = "cash/cashbook/movement.html")]
 struct MovementPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     book: String,
     here: String,
@@ -123,7 +123,7 @@ fn build_movement_detail_rows(ctx: &RequestContext, found: &MovementData) -> Vec
     facts
 }
 
-fn build_movement_page(ctx: &RequestContext, found: &MovementData, f: FormState, done: bool) -> Page<MovementPage> {
+fn build_movement_page(ctx: &RequestContext, found: &MovementData, form: FormState, done: bool) -> Page<MovementPage> {
     let (w, MovementData { one, loaded, legend, .. }) = (ctx.locale(), found);
     let (book, keeps) =
         (cashbook_href(loaded.book.id), ctx.is_allowed(Action::KeepCash, &loaded.place_and_ancestor_ids()));
@@ -166,7 +166,7 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, f: FormState,
         book,
         links,
         done,
-        f,
+        form,
     })
 }
 
@@ -180,11 +180,11 @@ pub(super) async fn show_movement(ctx: RequestContext, Path(id): Path<String>, a
 pub(super) async fn reverse_movement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_movement(&ctx, &id).await?;
-    let (one, words) = (found.one.clone(), f.value("words").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (one, words) = (found.one.clone(), form.value("words").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         typed::check_reversible(&one, movement::find_reversal(uow.tx, one.id)?.is_some()).refuse()?;
         let words = validate_public_text_line(&words, DESCRIPTION_CHARS_MAX, "words").refuse()?;
         let last =
@@ -195,8 +195,8 @@ pub(super) async fn reverse_movement(
         Ok(format!("{}?done=1", fund_movement_href(one.id)))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "words", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "words", &ctx)? {
         Some(done) => Ok(done),
-        None => build_movement_page(&ctx, &found, f, false).render_unprocessable(),
+        None => build_movement_page(&ctx, &found, form, false).render_unprocessable(),
     }
 }

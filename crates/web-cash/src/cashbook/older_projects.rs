@@ -78,33 +78,33 @@ pub(crate) fn refuse_project_outside_books(tx: &mut Tx<'_>, book: &Cashbook, id:
 pub(super) async fn add_project_to_cashbook(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    apply_settings_change(ctx, &id, f, "project", |uow, book, f| {
-        let id = ProjectId::parse(f.value("project")).ok_or(CashRefusal::Choose { field: "project" }).refuse()?;
+    apply_settings_change(ctx, &id, form, "project", |uow, book, form| {
+        let id = ProjectId::parse(form.value("project")).ok_or(CashRefusal::Choose { field: "project" }).refuse()?;
         // The released form neither asks about the opening balance nor corrects.
-        let asks = f.has_value("asks", "apart");
+        let asks = form.has_value("asks", "apart");
         let listed =
             list_older_projects(uow.tx, book)?.into_iter().find(|one| one.id == id && (asks || !one.is_in_book));
         let (is_in_book, one) = (listed.ok_or(CashRefusal::TakenIn).refuse()?.is_in_book, uow.get(id)?);
         let had_begun = one.begun_on.is_some_and(|day| day <= book.opened_on);
-        let typed = if !had_begun && f.value("amount").trim().is_empty() { "0" } else { f.value("amount") };
+        let typed = if !had_begun && form.value("amount").trim().is_empty() { "0" } else { form.value("amount") };
         let refuse = |key| Error::invalid(key, Some("amount"));
         let spent = match Fen::parse_yuan(typed).ok_or_else(|| refuse("cash-open-amount-wrong"))? {
             sum if !had_begun && sum > Fen::default() => return Err(refuse("cash-take-in-not-begun")),
             sum if sum > one.budget.total_money() => return Err(refuse("cash-take-in-over-budget")),
             sum => sum,
         };
-        if asks && !matches!(f.value("apart"), "0" | "1") {
+        if asks && !matches!(form.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }
-        let advanced = match f.value("advanced").trim() {
+        let advanced = match form.value("advanced").trim() {
             "" => (!asks).then(Fen::default),
             typed => {
                 Some(Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("advanced")))?)
             }
         };
-        let input = cashbook::ProjectOpeningInput { spent, advanced, is_outside_opening: f.has_value("apart", "1") };
+        let input = cashbook::ProjectOpeningInput { spent, advanced, is_outside_opening: form.has_value("apart", "1") };
         cashbook::add_begun_project_to_book(uow, book, &one, input)?.map_err(|refusal| match refusal {
             CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => refuse("cash-take-in-used"),
             CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {

@@ -36,9 +36,14 @@ pub(super) fn list_eligible_reporters(tx: &mut Tx<'_>, village: PlaceId, today: 
 }
 
 /// The account selected in the form as reporter (bookkeeping clerk), if it is eligible.
-pub(super) fn parse_reporter_field(tx: &mut Tx<'_>, village: PlaceId, today: Day, f: &FormState) -> Result<AccountId> {
-    let fit = list_eligible_reporters(tx, village, today)?.iter().any(|(id, _)| id == f.value("reporter"));
-    AccountId::parse(f.value("reporter")).filter(|_| fit).ok_or(CashRefusal::Reporter).refuse()
+pub(super) fn parse_reporter_field(
+    tx: &mut Tx<'_>,
+    village: PlaceId,
+    today: Day,
+    form: &FormState,
+) -> Result<AccountId> {
+    let fit = list_eligible_reporters(tx, village, today)?.iter().any(|(id, _)| id == form.value("reporter"));
+    AccountId::parse(form.value("reporter")).filter(|_| fit).ok_or(CashRefusal::Reporter).refuse()
 }
 
 /// Loads the village with the code from the URL and its ancestors, and authorises the request. Also returns the user's
@@ -60,7 +65,7 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Pl
 #[template(path = "cash/cashbook/open.html")]
 struct OpenCashbookFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     /// The village's legal bodies (committee, collective) that have no cash book yet.
     bodies: Vec<(String, String)>,
@@ -71,7 +76,7 @@ async fn build_form_page(
     ctx: &RequestContext,
     own: &Place,
     line: &[Place],
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<OpenCashbookFormPage>> {
     let (id, today, w) = (own.id, ctx.today, ctx.locale());
     let (books, reporters) = ctx
@@ -82,7 +87,7 @@ async fn build_form_page(
     let bodies = bodies.map(|body| (body.as_str().to_owned(), name(*body))).collect();
     Ok(Page(OpenCashbookFormPage {
         layout: PageLayout::for_place(ctx, line),
-        f,
+        form,
         code: own.code.to_string(),
         bodies,
         reporters,
@@ -91,24 +96,28 @@ async fn build_form_page(
 
 pub(super) async fn show_open_cashbook_form(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     let (own, line, _) = load_authorised_village(&ctx, &code).await?;
-    let f = FormState::empty(&ctx.app).with_value("day", Month::from_day(ctx.today).first_day().to_string());
-    build_form_page(&ctx, &own, &line, f.with_value("reporter", ctx.account()?.to_string())).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("day", Month::from_day(ctx.today).first_day().to_string());
+    build_form_page(&ctx, &own, &line, form.with_value("reporter", ctx.account()?.to_string())).await?.render_ok()
 }
 
 /// Opens the cash book, and books the bank account's opening balance as the organisation's own money.
-pub(super) async fn open_cashbook(ctx: RequestContext, Path(code): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn open_cashbook(
+    ctx: RequestContext,
+    Path(code): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (own, line, post) = load_authorised_village(&ctx, &code).await?;
     let w = ctx.locale();
-    let (body, day) = (f.parse_enum::<LegalBody>("body", &w), f.parse_day("day", &w));
-    let amount = Fen::parse_yuan(f.value("amount"));
+    let (body, day) = (form.parse_enum::<LegalBody>("body", &w), form.parse_day("day", &w));
+    let amount = Fen::parse_yuan(form.value("amount"));
     if amount.is_none() {
-        f.add_error("amount", w.t("cash-open-amount-wrong"));
+        form.add_error("amount", w.t("cash-open-amount-wrong"));
     }
     let (Some(body), Some(day), Some(amount)) = (body, day, amount) else {
-        return build_form_page(&ctx, &own, &line, f).await?.render_unprocessable();
+        return build_form_page(&ctx, &own, &line, form).await?.render_unprocessable();
     };
-    let (village, typed) = (own.id, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (village, typed) = (own.id, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let reporter = parse_reporter_field(uow.tx, village, uow.today, &typed)?;
         // Limit how far back the book can start: every month since then must be closed in turn, so a typo in the year
         // could not be undone.
@@ -132,5 +141,5 @@ pub(super) async fn open_cashbook(ctx: RequestContext, Path(code): Path<String>,
         Ok(cashbook_href(book.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "name", &ctx, |f| build_form_page(&ctx, &own, &line, f)).await
+    form.respond_or_redisplay_form(written, "name", &ctx, |form| build_form_page(&ctx, &own, &line, form)).await
 }

@@ -43,7 +43,7 @@ pub(super) fn describe_status(book: &Cashbook, status: &ReconciliationStatus, w:
 async fn change_book(
     ctx: &RequestContext,
     id: &str,
-    f: FormState,
+    form: FormState,
     verb: AuditVerb,
     change: fn(&mut store::Tx<'_>, Cashbook, &FormState) -> Result<Cashbook>,
 ) -> Result<Response> {
@@ -52,38 +52,40 @@ async fn change_book(
     if ctx.is_allowed(Action::KeepCash, &loaded.place_and_ancestor_ids()) {
         return Err(Error::Forbidden);
     }
-    let (id, typed) = (loaded.book.id, f.clone());
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let (id, typed) = (loaded.book.id, form.clone());
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let old = uow.get(id)?;
         let changed = change(uow.tx, old, &typed)?;
         uow.update(&changed, verb)?;
         Ok(cashbook_href(id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "amount", ctx, |f| load_book_page(ctx, &loaded, Month::from_day(ctx.today), f))
-        .await
+    form.respond_or_redisplay_form(written, "amount", ctx, |form| {
+        load_book_page(ctx, &loaded, Month::from_day(ctx.today), form)
+    })
+    .await
 }
 
 pub(super) async fn confirm_as_second_person(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    change_book(&ctx, &id, f, AuditVerb::Confirm, |tx, book, f| {
-        if let Ok(last) = f.value("through").parse() {
+    change_book(&ctx, &id, form, AuditVerb::Confirm, |tx, book, form| {
+        if let Ok(last) = form.value("through").parse() {
             return store::cash::unchecked::confirm_through(tx, book, last)?
                 .ok_or_else(|| Error::invalid("sharing-changed", None));
         }
-        let is_same = book.drawn.is_some_and(|(sum, _)| f.has_value("drawn", &sum.to_string()));
+        let is_same = book.drawn.is_some_and(|(sum, _)| form.has_value("drawn", &sum.to_string()));
         if is_same { Ok(Cashbook { drawn: None, ..book }) } else { Err(Error::invalid("cash-drawn-changed", None)) }
     })
     .await
 }
 
-pub(super) async fn set_cash_limit(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    change_book(&ctx, &id, f, AuditVerb::Change, |_, book, f| {
+pub(super) async fn set_cash_limit(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    change_book(&ctx, &id, form, AuditVerb::Change, |_, book, form| {
         Ok(Cashbook {
-            cash_limit: Some(Fen::parse_yuan(f.value("amount")).ok_or(CashRefusal::Amount).refuse()?),
+            cash_limit: Some(Fen::parse_yuan(form.value("amount")).ok_or(CashRefusal::Amount).refuse()?),
             ..book
         })
     })

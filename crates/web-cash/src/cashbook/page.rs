@@ -131,7 +131,7 @@ type BalanceRow = (String, Vec<String>);
 #[derive(Template)]
 #[template(path = "cash/cashbook/book.html")]
 pub(super) struct CashbookPage {
-    f: FormState,
+    form: FormState,
     year: String,
     status: String,
     has_warning: bool,
@@ -263,7 +263,7 @@ fn build_book_page(
     loaded: &CashbookWithPlace,
     month: Month,
     read: &MonthData,
-    f: FormState,
+    form: FormState,
 ) -> CashbookPage {
     let (w, today, book) = (ctx.locale(), ctx.today, cashbook_href(loaded.book.id));
     let (current, balances) = (month == Month::from_day(today), &read.balances);
@@ -309,7 +309,7 @@ fn build_book_page(
     let could = |action| ctx.is_allowed(action, &loaded.place_and_ancestor_ids());
     let is_second_person = could(Action::CheckAccount) && !could(Action::KeepCash);
     CashbookPage {
-        f,
+        form,
         year: describe_year(&read.year, month, &w),
         status: super::oversight::describe_status(&loaded.book, &read.status, &w, today),
         older_projects: read
@@ -382,11 +382,11 @@ pub(super) async fn load_book_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
     month: Month,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<CashbookPage>> {
     let (book, is_current) = (loaded.book.clone(), month == Month::from_day(ctx.today));
     let found = ctx.read_pipelined(move |tx| load_month_data(tx, &book, month, is_current)).await?;
-    let mut page = build_book_page(ctx, loaded, month, &found, f);
+    let mut page = build_book_page(ctx, loaded, month, &found, form);
     page.layout = page.layout.with_money_entries(Some(loaded.book.id)).await?;
     Ok(Page(page))
 }

@@ -127,11 +127,11 @@ fn render_preview(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
     plan: VoucherImportPlan,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     if !plan.faults.is_empty() {
-        return build_import_pages(loaded, &w).show_errors(ctx, f, plan.faults);
+        return build_import_pages(loaded, &w).show_errors(ctx, form, plan.faults);
     }
     let mut summary = vec![if plan.taken.is_empty() {
         w.t("ledger-import-same")
@@ -156,25 +156,29 @@ fn render_preview(
     };
     let sections = vec![(w.t("export-bills"), plan.taken.iter().map(line).collect())];
     let confirm = if plan.taken.is_empty() { Vec::new() } else { vec![("take".to_owned(), plan.confirmation_value())] };
-    build_import_pages(loaded, &w).show_report(ctx, f, summary, sections, confirm)
+    build_import_pages(loaded, &w).show_report(ctx, form, summary, sections, confirm)
 }
 
 /// Responds with the preview, or imports if the form confirms a preview.
-pub(super) async fn submit_import(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_import(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut f, BILL_COLUMNS).await?);
+    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, BILL_COLUMNS).await?);
     let table =
         match web::parts::import_upload::parse_upload(&ctx, text, BILL_COLUMNS, |table, _| Ok(table.clone())).await? {
-            Ok(_) if f.has_value("back", "1") => return build_import_pages(&loaded, &w).show_form(&ctx, f),
+            Ok(_) if form.has_value("back", "1") => return build_import_pages(&loaded, &w).show_form(&ctx, form),
             Ok(table) => table,
-            Err(faults) => return build_import_pages(&loaded, &w).show_errors(&ctx, f, faults),
+            Err(faults) => return build_import_pages(&loaded, &w).show_errors(&ctx, form, faults),
         };
-    let (sender, book, take) = (ctx.clone(), loaded.book.id, f.value("take").to_owned());
+    let (sender, book, take) = (ctx.clone(), loaded.book.id, form.value("take").to_owned());
     let answer = if take.is_empty() {
         let plan = ctx.read_transaction(move |tx| VoucherImportPlan::from_table(tx, &sender, book, &table)).await;
-        plan.and_then(|plan| render_preview(&ctx, &loaded, plan, f.clone()))
+        plan.and_then(|plan| render_preview(&ctx, &loaded, plan, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &f, move |uow| {
+        idempotent_write(&ctx, post, &form, move |uow| {
             let plan = VoucherImportPlan::from_table(uow.tx, &sender, book, &table)?;
             if plan.confirmation_value() != take || !plan.faults.is_empty() {
                 return Err(Error::refused(&RowError::new(0, 0, "ledger-import-changed", "")));
@@ -186,5 +190,5 @@ pub(super) async fn submit_import(ctx: RequestContext, Path(id): Path<String>, m
         })
         .await
     };
-    super::respond_or_show_errors(answer, build_import_pages(&loaded, &w), &ctx, f)
+    super::respond_or_show_errors(answer, build_import_pages(&loaded, &w), &ctx, form)
 }

@@ -94,9 +94,9 @@ impl JournalImport {
         Ok((plan, labels))
     }
 
-    fn apply_import(&self, uow: &mut UnitOfWork<'_, '_>, f: &FormState) -> Result<String> {
+    fn apply_import(&self, uow: &mut UnitOfWork<'_, '_>, form: &FormState) -> Result<String> {
         let (plan, _) = self.build_plan(uow.tx)?;
-        let previewed = confirmation_fields(&plan).iter().all(|(name, value)| f.value(name) == value.as_str());
+        let previewed = confirmation_fields(&plan).iter().all(|(name, value)| form.value(name) == value.as_str());
         if !previewed || plan.new.is_empty() || !plan.faults.is_empty() || !plan.refusals.is_empty() {
             return Err(Error::refused(&RowError::new(0, 0, "ledger-import-changed", "")));
         }
@@ -143,7 +143,7 @@ fn render_preview(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
     (plan, labels): &(JournalImportPlan, CashbookExportLabels),
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     let mut faults = describe_row_errors(&w, &plan.faults, &ctx.today);
@@ -157,7 +157,7 @@ fn render_preview(
         faults.extend(group.first().map(|(_, text)| w.t2("ledger-rows", "rows", &rows, "text", text)));
     }
     if !faults.is_empty() {
-        return build_import_pages(loaded, &w).show_errors(ctx, f, faults);
+        return build_import_pages(loaded, &w).show_errors(ctx, form, faults);
     }
     let mut summary = vec![if plan.new.is_empty() {
         w.t("ledger-import-same")
@@ -173,34 +173,38 @@ fn render_preview(
         plan.new.iter().map(|(row, voucher)| build_preview_row(*row, voucher, labels)).collect(),
     )];
     let confirm = if plan.new.is_empty() { Vec::new() } else { confirmation_fields(plan).into_iter().collect() };
-    build_import_pages(loaded, &w).show_report(ctx, f, summary, sections, confirm)
+    build_import_pages(loaded, &w).show_report(ctx, form, summary, sections, confirm)
 }
 
 /// Responds with the preview, or imports if the form confirms a preview.
-pub(super) async fn submit_import(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_import(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut f, JOURNAL_COLUMNS).await?);
+    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, JOURNAL_COLUMNS).await?);
     let read = web::parts::import_upload::parse_upload(&ctx, text, JOURNAL_COLUMNS, |table, words| {
         Ok((law::read_rows(table, words)?, table.header.columns.iter().map(|at| at.map_or(0, |at| at + 1)).collect()))
     });
     let (mut rows, columns) = match read.await? {
-        Ok(_) if f.has_value("back", "1") => return build_import_pages(&loaded, &w).show_form(&ctx, f),
+        Ok(_) if form.has_value("back", "1") => return build_import_pages(&loaded, &w).show_form(&ctx, form),
         Ok(read) => read,
-        Err(faults) => return build_import_pages(&loaded, &w).show_errors(&ctx, f, faults),
+        Err(faults) => return build_import_pages(&loaded, &w).show_errors(&ctx, form, faults),
     };
     // If the user rewrote a row's description after the moderation check flagged it, use the form's text instead of
     // the spreadsheet's.
     for row in &mut rows {
-        if let Some(sent) = f.all_values(&format!("words-{}", row.row)).next() {
+        if let Some(sent) = form.all_values(&format!("words-{}", row.row)).next() {
             row.words = Some(sent.to_owned());
         }
     }
-    let (import, sent) = (JournalImport { ctx: ctx.clone(), book: loaded.book.id, rows, columns }, f.clone());
-    let answer = if f.value("take").is_empty() {
+    let (import, sent) = (JournalImport { ctx: ctx.clone(), book: loaded.book.id, rows, columns }, form.clone());
+    let answer = if form.value("take").is_empty() {
         let planned = ctx.read_transaction(move |tx| import.build_plan(tx)).await;
         planned.and_then(|planned| render_preview(&ctx, &loaded, &planned, sent))
     } else {
-        idempotent_write(&ctx, post, &f, move |uow| import.apply_import(uow, &sent)).await
+        idempotent_write(&ctx, post, &form, move |uow| import.apply_import(uow, &sent)).await
     };
-    super::respond_or_show_errors(answer, build_import_pages(&loaded, &w), &ctx, f)
+    super::respond_or_show_errors(answer, build_import_pages(&loaded, &w), &ctx, form)
 }

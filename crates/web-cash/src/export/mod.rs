@@ -54,11 +54,13 @@ fn respond_or_show_errors(
     answer: Result<Response>,
     entrance: ImportPageConfig<'_>,
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    let mut refused = f.clone();
+    let mut refused = form.clone();
     match refused.catch_refusal_as_field_error(answer, "table", ctx)? {
         Some(done) => Ok(done),
-        None => entrance.show_errors(ctx, f, refused.errors().iter().map(|(_, sentence)| sentence.clone()).collect()),
+        None => {
+            entrance.show_errors(ctx, form, refused.errors().iter().map(|(_, sentence)| sentence.clone()).collect())
+        }
     }
 }

@@ -37,14 +37,14 @@ struct ExportTableView {
 #[template(path = "cash/export/files.html")]
 struct ExportFilesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     book: (String, String),
     action: String,
     tables: Vec<ExportTableView>,
     links: Vec<(String, String)>,
 }
 
-fn build_files_page(ctx: &RequestContext, loaded: &CashbookWithPlace, f: FormState) -> Page<ExportFilesPage> {
+fn build_files_page(ctx: &RequestContext, loaded: &CashbookWithPlace, form: FormState) -> Page<ExportFilesPage> {
     let (w, book, path) =
         (ctx.locale(), app::cash::names::cashbook_href(loaded.book.id), loaded.place_and_ancestor_ids());
     let link = |action: Action, href: String, key: &str| ctx.is_allowed(action, &path).then(|| (href, w.t(key)));
@@ -72,7 +72,7 @@ fn build_files_page(ctx: &RequestContext, loaded: &CashbookWithPlace, f: FormSta
     ];
     Page(ExportFilesPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         action: super::export_files_url(loaded.book.id),
         tables: EXPORT_TABLES.iter().map(view).collect(),
         links: links.into_iter().flatten().collect(),
@@ -131,23 +131,23 @@ async fn export_table(
 pub(super) async fn show_or_download_exports(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
-    let mut f = params::with_default_period(&ctx, f);
-    let table = f.value("table").to_owned();
+    let mut form = params::with_default_period(&ctx, form);
+    let table = form.value("table").to_owned();
     if table.is_empty() {
-        return build_files_page(&ctx, &loaded, f).render_ok();
+        return build_files_page(&ctx, &loaded, form).render_ok();
     }
-    let period = params::parse_period(&ctx, &mut f);
-    let price = if table == "drafts" { params::parse_workday_price(&ctx, &mut f) } else { None };
-    if let Some(period) = period.filter(|_| f.is_valid()) {
+    let period = params::parse_period(&ctx, &mut form);
+    let price = if table == "drafts" { params::parse_workday_price(&ctx, &mut form) } else { None };
+    if let Some(period) = period.filter(|_| form.is_valid()) {
         let made = export_table(&ctx, &loaded, &table, period, price).await;
-        if let Some(made) = f.catch_refusal_as_field_error(made, "until", &ctx)? {
+        if let Some(made) = form.catch_refusal_as_field_error(made, "until", &ctx)? {
             return Ok(made);
         }
     }
-    build_files_page(&ctx, &loaded, f).render_unprocessable()
+    build_files_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 /// Returns the locale in which the table was exported: English if its header is all ASCII.
@@ -218,14 +218,14 @@ fn list_wrong_totals(table: &Table, kind: &ExportTable, w: &Locale) -> Vec<Strin
 pub(super) async fn compare_upload(
     ctx: RequestContext,
     Path(path): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, kind) = load_book_and_table(&ctx, &path).await?;
-    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut f, kind.columns).await?);
+    let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, kind.columns).await?);
     let table =
         match web::parts::import_upload::parse_upload(&ctx, text, kind.columns, |table, _| Ok(table.clone())).await? {
             Ok(table) => table,
-            Err(faults) => return build_compare_form(&loaded, kind, &w).show_errors(&ctx, f, faults),
+            Err(faults) => return build_compare_form(&loaded, kind, &w).show_errors(&ctx, form, faults),
         };
     let (book, words, period) =
         (loaded.book.id, detect_locale(&table, &w), detect_period(&table, kind.when, ctx.today));
@@ -259,7 +259,7 @@ pub(super) async fn compare_upload(
         } else {
             w.t2("compare-other", "same", same, "n", differences)
         };
-        build_compare_form(&loaded, kind, &w).show_report(&ctx, f.clone(), vec![summary], sections, Vec::new())
+        build_compare_form(&loaded, kind, &w).show_report(&ctx, form.clone(), vec![summary], sections, Vec::new())
     });
-    super::respond_or_show_errors(answer, build_compare_form(&loaded, kind, &w), &ctx, f)
+    super::respond_or_show_errors(answer, build_compare_form(&loaded, kind, &w), &ctx, form)
 }

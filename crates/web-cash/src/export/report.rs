@@ -24,7 +24,7 @@ const REPORT_ROWS_MAX: u32 = 5000;
 #[template(path = "cash/export/reports.html")]
 struct ReportsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     at: String,
     /// Summary sentences of each report; empty while a field has an error.
     awards: Vec<String>,
@@ -133,29 +133,31 @@ fn describe_labour_and_goods_valuation(
 }
 
 /// Shows the totals of both reports, or sends one report as a file.
-pub(super) async fn show_or_download_reports(ctx: RequestContext, f: FormState) -> Result<Response> {
-    let (line, ()) = read_at_requested_place(&ctx, &f, |_, _, _| Ok(())).await?;
+pub(super) async fn show_or_download_reports(ctx: RequestContext, form: FormState) -> Result<Response> {
+    let (line, ()) = read_at_requested_place(&ctx, &form, |_, _, _| Ok(())).await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
-    let (w, mut f) = (ctx.locale(), params::with_default_period(&ctx, f));
-    let (period, price) = (params::parse_period(&ctx, &mut f), params::parse_workday_price(&ctx, &mut f));
+    let (w, mut form) = (ctx.locale(), params::with_default_period(&ctx, form));
+    let (period, price) = (params::parse_period(&ctx, &mut form), params::parse_workday_price(&ctx, &mut form));
     let (mut awards, mut sources) = (Vec::new(), Vec::new());
-    if let (Some(period), Some(own), true) = (period, line.first(), f.is_valid()) {
+    if let (Some(period), Some(own), true) = (period, line.first(), form.is_valid()) {
         let (mut posted, mut settled) = load_report_rows(&ctx, own.id, period).await?;
         let titles =
             |key: &str| vec![w.join_list(&[&own.name, &w.t(key)]), app::cash::export::format_period(period, &w)];
-        let (file, name) =
-            (ExportFormat::from_query(&f).unwrap_or(ExportFormat::Workbook), format!("{}-{}", own.code, period.until));
+        let (file, name) = (
+            ExportFormat::from_query(&form).unwrap_or(ExportFormat::Workbook),
+            format!("{}-{}", own.code, period.until),
+        );
         if truncate_to_page(&mut posted, REPORT_ROWS_MAX) || truncate_to_page(&mut settled, REPORT_ROWS_MAX) {
-            f.add_refusal_error(&PeriodRefusal::TooMany { max: REPORT_ROWS_MAX }, "until", &w, &ctx.today);
-        } else if f.has_value("table", "awards") {
+            form.add_refusal_error(&PeriodRefusal::TooMany { max: REPORT_ROWS_MAX }, "until", &w, &ctx.today);
+        } else if form.has_value("table", "awards") {
             return export_sheets_with_formulas(
                 file,
                 &format!("awards-{name}"),
                 vec![build_award_grid(&posted, titles("report-awards"), &w)],
             )
             .await;
-        } else if f.has_value("table", "sources") {
+        } else if form.has_value("table", "sources") {
             let titles = [
                 titles("report-sources"),
                 describe_labour_and_goods_valuation(&settled, price.as_ref(), &w),
@@ -183,9 +185,9 @@ pub(super) async fn show_or_download_reports(ctx: RequestContext, f: FormState) 
             sources.extend(describe_labour_and_goods_valuation(&settled, price.as_ref(), &w));
         }
     }
-    let (ok, at) = (f.is_valid(), line.first().map(|place| place.code.to_string()).unwrap_or_default());
+    let (ok, at) = (form.is_valid(), line.first().map(|place| place.code.to_string()).unwrap_or_default());
     let may_audit = ctx.is_allowed(Action::ReadRecord, &path);
-    let page = Page(ReportsPage { layout: PageLayout::for_place(&ctx, &line), f, at, awards, sources, may_audit });
+    let page = Page(ReportsPage { layout: PageLayout::for_place(&ctx, &line), form, at, awards, sources, may_audit });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }
 

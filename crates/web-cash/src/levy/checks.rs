@@ -35,9 +35,9 @@ struct ReceiptChecksPage {
 async fn build_checks_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ReceiptChecksPage>> {
-    let (w, id, typed) = (ctx.locale(), loaded.levy.id, f.value("q").trim().to_owned());
+    let (w, id, typed) = (ctx.locale(), loaded.levy.id, form.value("q").trim().to_owned());
     let searched = !typed.is_empty();
     let mut rows = ctx
         .read_transaction(move |tx| {
@@ -61,8 +61,8 @@ async fn build_checks_page(
     Ok(Page(ReceiptChecksPage {
         layout,
         frame,
-        saved: f.has_value("saved", "1"),
-        forms: MultiFormState::new(ctx, f),
+        saved: form.has_value("saved", "1"),
+        forms: MultiFormState::new(ctx, form),
         searched,
         rows,
         more,
@@ -74,19 +74,19 @@ pub(super) async fn show_receipt_checks(
     Path(id): Path<String>,
     asked: FormState,
 ) -> Result<Response> {
-    let f = FormState::default().with_value("q", asked.value("q")).with_value("saved", asked.value("saved"));
-    build_checks_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, f).await?.render_ok()
+    let form = FormState::default().with_value("q", asked.value("q")).with_value("saved", asked.value("saved"));
+    build_checks_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, form).await?.render_ok()
 }
 
 /// Confirms the receipt whose id is in the form field `confirm`, or voids the receipt whose id is in `step`.
 pub(super) async fn confirm_or_void_receipt(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
-    let (id, typed) = (loaded.levy.id, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, typed) = (loaded.levy.id, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let confirmed = ReceiptId::parse(typed.value("confirm"));
         let named =
             confirmed.or_else(|| ReceiptId::parse(typed.value("step"))).map(|id| uow.tx.find(id)).transpose()?;
@@ -99,7 +99,7 @@ pub(super) async fn confirm_or_void_receipt(
         Ok(format!("/levies/{id}/checks?saved=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_checks_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_checks_page(&ctx, &loaded, form)).await
 }
 
 /// Serves the photo of an official receipt. It is private because it names the payer.

@@ -162,7 +162,7 @@ async fn build_household_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
     household: HouseholdId,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<HouseholdPage>> {
     let (w, today, one, own) = (ctx.locale(), ctx.today, &loaded.levy, loaded.clone());
     let collects = one.state == LevyState::Collecting && !loaded.is_overturned;
@@ -214,7 +214,7 @@ async fn build_household_page(
     let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(HouseholdPage {
         name: names.into_iter().find(|(id, _)| *id == household).map(|(_, name)| name).unwrap_or_default(),
-        saved: f.has_value("saved", "1"),
+        saved: form.has_value("saved", "1"),
         standing: papers.status_view(&w, loaded, today),
         people: papers.due.heads.iter().zip(&papers.people).filter(|_| one.is_in_progress()).map(person).collect(),
         tills: tills
@@ -225,7 +225,7 @@ async fn build_household_page(
         meetings: std::iter::once((String::new(), w.t("field-choose")))
             .chain(meetings.into_iter().map(meeting))
             .collect(),
-        forms: MultiFormState::new(ctx, f),
+        forms: MultiFormState::new(ctx, form),
         codes,
         layout,
         frame,
@@ -238,17 +238,17 @@ pub(super) async fn show_household(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_levy(&ctx, &id).await?;
-    let f = FormState::default().with_value("saved", asked.value("saved"));
-    build_household_page(&ctx, &loaded, HouseholdId::parse(&household).ok_or(Error::NotFound)?, f).await?.render_ok()
+    let form = FormState::default().with_value("saved", asked.value("saved"));
+    build_household_page(&ctx, &loaded, HouseholdId::parse(&household).ok_or(Error::NotFound)?, form).await?.render_ok()
 }
 
 /// Reads a person's labourer flag and exemption from the form. A person whom the form did not show keeps the old
 /// values. The "labourer" checkbox is read only if the levy is a draft (`draft`).
-fn read_labourer_and_exemption(f: &FormState, head: HouseholdMember, draft: bool) -> HouseholdMember {
+fn read_labourer_and_exemption(form: &FormState, head: HouseholdMember, draft: bool) -> HouseholdMember {
     let (id, field) = (head.resident.to_string(), format!("code-{}", head.resident));
-    match f.all_values(&field).next() {
+    match form.all_values(&field).next() {
         Some(code) => HouseholdMember {
-            labourer: if draft { f.all_values("labourer").any(|one| one == id) } else { head.labourer },
+            labourer: if draft { form.all_values("labourer").any(|one| one == id) } else { head.labourer },
             exemption: LevyExemptionCode::parse(code),
             ..head
         },
@@ -261,31 +261,31 @@ fn read_labourer_and_exemption(f: &FormState, head: HouseholdMember, draft: bool
 fn void_receipt_or_decide_relief(
     uow: &mut UnitOfWork<'_, '_>,
     (id, household): (LevyId, HouseholdId),
-    f: &FormState,
+    form: &FormState,
 ) -> Result<()> {
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
     let papers = HouseholdLevyData::load(uow.tx, &loaded.levy, household)?;
-    if let Some(one) = papers.receipts.iter().find(|one| f.has_value("step", &one.id.to_string())) {
+    if let Some(one) = papers.receipts.iter().find(|one| form.has_value("step", &one.id.to_string())) {
         // Only the supervision committee may void a confirmed receipt.
         if one.state != ReceiptState::Entered {
             return Err(Error::refused(&LevyRefusal::Settled));
         }
-        return operations::void_receipt(uow, one, f.value("reason"));
+        return operations::void_receipt(uow, one, form.value("reason"));
     }
     let one = papers
         .reliefs
         .iter()
-        .find(|one| f.has_value("step", &one.id.to_string()))
+        .find(|one| form.has_value("step", &one.id.to_string()))
         .ok_or(LevyRefusal::Settled)
         .refuse()?;
-    if f.has_value("verdict", "withdrawn") {
+    if form.has_value("verdict", "withdrawn") {
         return Ok(uow.update(&one.withdraw().refuse()?, AuditVerb::Cancel).map(drop)?);
     }
-    let meeting = MeetingId::parse(f.value("meeting")).map(|id| uow.tx.find(id)).transpose()?.flatten();
+    let meeting = MeetingId::parse(form.value("meeting")).map(|id| uow.tx.find(id)).transpose()?.flatten();
     let meeting = meeting.ok_or(LevyRefusal::Meeting).refuse()?;
     let known = (&loaded.levy, &papers.due, law::sum_receipts(&papers.receipts));
     let decided = one
-        .record_decision(known, (&meeting, &loaded.place_and_ancestor_ids()), f.has_value("verdict", "granted"))
+        .record_decision(known, (&meeting, &loaded.place_and_ancestor_ids()), form.has_value("verdict", "granted"))
         .refuse()?;
     operations::save_relief_decision(uow, &loaded.levy, decided)
 }
@@ -293,23 +293,23 @@ fn void_receipt_or_decide_relief(
 pub(super) async fn update_household(
     ctx: RequestContext,
     Path((id, household)): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let ((loaded, post), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
     let (id, household) = (loaded.levy.id, HouseholdId::parse(&household).ok_or(Error::NotFound)?);
     let (rules, step, to) =
-        (ctx.app.rules(ctx.county.id).await?, f.value("step").to_owned(), format!("{}?saved=1", ctx.path));
-    let on = if matches!(step.as_str(), "money" | "labour") { f.parse_day("day", &w) } else { None };
-    let kind = if step == "relief" { f.parse_enum::<LevyReliefKind>("kind", &w) } else { None };
-    let till = TillId::parse(f.value("till")).filter(|_| step == "money");
+        (ctx.app.rules(ctx.county.id).await?, form.value("step").to_owned(), format!("{}?saved=1", ctx.path));
+    let on = if matches!(step.as_str(), "money" | "labour") { form.parse_day("day", &w) } else { None };
+    let kind = if step == "relief" { form.parse_enum::<LevyReliefKind>("kind", &w) } else { None };
+    let till = TillId::parse(form.value("till")).filter(|_| step == "money");
     if step == "money" && till.is_none() {
-        f.add_error("till", w.t("field-choose"));
+        form.add_error("till", w.t("field-choose"));
     }
-    let photo = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.into_iter().next();
-    if !f.is_valid() {
-        return build_household_page(&ctx, &loaded, household, f).await?.render_unprocessable();
+    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.into_iter().next();
+    if !form.is_valid() {
+        return build_household_page(&ctx, &loaded, household, form).await?.render_unprocessable();
     }
-    let (typed, draft) = (f.clone(), loaded.levy.state == LevyState::Draft);
+    let (typed, draft) = (form.clone(), loaded.levy.state == LevyState::Draft);
     let written = if step == "marks" {
         // Saving the same flags again changes nothing, so this form needs no idempotency key.
         ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
@@ -320,7 +320,7 @@ pub(super) async fn update_household(
         })
         .await
     } else {
-        idempotent_write(&ctx, post, &f, move |uow| {
+        idempotent_write(&ctx, post, &form, move |uow| {
             let wanted = photo.as_ref().filter(|_| on.is_some() || kind.is_some());
             let photo =
                 wanted.map(|one| one.insert_row(uow.tx, FileKind::Scan, uow.now, &mut *uow.chance)).transpose()?;
@@ -340,5 +340,6 @@ pub(super) async fn update_household(
         })
         .await
     };
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_household_page(&ctx, &loaded, household, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_household_page(&ctx, &loaded, household, form))
+        .await
 }

@@ -64,9 +64,9 @@ struct PaginationView {
 }
 
 /// Keeps only the `rows` on the page whose number is in the form field `page`.
-fn paginate<T>(ctx: &RequestContext, rows: &mut Vec<T>, f: &FormState) -> PaginationView {
+fn paginate<T>(ctx: &RequestContext, rows: &mut Vec<T>, form: &FormState) -> PaginationView {
     let pages = rows.len().div_ceil(HOUSEHOLDS_PER_PAGE).max(1);
-    let page = f.value("page").parse::<usize>().unwrap_or(1).clamp(1, pages);
+    let page = form.value("page").parse::<usize>().unwrap_or(1).clamp(1, pages);
     *rows = rows.drain(..).skip((page - 1) * HOUSEHOLDS_PER_PAGE).take(HOUSEHOLDS_PER_PAGE).collect();
     let href = |page: usize| format!("{}?page={page}", ctx.path);
     let of = ctx.locale().t2("pile-page-of", "n", page, "all", pages);
@@ -79,8 +79,8 @@ fn paginate<T>(ctx: &RequestContext, rows: &mut Vec<T>, f: &FormState) -> Pagina
 }
 
 /// Returns the URL of the current page with the "saved" flag.
-fn build_url_with_saved_flag(ctx: &RequestContext, f: &FormState) -> String {
-    format!("{}?page={}&saved=1", ctx.path, f.value("page").parse::<u16>().unwrap_or(1))
+fn build_url_with_saved_flag(ctx: &RequestContext, form: &FormState) -> String {
+    format!("{}?page={}&saved=1", ctx.path, form.value("page").parse::<u16>().unwrap_or(1))
 }
 
 struct HouseholdAdultsView {
@@ -95,7 +95,7 @@ struct HouseholdAdultsView {
 struct LabourersPage {
     layout: PageLayout,
     frame: LevyPageHeader,
-    f: FormState,
+    form: FormState,
     ages: String,
     count: String,
     homes: Vec<HouseholdAdultsView>,
@@ -105,7 +105,7 @@ struct LabourersPage {
 async fn build_labourers_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<LabourersPage>> {
     let (w, at, today) = (ctx.locale(), loaded.levy.place, ctx.today);
     let people =
@@ -113,7 +113,7 @@ async fn build_labourers_page(
     let grown: BTreeMap<_, _> =
         people.into_iter().filter(|one| one.adult_from <= today).map(|one| (one.resident, one.name)).collect();
     let mut rows = load_dues_with_household_names(ctx, loaded.levy.id).await?;
-    let paging = paginate(ctx, &mut rows, &f);
+    let paging = paginate(ctx, &mut rows, &form);
     ctx.set_access_log_subjects(rows.iter().map(|(due, _)| due.household.uuid()));
     let terms = ctx
         .app
@@ -125,7 +125,7 @@ async fn build_labourers_page(
         .unwrap_or_default();
     let person = |head: &HouseholdMember| {
         let id = head.resident.to_string();
-        let on = if f.is_valid() { head.labourer } else { f.all_values("labourer").any(|ticked| ticked == id) };
+        let on = if form.is_valid() { head.labourer } else { form.all_values("labourer").any(|ticked| ticked == id) };
         Some((id, grown.get(&head.resident)?.clone()?, on))
     };
     let home = |(due, name): (HouseholdLevyDue, String)| HouseholdAdultsView {
@@ -139,7 +139,7 @@ async fn build_labourers_page(
         count: w.t1("levy-labourers-count", "n", loaded.levy.sums.labourers),
         homes,
         paging,
-        f,
+        form,
         layout,
         frame,
     }))
@@ -154,10 +154,10 @@ pub(super) async fn show_labourers(ctx: RequestContext, Path(id): Path<String>, 
 }
 
 /// Marks the labourers of the households on one page.
-pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
     let (id, rules, typed, to) =
-        (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, f.clone(), build_url_with_saved_flag(&ctx, &f));
+        (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, form.clone(), build_url_with_saved_flag(&ctx, &form));
     let written = ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
         uow.get(id)?.check_state(&[LevyState::Draft]).refuse()?;
         let shown: Vec<HouseholdId> = typed.all_values("household").filter_map(HouseholdId::parse).collect();
@@ -171,7 +171,7 @@ pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, 
         })?;
         Ok(redirect_see_other(&to))
     });
-    f.respond_or_redisplay_form(written.await, "step", &ctx, |f| build_labourers_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written.await, "step", &ctx, |form| build_labourers_page(&ctx, &loaded, form)).await
 }
 
 struct HouseholdRowView {
@@ -187,7 +187,7 @@ struct HouseholdRowView {
 struct HouseholdsPage {
     layout: PageLayout,
     frame: LevyPageHeader,
-    f: FormState,
+    form: FormState,
     signing: bool,
     count: String,
     rows: Vec<HouseholdRowView>,
@@ -200,7 +200,7 @@ struct HouseholdsPage {
 async fn build_households_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<HouseholdsPage>> {
     let (w, signing, today) = (ctx.locale(), loaded.levy.state == LevyState::Posted, ctx.today);
     let keeps = ctx.is_allowed(Action::KeepLevy, &loaded.place_and_ancestor_ids());
@@ -223,7 +223,7 @@ async fn build_households_page(
             ("other", other.into()),
         ],
     );
-    let (asked, at) = (f.value("q").trim().to_owned(), loaded.levy.place);
+    let (asked, at) = (form.value("q").trim().to_owned(), loaded.levy.place);
     if !asked.is_empty() {
         let people =
             ctx.read_transaction(move |tx| Ok(roll::list_members(tx, at, MembershipKind::Villager, today)?)).await?;
@@ -234,7 +234,7 @@ async fn build_households_page(
             .collect();
         rows.retain(|(due, name)| name.contains(&asked) || homes.contains(&due.household));
     }
-    let (cut, mut paging) = (!asked.is_empty() && rows.len() > HOUSEHOLDS_PER_PAGE, paginate(ctx, &mut rows, &f));
+    let (cut, mut paging) = (!asked.is_empty() && rows.len() > HOUSEHOLDS_PER_PAGE, paginate(ctx, &mut rows, &form));
     if !asked.is_empty() {
         (paging.before, paging.after) = (None, None);
     }
@@ -255,19 +255,19 @@ async fn build_households_page(
     opinions.extend(w.enum_select_options(HouseholdLevyOpinion::ALL));
     opinions.push(("strike".to_owned(), w.t("levy-opinion-strike")));
     let (rows, (layout, frame)) = (rows.into_iter().map(row).collect(), super::build_levy_header(loaded, ctx));
-    Ok(Page(HouseholdsPage { layout, frame, f, signing, count, rows, opinions, paging, cut }))
+    Ok(Page(HouseholdsPage { layout, frame, form, signing, count, rows, opinions, paging, cut }))
 }
 
 pub(super) async fn list_households(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
-    let f = asked.with_new_idempotency_key(&ctx.app).with_value("day", ctx.today.to_string());
-    build_households_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, f).await?.render_ok()
+    let form = asked.with_new_idempotency_key(&ctx.app).with_value("day", ctx.today.to_string());
+    build_households_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, form).await?.render_ok()
 }
 
 /// Saves the household signatures that staff typed in from one page of the paper signature sheet.
 pub(super) async fn enter_signatures(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let ((loaded, post), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
     let said = |(name, value): &(String, String)| {
@@ -275,17 +275,19 @@ pub(super) async fn enter_signatures(
         let opinion = HouseholdLevyOpinion::parse(value);
         (opinion.is_some() || value == "strike").then_some((household, opinion))
     };
-    let chosen: Vec<(HouseholdId, Option<HouseholdLevyOpinion>)> = f.pairs().iter().filter_map(said).collect();
+    let chosen: Vec<(HouseholdId, Option<HouseholdLevyOpinion>)> = form.pairs().iter().filter_map(said).collect();
     if chosen.is_empty() {
-        f.add_error("step", w.t("levy-opinion-none"));
+        form.add_error("step", w.t("levy-opinion-none"));
     }
-    let (Some(on), Some(asked_by), true) =
-        (f.parse_day("day", &w), f.parse_optional_single_line_text("asked_by", LEVY_LINE_CHARS_MAX, &w), f.is_valid())
-    else {
-        return build_households_page(&ctx, &loaded, f).await?.render_unprocessable();
+    let (Some(on), Some(asked_by), true) = (
+        form.parse_day("day", &w),
+        form.parse_optional_single_line_text("asked_by", LEVY_LINE_CHARS_MAX, &w),
+        form.is_valid(),
+    ) else {
+        return build_households_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
-    let (id, to, own) = (loaded.levy.id, build_url_with_saved_flag(&ctx, &f), ctx.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, to, own) = (loaded.levy.id, build_url_with_saved_flag(&ctx, &form), ctx.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let one = uow.get(id)?;
         for (household, opinion) in &chosen {
             let signature = opinion.map(|opinion| HouseholdSignature {
@@ -300,7 +302,7 @@ pub(super) async fn enter_signatures(
         Ok(to.clone())
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_households_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_households_page(&ctx, &loaded, form)).await
 }
 
 /// Derives an id that changes each time the levy's plan is posted, so that a sheet signed for an earlier plan is not

@@ -48,7 +48,7 @@ struct ManageLevyPage {
 async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ManageLevyPage>> {
     let (w, today, own) = (ctx.locale(), ctx.today, loaded.clone());
     let (resolved, projects, has_book, rest, requests, names) = ctx
@@ -108,7 +108,7 @@ async fn build_manage_page(
     let village = civic::people::place::find_village(&loaded.line).filter(|_| !has_book);
     Ok(Page(ManageLevyPage {
         contents: load_summary_view(ctx, loaded).await?,
-        forms: MultiFormState::new(ctx, f),
+        forms: MultiFormState::new(ctx, form),
         state: one.state.as_str(),
         number: loaded.number(),
         labour: one.plan.rate.days.to_quarter_days() > 0,
@@ -127,21 +127,22 @@ pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>
     build_manage_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, FormState::default()).await?.render_ok()
 }
 
-pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
     let (id, rules, zh) = (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, ctx.app.locale(Lang::Zh));
-    let use_of = if f.has_value("step", "rest") { f.parse_enum::<SurplusUse>("use", &ctx.locale()) } else { None };
-    if !["post", "amend", "adopt", "start", "close", "end", "rest"].contains(&f.value("step")) {
-        f.add_error("step", ctx.locale().t("field-choose"));
+    let use_of =
+        if form.has_value("step", "rest") { form.parse_enum::<SurplusUse>("use", &ctx.locale()) } else { None };
+    if !["post", "amend", "adopt", "start", "close", "end", "rest"].contains(&form.value("step")) {
+        form.add_error("step", ctx.locale().t("field-choose"));
     }
-    if f.has_value("step", "rest") && f.value("resolution").is_empty() {
-        f.add_error("resolution", ctx.locale().t("levy-rest-choose"));
+    if form.has_value("step", "rest") && form.value("resolution").is_empty() {
+        form.add_error("resolution", ctx.locale().t("levy-rest-choose"));
     }
-    if !f.is_valid() {
-        return build_manage_page(&ctx, &loaded, f).await?.render_unprocessable();
+    if !form.is_valid() {
+        return build_manage_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
-    let typed = f.clone();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let typed = form.clone();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let resolution = || ResolutionId::parse(typed.value("resolution")).ok_or(LevyRefusal::Resolution).refuse();
         let project = || ProjectId::parse(typed.value("project")).ok_or(LevyRefusal::Project).refuse();
         match (typed.value("step"), use_of) {
@@ -157,7 +158,7 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
         Ok(format!("/levies/{id}{}", if typed.has_value("step", "amend") { "/edit" } else { "" }))
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_manage_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_manage_page(&ctx, &loaded, form)).await
 }
 
 #[derive(Template)]
@@ -181,13 +182,13 @@ fn levy_state_awaiting_this_office(ctx: &RequestContext) -> LevyState {
 async fn build_office_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<OfficeDecisionPage>> {
     let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(OfficeDecisionPage {
         contents: load_summary_view(ctx, loaded).await?,
         terms: load_terms_view(ctx, &loaded.place_and_ancestor_ids()).await?,
-        forms: MultiFormState::new(ctx, f),
+        forms: MultiFormState::new(ctx, form),
         county: levy_state_awaiting_this_office(ctx) == LevyState::Reviewed,
         open: loaded.levy.state == levy_state_awaiting_this_office(ctx),
         layout,
@@ -203,12 +204,12 @@ pub(super) async fn show_office_form(ctx: RequestContext, Path(id): Path<String>
 pub(super) async fn record_office_decision(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
     let (id, state, rules, typed) =
-        (loaded.levy.id, levy_state_awaiting_this_office(&ctx), ctx.app.rules(ctx.county.id).await?, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        (loaded.levy.id, levy_state_awaiting_this_office(&ctx), ctx.app.rules(ctx.county.id).await?, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         load_levy_with_matter_and_place(uow.tx, id)?.levy.check_state(&[state]).refuse()?;
         match (typed.has_value("step", "pass"), state) {
             (true, LevyState::Adopted) => app::cash::levy::operations::review_levy(uow, &rules, id),
@@ -218,5 +219,5 @@ pub(super) async fn record_office_decision(
         Ok(format!("/levies/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_office_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_office_page(&ctx, &loaded, form)).await
 }

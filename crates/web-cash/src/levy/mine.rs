@@ -83,7 +83,7 @@ struct OwnLevyPage {
 async fn build_own_page(
     ctx: &RequestContext,
     (id, household, who): (LevyId, HouseholdId, ResidentId),
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<OwnLevyPage>> {
     let own = ctx.clone();
     let (opens, loaded, papers): (bool, LevyWithMatterAndPlace, HouseholdLevyData) = ctx
@@ -100,7 +100,7 @@ async fn build_own_page(
     let (w, (layout, frame), grown) =
         (ctx.locale(), super::build_levy_header(&loaded, ctx), is_adult(&papers, who, ctx.today));
     let contents = load_summary_view(ctx, &loaded).await?;
-    let is_frozen = contents.has_passed && papers.due.signature.is_some() && f.is_valid();
+    let is_frozen = contents.has_passed && papers.due.signature.is_some() && form.is_valid();
     Ok(Page(OwnLevyPage {
         contents,
         standing: papers.status_view(&w, &loaded, ctx.today),
@@ -121,8 +121,8 @@ async fn build_own_page(
         } else {
             Vec::new()
         },
-        saved: f.has_value("saved", "1"),
-        forms: MultiFormState::new(ctx, f),
+        saved: form.has_value("saved", "1"),
+        forms: MultiFormState::new(ctx, form),
         grown,
         layout,
         frame,
@@ -155,17 +155,18 @@ pub(super) async fn show_own_levy(ctx: RequestContext, Path(id): Path<String>, a
 pub(super) async fn sign_or_request_relief(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let ((who, levies), w) = (load_own_levies(&ctx).await?, ctx.locale());
     let ids @ (id, household, who) = find_own_levy_ids(&levies, &id, who).ok_or(Error::NotFound)?;
-    let opinion = if f.has_value("step", "sign") { f.parse_enum::<HouseholdLevyOpinion>("opinion", &w) } else { None };
-    let kind = if f.has_value("step", "relief") { f.parse_enum::<LevyReliefKind>("kind", &w) } else { None };
-    if !f.is_valid() {
-        return build_own_page(&ctx, ids, f).await?.render_unprocessable();
+    let opinion =
+        if form.has_value("step", "sign") { form.parse_enum::<HouseholdLevyOpinion>("opinion", &w) } else { None };
+    let kind = if form.has_value("step", "relief") { form.parse_enum::<LevyReliefKind>("kind", &w) } else { None };
+    if !form.is_valid() {
+        return build_own_page(&ctx, ids, form).await?.render_unprocessable();
     }
-    let (rules, typed, own) = (ctx.app.rules(ctx.county.id).await?, f.clone(), ctx.clone());
-    let written = idempotent_write(&ctx, None, &f, move |uow| {
+    let (rules, typed, own) = (ctx.app.rules(ctx.county.id).await?, form.clone(), ctx.clone());
+    let written = idempotent_write(&ctx, None, &form, move |uow| {
         let one = uow.get(id)?;
         let papers = HouseholdLevyData::load(uow.tx, &one, household)?;
         if !is_adult(&papers, who, uow.today) {
@@ -199,5 +200,5 @@ pub(super) async fn sign_or_request_relief(
         Ok(format!("/mine/levies/{id}?saved=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", &ctx, |f| build_own_page(&ctx, ids, f)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_own_page(&ctx, ids, form)).await
 }

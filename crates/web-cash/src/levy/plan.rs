@@ -19,7 +19,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "cash/levy/plan.html")]
 struct LevyPlanFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     back: String,
     terms: LevyTermsView,
@@ -36,7 +36,7 @@ async fn build_plan_page(
     ctx: &RequestContext,
     line: &[Place],
     (back, new): (String, bool),
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<LevyPlanFormPage>> {
     let (w, path) = (ctx.locale(), line.iter().map(|place| place.id).collect::<Vec<_>>());
     let asked =
@@ -45,7 +45,7 @@ async fn build_plan_page(
     let terms = load_terms_view(ctx, &path).await?;
     Ok(Page(LevyPlanFormPage {
         layout: PageLayout::for_place(ctx, line),
-        f,
+        form,
         here: ctx.path.clone(),
         back,
         terms,
@@ -62,43 +62,44 @@ async fn build_plan_page(
 /// The plan form's parsed selections, dates and number of proposers.
 type ParsedPlanFields = (LevyPurpose, ConstructionType, LevyProposerKind, Day, Day, u32);
 
-fn parse_choices(f: &mut FormState, w: &Locale) -> Option<ParsedPlanFields> {
-    let (aim, nature, proposer) = (f.parse_enum("aim", w), f.parse_enum("nature", w), f.parse_enum("proposer", w));
+fn parse_choices(form: &mut FormState, w: &Locale) -> Option<ParsedPlanFields> {
+    let (aim, nature, proposer) =
+        (form.parse_enum("aim", w), form.parse_enum("nature", w), form.parse_enum("proposer", w));
     let (from, until, proposers) =
-        (f.parse_day("from", w), f.parse_day("until", w), f.parse_optional_count("proposers", 100_000, w));
+        (form.parse_day("from", w), form.parse_day("until", w), form.parse_optional_count("proposers", 100_000, w));
     Some((aim?, nature?, proposer?, from?, until?, proposers?.unwrap_or_default()))
 }
 
 fn build_plan_input(
-    f: &FormState,
+    form: &FormState,
     (aim, nature, proposer, from, until, proposers): ParsedPlanFields,
 ) -> LevyPlanForm<'_> {
     LevyPlanForm {
-        title: f.value("title"),
+        title: form.value("title"),
         aim,
         nature,
-        spot: f.value("spot"),
-        scale: f.value("scale"),
-        upkeep: f.value("upkeep"),
-        each: f.value("each"),
-        each_days: f.value("each_days"),
-        others: OTHER_FUNDING_SOURCES.map(|(_, field)| f.value(field)),
+        spot: form.value("spot"),
+        scale: form.value("scale"),
+        upkeep: form.value("upkeep"),
+        each: form.value("each"),
+        each_days: form.value("each_days"),
+        others: OTHER_FUNDING_SOURCES.map(|(_, field)| form.value(field)),
         from,
         until,
-        keeper: f.value("keeper"),
-        checkers: f.value("checkers"),
+        keeper: form.value("keeper"),
+        checkers: form.value("checkers"),
         proposer,
         proposers,
-        lawful: f.has_value("lawful", "1"),
+        lawful: form.has_value("lawful", "1"),
     }
 }
 
-fn prefill_from_plan(f: FormState, plan: &LevyPlan) -> FormState {
+fn prefill_from_plan(form: FormState, plan: &LevyPlan) -> FormState {
     let zero_is_empty = |text: String| if text == "0" { String::new() } else { text };
     let yuan = |money: Fen| zero_is_empty(paper::sheet::SheetCell::Money(money.as_i64()).to_string());
     let others = OTHER_FUNDING_SOURCES.into_iter().zip(plan.others);
     others
-        .fold(f, |f, ((_, field), amount)| f.with_value(field, yuan(amount)))
+        .fold(form, |form, ((_, field), amount)| form.with_value(field, yuan(amount)))
         .with_replaced_value("title", &plan.title)
         .with_value("aim", plan.aim.as_str())
         .with_value("nature", plan.nature.as_str())
@@ -120,40 +121,44 @@ pub(super) async fn show_new_plan_form(ctx: RequestContext, Path(number): Path<S
     let (case, ..) = load_matter_levies(&ctx, &number).await?;
     let id = case.matter.id;
     let projects = ctx.read_transaction(move |tx| Ok(store::build::project::list_by_matter(tx, id)?)).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("place", case.matter.place.to_string())
         .with_value("proposer", "committee");
-    let f = match projects.last().map(|one| &one.plan) {
-        Some(plan) => f
+    let form = match projects.last().map(|one| &one.plan) {
+        Some(plan) => form
             .with_replaced_value("title", &plan.title)
             .with_value("nature", plan.nature.as_str())
             .with_replaced_value("spot", &plan.spot)
             .with_replaced_value("scale", &plan.scale)
             .with_replaced_value("upkeep", plan.upkeep.clone().unwrap_or_default()),
-        None => f.with_replaced_value("title", case.matter.title.clone().unwrap_or_default()),
+        None => form.with_replaced_value("title", case.matter.title.clone().unwrap_or_default()),
     };
-    build_plan_page(&ctx, &case.line, (format!("/m/{number}/levies"), true), f).await?.render_ok()
+    build_plan_page(&ctx, &case.line, (format!("/m/{number}/levies"), true), form).await?.render_ok()
 }
 
-pub(super) async fn create_levy(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_levy(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let ((case, _, post), w) = (load_matter_levies(&ctx, &number).await?, ctx.locale());
     let (back, id) = ((format!("/m/{number}/levies"), true), case.matter.id);
-    let at = PlaceId::parse(f.value("place")).filter(|at| matter_place_path(&case).contains(at));
+    let at = PlaceId::parse(form.value("place")).filter(|at| matter_place_path(&case).contains(at));
     if at.is_none() {
-        f.add_error("place", w.t("field-choose"));
+        form.add_error("place", w.t("field-choose"));
     }
-    let Some((chosen, at)) = parse_choices(&mut f, &w).zip(at) else {
-        return build_plan_page(&ctx, &case.line, back, f).await?.render_unprocessable();
+    let Some((chosen, at)) = parse_choices(&mut form, &w).zip(at) else {
+        return build_plan_page(&ctx, &case.line, back, form).await?.render_unprocessable();
     };
-    let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         Ok(format!(
             "/levies/{}/keep",
             app::cash::levy::operations::create_draft(uow, &rules, (id, at), &build_plan_input(&typed, chosen))?
         ))
     })
     .await;
-    f.respond_or_redisplay_form(written, "title", &ctx, |f| build_plan_page(&ctx, &case.line, back, f)).await
+    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &case.line, back, form)).await
 }
 
 pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -167,17 +172,17 @@ pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<Stri
         .render_ok()
 }
 
-pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
     let (back, id) = ((format!("{}/keep", loaded.href()), false), loaded.levy.id);
-    let Some(chosen) = parse_choices(&mut f, &ctx.locale()) else {
-        return build_plan_page(&ctx, &loaded.line, back, f).await?.render_unprocessable();
+    let Some(chosen) = parse_choices(&mut form, &ctx.locale()) else {
+        return build_plan_page(&ctx, &loaded.line, back, form).await?.render_unprocessable();
     };
-    let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         operations::update_draft(uow, &rules, id, &build_plan_input(&typed, chosen))?;
         Ok(format!("/levies/{id}/keep"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "title", &ctx, |f| build_plan_page(&ctx, &loaded.line, back, f)).await
+    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &loaded.line, back, form)).await
 }

@@ -25,7 +25,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "cash/month_end/settle.html")]
 struct SettleDifferencePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     about: String,
     /// True for the form that books a bank line, false for the form that explains a difference.
@@ -38,7 +38,7 @@ fn build_settle_page(
     ctx: &RequestContext,
     found: &MonthEndData<AccountReconciliation>,
     books: bool,
-    f: FormState,
+    form: FormState,
 ) -> Page<SettleDifferencePage> {
     let (w, MonthEndData { end, loaded, compared }) = (ctx.locale(), found);
     let (gap, kinds) = (compared.gap.as_i64(), DifferenceKind::possible_for_account_kind(compared.till.kind));
@@ -58,7 +58,7 @@ fn build_settle_page(
             w.enum_select_options(kinds)
         },
         books,
-        f,
+        form,
     })
 }
 
@@ -83,37 +83,38 @@ pub(super) async fn show_difference_form(
     if !found.can_edit(&ctx) {
         return Ok(redirect_see_other(&account_reconciliation_href(found.end.id, found.compared.till.id)));
     }
-    let (line, mut f) = prefill_from_unmatched_line(&ctx, &found.compared, &asked);
+    let (line, mut form) = prefill_from_unmatched_line(&ctx, &found.compared, &asked);
     if let Some(one) = line {
         let name = describe_unmatched_line(one, &ctx.locale()).unwrap_or_default();
-        f = f.with_value("line", asked.value("line")).with_value("kind", one.kind.as_str()).with_value("name", name);
+        form =
+            form.with_value("line", asked.value("line")).with_value("kind", one.kind.as_str()).with_value("name", name);
     }
-    build_settle_page(&ctx, &found, false, f).render_ok()
+    build_settle_page(&ctx, &found, false, form).render_ok()
 }
 
 pub(super) async fn add_difference(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till) = (found.end.id, found.compared.till.id);
     let typed = DifferenceExplanationForm {
-        kind: DifferenceKind::parse(f.value("kind")),
-        amount: f.value("amount").to_owned(),
-        name: f.value("name").to_owned(),
-        line: f.value("line").parse().ok(),
+        kind: DifferenceKind::parse(form.value("kind")),
+        amount: form.value("amount").to_owned(),
+        name: form.value("name").to_owned(),
+        line: form.value("line").parse().ok(),
     };
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let end = uow.get(id)?;
         let next = end.add_difference(&month_end::reconcile_one_account(uow.tx, &end, till)?, &typed)?;
         uow.update(&next, AuditVerb::Change)?;
         Ok(account_reconciliation_href(id, till))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "name", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "name", &ctx)? {
         Some(done) => Ok(done),
-        None => build_settle_page(&ctx, &found, false, f).render_unprocessable(),
+        None => build_settle_page(&ctx, &found, false, form).render_unprocessable(),
     }
 }
 
@@ -126,7 +127,7 @@ pub(super) async fn show_missing_bank_line_form(
     if !found.can_edit(&ctx) {
         return Ok(redirect_see_other(&account_reconciliation_href(found.end.id, found.compared.till.id)));
     }
-    let (line, f) = prefill_from_unmatched_line(&ctx, &found.compared, &asked);
+    let (line, form) = prefill_from_unmatched_line(&ctx, &found.compared, &asked);
     let item = line.and_then(|one| one.nature).map(|nature| match nature {
         BankInterestOrFee::Interest => CashCategory::Interest.as_str(),
         BankInterestOrFee::Fee => CashCategory::BankFee.as_str(),
@@ -137,7 +138,7 @@ pub(super) async fn show_missing_bank_line_form(
         &ctx,
         &found,
         true,
-        f.with_value("item", item.unwrap_or_default()).with_value("day", day.to_string()),
+        form.with_value("item", item.unwrap_or_default()).with_value("day", day.to_string()),
     )
     .render_ok()
 }
@@ -145,21 +146,21 @@ pub(super) async fn show_missing_bank_line_form(
 pub(super) async fn book_missing_bank_line(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till) = (found.end.id, found.compared.till.id);
-    if let Some(day) = f.parse_day("day", &ctx.locale()) {
-        let (amount, words) = (f.value("amount").to_owned(), f.value("words").to_owned());
-        let typed = MissingBankLineForm { item: CashCategory::parse(f.value("item")), amount, day, words };
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if let Some(day) = form.parse_day("day", &ctx.locale()) {
+        let (amount, words) = (form.value("amount").to_owned(), form.value("words").to_owned());
+        let typed = MissingBankLineForm { item: CashCategory::parse(form.value("item")), amount, day, words };
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             month_end::book_missing_bank_transaction(uow, id, till, &typed)??;
             Ok(account_reconciliation_href(id, till))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "amount", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "amount", &ctx)? {
             return Ok(done);
         }
     }
-    build_settle_page(&ctx, &found, true, f).render_unprocessable()
+    build_settle_page(&ctx, &found, true, form).render_unprocessable()
 }

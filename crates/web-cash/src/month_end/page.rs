@@ -46,7 +46,7 @@ fn reconcile_accounts_and_load_bills(
 #[template(path = "cash/month_end/month.html")]
 struct MonthPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     months: String,
     here: String,
@@ -69,7 +69,7 @@ struct MonthPage {
 fn build_month_page(
     ctx: &RequestContext,
     found: &MonthEndData<(Vec<AccountReconciliation>, Vec<Bill>)>,
-    f: FormState,
+    form: FormState,
 ) -> Page<MonthPage> {
     let (w, today, MonthEndData { end, loaded, compared: (compared, bills) }) = (ctx.locale(), ctx.today, found);
     let (book, path, open) = (
@@ -123,7 +123,7 @@ fn build_month_page(
         can_review: end.awaits_review() && ctx.is_allowed(Action::OverseeCash, &path),
         remark_max: CHECK_REMARK_CHARS_MAX,
         links,
-        f,
+        form,
     })
 }
 
@@ -134,48 +134,54 @@ pub(super) async fn show_month(ctx: RequestContext, Path(id): Path<String>) -> R
 
 /// Closes the month. The transaction reconciles every account again, because a movement may have been booked since the
 /// page was shown.
-pub(super) async fn close_month(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn close_month(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
     let id = found.end.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let end = uow.get(id)?;
         month_end::close_month(uow, &end)??;
         Ok(month_end_href(id))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "close", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "close", &ctx)? {
         Some(done) => Ok(done),
-        None => build_month_page(&ctx, &found, f).render_unprocessable(),
+        None => build_month_page(&ctx, &found, form).render_unprocessable(),
     }
 }
 
 /// Records the supervision committee's verdict on a month, which makes the month's statement public.
-pub(super) async fn record_verdict(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_verdict(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
-    let verdict = f.parse_enum::<SupervisionVerdict>("verdict", &ctx.locale());
-    if let Some(verdict) = f.parse_optional_multiline_text("remark", CHECK_REMARK_CHARS_MAX, &ctx.locale()).and(verdict)
+    let verdict = form.parse_enum::<SupervisionVerdict>("verdict", &ctx.locale());
+    if let Some(verdict) =
+        form.parse_optional_multiline_text("remark", CHECK_REMARK_CHARS_MAX, &ctx.locale()).and(verdict)
     {
-        let (id, remark) = (found.end.id, f.value("remark").to_owned());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (id, remark) = (found.end.id, form.value("remark").to_owned());
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             month_end::record_supervision_verdict(uow, id, verdict, &remark)??;
             Ok(monthly_statement_url(id))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "verdict", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "verdict", &ctx)? {
             return Ok(done);
         }
     }
-    build_month_page(&ctx, &found, f).render_unprocessable()
+    build_month_page(&ctx, &found, form).render_unprocessable()
 }
 
-pub(super) async fn record_review(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn record_review(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
-    let (id, finding, office) = (found.end.id, f.value("finding").to_owned(), post.ok_or(app::Error::Forbidden)?);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, finding, office) = (found.end.id, form.value("finding").to_owned(), post.ok_or(app::Error::Forbidden)?);
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let reviewed = uow.get(id)?.record_review(&finding, office, uow.today).refuse()?;
         uow.update(&reviewed, AuditVerb::Answer)?;
         Ok(month_end_href(id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "finding", &ctx, async |f| Ok(build_month_page(&ctx, &found, f))).await
+    form.respond_or_redisplay_form(written, "finding", &ctx, async |form| Ok(build_month_page(&ctx, &found, form)))
+        .await
 }

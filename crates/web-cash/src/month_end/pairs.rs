@@ -90,11 +90,11 @@ pub(super) async fn build_pair_views(ctx: &RequestContext, all: &[Pair], skipped
 pub(super) async fn decide_pair(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
-    let (id, till, by, typed) = (found.end.id, found.compared.till.id, ctx.account()?, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, till, by, typed) = (found.end.id, found.compared.till.id, ctx.account()?, form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (end, keys): (_, Vec<&str>) =
             (uow.get(id)?, typed.all_values("lines").flat_map(str::split_whitespace).collect());
         let compared = month_end::reconcile_one_account(uow.tx, &end, till)?;
@@ -105,6 +105,8 @@ pub(super) async fn decide_pair(
         Ok(account_reconciliation_href(id, till) + "#pairs")
     })
     .await;
-    f.respond_or_redisplay_form(written, "lines", &ctx, |f| build_reconciliation_page(&ctx, &found, f, Vec::new()))
-        .await
+    form.respond_or_redisplay_form(written, "lines", &ctx, |form| {
+        build_reconciliation_page(&ctx, &found, form, Vec::new())
+    })
+    .await
 }

@@ -39,7 +39,7 @@ struct UnmatchedLineView {
 #[template(path = "cash/month_end/till.html")]
 pub(super) struct AccountReconciliationPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     month: String,
     till: ReconciliationView,
@@ -120,13 +120,13 @@ async fn load_bank_export_notes(
 pub(super) async fn build_reconciliation_page(
     ctx: &RequestContext,
     found: &MonthEndData<AccountReconciliation>,
-    f: FormState,
+    form: FormState,
     problems: Vec<String>,
 ) -> Result<Page<AccountReconciliationPage>> {
     let (w, MonthEndData { end, loaded, compared }) = (ctx.locale(), found);
     let shown = compared.unmatched.iter().take(SHOWN_UNMATCHED_LINES_MAX).enumerate();
     let notes = load_bank_export_notes(ctx, found).await?;
-    let skipped = f.value("after").parse().unwrap_or(0).min(compared.pairs.len());
+    let skipped = form.value("after").parse().unwrap_or(0).min(compared.pairs.len());
     Ok(Page(AccountReconciliationPage {
         pairs: build_pair_views(ctx, &compared.pairs, skipped).await?,
         next_pairs: Some(skipped + PAIRS_PER_PAGE).filter(|next| *next < compared.pairs.len()),
@@ -148,7 +148,7 @@ pub(super) async fn build_reconciliation_page(
         more: compared.unmatched.len().saturating_sub(SHOWN_UNMATCHED_LINES_MAX),
         notes,
         problems,
-        f,
+        form,
     }))
 }
 
@@ -192,11 +192,11 @@ fn save_statement(
 pub(super) async fn save_closing_balance(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
-    let (id, till, typed) = (found.end.id, found.compared.till.id, Fen::parse_yuan(f.value("balance")));
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, till, typed) = (found.end.id, found.compared.till.id, Fen::parse_yuan(form.value("balance")));
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let balance = typed.ok_or(MonthEndRefusal::Balance).refuse()?;
         let old = uow.get(id)?;
         let next = old.with_closing_balance(till, balance, uow.today).refuse()?;
@@ -211,20 +211,22 @@ pub(super) async fn save_closing_balance(
         Ok(if agrees { month_end_href(id) } else { account_reconciliation_href(id, till) })
     })
     .await;
-    f.respond_or_redisplay_form(written, "balance", &ctx, |f| build_reconciliation_page(&ctx, &found, f, Vec::new()))
-        .await
+    form.respond_or_redisplay_form(written, "balance", &ctx, |form| {
+        build_reconciliation_page(&ctx, &found, form, Vec::new())
+    })
+    .await
 }
 
 /// Imports a bank's export. The file itself is not stored.
 pub(super) async fn import_bank_export(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
     let text = read_reviewed_table_upload(
         &ctx,
-        &mut f,
+        &mut form,
         statement::STATEMENT_COLUMNS,
         found.compared.till.id.uuid(),
         review_statement,
@@ -239,10 +241,10 @@ pub(super) async fn import_bank_export(
     .await?
     {
         Ok(read) => read,
-        Err(problems) => return build_reconciliation_page(&ctx, &found, f, problems).await?.render_unprocessable(),
+        Err(problems) => return build_reconciliation_page(&ctx, &found, form, problems).await?.render_unprocessable(),
     };
-    let (id, till, anew) = (found.end.id, found.compared.till.clone(), f.has_value("anew", "1"));
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, till, anew) = (found.end.id, found.compared.till.clone(), form.has_value("anew", "1"));
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let end = uow.get(id)?;
         let (next, merged) = end.with_bank_export((&uow.get(end.cashbook)?, &till), &read, anew).refuse()?;
         let alarms = if anew { month_end::reconcile_one_account(uow.tx, &end, till.id)?.conflicts } else { Vec::new() };
@@ -263,7 +265,10 @@ pub(super) async fn import_bank_export(
         ))
     })
     .await;
-    f.respond_or_redisplay_form(written, "file", &ctx, |f| build_reconciliation_page(&ctx, &found, f, Vec::new())).await
+    form.respond_or_redisplay_form(written, "file", &ctx, |form| {
+        build_reconciliation_page(&ctx, &found, form, Vec::new())
+    })
+    .await
 }
 
 /// Removes an explained difference by its index. The form also sends the month's version, because the indices change
@@ -271,12 +276,12 @@ pub(super) async fn import_bank_export(
 pub(super) async fn remove_explained_difference(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
-    let (id, till, version) = (found.end.id, found.compared.till.id, f.value("version").to_owned());
-    let at: usize = f.value("at").parse().map_err(|_| Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, till, version) = (found.end.id, found.compared.till.id, form.value("version").to_owned());
+    let at: usize = form.value("at").parse().map_err(|_| Error::Malformed)?;
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let end = uow.get(id)?;
         let next = end.remove_difference(at).refuse()?;
         if end.version.to_string() != version || end.differences_for_account(till).all(|(own, _)| own != at) {
@@ -286,6 +291,8 @@ pub(super) async fn remove_explained_difference(
         Ok(account_reconciliation_href(id, till))
     })
     .await;
-    f.respond_or_redisplay_form(written, "balance", &ctx, |f| build_reconciliation_page(&ctx, &found, f, Vec::new()))
-        .await
+    form.respond_or_redisplay_form(written, "balance", &ctx, |form| {
+        build_reconciliation_page(&ctx, &found, form, Vec::new())
+    })
+    .await
 }

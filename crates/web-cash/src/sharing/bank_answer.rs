@@ -16,25 +16,26 @@ async fn parse_answer(
     ctx: &RequestContext,
     one: &Distribution,
     batch: i64,
-    f: &mut FormState,
+    form: &mut FormState,
 ) -> Result<Option<[BTreeSet<usize>; 2]>> {
-    let (w, has_others) = (ctx.locale(), f.has_value("others", "1"));
-    let is_typed = has_others || !f.value("numbers").trim().is_empty();
-    if is_typed && f.value("table").trim().is_empty() && f.uploads("file").all(|file| file.bytes.is_empty()) {
+    let (w, has_others) = (ctx.locale(), form.has_value("others", "1"));
+    let is_typed = has_others || !form.value("numbers").trim().is_empty();
+    if is_typed && form.value("table").trim().is_empty() && form.uploads("file").all(|file| file.bytes.is_empty()) {
         let failed = one
-            .parse_numbers(f.value("numbers"))
-            .map_err(|why| f.add_refusal_error(&why, "numbers", &w, &ctx.today))
+            .parse_numbers(form.value("numbers"))
+            .map_err(|why| form.add_refusal_error(&why, "numbers", &w, &ctx.today))
             .ok();
         return Ok(failed.map(|failed| {
             [&one.list_numbers(|line| has_others && line.batch == batch && !line.is_open()) - &failed, failed]
         }));
     }
     if is_typed {
-        f.add_error("numbers", w.t("sharing-answer-either"));
+        form.add_error("numbers", w.t("sharing-answer-either"));
     }
-    let text =
-        read_reviewed_table_upload(ctx, f, ANSWER_COLUMNS, one.village.uuid(), |table, _| keep_answer_warnings(table))
-            .await?;
+    let text = read_reviewed_table_upload(ctx, form, ANSWER_COLUMNS, one.village.uuid(), |table, _| {
+        keep_answer_warnings(table)
+    })
+    .await?;
     let (own, one) = (one.clone(), one.clone());
     let holders: Vec<String> = ctx
         .read_transaction(move |tx| {
@@ -48,16 +49,20 @@ async fn parse_answer(
     Ok(read
         .map_err(|faults| {
             if !faults.is_empty() {
-                f.add_error("table", faults.join(" "))
+                form.add_error("table", faults.join(" "))
             }
         })
         .ok())
 }
 
-pub(super) async fn record_answer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (data, batch) = (load_distribution(&ctx, &id).await?, f.value("batch").parse().unwrap_or(0));
-    let input = parse_answer(&ctx, &data.one, batch, &mut f).await?.zip(f.parse_day("day", &ctx.locale()));
-    super::steps::save_step((&ctx, &data), (input, f), move |uow, one, (answer, day)| {
+pub(super) async fn record_answer(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
+    let (data, batch) = (load_distribution(&ctx, &id).await?, form.value("batch").parse().unwrap_or(0));
+    let input = parse_answer(&ctx, &data.one, batch, &mut form).await?.zip(form.parse_day("day", &ctx.locale()));
+    super::steps::save_step((&ctx, &data), (input, form), move |uow, one, (answer, day)| {
         payout::record_answer(uow, one, (batch, day), &answer)
     })
     .await

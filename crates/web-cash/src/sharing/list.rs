@@ -27,7 +27,7 @@ const NEW_MATTER: &str = "new";
 #[template(path = "cash/sharing/list.html")]
 struct DistributionListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     book: String,
     register: String,
     links: Vec<ListItemLinkView>,
@@ -39,7 +39,7 @@ struct DistributionListPage {
 async fn build_list_page(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<DistributionListPage>> {
     let (w, path, book) = (ctx.locale(), loaded.place_and_ancestor_ids(), loaded.book.clone());
     let (reads, keeps) = (ctx.is_allowed(Action::ReadCash, &path), ctx.is_allowed(Action::KeepCash, &path));
@@ -62,7 +62,7 @@ async fn build_list_page(
     };
     Ok(Page(DistributionListPage {
         layout: PageLayout::for_place(ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
-        f,
+        form,
         book: app::cash::names::cashbook_href(book),
         register: if count == 0 {
             w.t("shares-none")
@@ -81,8 +81,8 @@ async fn build_list_page(
 }
 
 pub(super) async fn list_distributions(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let f = FormState::empty(&ctx.app).with_value("year", (ctx.today.year() - 1).to_string());
-    build_list_page(&ctx, &load_authorised_cashbook(&ctx, &id).await?.0, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("year", (ctx.today.year() - 1).to_string());
+    build_list_page(&ctx, &load_authorised_cashbook(&ctx, &id).await?.0, form).await?.render_ok()
 }
 
 /// The board begins a distribution itself, so the matter has no resident's need behind it.
@@ -95,12 +95,16 @@ fn create_matter(uow: &mut UnitOfWork<'_, '_>, placed: &CashbookWithPlace, title
     Ok(matter.id)
 }
 
-pub(super) async fn begin_distribution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn begin_distribution(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
-    let (placed, chosen) = (loaded.clone(), f.value("matter").to_owned());
-    let year = civic::text::parse_count(f.value("year"), 9999).unwrap_or(0);
+    let (placed, chosen) = (loaded.clone(), form.value("matter").to_owned());
+    let year = civic::text::parse_count(form.value("year"), 9999).unwrap_or(0);
     let title = ctx.app.locale(app::Lang::Zh).t1("sharing-matter-title", "year", year.to_string());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let matter = if chosen == NEW_MATTER {
             create_matter(uow, &placed, &title)?
         } else {
@@ -109,5 +113,5 @@ pub(super) async fn begin_distribution(ctx: RequestContext, Path(id): Path<Strin
         Ok(format!("/distributions/{}/keep", sharing::begin(uow, &placed.book, matter, year.into())?.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "year", &ctx, |f| build_list_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "year", &ctx, |form| build_list_page(&ctx, &loaded, form)).await
 }

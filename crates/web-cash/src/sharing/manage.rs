@@ -104,7 +104,7 @@ fn list_steps(ctx: &RequestContext, data: &DistributionData) -> Vec<&'static str
 pub(super) async fn build_manage_page(
     ctx: &RequestContext,
     data: &DistributionData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ManagePage>> {
     let (w, one, today) = (ctx.locale(), data.one.clone(), ctx.today);
     let is_paid = one.state == DistributionState::Closed && data.allows(ctx, Action::KeepCash);
@@ -150,7 +150,7 @@ pub(super) async fn build_manage_page(
             )
         })
         .collect();
-    let mut forms = MultiFormState::new(ctx, f).preselect_only_option("batch", &batches);
+    let mut forms = MultiFormState::new(ctx, form).preselect_only_option("batch", &batches);
     if let Some(terms) = one.plan.as_ref().filter(|_| one.is_undecided()).map(|plan| &plan.terms) {
         forms.fresh = forms
             .fresh

@@ -26,13 +26,18 @@ const GROUND_CHARS_MAX: usize = 60;
 #[template(path = "cash/sharing/import.html")]
 struct ImportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     faults: Vec<String>,
 }
 
-fn build_page(ctx: &RequestContext, loaded: &CashbookWithPlace, f: FormState, faults: Vec<String>) -> Page<ImportPage> {
-    Page(ImportPage { layout: PageLayout::for_place(ctx, &loaded.line), f, here: ctx.path.clone(), faults })
+fn build_page(
+    ctx: &RequestContext,
+    loaded: &CashbookWithPlace,
+    form: FormState,
+    faults: Vec<String>,
+) -> Page<ImportPage> {
+    Page(ImportPage { layout: PageLayout::for_place(ctx, &loaded.line), form, here: ctx.path.clone(), faults })
 }
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -69,7 +74,7 @@ fn show_preview(
     loaded: &CashbookWithPlace,
     rows: &[RegisterRow],
     changes: &RegisterChanges,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     let list = |key, all: Vec<&Certificate>| {
@@ -101,42 +106,46 @@ fn show_preview(
         format_hundredths(rows.iter().map(|one| one.certificate.shares).sum()),
     )];
     let mut confirm = vec![("take".to_owned(), hash_changes(changes))];
-    confirm.extend(["from", "ground"].map(|name| (name.to_owned(), f.value(name).to_owned())));
+    confirm.extend(["from", "ground"].map(|name| (name.to_owned(), form.value(name).to_owned())));
     if sections.iter().all(|(_, lines)| lines.is_empty()) {
         summary.push(w.t("sharing-same"));
         confirm.clear();
     }
     let back = (format!("/cashbooks/{}/distributions", loaded.book.id), w.t("menu-entry-sharing"));
     ImportPageConfig::new(["shares-import", "shares-import-text", "shares-import-columns"], back, &loaded.line)
-        .show_report(ctx, f, summary, sections, confirm)
+        .show_report(ctx, form, summary, sections, confirm)
 }
 
-pub(super) async fn import_register(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn import_register(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let ((loaded, post), w) = (load_authorised_cashbook(&ctx, &id).await?, ctx.locale());
     let owner = ctx.authorised_place().map(|id| id.uuid()).unwrap_or_default();
     let text =
-        read_reviewed_table_upload(&ctx, &mut f, REGISTER_COLUMNS, owner, |table, _| keep_register_warnings(table))
+        read_reviewed_table_upload(&ctx, &mut form, REGISTER_COLUMNS, owner, |table, _| keep_register_warnings(table))
             .await?;
-    let terms = f.parse_day("from", &w).zip(f.parse_single_line_text("ground", GROUND_CHARS_MAX, &w));
+    let terms = form.parse_day("from", &w).zip(form.parse_single_line_text("ground", GROUND_CHARS_MAX, &w));
     if terms.as_ref().is_some_and(|(_, ground)| ground.chars().count() < 4) {
-        f.add_error("ground", w.t("shares-ground-hint"));
+        form.add_error("ground", w.t("shares-ground-hint"));
     }
-    if f.value("ground").contains("代表") {
-        f.add_error("ground", w.t("shares-not-by-reps"));
+    if form.value("ground").contains("代表") {
+        form.add_error("ground", w.t("shares-not-by-reps"));
     }
     let (rows, (from, ground)) =
         match (parse_upload(&ctx, text, REGISTER_COLUMNS, |table, _| read_register(table)).await?, terms) {
-            _ if f.has_value("back", "1") => return build_page(&ctx, &loaded, f, Vec::new()).render_ok(),
-            (Ok(rows), Some(terms)) if f.is_valid() => (rows, terms),
-            (read, _) => return build_page(&ctx, &loaded, f, read.err().unwrap_or_default()).render_unprocessable(),
+            _ if form.has_value("back", "1") => return build_page(&ctx, &loaded, form, Vec::new()).render_ok(),
+            (Ok(rows), Some(terms)) if form.is_valid() => (rows, terms),
+            (read, _) => return build_page(&ctx, &loaded, form, read.err().unwrap_or_default()).render_unprocessable(),
         };
-    let (book, days, seen, own) = (loaded.book.clone(), (from, ctx.today), f.value("take").to_owned(), rows.clone());
+    let (book, days, seen, own) = (loaded.book.clone(), (from, ctx.today), form.value("take").to_owned(), rows.clone());
     let answer = if seen.is_empty() {
         ctx.read_transaction(move |tx| plan_changes(tx, &book, &own, days))
             .await
-            .and_then(|changes| show_preview(&ctx, &loaded, &rows, &changes, f.clone()))
+            .and_then(|changes| show_preview(&ctx, &loaded, &rows, &changes, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &f, move |uow| {
+        idempotent_write(&ctx, post, &form, move |uow| {
             let changes = Some(plan_changes(uow.tx, &book, &own, days)?).filter(|now| hash_changes(now) == seen);
             holding::save_changes(
                 uow,
@@ -148,5 +157,6 @@ pub(super) async fn import_register(ctx: RequestContext, Path(id): Path<String>,
         })
         .await
     };
-    f.respond_or_redisplay_form(answer, "table", &ctx, async |f| Ok(build_page(&ctx, &loaded, f, Vec::new()))).await
+    form.respond_or_redisplay_form(answer, "table", &ctx, async |form| Ok(build_page(&ctx, &loaded, form, Vec::new())))
+        .await
 }

@@ -26,14 +26,14 @@ use web::{FormState, RequestContext, idempotent_write};
 /// Saves a step, or shows its faults. `input` is `None` if the form has some.
 pub(super) async fn save_step<T: Clone + Send + 'static>(
     (ctx, data): (&RequestContext, &DistributionData),
-    (input, f): (Option<T>, FormState),
+    (input, form): (Option<T>, FormState),
     step: impl Fn(&mut UnitOfWork<'_, '_>, Distribution, T) -> Result<Distribution> + Send + 'static,
 ) -> Result<Response> {
-    let Some(input) = input.filter(|_| f.is_valid()) else {
-        return build_manage_page(ctx, data, f).await?.render_unprocessable();
+    let Some(input) = input.filter(|_| form.is_valid()) else {
+        return build_manage_page(ctx, data, form).await?.render_unprocessable();
     };
-    let (id, seen) = (data.one.id, f.value("version").parse().ok());
-    let written = idempotent_write(ctx, data.post, &f, move |uow| {
+    let (id, seen) = (data.one.id, form.value("version").parse().ok());
+    let written = idempotent_write(ctx, data.post, &form, move |uow| {
         let old = uow.get(id)?;
         // Nobody checks, shows or adopts figures that changed after they looked.
         if old.is_undecided() && seen != Some(old.version) {
@@ -47,12 +47,12 @@ pub(super) async fn save_step<T: Clone + Send + 'static>(
         Ok(format!("/distributions/{id}/keep"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "step", ctx, |f| build_manage_page(ctx, data, f)).await
+    form.respond_or_redisplay_form(written, "step", ctx, |form| build_manage_page(ctx, data, form)).await
 }
 
-fn parse_field<T>(f: &mut FormState, name: &str, error: String, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
-    parse(f.value(name)).or_else(|| {
-        f.add_error(name, error);
+fn parse_field<T>(form: &mut FormState, name: &str, error: String, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+    parse(form.value(name)).or_else(|| {
+        form.add_error(name, error);
         None
     })
 }
@@ -64,33 +64,35 @@ fn parse_signed_yuan(typed: &str) -> Option<Fen> {
         .map_or_else(|| Fen::parse_yuan(typed), |loss| Some(Fen::new(-Fen::parse_yuan(loss)?.as_i64())))
 }
 
-fn parse_terms(f: &mut FormState, w: &Locale, today: Day) -> Option<PlanTerms> {
-    let rate = parse_field(f, "reserve_rate", w.t("sharing-rate-wrong"), |typed| {
+fn parse_terms(form: &mut FormState, w: &Locale, today: Day) -> Option<PlanTerms> {
+    let rate = parse_field(form, "reserve_rate", w.t("sharing-rate-wrong"), |typed| {
         parse_hundredths(typed, "%").filter(|n| (100..=10_000).contains(n))
     });
-    let is_per_share = parse_field(f, "base", w.t("field-choose"), |typed| {
+    let is_per_share = parse_field(form, "base", w.t("field-choose"), |typed| {
         ["total", "share"].contains(&typed).then_some(typed == "share")
     });
-    let amount = parse_field(f, "amount", w.t("refusal-bill-amount"), Fen::parse_positive_yuan);
+    let amount = parse_field(form, "amount", w.t("refusal-bill-amount"), Fen::parse_positive_yuan);
     let key_day =
-        parse_field(f, "key_day", w.t("sharing-past-day"), |typed| Day::parse(typed).filter(|day| *day <= today));
-    let charter = f.parse_optional_single_line_text("charter", BILL_LINE_CHARS_MAX, w)?;
+        parse_field(form, "key_day", w.t("sharing-past-day"), |typed| Day::parse(typed).filter(|day| *day <= today));
+    let charter = form.parse_optional_single_line_text("charter", BILL_LINE_CHARS_MAX, w)?;
     if charter.as_ref().is_some_and(|text| !text.contains(|c: char| c.is_numeric() || c == '条')) {
-        f.add_error("charter", w.t("sharing-charter-hint"));
+        form.add_error("charter", w.t("sharing-charter-hint"));
     }
     Some(PlanTerms { reserve_rate: rate?, amount: amount?, is_per_share: is_per_share?, key_day: key_day?, charter })
 }
 
 /// The typed sum is the bank's or the sheet's, so it shows a line that was left out.
-fn parse_batch(f: &mut FormState, one: &Distribution, w: &Locale, today: Day) -> Option<payout::Batch> {
-    let (till, day) = (parse_field(f, "till", w.t("field-choose"), Id::parse), f.parse_day("day", w));
-    let reference = f.parse_optional_single_line_text("reference", BILL_LINE_CHARS_MAX, w);
-    let numbers =
-        one.parse_numbers(f.value("numbers")).map_err(|why| f.add_refusal_error(&why, "numbers", w, &today)).ok()?;
+fn parse_batch(form: &mut FormState, one: &Distribution, w: &Locale, today: Day) -> Option<payout::Batch> {
+    let (till, day) = (parse_field(form, "till", w.t("field-choose"), Id::parse), form.parse_day("day", w));
+    let reference = form.parse_optional_single_line_text("reference", BILL_LINE_CHARS_MAX, w);
+    let numbers = one
+        .parse_numbers(form.value("numbers"))
+        .map_err(|why| form.add_refusal_error(&why, "numbers", w, &today))
+        .ok()?;
     let numbers = if numbers.is_empty() { one.list_numbers(PayoutLine::is_open) } else { numbers };
     let sum = sum_amounts(numbers.iter().filter_map(|n| Some(one.find_line(*n)?.amount)));
     parse_field(
-        f,
+        form,
         "amount",
         w.t2("sharing-sent-differs", "n", numbers.len(), "money", w.format_money(&sum)),
         |typed| Fen::parse_yuan(typed).filter(|typed| *typed == sum),
@@ -100,19 +102,23 @@ fn parse_batch(f: &mut FormState, one: &Distribution, w: &Locale, today: Day) ->
 
 async fn withdraw(
     at @ (ctx, _): (&RequestContext, &DistributionData),
-    mut f: FormState,
+    mut form: FormState,
     post: StaffRole,
 ) -> Result<Response> {
-    let reason = f.parse_multiline_text("reason", BILL_REASON_CHARS_MAX, &ctx.locale());
-    save_step(at, (reason, f), move |uow, one, reason| sharing::withdraw(uow, one, &reason, post)).await
+    let reason = form.parse_multiline_text("reason", BILL_REASON_CHARS_MAX, &ctx.locale());
+    save_step(at, (reason, form), move |uow, one, reason| sharing::withdraw(uow, one, &reason, post)).await
 }
 
-pub(super) async fn take_board_step(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn take_board_step(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (data, w, rules) = (load_distribution(&ctx, &id).await?, ctx.locale(), ctx.app.rules(ctx.county.id).await?);
     let (at, path, today) = ((&ctx, &data), data.loaded.place_and_ancestor_ids(), ctx.today);
-    match f.value("step") {
+    match form.value("step") {
         "plan" => {
-            save_step(at, (parse_terms(&mut f, &w, today), f), move |uow, one, terms| {
+            save_step(at, (parse_terms(&mut form, &w, today), form), move |uow, one, terms| {
                 sharing::draft_plan(uow.tx, &rules.rules_in_force_at(&path, today), one, terms)
             })
             .await
@@ -124,13 +130,13 @@ pub(super) async fn take_board_step(ctx: RequestContext, Path(id): Path<String>,
                 .ok_or(Error::NotFound)?
                 .value;
             let zh = ctx.app.locale(app::Lang::Zh);
-            save_step(at, (Some(days), f), move |uow, one, days| sharing::show_plan(uow, one, days, &zh)).await
+            save_step(at, (Some(days), form), move |uow, one, days| sharing::show_plan(uow, one, days, &zh)).await
         }
-        "adopt" => save_step(at, (Some(Id::parse(f.value("resolution"))), f), sharing::adopt).await,
+        "adopt" => save_step(at, (Some(Id::parse(form.value("resolution"))), form), sharing::adopt).await,
         "bill" => {
             let zh = ctx.app.locale(app::Lang::Zh);
             let words = (super::format_title(&data.one, &zh), zh.t1("sharing-payee", "n", data.one.lines.len()));
-            save_step(at, (Some(words), f), move |uow, one, words| {
+            save_step(at, (Some(words), form), move |uow, one, words| {
                 let has_bill =
                     one.bill.map(|id| uow.get(id)).transpose()?.is_some_and(|bill| bill.state != BillState::Withdrawn);
                 if has_bill || one.state != DistributionState::Filed {
@@ -144,12 +150,12 @@ pub(super) async fn take_board_step(ctx: RequestContext, Path(id): Path<String>,
             .await
         }
         "send" => {
-            save_step(at, (parse_batch(&mut f, &data.one, &w, today), f), move |uow, one, batch| {
+            save_step(at, (parse_batch(&mut form, &data.one, &w, today), form), move |uow, one, batch| {
                 payout::send_batch(uow, &rules, one, &batch)
             })
             .await
         }
-        "withdraw" => withdraw(at, f, StaffRole::Committee).await,
+        "withdraw" => withdraw(at, form, StaffRole::Committee).await,
         _ => Err(Error::invalid("field-choose", None)),
     }
 }
@@ -159,61 +165,61 @@ async fn load_for_oversight(ctx: &RequestContext, id: &str) -> Result<Distributi
     Some(load_distribution(ctx, id).await?).filter(|data| !data.allows(ctx, Action::KeepCash)).ok_or(Error::Forbidden)
 }
 
-pub(super) async fn check_plan(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn check_plan(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let data = load_for_oversight(&ctx, &id).await?;
-    let reason = if f.has_value("step", "check") {
+    let reason = if form.has_value("step", "check") {
         Some(None)
     } else {
-        f.parse_multiline_text("reason", BILL_REASON_CHARS_MAX, &ctx.locale()).map(Some)
+        form.parse_multiline_text("reason", BILL_REASON_CHARS_MAX, &ctx.locale()).map(Some)
     };
-    save_step((&ctx, &data), (reason, f), |uow, one, reason| one.record_check(reason, uow.today).refuse()).await
+    save_step((&ctx, &data), (reason, form), |uow, one, reason| one.record_check(reason, uow.today).refuse()).await
 }
 
 pub(super) async fn take_township_step(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (data, w) = (load_for_oversight(&ctx, &id).await?, ctx.locale());
     let at = (&ctx, &data);
-    match f.value("step") {
+    match form.value("step") {
         "result" => {
             let [result, carried] = ["result", "carried"]
-                .map(|name| parse_field(&mut f, name, w.t("sharing-signed-wrong"), parse_signed_yuan));
-            let mut papers = crate::bill::write::read_uploads(&ctx, &mut f).await?;
-            if papers.len() != 1 && f.error_for("photos").or(f.error_for("files")).is_none() {
-                f.add_error("photos", w.t("sharing-statement-missing"));
+                .map(|name| parse_field(&mut form, name, w.t("sharing-signed-wrong"), parse_signed_yuan));
+            let mut papers = crate::bill::write::read_uploads(&ctx, &mut form).await?;
+            if papers.len() != 1 && form.error_for("photos").or(form.error_for("files")).is_none() {
+                form.add_error("photos", w.t("sharing-statement-missing"));
             }
-            save_step(at, (result.zip(carried).zip(papers.pop()), f), |uow, one, ((result, carried), paper)| {
+            save_step(at, (result.zip(carried).zip(papers.pop()), form), |uow, one, ((result, carried), paper)| {
                 let paper = paper.insert_row(uow.tx, store::files::FileKind::Scan, uow.now, uow.chance)?;
                 one.record_result(YearResult { result, carried, paper }, uow.today).refuse()
             })
             .await
         }
         "file" => {
-            if !data.other_motions.is_empty() && !f.has_value("others", "1") {
-                f.add_error("others", w.t("sharing-others-unread"));
+            if !data.other_motions.is_empty() && !form.has_value("others", "1") {
+                form.add_error("others", w.t("sharing-others-unread"));
             }
-            save_step(at, (Some(ctx.today), f), |uow, one, today| {
+            save_step(at, (Some(ctx.today), form), |uow, one, today| {
                 sharing::check_resolution_holds(uow.tx, &one)?;
                 one.file(today).refuse()
             })
             .await
         }
         "dispute" => {
-            save_step(at, (Some(f.clone()), f), |uow, one, f| {
-                let state = match f.value("settled") {
+            save_step(at, (Some(form.clone()), form), |uow, one, form| {
+                let state = match form.value("settled") {
                     "1" => LineState::Paid,
                     "missing" => LineState::Missing,
                     _ => LineState::Disputed,
                 };
-                one.parse_numbers(f.value("numbers"))
+                one.parse_numbers(form.value("numbers"))
                     .and_then(|numbers| one.record_inquiry(&numbers, state, uow.today))
                     .refuse()
             })
             .await
         }
-        "annul" => withdraw(at, f, StaffRole::Township).await,
+        "annul" => withdraw(at, form, StaffRole::Township).await,
         _ => Err(Error::invalid("field-choose", None)),
     }
 }

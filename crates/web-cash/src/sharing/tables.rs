@@ -25,7 +25,7 @@ const ROWS_PER_PAGE: usize = 50;
 #[template(path = "cash/sharing/rows.html")]
 struct RowsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     back: (String, String),
     here: String,
@@ -38,10 +38,10 @@ fn render_rows<'h>(
     ctx: &RequestContext,
     loaded: &CashbookWithPlace,
     (title, back): (String, (String, String)),
-    f: FormState,
+    form: FormState,
     all: impl Iterator<Item = (&'h Holding, String, String)>,
 ) -> Result<Response> {
-    let (skipped, sought) = (f.value("after").parse::<u16>().map_or(0, usize::from), f.value("q").trim());
+    let (skipped, sought) = (form.value("after").parse::<u16>().map_or(0, usize::from), form.value("q").trim());
     let mut found = all.filter(|(_, name, text)| name.contains(sought) || text.contains(sought)).skip(skipped);
     let shown: Vec<_> = found.by_ref().take(ROWS_PER_PAGE).collect();
     let next = found.next().map(|_| {
@@ -56,7 +56,7 @@ fn render_rows<'h>(
     let rows = shown.into_iter().map(|(_, name, text)| (name, text)).collect();
     Page(RowsPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f: f.clone(),
+        form: form.clone(),
         title,
         back,
         here: ctx.path.clone(),

@@ -66,7 +66,7 @@ struct AuthorisationRow {
 #[template(path = "decide/competence/authorisations.html")]
 struct AuthorisationsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     action: String,
     rows: Vec<AuthorisationRow>,
@@ -85,7 +85,7 @@ async fn build_authorisations_page(
     let (w, today) = (ctx.locale(), ctx.today);
     let rules = ctx.app.rules(ctx.county.id).await?;
     let edits = ctx.is_allowed(Action::Convene, &village.path);
-    let typed = |of: Option<AuthorisationId>| came.as_ref().filter(|(id, _)| *id == of).map(|(_, f)| f.clone());
+    let typed = |of: Option<AuthorisationId>| came.as_ref().filter(|(id, _)| *id == of).map(|(_, form)| form.clone());
     let row = |(n, one): (usize, &Authorisation)| AuthorisationRow {
         id: one.id,
         at: format!("w{n}"),
@@ -108,9 +108,9 @@ async fn build_authorisations_page(
                 .then(|| FormState::empty(&ctx.app).with_value("withdrawn_on", today.to_string()))
         }),
     };
-    let f = typed(None).unwrap_or_else(|| FormState::empty(&ctx.app));
+    let form = typed(None).unwrap_or_else(|| FormState::empty(&ctx.app));
     let ticked = |one: DecisionSubject| {
-        (one.as_str().to_owned(), w.enum_label(one), f.all_values("affairs").any(|v| v == one.as_str()))
+        (one.as_str().to_owned(), w.enum_label(one), form.all_values("affairs").any(|v| v == one.as_str()))
     };
     Ok(Page(AuthorisationsPage {
         title: w.t1("authorisations-title", "place", &village.own.name),
@@ -121,7 +121,7 @@ async fn build_authorisations_page(
             .into_iter()
             .map(ticked)
             .collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &village.line),
     }))
 }
@@ -135,22 +135,22 @@ pub(super) async fn list_authorisations(ctx: RequestContext, Path(code): Path<St
 pub(super) async fn create_authorisation(
     ctx: RequestContext,
     Path(code): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let village = load_village_by_code(&ctx, &code).await?;
     let post = ctx.authorise(&village.path, Visibility::Public)?;
     let w = ctx.locale();
-    let affairs: Vec<DecisionSubject> = f.all_values("affairs").filter_map(DecisionSubject::parse).collect();
+    let affairs: Vec<DecisionSubject> = form.all_values("affairs").filter_map(DecisionSubject::parse).collect();
     if affairs.is_empty() {
-        f.add_refusal_error(&law::AuthorisationRefusal::NoAffair, "affairs", &w, &ctx.today);
+        form.add_refusal_error(&law::AuthorisationRefusal::NoAffair, "affairs", &w, &ctx.today);
     }
     let read = (
-        f.parse_day("given_on", &w),
-        f.parse_day("until", &w),
-        f.parse_single_line_text("document", DOCUMENT_REFERENCE_CHARS_MAX, &w),
+        form.parse_day("given_on", &w),
+        form.parse_day("until", &w),
+        form.parse_single_line_text("document", DOCUMENT_REFERENCE_CHARS_MAX, &w),
     );
-    let ((Some(given_on), Some(until), Some(document)), true) = (read, f.is_valid()) else {
-        return build_authorisations_page(&ctx, &village, Some((None, f))).await?.render_unprocessable();
+    let ((Some(given_on), Some(until), Some(document)), true) = (read, form.is_valid()) else {
+        return build_authorisations_page(&ctx, &village, Some((None, form))).await?.render_unprocessable();
     };
     let grant = AuthorisationScope { affairs, given_on, until, document };
     let may = list_delegable_subjects(&ctx.app.rules(ctx.county.id).await?.rules_in_force_at(&village.path, ctx.today));
@@ -159,14 +159,14 @@ pub(super) async fn create_authorisation(
         let Some(id) = to.rsplit_once("#a-").and_then(|(_, id)| AuthorisationId::parse(id)) else { return Ok(false) };
         Ok(tx.get(id)?.withdrawn_on.is_none())
     };
-    let written = write_unless_duplicate_text(&ctx, post, true, &f, stands, move |uow| {
+    let written = write_unless_duplicate_text(&ctx, post, true, &form, stands, move |uow| {
         let given = law::grant_authorisation(uow.new_id(), place, grant.clone(), &may, uow.today).refuse()?;
         uow.insert(&given, AuditVerb::Create)?;
         Ok(format!("/p/{code}/authorisations#a-{}", given.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "affairs", &ctx, |f| {
-        build_authorisations_page(&ctx, &village, Some((None, f)))
+    form.respond_or_redisplay_form(written, "affairs", &ctx, |form| {
+        build_authorisations_page(&ctx, &village, Some((None, form)))
     })
     .await
 }
@@ -174,7 +174,7 @@ pub(super) async fn create_authorisation(
 pub(super) async fn withdraw_authorisation(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let id = AuthorisationId::parse(&id).ok_or(Error::NotFound)?;
     let village = ctx
@@ -187,19 +187,19 @@ pub(super) async fn withdraw_authorisation(
     let post = ctx.authorise(&village.path, Visibility::Public)?;
     let w = ctx.locale();
     let (Some(on), Some(reason)) =
-        (f.parse_day("withdrawn_on", &w), f.parse_single_line_text("reason", WITHDRAWAL_REASON_CHARS_MAX, &w))
+        (form.parse_day("withdrawn_on", &w), form.parse_single_line_text("reason", WITHDRAWAL_REASON_CHARS_MAX, &w))
     else {
-        return build_authorisations_page(&ctx, &village, Some((Some(id), f))).await?.render_unprocessable();
+        return build_authorisations_page(&ctx, &village, Some((Some(id), form))).await?.render_unprocessable();
     };
     let code = village.own.code;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let ended = uow.get(id)?.withdraw(on, reason.clone(), uow.today).refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("/p/{code}/authorisations#a-{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "withdrawn_on", &ctx, |f| {
-        build_authorisations_page(&ctx, &village, Some((Some(id), f)))
+    form.respond_or_redisplay_form(written, "withdrawn_on", &ctx, |form| {
+        build_authorisations_page(&ctx, &village, Some((Some(id), form)))
     })
     .await
 }

@@ -41,7 +41,7 @@ struct DecidingBodyView {
 #[template(path = "decide/competence/body.html")]
 struct DecidingBodyPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     /// A sentence that summarises the questionnaire's current answers, and says whether the committee gave them or they
@@ -104,7 +104,7 @@ async fn build_deciding_body_page(
     ctx: &RequestContext,
     case: &DecidingBodyContext,
     path: &[PlaceId],
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<DecidingBodyPage>> {
     let (w, today) = (ctx.locale(), ctx.today);
     let rules = ctx.app.rules(ctx.county.id).await?;
@@ -160,7 +160,7 @@ async fn build_deciding_body_page(
         owners: asked(case.can_concern_single_hamlet(), owners),
         reaches: asked(case.can_concern_single_hamlet(), reaches),
         levies: asked(case.can_raise_levy(), levies),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &case.line),
     }))
 }
@@ -177,50 +177,50 @@ pub(super) async fn show_deciding_body_page(ctx: RequestContext, Path(number): P
         DecisionSubject::HamletProperty => (DecisionSubject::CollectiveProperty, HAMLET_SCOPE_FORM_VALUE),
         other => (other, ""),
     };
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("affair", affair.as_str())
         .with_value("owner", owner)
         .with_value("reach", if answers.whole_village { VILLAGE_SCOPE_FORM_VALUE } else { HAMLET_SCOPE_FORM_VALUE })
         .with_value("levy", if answers.levy { "1" } else { "0" });
-    build_deciding_body_page(&ctx, &case, &path, f).await?.render_ok()
+    build_deciding_body_page(&ctx, &case, &path, form).await?.render_ok()
 }
 
 /// Parses a two-way choice; returns `true` for the value `yes`.
-fn parse_binary_choice(f: &mut FormState, name: &str, (yes, no): (&str, &str), w: &Locale) -> bool {
-    if !f.has_value(name, yes) && !f.has_value(name, no) {
-        f.add_error(name, w.t("field-choose"));
+fn parse_binary_choice(form: &mut FormState, name: &str, (yes, no): (&str, &str), w: &Locale) -> bool {
+    if !form.has_value(name, yes) && !form.has_value(name, no) {
+        form.add_error(name, w.t("field-choose"));
     }
-    f.has_value(name, yes)
+    form.has_value(name, yes)
 }
 
 /// Saves or corrects the committee's answers about which body decides the matter.
 pub(super) async fn save_deciding_body_answers(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
-    let mut affair = f.parse_enum::<DecisionSubject>("affair", &w);
+    let mut affair = form.parse_enum::<DecisionSubject>("affair", &w);
     // A form of an earlier release does not ask for the owner, and means the village's collective.
     if affair == Some(DecisionSubject::CollectiveProperty) && case.can_concern_single_hamlet() {
-        match f.value("owner") {
+        match form.value("owner") {
             HAMLET_SCOPE_FORM_VALUE => affair = Some(DecisionSubject::HamletProperty),
             VILLAGE_SCOPE_FORM_VALUE => {}
-            "" if !f.has_value("asks", "owner") => {}
-            _ => f.add_error("owner", w.t("competence-owner-needed")),
+            "" if !form.has_value("asks", "owner") => {}
+            _ => form.add_error("owner", w.t("competence-owner-needed")),
         }
     }
     let whole_village = !case.can_concern_single_hamlet()
-        || parse_binary_choice(&mut f, "reach", (VILLAGE_SCOPE_FORM_VALUE, HAMLET_SCOPE_FORM_VALUE), &w);
-    let levy = case.can_raise_levy() && parse_binary_choice(&mut f, "levy", ("1", "0"), &w);
-    let reason = f.parse_optional_single_line_text("reason", COMPETENCE_REASON_CHARS_MAX, &w);
-    let (Some(affair), Some(reason), true) = (affair, reason, f.is_valid()) else {
-        return build_deciding_body_page(&ctx, &case, &path, f).await?.render_unprocessable();
+        || parse_binary_choice(&mut form, "reach", (VILLAGE_SCOPE_FORM_VALUE, HAMLET_SCOPE_FORM_VALUE), &w);
+    let levy = case.can_raise_levy() && parse_binary_choice(&mut form, "levy", ("1", "0"), &w);
+    let reason = form.parse_optional_single_line_text("reason", COMPETENCE_REASON_CHARS_MAX, &w);
+    let (Some(affair), Some(reason), true) = (affair, reason, form.is_valid()) else {
+        return build_deciding_body_page(&ctx, &case, &path, form).await?.render_unprocessable();
     };
     let (rules, id, within) = (ctx.app.rules(ctx.county.id).await?, case.matter.id, path.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let case = competence::load_context(uow.tx, id)?;
         let answers = DecidingBodyAnswers { affair, whole_village, levy };
         let round = case
@@ -235,5 +235,6 @@ pub(super) async fn save_deciding_body_answers(
         // The page of a decided matter has no form in which to show the refusal.
         return written;
     }
-    f.respond_or_redisplay_form(written, "affair", &ctx, |f| build_deciding_body_page(&ctx, &case, &path, f)).await
+    form.respond_or_redisplay_form(written, "affair", &ctx, |form| build_deciding_body_page(&ctx, &case, &path, form))
+        .await
 }

@@ -28,7 +28,7 @@ const STATEMENTS_PER_PAGE: usize = 6;
 struct NewConversationPage {
     circle: PolledAudienceNotice,
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
 }
@@ -36,13 +36,13 @@ struct NewConversationPage {
 async fn build_new_conversation_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewConversationPage>> {
     Ok(Page(NewConversationPage {
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepConversation).await?,
         number: about.number(),
         title: about.title(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
@@ -53,8 +53,8 @@ pub(super) async fn show_conversation_form(
     asked: FormState,
 ) -> Result<Response> {
     let (about, _) = load_matter_with_audience(&ctx, &number, &asked).await?;
-    let f = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(10).to_string());
-    build_new_conversation_page(&ctx, &about, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(10).to_string());
+    build_new_conversation_page(&ctx, &about, form).await?.render_ok()
 }
 
 pub(super) async fn create_conversation(
@@ -90,7 +90,7 @@ pub(super) async fn create_conversation(
 #[template(path = "decide/conversation/answer.html")]
 struct AnswerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     here: String,
     said: String,
@@ -108,12 +108,12 @@ fn build_answer_page(
     ctx: &RequestContext,
     loaded: &ConversationWithStatements,
     from: usize,
-    f: FormState,
+    form: FormState,
 ) -> Page<AnswerPage> {
     let w = ctx.locale();
     let mut shown: Vec<_> = loaded.statements.iter().filter(|one| one.state == StatementState::Shown).collect();
     shown.sort_by_key(|one| {
-        f.value("order").split('.').position(|at| at.parse() == Ok(one.position)).unwrap_or(usize::MAX)
+        form.value("order").split('.').position(|at| at.parse() == Ok(one.position)).unwrap_or(usize::MAX)
     });
     let some = shown.iter().skip(from).take(STATEMENTS_PER_PAGE);
     let here = loaded.href();
@@ -130,16 +130,16 @@ fn build_answer_page(
         ),
         statements: some.map(|one| (format!("say-{}", one.position), one.text.clone())).collect(),
         says: StatementStance::ALL.iter().map(|say| (say.as_str().to_owned(), w.enum_label(*say))).collect(),
-        others: (from + STATEMENTS_PER_PAGE < shown.len()).then(|| format_next_page_url(&here, from, &f)),
+        others: (from + STATEMENTS_PER_PAGE < shown.len()).then(|| format_next_page_url(&here, from, &form)),
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
         here,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 
-fn parse_offset(f: &FormState) -> usize {
-    f.value("from").parse().unwrap_or(0)
+fn parse_offset(form: &FormState) -> usize {
+    form.value("from").parse().unwrap_or(0)
 }
 
 /// Shows a page of statements, prefilled with earlier answers from the same sign-in.
@@ -159,9 +159,9 @@ pub(super) async fn show_answer_form(
         Ok::<_, Error>(if reads { conversation::list_resident_answers(tx, own, who)? } else { Vec::new() })
     };
     let said = ctx.read_transaction(read).await?;
-    let f = said
-        .iter()
-        .fold(FormState::empty(&ctx.app), |f, (position, say)| f.with_value(&format!("say-{position}"), say.as_str()));
+    let form = said.iter().fold(FormState::empty(&ctx.app), |form, (position, say)| {
+        form.with_value(&format!("say-{position}"), say.as_str())
+    });
     let from = parse_offset(&asked);
     // The first page fixes the order, so that answering does not shuffle the later pages.
     let order = if from > 0 {
@@ -174,19 +174,23 @@ pub(super) async fn show_answer_form(
         positions.sort_by_key(|at| (said.iter().any(|(own, _)| own == at), counts.get(at).map_or(0, |n| n / 5)));
         positions.iter().map(i64::to_string).collect::<Vec<_>>().join(".")
     };
-    let f = f.with_value("order", order);
-    build_answer_page(&ctx, &loaded, from, f.with_value("from", from.to_string())).render_ok()
+    let form = form.with_value("order", order);
+    build_answer_page(&ctx, &loaded, from, form.with_value("from", from.to_string())).render_ok()
 }
 
 /// Saves a resident's answers to a conversation. As with a ballot, no record of the form submission is stored.
-pub(super) async fn submit_answers(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_answers(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
-    let (today, who, own, from) = (ctx.today, ctx.require_acting_resident_id()?, loaded.one.id, parse_offset(&f));
+    let (today, who, own, from) = (ctx.today, ctx.require_acting_resident_id()?, loaded.one.id, parse_offset(&form));
     let shown = loaded.statements.iter().filter(|one| one.state == StatementState::Shown);
     let shown: Vec<i64> = shown.map(|one| one.position).collect();
     let said: Vec<(i64, StatementStance)> = shown
         .iter()
-        .filter_map(|position| Some((*position, StatementStance::parse(f.value(&format!("say-{position}")))?)))
+        .filter_map(|position| Some((*position, StatementStance::parse(form.value(&format!("say-{position}")))?)))
         .collect();
     let (many, sender) = (shown.len(), ctx.clone());
     let written: Result<()> = ctx
@@ -213,15 +217,15 @@ pub(super) async fn submit_answers(ctx: RequestContext, Path(id): Path<String>, 
         .await;
     match written {
         Ok(()) if from + STATEMENTS_PER_PAGE < many => {
-            let next = redirect_see_other(&format_next_page_url(&loaded.href(), from, &f));
+            let next = redirect_see_other(&format_next_page_url(&loaded.href(), from, &form));
             Ok((axum::Extension(DelegatedTaskContinuesMarker), next).into_response())
         }
         Ok(()) => Ok(redirect_see_other(&format!("{}?said=1", loaded.href()))),
         Err(error) => {
             let first = loaded.statements.iter().find(|one| one.state == StatementState::Shown);
             let field = first.map(|one| format!("say-{}", one.position)).unwrap_or_default();
-            f.attach_refusal_or_propagate(error, &field, &ctx.locale(), &ctx.today)?;
-            build_answer_page(&ctx, &loaded, from, f).render_unprocessable()
+            form.attach_refusal_or_propagate(error, &field, &ctx.locale(), &ctx.today)?;
+            build_answer_page(&ctx, &loaded, from, form).render_unprocessable()
         }
     }
 }
@@ -230,11 +234,11 @@ pub(super) async fn submit_answers(ctx: RequestContext, Path(id): Path<String>, 
 pub(super) async fn submit_statement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
     let (today, who, own, typed) =
-        (ctx.today, ctx.require_acting_resident_id()?, loaded.one.id, f.value("text").to_owned());
+        (ctx.today, ctx.require_acting_resident_id()?, loaded.one.id, form.value("text").to_owned());
     let written: Result<()> = ctx
         .app
         .db()
@@ -251,13 +255,13 @@ pub(super) async fn submit_statement(
     match written {
         Ok(()) => Ok(redirect_see_other(&format!("{}?added=1", loaded.href()))),
         Err(error) => {
-            f.attach_refusal_or_propagate(error, "text", &ctx.locale(), &ctx.today)?;
-            build_answer_page(&ctx, &loaded, 0, f).render_unprocessable()
+            form.attach_refusal_or_propagate(error, "text", &ctx.locale(), &ctx.today)?;
+            build_answer_page(&ctx, &loaded, 0, form).render_unprocessable()
         }
     }
 }
 
-fn format_next_page_url(here: &str, from: usize, f: &FormState) -> String {
-    let order = f.value("order").replace(|c: char| c != '.' && !c.is_ascii_digit(), "");
+fn format_next_page_url(here: &str, from: usize, form: &FormState) -> String {
+    let order = form.value("order").replace(|c: char| c != '.' && !c.is_ascii_digit(), "");
     format!("{here}/answer?from={}&order={order}", from + STATEMENTS_PER_PAGE)
 }

@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "decide/conversation/keep.html")]
 struct StatementReviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     here: String,
     waiting: Vec<(i64, String)>,
@@ -27,7 +27,7 @@ struct StatementReviewPage {
 fn build_review_page(
     ctx: &RequestContext,
     loaded: &ConversationWithStatements,
-    f: FormState,
+    form: FormState,
 ) -> Page<StatementReviewPage> {
     let w = ctx.locale();
     let mut finds = vec![(String::new(), w.t("field-choose")), ("show".to_owned(), w.t("conversation-show"))];
@@ -55,35 +55,35 @@ fn build_review_page(
             })
             .collect(),
         finds,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 
 pub(super) async fn show_review_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app);
-    build_review_page(&ctx, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_review_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Approves a statement, or declines it with the rule that it breaks.
 pub(super) async fn review_statement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_conversation(&ctx, &id).await?;
     let (own, confirms) = (loaded.one.id, is_confirmation(&ctx));
-    let position: i64 = f.value("position").parse().map_err(|_| Error::Malformed)?;
-    let found = match f.value("find") {
+    let position: i64 = form.value("position").parse().map_err(|_| Error::Malformed)?;
+    let found = match form.value("find") {
         "show" => Some(None),
         other => StatementDeclineReason::parse(other).map(Some),
     };
     let Some(found) = found else {
-        f.add_error("find", ctx.locale().t("field-choose"));
-        return build_review_page(&ctx, &loaded, f).render_unprocessable();
+        form.add_error("find", ctx.locale().t("field-choose"));
+        return build_review_page(&ctx, &loaded, form).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let of = uow.get(own)?;
         of.check_accepts_answers(uow.today).refuse()?;
         let statements = conversation::list_statements(uow.tx, own)?;
@@ -100,10 +100,10 @@ pub(super) async fn review_statement(
         Ok(format!("/conversations/{own}/{}", if confirms { "refusals" } else { "keep" }))
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "find", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "find", &ctx)? {
         return Ok(done);
     }
-    build_review_page(&ctx, &loaded, f).render_unprocessable()
+    build_review_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 /// Whether the supervision committee is checking what the committee refused or left unread.

@@ -31,7 +31,7 @@ enum FindingAnswer {
 #[template(path = "decide/findings/answer.html")]
 struct AnswerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     text: String,
     verdict: String,
@@ -43,7 +43,7 @@ async fn build_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
     key: &str,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<AnswerPage>> {
     let (id, words, today, w) = (about.matter.id, ctx.locale(), ctx.today, ctx.locale());
     let (all, resolutions) = ctx
@@ -65,7 +65,7 @@ async fn build_page(
     );
     Ok(Page(AnswerPage {
         layout: PageLayout::for_place(ctx, &about.line),
-        f,
+        form,
         action: ctx.path.clone(),
         text: one.text,
         verdict: one.verdict,
@@ -79,25 +79,26 @@ pub(super) async fn show_form(ctx: RequestContext, Path((number, key)): Path<(St
     build_page(&ctx, &about, &key, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-fn parse_answer(AnswerPage { f, ways, is_advice, .. }: &mut AnswerPage, w: &Locale) -> Option<FindingAnswer> {
-    match ways.iter().map(|(way, _)| way.as_str()).find(|way| f.has_value("way", way)) {
+fn parse_answer(AnswerPage { form, ways, is_advice, .. }: &mut AnswerPage, w: &Locale) -> Option<FindingAnswer> {
+    match ways.iter().map(|(way, _)| way.as_str()).find(|way| form.has_value("way", way)) {
         Some("promise") => {
             let what = if *is_advice {
                 Some(String::new())
             } else {
-                f.parse_single_line_text("what", PROMISE_NOTE_CHARS_MAX, w)
+                form.parse_single_line_text("what", PROMISE_NOTE_CHARS_MAX, w)
             };
-            let (who, due) = (f.parse_single_line_text("taken_by", OFFICER_NAME_CHARS_MAX, w), f.parse_day("due", w));
+            let (who, due) =
+                (form.parse_single_line_text("taken_by", OFFICER_NAME_CHARS_MAX, w), form.parse_day("due", w));
             Some(FindingAnswer::Promise(what?, who?, due?))
         }
-        Some("reason") if f.value("reason").chars().filter(|c| c.is_alphanumeric()).count() < 2 => {
-            f.add_error("reason", w.t("finding-reason-needed"));
+        Some("reason") if form.value("reason").chars().filter(|c| c.is_alphanumeric()).count() < 2 => {
+            form.add_error("reason", w.t("finding-reason-needed"));
             None
         }
-        Some("reason") => f.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, w).map(FindingAnswer::Reason),
+        Some("reason") => form.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, w).map(FindingAnswer::Reason),
         Some(motion) => MotionId::parse(motion).map(FindingAnswer::Resolution),
         None => {
-            f.add_error("way", w.t("field-choose"));
+            form.add_error("way", w.t("field-choose"));
             None
         }
     }
@@ -147,12 +148,12 @@ fn answer_difference(
 pub(super) async fn answer_finding(
     ctx: RequestContext,
     Path((number, key)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let ((about, post), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
-    let mut page = build_page(&ctx, &about, &key, f).await?;
+    let mut page = build_page(&ctx, &about, &key, form).await?;
     let Some(answer) = parse_answer(&mut page.0, &w) else { return page.render_unprocessable() };
-    let written = idempotent_write(&ctx, post, &page.0.f, move |uow| {
+    let written = idempotent_write(&ctx, post, &page.0.form, move |uow| {
         let found = load_findings(uow.tx, about.matter.id, &w, uow.today)?
             .into_iter()
             .find(|one| one.key == key && one.awaits_answer);
@@ -164,5 +165,5 @@ pub(super) async fn answer_finding(
         Ok(format!("/m/{}/findings", about.number()))
     })
     .await;
-    page.0.f.catch_refusal_as_field_error(written, "way", &ctx)?.map_or_else(|| page.render_unprocessable(), Ok)
+    page.0.form.catch_refusal_as_field_error(written, "way", &ctx)?.map_or_else(|| page.render_unprocessable(), Ok)
 }

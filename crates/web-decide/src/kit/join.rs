@@ -45,7 +45,7 @@ struct RefusedOfflineStepsView {
 #[template(path = "decide/kit/join.html")]
 struct KitMergePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: MeetingId,
     /// The meeting's URL and title, once it exists.
     meeting: Option<(String, String)>,
@@ -80,12 +80,12 @@ async fn authorise_meeting(ctx: &RequestContext, id: &str) -> Result<(MeetingId,
     Ok((id, ctx.authorise(&path, if public { Visibility::Public } else { Visibility::Draft })?))
 }
 
-fn parse_conflict_answers(f: &FormState) -> MergeConflictAnswers {
-    f.pairs().iter().filter(|(name, _)| name.starts_with("d-")).cloned().collect()
+fn parse_conflict_answers(form: &FormState) -> MergeConflictAnswers {
+    form.pairs().iter().filter(|(name, _)| name.starts_with("d-")).cloned().collect()
 }
 
-async fn build_merge_preview(ctx: &RequestContext, id: MeetingId, f: &FormState) -> Result<MergePreview> {
-    let (rules, answers) = (ctx.app.rules(ctx.county.id).await?, parse_conflict_answers(f));
+async fn build_merge_preview(ctx: &RequestContext, id: MeetingId, form: &FormState) -> Result<MergePreview> {
+    let (rules, answers) = (ctx.app.rules(ctx.county.id).await?, parse_conflict_answers(form));
     let (zone, now) = (ctx.zone.clone(), ctx.now);
     let read = ctx.read_transaction(move |tx| {
         let loaded = load::load_meeting_offline_kits(tx, id, &rules)?;
@@ -173,7 +173,7 @@ fn build_merge_page(
         seen: loaded.revision(),
         ask_reason: !refused.is_empty() || f.error_for("reason").is_some() || !f.value("reason").is_empty(),
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form: f,
         id,
         meeting,
         questions,
@@ -185,17 +185,17 @@ fn build_merge_page(
 
 pub(super) async fn show_merge_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (id, _) = authorise_meeting(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app);
-    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &f).await?, f, &[]).render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &form).await?, form, &[]).render_ok()
 }
 
 pub(super) async fn save_merged_meeting(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (id, post) = authorise_meeting(&ctx, &id).await?;
-    let (w, before) = (ctx.locale(), build_merge_preview(&ctx, id, &f).await?);
+    let (w, before) = (ctx.locale(), build_merge_preview(&ctx, id, &form).await?);
     for one in before
         .merged
         .differences
@@ -203,26 +203,26 @@ pub(super) async fn save_merged_meeting(
         .filter(|one| one.chosen.is_none() && before.loaded.has_pending_offline_events())
     {
         // The answer about a clock reorders the events, which can raise other questions.
-        let set_clock = f.pairs().iter().any(|(name, _)| name.starts_with("clock-"));
-        f.add_error(&one.key, w.t(if set_clock { "kit-join-after-clock" } else { "field-choose" }));
+        let set_clock = form.pairs().iter().any(|(name, _)| name.starts_with("clock-"));
+        form.add_error(&one.key, w.t(if set_clock { "kit-join-after-clock" } else { "field-choose" }));
     }
     let mut texts = BTreeMap::new();
     for one in &before.doubted {
-        if f.all_values(&one.field).next().is_none() {
-            f.add_error(&one.field, w.t("kit-join-text-hint"));
+        if form.all_values(&one.field).next().is_none() {
+            form.add_error(&one.field, w.t("kit-join-text-hint"));
         } else {
-            texts.extend(parse_correction(one, &mut f, &w).map(|typed| (one.field.clone(), typed)));
+            texts.extend(parse_correction(one, &mut form, &w).map(|typed| (one.field.clone(), typed)));
         }
     }
-    let reason = f.parse_optional_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w).flatten();
-    if !f.is_valid() {
-        return build_merge_page(&ctx, id, before, f, &[]).render_unprocessable();
+    let reason = form.parse_optional_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w).flatten();
+    if !form.is_valid() {
+        return build_merge_page(&ctx, id, before, form, &[]).render_unprocessable();
     }
     let said = MergeDecisions {
-        answers: parse_conflict_answers(&f),
-        left_out: f.all_values("out").map(str::to_owned).collect(),
+        answers: parse_conflict_answers(&form),
+        left_out: form.all_values("out").map(str::to_owned).collect(),
         recount: w.t("kit-join-recount"),
-        seen: Some(f.value("seen").to_owned()),
+        seen: Some(form.value("seen").to_owned()),
         texts,
         reason: reason.clone(),
     };
@@ -230,7 +230,7 @@ pub(super) async fn save_merged_meeting(
     // The closure must return an error to roll back, so it passes the refusals out through this mutex.
     let found = Arc::new(Mutex::new(None));
     let slot = found.clone();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         match replay::apply_offline_events(uow, &rules, &zone, id, &said)? {
             ReplayOutcome::Entered(to) => Ok(to),
             ReplayOutcome::Refused(refused) => {
@@ -244,25 +244,29 @@ pub(super) async fn save_merged_meeting(
     .await;
     let refused = found.lock().ok().and_then(|mut found| found.take()).filter(|_| written.is_err());
     match &refused {
-        Some(all) if reason.is_none() && all.iter().all(|one| f.has_value("out", &one.key)) => {
-            f.add_error("reason", w.t("kit-join-reason-needed"));
+        Some(all) if reason.is_none() && all.iter().all(|one| form.has_value("out", &one.key)) => {
+            form.add_error("reason", w.t("kit-join-reason-needed"));
         }
-        Some(_) => f.add_error("out", w.t("kit-join-refused")),
+        Some(_) => form.add_error("out", w.t("kit-join-refused")),
         None => {
-            if let Some(done) = f.catch_refusal_as_field_error(written, "do", &ctx)? {
+            if let Some(done) = form.catch_refusal_as_field_error(written, "do", &ctx)? {
                 return Ok(done);
             }
         }
     }
-    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &f).await?, f, &refused.unwrap_or_default())
+    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &form).await?, form, &refused.unwrap_or_default())
         .render_unprocessable()
 }
 
 /// Reports a phone as lost. A person must approve anything that it uploads afterwards.
-pub(super) async fn report_phone_lost(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn report_phone_lost(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (id, post) = authorise_meeting(&ctx, &id).await?;
-    let kit = KitId::parse(f.value("kit")).ok_or(Error::Malformed)?;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    let kit = KitId::parse(form.value("kit")).ok_or(Error::Malformed)?;
+    idempotent_write(&ctx, post, &form, move |uow| {
         let before = Some(uow.get(kit)?).filter(|own| own.meeting == id).ok_or(Error::NotFound)?;
         uow.update(&OfflineKit { lost_after: before.lost_after.or(Some(before.upto)), ..before }, AuditVerb::End)?;
         Ok(format!("/meetings/{id}/join"))
@@ -316,20 +320,20 @@ pub(super) async fn upload_phone_backup_file(
     let Err(key) = import_phone_backup_file(&ctx, id, &bytes).await? else {
         return Ok(redirect_see_other(&format!("/meetings/{id}/join")));
     };
-    let mut f = FormState::empty(&ctx.app);
-    f.add_error("lifebelt", ctx.locale().t(key));
-    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &f).await?, f, &[]).render_unprocessable()
+    let mut form = FormState::empty(&ctx.app);
+    form.add_error("lifebelt", ctx.locale().t(key));
+    build_merge_page(&ctx, id, build_merge_preview(&ctx, id, &form).await?, form, &[]).render_unprocessable()
 }
 
 /// Reads the corrected text from the form. If it is invalid, adds a field error and returns `None`.
 fn parse_correction(
     flagged: &app::decide::kit::texts::FlaggedText,
-    f: &mut FormState,
+    form: &mut FormState,
     w: &app::Locale,
 ) -> Option<String> {
     if flagged.max > civic::decide::meeting::VENUE_CHARS_MAX {
-        f.parse_multiline_text(&flagged.field, flagged.max, w)
+        form.parse_multiline_text(&flagged.field, flagged.max, w)
     } else {
-        f.parse_single_line_text(&flagged.field, flagged.max, w)
+        form.parse_single_line_text(&flagged.field, flagged.max, w)
     }
 }

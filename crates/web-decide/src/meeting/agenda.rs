@@ -36,7 +36,7 @@ struct MatterCheckbox {
 #[template(path = "decide/meeting/agenda.html")]
 struct AgendaPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// The meeting's id and title; `None` before it is called.
     meeting: Option<(String, String)>,
     back: String,
@@ -61,8 +61,8 @@ pub(super) fn load_chosen_matters(tx: &mut Tx<'_>, numbers: &[String]) -> Result
     Ok(found)
 }
 
-pub(super) fn parse_matter_numbers(f: &FormState) -> Vec<String> {
-    f.all_values("matter").filter(|typed| !typed.is_empty()).map(str::to_owned).collect()
+pub(super) fn parse_matter_numbers(form: &FormState) -> Vec<String> {
+    form.all_values("matter").filter(|typed| !typed.is_empty()).map(str::to_owned).collect()
 }
 
 fn format_matter_number(matter: &Matter) -> String {
@@ -81,7 +81,7 @@ async fn build_matter_checkboxes(
     line: &[Place],
     hamlet: Option<PlaceId>,
     own: &[Matter],
-    f: &FormState,
+    form: &FormState,
 ) -> Result<Vec<MatterCheckbox>> {
     let village = find_village(line).ok_or(Error::NotFound)?.id;
     let within = hamlet.map_or(PlaceListScope::Village(village), |hamlet| PlaceListScope::Near(hamlet, village));
@@ -112,7 +112,7 @@ async fn build_matter_checkboxes(
         MatterCheckbox {
             title: one.title.clone().unwrap_or_default(),
             note: w.join_list(&[place, &w.enum_label(one.plan), &number]),
-            on: f.all_values("matter").any(|typed| typed == number),
+            on: form.all_values("matter").any(|typed| typed == number),
             number,
         }
     };
@@ -127,11 +127,11 @@ async fn build_matter_checkboxes(
     Ok(own.chain(others.map(|one| offer(&one.matter, &one.place_name))).collect())
 }
 
-/// Shows the page for choosing a new meeting's matters. In the query `f`, `at` is the place and `matter` the
+/// Shows the page for choosing a new meeting's matters. In the query `form`, `at` is the place and `matter` the
 /// preselected matters.
-pub(super) async fn show_matter_picker(ctx: &RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn show_matter_picker(ctx: &RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (asked, numbers, today) = (PlaceCode::parse(f.value("at")), parse_matter_numbers(&f), ctx.today);
+    let (asked, numbers, today) = (PlaceCode::parse(form.value("at")), parse_matter_numbers(&form), ctx.today);
     let standings = ctx.signed.iter().flat_map(|signed| &signed.standings);
     let post = standings.map(|standing| standing.place).find(|place| ctx.is_allowed(Action::Convene, &[*place]));
     let (line, own) = ctx
@@ -147,8 +147,8 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, f: FormState) -> Re
         .await?;
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
-    let offers = build_matter_checkboxes(ctx, &line, None, &own, &f).await?;
-    let refused = !f.is_valid();
+    let offers = build_matter_checkboxes(ctx, &line, None, &own, &form).await?;
+    let refused = !form.is_valid();
     let back = "/meetings".to_owned();
     let page = Page(AgendaPage {
         meeting: None,
@@ -156,13 +156,13 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, f: FormState) -> Re
         offers,
         fixed: None,
         told: false,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &line),
     });
     if refused { page.render_unprocessable() } else { page.render_ok() }
 }
 
-async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, f: FormState) -> Result<Page<AgendaPage>> {
+async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, form: FormState) -> Result<Page<AgendaPage>> {
     let (w, meeting) = (ctx.locale(), &loaded.meeting);
     let rules = ctx.app.rules(ctx.county.id).await?;
     let fixed =
@@ -176,21 +176,21 @@ async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, f: FormSt
     Ok(Page(AgendaPage {
         meeting: Some((meeting.id.to_string(), loaded.title())),
         back: super::call_off::build_back_href(loaded),
-        offers: build_matter_checkboxes(ctx, &loaded.line, hamlet, &loaded.matters, &f).await?,
+        offers: build_matter_checkboxes(ctx, &loaded.line, hamlet, &loaded.matters, &form).await?,
         fixed,
         told: meeting.state == MeetingState::Convened,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
 
 pub(super) async fn show_agenda_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_meeting(&ctx, &id).await?;
-    let f = loaded
+    let form = loaded
         .matters
         .iter()
-        .fold(FormState::empty(&ctx.app), |f, one| f.with_value("matter", format_matter_number(one)));
-    build_agenda_page(&ctx, &loaded, f).await?.render_ok()
+        .fold(FormState::empty(&ctx.app), |form, one| form.with_value("matter", format_matter_number(one)));
+    build_agenda_page(&ctx, &loaded, form).await?.render_ok()
 }
 
 /// Updates the agenda text: adds a line for each added matter, and removes the standard line of each dropped matter.
@@ -209,47 +209,51 @@ fn update_agenda_text(w: &Locale, lines: Vec<String>, before: &[Matter], after: 
 
 /// Changes the matters on the agenda. If the meeting was already called, the first submit previews the new agenda and
 /// the second issues a new notice.
-pub(super) async fn update_agenda(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn update_agenda(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
-    let (w, numbers) = (ctx.locale(), parse_matter_numbers(&f));
+    let (w, numbers) = (ctx.locale(), parse_matter_numbers(&form));
     let matters = ctx.read_transaction(move |tx| load_chosen_matters(tx, &numbers)).await?;
     if let Some(hamlet) = loaded.line.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet)
         && let Some(far) =
             matters.iter().find(|one| one.place != hamlet.id && !loaded.meeting.matters.contains(&one.id))
     {
-        f.add_refusal_error(
+        form.add_refusal_error(
             &AgendaRefusal::Elsewhere { title: far.title.clone().unwrap_or_default() },
             "matter",
             &w,
             &ctx.today,
         );
-        return build_agenda_page(&ctx, &loaded, f).await?.render_unprocessable();
+        return build_agenda_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let ids: Vec<MatterId> = matters.iter().map(|one| one.id).collect();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (id, path) = (loaded.meeting.id, loaded.place_path());
     let last = loaded.calls.last().filter(|_| loaded.meeting.state == MeetingState::Convened);
     let agenda = match last {
-        Some(last) if !f.has_value("seen", "1") => {
+        Some(last) if !form.has_value("seen", "1") => {
             let changed =
                 law::change_agenda(&loaded.meeting, &ids, &rules.rules_in_force_at(&path, ctx.today), ctx.today)
                     .refuse();
-            if f.catch_refusal_as_field_error(changed, "matter", &ctx)?.is_none() {
-                return build_agenda_page(&ctx, &loaded, f).await?.render_unprocessable();
+            if form.catch_refusal_as_field_error(changed, "matter", &ctx)?.is_none() {
+                return build_agenda_page(&ctx, &loaded, form).await?.render_unprocessable();
             }
             let agenda = update_agenda_text(&w, last.call.agenda_lines(), &loaded.matters, &matters);
-            return build_agenda_page(&ctx, &loaded, f.with_value("agenda", agenda).with_value("seen", "1"))
+            return build_agenda_page(&ctx, &loaded, form.with_value("agenda", agenda).with_value("seen", "1"))
                 .await?
                 .render_ok();
         }
-        Some(_) => f.parse_multiline_text("agenda", AGENDA_CHARS_MAX, &w),
+        Some(_) => form.parse_multiline_text("agenda", AGENDA_CHARS_MAX, &w),
         None => None,
     };
-    if !f.is_valid() {
-        return build_agenda_page(&ctx, &loaded, f).await?.render_unprocessable();
+    if !form.is_valid() {
+        return build_agenda_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let sender = ctx.clone();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (before, force) = (uow.get(id)?, rules.rules_in_force_at(&path, uow.today));
         let changed = law::change_agenda(&before, &ids, &force, uow.today).refuse()?;
         for added in changed.matters.iter().filter(|one| !before.matters.contains(one)) {
@@ -275,5 +279,5 @@ pub(super) async fn update_agenda(ctx: RequestContext, Path(id): Path<String>, m
         Ok(format!("/meetings/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "matter", &ctx, |f| build_agenda_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "matter", &ctx, |form| build_agenda_page(&ctx, &loaded, form)).await
 }

@@ -39,34 +39,34 @@ fn build_section_href(id: MeetingId, kind: AnnexKind) -> String {
     format!("/meetings/{id}/notes#{part}")
 }
 
-async fn add_observer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+async fn add_observer(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let id = loaded.meeting.id;
-    if let Some(name) = f.parse_single_line_text("observer", OBSERVER_NAME_CHARS_MAX, &ctx.locale()) {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if let Some(name) = form.parse_single_line_text("observer", OBSERVER_NAME_CHARS_MAX, &ctx.locale()) {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             if !writes::add_observer(uow, id, name.clone())? {
                 return Err(Error::refused(&AnnexRefusal::Twice));
             }
             Ok(build_section_href(id, AnnexKind::Observer))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "observer", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "observer", &ctx)? {
             return Ok(done);
         }
     }
-    build_notes_page(&ctx, &loaded, RejectedNotesForm::Observer(f)).await?.render_unprocessable()
+    build_notes_page(&ctx, &loaded, RejectedNotesForm::Observer(form)).await?.render_unprocessable()
 }
 
-async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let (w, id) = (ctx.locale(), loaded.meeting.id);
-    let motion = MotionId::parse(f.value("against")).filter(|id| loaded.motions.iter().any(|one| one.id == *id));
+    let motion = MotionId::parse(form.value("against")).filter(|id| loaded.motions.iter().any(|one| one.id == *id));
     if motion.is_none() {
-        f.add_error("against", w.t("field-choose"));
+        form.add_error("against", w.t("field-choose"));
     }
-    if let (Some(name), Some(motion)) = (f.parse_single_line_text("dissenter", OFFICER_NAME_CHARS_MAX, &w), motion) {
-        let who = DissenterInput { name, own_wish: f.has_value("own_wish", "1") };
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if let (Some(name), Some(motion)) = (form.parse_single_line_text("dissenter", OFFICER_NAME_CHARS_MAX, &w), motion) {
+        let who = DissenterInput { name, own_wish: form.has_value("own_wish", "1") };
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let (held, motion, before) = (uow.get(id)?, uow.get(motion)?, annex::list_by_meeting(uow.tx, id)?);
             let count = motion.count.map(|last| uow.get(last)).transpose()?;
             let against = count.map_or(0, |count| count.counting.tally.against.units);
@@ -76,23 +76,23 @@ async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut f: FormS
             Ok(build_section_href(id, made.kind))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "dissenter", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "dissenter", &ctx)? {
             return Ok(done);
         }
     }
-    build_notes_page(&ctx, &loaded, RejectedNotesForm::Dissenter(f)).await?.render_unprocessable()
+    build_notes_page(&ctx, &loaded, RejectedNotesForm::Dissenter(form)).await?.render_unprocessable()
 }
 
-async fn upload_signed_paper(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+async fn upload_signed_paper(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let (w, id) = (ctx.locale(), loaded.meeting.id);
-    let kind = match f.parse_enum::<AnnexKind>("paper", &w) {
+    let kind = match form.parse_enum::<AnnexKind>("paper", &w) {
         Some(AnnexKind::Observer | AnnexKind::Dissenter) => return Err(Error::Malformed),
         kind => kind,
     };
-    let photos = save_photos(&ctx, &mut f, "pages", (1, PHOTOS_PER_FORM_MAX)).await?;
-    if let Some(kind) = kind.filter(|_| f.is_valid()) {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let photos = save_photos(&ctx, &mut form, "pages", (1, PHOTOS_PER_FORM_MAX)).await?;
+    if let Some(kind) = kind.filter(|_| form.is_valid()) {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             for photo in &photos {
                 let file = photo.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?;
                 writes::attach_signed_document_photo(uow, id, kind, file)?;
@@ -100,11 +100,11 @@ async fn upload_signed_paper(ctx: RequestContext, Path(id): Path<String>, mut f:
             Ok(build_section_href(id, kind))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "pages", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "pages", &ctx)? {
             return Ok(done);
         }
     }
-    build_notes_page(&ctx, &loaded, RejectedNotesForm::Paper(f)).await?.render_unprocessable()
+    build_notes_page(&ctx, &loaded, RejectedNotesForm::Paper(form)).await?.render_unprocessable()
 }
 
 async fn load_annex(ctx: &RequestContext, meeting: MeetingId, id: &str) -> Result<MinutesAnnex> {
@@ -127,11 +127,11 @@ async fn download_photo(
 async fn remove_annex(
     ctx: RequestContext,
     Path((id, annex)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let id = load_annex(&ctx, loaded.meeting.id, &annex).await?.id;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         uow.save_erased_entity(&before.erase_name_and_photo())?;
         if let Some(file) = before.file {

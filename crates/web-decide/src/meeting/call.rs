@@ -150,7 +150,7 @@ fn build_choice_view(
 #[template(path = "decide/meeting/call.html")]
 struct CallMeetingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     /// Link to the page for choosing more matters.
@@ -198,13 +198,13 @@ struct CallMeetingFormContext<'a> {
 async fn build_call_meeting_page(
     ctx: &RequestContext,
     ground: CallMeetingFormContext<'_>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<CallMeetingPage>> {
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
     let force = rules.rules_in_force_at(&path, ctx.today);
-    let chosen = f.value("mode").to_owned();
+    let chosen = form.value("mode").to_owned();
     let mut conveners: Vec<Convener> = Vec::new();
     let mut petitioners: Vec<MeetingPetitioner> = Vec::new();
     let mut earliest = Vec::new();
@@ -272,46 +272,46 @@ async fn build_call_meeting_page(
         petitioners: petitions,
         channels: NoticeChannel::ALL
             .iter()
-            .map(|c| (c.as_str().to_owned(), w.enum_label(*c), f.all_values("channels").any(|v| v == c.as_str())))
+            .map(|c| (c.as_str().to_owned(), w.enum_label(*c), form.all_values("channels").any(|v| v == c.as_str())))
             .collect(),
         tell,
         accounts,
         ad_hoc,
         earliest,
         duties: said.collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, ground.line),
     }))
 }
 
 /// Parses the form, adding an error to each invalid field.
-fn parse_call_meeting_form(f: &mut FormState, w: &Locale) -> Option<MeetingNoticeInput> {
-    let convener = f.parse_enum::<Convener>("convener", w);
-    let petition = match f.value("petition_by") {
+fn parse_call_meeting_form(form: &mut FormState, w: &Locale) -> Option<MeetingNoticeInput> {
+    let convener = form.parse_enum::<Convener>("convener", w);
+    let petition = match form.value("petition_by") {
         "" => Some(None),
         _ => {
-            let by = f.parse_enum::<MeetingPetitioner>("petition_by", w);
-            let asked = f.parse_count("petition_asked", PETITIONERS_MAX, w);
-            let of = f.parse_count("petition_of", PETITIONERS_MAX, w);
+            let by = form.parse_enum::<MeetingPetitioner>("petition_by", w);
+            let asked = form.parse_count("petition_asked", PETITIONERS_MAX, w);
+            let of = form.parse_count("petition_of", PETITIONERS_MAX, w);
             match (by, asked, of) {
                 (Some(by), Some(asked), Some(of)) => Some(Some(Petition { by, asked, of })),
                 _ => None,
             }
         }
     };
-    let notice_on = f.parse_day("notice_on", w);
-    let channels: Vec<NoticeChannel> = f.all_values("channels").filter_map(NoticeChannel::parse).collect();
-    let ad_hoc_reason = f.parse_optional_single_line_text("ad_hoc_reason", MEETING_REASON_CHARS_MAX, w);
-    let accounts_on = f.parse_optional_day("accounts_on", w);
-    let held_on = f.parse_day("held_on", w);
-    let at = parse_time_of_day(f.value("minute"));
+    let notice_on = form.parse_day("notice_on", w);
+    let channels: Vec<NoticeChannel> = form.all_values("channels").filter_map(NoticeChannel::parse).collect();
+    let ad_hoc_reason = form.parse_optional_single_line_text("ad_hoc_reason", MEETING_REASON_CHARS_MAX, w);
+    let accounts_on = form.parse_optional_day("accounts_on", w);
+    let held_on = form.parse_day("held_on", w);
+    let at = parse_time_of_day(form.value("minute"));
     if at.is_none() {
-        f.add_error("minute", w.t("refusal-convocation-minute"));
+        form.add_error("minute", w.t("refusal-convocation-minute"));
     }
-    let venue = f.parse_single_line_text("venue", VENUE_CHARS_MAX, w);
-    let agenda = f.parse_multiline_text("agenda", AGENDA_CHARS_MAX, w);
+    let venue = form.parse_single_line_text("venue", VENUE_CHARS_MAX, w);
+    let agenda = form.parse_multiline_text("agenda", AGENDA_CHARS_MAX, w);
     if channels.is_empty() {
-        f.add_error("channels", w.t("refusal-convocation-no-channel"));
+        form.add_error("channels", w.t("refusal-convocation-no-channel"));
     }
     let call = MeetingNoticeInput {
         convener: convener?,
@@ -319,14 +319,14 @@ fn parse_call_meeting_form(f: &mut FormState, w: &Locale) -> Option<MeetingNotic
         notice_on: notice_on?,
         channels,
         ad_hoc_reason: ad_hoc_reason?,
-        also_told: f.value("also_told") == "1",
+        also_told: form.value("also_told") == "1",
         accounts_on: accounts_on?,
         held_on: held_on?,
         minute: at?,
         venue: venue?,
         agenda: agenda?,
     };
-    f.is_valid().then_some(call)
+    form.is_valid().then_some(call)
 }
 
 /// Convenes a meeting under the rules in force on the day of its notice. If `short` is set, a meeting from paper
@@ -474,7 +474,7 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
     };
     let votes = heard.matters.iter().skip(1).map(|one| agenda::format_agenda_vote_line(&w, one));
     let usual: Vec<String> = std::iter::once(w.t1("call-agenda-usual", "title", first)).chain(votes).collect();
-    let mut f = FormState::empty(&ctx.app)
+    let mut form = FormState::empty(&ctx.app)
         .with_value("title", &title)
         .with_value("notice_on", ctx.today.to_string())
         .with_value("accounts_on", ctx.today.to_string())
@@ -482,7 +482,7 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
         .with_value("channels", NoticeChannel::Board.as_str())
         .with_value("agenda", usual.join("\n"));
     if let Some(first) = choices.first() {
-        f = f.with_value("mode", first.form_value());
+        form = form.with_value("mode", first.form_value());
     }
     let at = heard.place_path().first().copied().ok_or(Error::NotFound)?;
     let backed = ctx.read_transaction(move |tx| Ok(store::intake::proposal::list_backed(tx, at)?)).await?;
@@ -490,12 +490,12 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
         .iter()
         .filter(|(idea, one)| one.meeting.is_none() && heard.matters.iter().any(|own| Some(own.id) == idea.given_for));
     if let Some((asked, (_, all))) = petitions.find_map(|(_, one)| Some((one.support, one.checked?))) {
-        f = f
+        form = form
             .with_value("petition_by", MeetingPetitioner::Members.as_str())
             .with_value("petition_asked", asked.to_string())
             .with_value("petition_of", all.to_string());
     }
-    let Page(page) = build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), f).await?;
+    let Page(page) = build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), form).await?;
     Page(CallMeetingPage { reminders: load_meeting_reminders(&ctx, at, &heard.matters, None).await?, ..page })
         .render_ok()
 }
@@ -504,21 +504,21 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
 pub(super) async fn new(
     ctx: RequestContext,
     Query(query): Query<Vec<(String, String)>>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let heard = load_agenda_selection(&ctx, &FormState::from_pairs(query)).await?;
     let post = ctx.authorise(&heard.place_path(), Visibility::Public)?;
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let choices = load_deciding_body_choices(&ctx, &rules, &heard).await?;
-    let choice = choices.iter().find(|choice| choice.form_value() == f.value("mode")).cloned();
+    let choice = choices.iter().find(|choice| choice.form_value() == form.value("mode")).cloned();
     if choice.is_none() {
-        f.add_error("mode", w.t("field-choose"));
+        form.add_error("mode", w.t("field-choose"));
     }
-    let title = f.parse_single_line_text("title", MEETING_TITLE_CHARS_MAX, &w);
-    let on_paper = f.value("on_paper") == "1";
-    let short = f.value("short") == "1";
-    let call = parse_call_meeting_form(&mut f, &w);
+    let title = form.parse_single_line_text("title", MEETING_TITLE_CHARS_MAX, &w);
+    let on_paper = form.value("on_paper") == "1";
+    let short = form.value("short") == "1";
+    let call = parse_call_meeting_form(&mut form, &w);
     if let (Some(choice), Some(title), Some(call)) = (choice, title, call) {
         let path: Vec<PlaceId> = heard.line.iter().skip_while(|p| p.id != choice.at.id).map(|p| p.id).collect();
         let matters = agenda_law::validate_agenda_matters(&heard.matters.iter().map(|one| one.id).collect::<Vec<_>>())
@@ -529,7 +529,7 @@ pub(super) async fn new(
             let Some(id) = id else { return Ok(false) };
             Ok(tx.get(id)?.state != MeetingState::Cancelled)
         };
-        let written = write_unless_duplicate_text(&ctx, post, true, &f, stands, move |uow| {
+        let written = write_unless_duplicate_text(&ctx, post, true, &form, stands, move |uow| {
             let fresh = uow.new_id();
             let sort = (choice.body, choice.mode);
             let draft = meeting_law::draft_formal_meeting(
@@ -557,11 +557,11 @@ pub(super) async fn new(
             Ok(build_next_page_href(&called))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "mode", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "mode", &ctx)? {
             return Ok(done);
         }
     }
-    build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), f).await?.render_unprocessable()
+    build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), form).await?.render_unprocessable()
 }
 
 /// Refuses a merged or closed matter. A closed one must first be reopened as a topic.
@@ -627,48 +627,48 @@ pub(super) async fn show_call_again_form(ctx: RequestContext, Path(id): Path<Str
     let (loaded, _) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let before = loaded.calls.last();
-    let mut f = FormState::empty(&ctx.app).with_value("notice_on", ctx.today.to_string());
+    let mut form = FormState::empty(&ctx.app).with_value("notice_on", ctx.today.to_string());
     let accounts_on = before.and_then(|before| before.call.accounts_on).unwrap_or(ctx.today);
-    f = f.with_value("accounts_on", accounts_on.to_string());
+    form = form.with_value("accounts_on", accounts_on.to_string());
     // The printed notice shows only the agenda, so it must name every matter that the meeting has now.
     let whole = |text: String| {
         let unnamed = loaded.matters.iter().filter(|one| !text.contains(one.title.as_deref().unwrap_or_default()));
         unnamed.fold(text.clone(), |text, one| format!("{text}\n{}", agenda::format_agenda_vote_line(&w, one)))
     };
-    f = match before {
+    form = match before {
         Some(before) => {
             let call = &before.call;
-            let mut f = f
+            let mut form = form
                 .with_value("convener", call.convener.as_str())
                 .with_value("minute", super::load::format_time_of_day(call.minute))
                 .with_value("venue", &call.venue)
                 .with_value("agenda", whole(call.agenda.clone()));
             for channel in &call.channels {
-                f = f.with_value("channels", channel.as_str());
+                form = form.with_value("channels", channel.as_str());
             }
-            f
+            form
         }
-        None => f
+        None => form
             .with_value("minute", "19:30")
             .with_value("channels", NoticeChannel::Board.as_str())
             .with_value("agenda", whole(w.t1("call-agenda-usual", "title", loaded.title()))),
     };
     let choices = list_current_body_choice(&loaded)?;
-    build_call_meeting_page(&ctx, build_call_again_context(&w, &loaded, &choices), f).await?.render_ok()
+    build_call_meeting_page(&ctx, build_call_again_context(&w, &loaded, &choices), form).await?.render_ok()
 }
 
 pub(super) async fn call_meeting_again(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
-    let short = f.value("short") == "1";
-    if let Some(call) = parse_call_meeting_form(&mut f, &w) {
+    let short = form.value("short") == "1";
+    if let Some(call) = parse_call_meeting_form(&mut form, &w) {
         let rules: Arc<Rules> = ctx.app.rules(ctx.county.id).await?;
         let (id, path, sender) = (loaded.meeting.id, loaded.place_path(), ctx.clone());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let draft = uow.get(id)?;
             competence::check_body_may_decide_agenda(
                 uow.tx,
@@ -687,10 +687,10 @@ pub(super) async fn call_meeting_again(
             Ok(build_next_page_href(&called))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "held_on", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "held_on", &ctx)? {
             return Ok(done);
         }
     }
     let choices = list_current_body_choice(&loaded)?;
-    build_call_meeting_page(&ctx, build_call_again_context(&w, &loaded, &choices), f).await?.render_unprocessable()
+    build_call_meeting_page(&ctx, build_call_again_context(&w, &loaded, &choices), form).await?.render_unprocessable()
 }

@@ -42,7 +42,7 @@ impl PostponeOrCancelAction {
 #[template(path = "decide/meeting/off.html")]
 struct PostponeOrCancelPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     title: String,
@@ -60,7 +60,7 @@ pub(super) fn build_back_href(loaded: &MeetingData) -> String {
 fn build_postpone_or_cancel_page(
     ctx: &RequestContext,
     loaded: &MeetingData,
-    f: FormState,
+    form: FormState,
 ) -> Page<PostponeOrCancelPage> {
     let w = ctx.locale();
     Page(PostponeOrCancelPage {
@@ -72,7 +72,7 @@ fn build_postpone_or_cancel_page(
             .filter(|off| off.is_allowed_in_state(loaded.meeting.state))
             .map(|off| (off.form_value_and_label_key().0.to_owned(), w.t(off.form_value_and_label_key().1)))
             .collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -86,19 +86,19 @@ pub(super) async fn show_postpone_or_cancel_form(ctx: RequestContext, Path(id): 
 pub(super) async fn postpone_or_cancel_meeting(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
-    let way = PostponeOrCancelAction::ALL.into_iter().find(|off| off.form_value_and_label_key().0 == f.value("way"));
+    let way = PostponeOrCancelAction::ALL.into_iter().find(|off| off.form_value_and_label_key().0 == form.value("way"));
     if way.is_none() {
-        f.add_error("way", w.t("field-choose"));
+        form.add_error("way", w.t("field-choose"));
     }
-    let reason = f.parse_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w);
+    let reason = form.parse_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w);
     if let (Some(way), Some(reason)) = (way, reason) {
         let id = loaded.meeting.id;
         let (told, sender) = (!loaded.calls.is_empty(), ctx.clone());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let before = uow.get(id)?;
             let (after, verb) = match way {
                 PostponeOrCancelAction::Postpone => {
@@ -125,18 +125,22 @@ pub(super) async fn postpone_or_cancel_meeting(
             Ok(to)
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "way", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "way", &ctx)? {
             return Ok(done);
         }
     }
-    build_postpone_or_cancel_page(&ctx, &loaded, f).render_unprocessable()
+    build_postpone_or_cancel_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 /// Creates a new draft meeting with the agenda of a failed one. The new meeting needs its own notice and voter list.
-pub(super) async fn reconvene_meeting(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn reconvene_meeting(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let (id, path, rules) = (loaded.meeting.id, loaded.place_path(), ctx.app.rules(ctx.county.id).await?);
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let failed = uow.get(id)?;
         let draft = law::reconvene_meeting(&failed, uow.new_id(), uow.now).refuse()?;
         crate::competence::check_body_may_decide_agenda(uow.tx, &rules.rules_in_force_at(&path, uow.today), &draft)?;

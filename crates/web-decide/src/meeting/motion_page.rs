@@ -61,7 +61,7 @@ struct MotionsPage {
     present: String,
     motions: Vec<MotionView>,
     said: Option<String>,
-    f: FormState,
+    form: FormState,
     matters: Vec<(String, String)>,
     options: Vec<(String, String)>,
     items: Vec<(String, String)>,
@@ -135,7 +135,7 @@ pub(super) async fn render_motions_page(
     let open = loaded.meeting.state == MeetingState::Open;
     let again = !matches!(came, RejectedMotionForm::None);
     let name_of = |unit: Uuid| format_voter_name(&w, &extra.names, unit);
-    let (mut f, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
+    let (mut form, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
     let check_plan = |m: &Motion| {
         let (_, plan) = plans.iter().find(|(matter, _)| *matter == m.matter && m.state != MotionState::Withdrawn)?;
         Some(check_motion_adopts_plan(plan, m.current_wording()))
@@ -144,12 +144,12 @@ pub(super) async fn render_motions_page(
     if let Some((matter, plan)) = plans.iter().find(|(matter, _)| !loaded.motions.iter().any(|m| puts_plan(m, *matter)))
     {
         let text = format_motion(plan, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default();
-        f = f.with_value("matter", matter.to_string()).with_value("text", text);
+        form = form.with_value("matter", matter.to_string()).with_value("text", text);
     }
     let mut amend_faults = None;
     match came {
         RejectedMotionForm::None => {}
-        RejectedMotionForm::Motion(fields) => f = fields,
+        RejectedMotionForm::Motion(fields) => form = fields,
         RejectedMotionForm::Count(id, fields) => count_faults = Some((id, fields)),
         RejectedMotionForm::Amendment(id, fields) => amend_faults = Some((id, fields)),
         RejectedMotionForm::Said(sentence) => said = Some(sentence),
@@ -169,8 +169,8 @@ pub(super) async fn render_motions_page(
                         .with_value("teller", last.counting.teller.clone())
                         .with_value("scrutineer", last.counting.scrutineer.clone())
                         .with_value("dissent", last.counting.dissent.clone().unwrap_or_default()),
-                    None => tellers.into_iter().fold(FormState::empty(&ctx.app), |f, last| {
-                        f.with_value("teller", &last.teller).with_value("scrutineer", &last.scrutineer)
+                    None => tellers.into_iter().fold(FormState::empty(&ctx.app), |form, last| {
+                        form.with_value("teller", &last.teller).with_value("scrutineer", &last.scrutineer)
                     }),
                 },
             };
@@ -252,7 +252,7 @@ pub(super) async fn render_motions_page(
             open,
             motions,
             said,
-            f,
+            form,
             layout: PageLayout::for_place(ctx, &loaded.line),
         };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }

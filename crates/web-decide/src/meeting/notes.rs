@@ -149,7 +149,7 @@ pub(super) async fn build_notes_page(
         voice: one.voice.is_some(),
         photo: one.photo.is_some(),
         form: match &came {
-            RejectedNotesForm::Correction(id, f) if *id == one.id => Some(f.clone()),
+            RejectedNotesForm::Correction(id, form) if *id == one.id => Some(form.clone()),
             _ => is_editable_without_revision(one, meeting)
                 .then(|| fresh().with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))),
         },
@@ -202,11 +202,11 @@ pub(super) async fn build_notes_page(
             let next = motions.iter().find(|one| one.state == MotionState::Put).map(|one| one.id.to_string());
             page.point_form = fresh().with_value("about", about.or(next).unwrap_or_default());
         }
-        RejectedNotesForm::Point(f) => page.point_form = f,
+        RejectedNotesForm::Point(form) => page.point_form = form,
         RejectedNotesForm::Correction(..) => {}
-        RejectedNotesForm::Observer(f) => page.observer_form = f,
-        RejectedNotesForm::Dissenter(f) => page.dissenter_form = f,
-        RejectedNotesForm::Paper(f) => page.paper_form = f,
+        RejectedNotesForm::Observer(form) => page.observer_form = form,
+        RejectedNotesForm::Dissenter(form) => page.dissenter_form = form,
+        RejectedNotesForm::Paper(form) => page.paper_form = form,
     }
     Ok(Page(page))
 }
@@ -218,22 +218,22 @@ async fn show_notes(ctx: RequestContext, Path(id): Path<String>, asked: FormStat
 }
 
 /// Records a discussion point. The form then preselects the same matter or motion for the next point.
-async fn add_point(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+async fn add_point(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let (w, meeting) = (ctx.locale(), loaded.meeting.clone());
     if !meeting.has_begun() {
         return Err(Error::refused(&civic::decide::annex::AnnexRefusal::NotHeld { state: meeting.state }));
     }
-    let motion = MotionId::parse(f.value("about")).filter(|id| loaded.motions.iter().any(|one| one.id == *id));
-    let matter = MatterId::parse(f.value("about")).filter(|id| meeting.matters.contains(id));
+    let motion = MotionId::parse(form.value("about")).filter(|id| loaded.motions.iter().any(|one| one.id == *id));
+    let matter = MatterId::parse(form.value("about")).filter(|id| meeting.matters.contains(id));
     let about = motion.map(|id| id.to_string()).or(matter.map(|id| id.to_string())).unwrap_or_default();
-    if about.is_empty() && !f.value("about").is_empty() {
-        f.add_error("about", w.t("field-choose"));
+    if about.is_empty() && !form.value("about").is_empty() {
+        form.add_error("about", w.t("field-choose"));
     }
-    let text = f.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &w).flatten().unwrap_or_default();
-    let media = DiscussionPointMedia::from_form(&ctx, &mut f).await?;
-    if f.is_valid() {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let text = form.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &w).flatten().unwrap_or_default();
+    let media = DiscussionPointMedia::from_form(&ctx, &mut form).await?;
+    if form.is_valid() {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let said = media.attach_to_point_input(
                 uow,
                 DiscussionPointInput { text: text.clone(), matter, motion, ..DiscussionPointInput::default() },
@@ -242,11 +242,11 @@ async fn add_point(ctx: RequestContext, Path(id): Path<String>, mut f: FormState
             Ok(format!("/meetings/{}/notes?about={about}", meeting.id))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "point", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "point", &ctx)? {
             return Ok(done);
         }
     }
-    build_notes_page(&ctx, &loaded, RejectedNotesForm::Point(f)).await?.render_unprocessable()
+    build_notes_page(&ctx, &loaded, RejectedNotesForm::Point(form)).await?.render_unprocessable()
 }
 
 async fn load_discussion_point(ctx: &RequestContext, loaded: &MeetingData, id: &str) -> Result<DiscussionPoint> {
@@ -259,18 +259,18 @@ async fn load_discussion_point(ctx: &RequestContext, loaded: &MeetingData, id: &
 async fn correct_discussion_point(
     ctx: RequestContext,
     Path((id, point)): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let before = load_discussion_point(&ctx, &loaded, &point).await?;
-    let (id, strike) = (before.id, f.has_value("do", "strike"));
+    let (id, strike) = (before.id, form.has_value("do", "strike"));
     let text = if strike {
         None
     } else {
-        f.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &ctx.locale()).flatten()
+        form.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &ctx.locale()).flatten()
     };
-    if f.is_valid() {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if form.is_valid() {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             if strike {
                 commands::delete_discussion_point(uow, id)?;
             } else {
@@ -285,11 +285,11 @@ async fn correct_discussion_point(
             Ok(format!("/meetings/{}/notes#said", before.meeting))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "point", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "point", &ctx)? {
             return Ok(done);
         }
     }
-    build_notes_page(&ctx, &loaded, RejectedNotesForm::Correction(id, f)).await?.render_unprocessable()
+    build_notes_page(&ctx, &loaded, RejectedNotesForm::Correction(id, form)).await?.render_unprocessable()
 }
 
 async fn download_recording(

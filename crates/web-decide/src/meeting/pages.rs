@@ -335,7 +335,7 @@ fn build_meeting_page(
             .filter(|next| next.state != MeetingState::Draft)
             .map(|next| format!("/meetings/{}", next.id)),
         steps: list_next_steps(ctx, loaded, &w),
-        reconvene: build_reconvene_form(ctx, loaded).map(|f| (format!("/meetings/{id}/reconvene"), f)),
+        reconvene: build_reconvene_form(ctx, loaded).map(|form| (format!("/meetings/{id}/reconvene"), form)),
         soon,
         missing_proposals: Vec::new(),
         history: revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised)

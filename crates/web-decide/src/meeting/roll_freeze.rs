@@ -28,7 +28,7 @@ const EXCLUDED_VOTERS_SHOWN_MAX: usize = 50;
 #[template(path = "decide/meeting/freeze.html")]
 struct FreezeVoterListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     title: String,
@@ -86,7 +86,7 @@ fn build_register_href(loaded: &MeetingData) -> Result<String> {
 async fn build_freeze_voter_list_page(
     ctx: &RequestContext,
     loaded: &MeetingData,
-    f: FormState,
+    form: FormState,
     refused: Option<String>,
 ) -> Result<Page<FreezeVoterListPage>> {
     let w = ctx.locale();
@@ -132,7 +132,7 @@ async fn build_freeze_voter_list_page(
         refused,
         mend: build_register_href(loaded)?,
         before: loaded.roll.is_some(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -140,15 +140,19 @@ async fn build_freeze_voter_list_page(
 /// Shows a preview of the meeting's voter list and the button that freezes it.
 pub(super) async fn show_freeze_voter_list_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_meeting(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app);
-    build_freeze_voter_list_page(&ctx, &loaded, f, None).await?.render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_freeze_voter_list_page(&ctx, &loaded, form, None).await?.render_ok()
 }
 
-pub(super) async fn freeze_voter_list(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn freeze_voter_list(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let kind = get_membership_kind(&loaded)?;
     let id = loaded.meeting.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let called = uow.get(id)?;
         let fresh = uow.new_id();
         let (called, frozen) = compute_voter_list(uow.tx, &called, kind, fresh, uow.now)?.refuse()?;
@@ -160,7 +164,7 @@ pub(super) async fn freeze_voter_list(ctx: RequestContext, Path(id): Path<String
     match written {
         Err(Error::Refused(answer)) if answer.kind == civic::refusal::RefusalKind::Invalid => {
             let refused = ctx.locale().translate_with_domain_values(answer.key, &answer.values, &ctx.today);
-            build_freeze_voter_list_page(&ctx, &loaded, f, Some(refused)).await?.render_unprocessable()
+            build_freeze_voter_list_page(&ctx, &loaded, form, Some(refused)).await?.render_unprocessable()
         }
         done => done,
     }

@@ -32,7 +32,7 @@ struct SignInRow {
 #[template(path = "decide/meeting/signed-page.html")]
 struct SignInEntryPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     title: String,
     tally: String,
@@ -48,7 +48,7 @@ struct SignInEntryPage {
 async fn load_page_rows(
     ctx: &RequestContext,
     loaded: &MeetingData,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<(Vec<SignInRow>, usize, usize)> {
     let (id, mode) = loaded.roll.as_ref().map(|roll| (roll.id, roll.mode)).ok_or(Error::NotFound)?;
     let (named, marks) = ctx
@@ -61,7 +61,7 @@ async fn load_page_rows(
         .await?;
     let came: BTreeSet<Uuid> = marks.iter().filter(|a| a.state != AttendanceState::Mistaken).map(|a| a.unit).collect();
     let pages = named.len().div_ceil(SIGN_IN_ROWS_PER_PAGE).max(1);
-    let asked = civic::text::parse_count(f.value("page"), u32::MAX).and_then(|n| usize::try_from(n).ok());
+    let asked = civic::text::parse_count(form.value("page"), u32::MAX).and_then(|n| usize::try_from(n).ok());
     let page = asked.unwrap_or(1).clamp(1, pages);
     let nameless = ctx.locale().t("meeting-name-erased");
     let rows =
@@ -80,7 +80,7 @@ fn build_sign_in_entry_page(
     ctx: &RequestContext,
     loaded: &MeetingData,
     (rows, page, pages): (Vec<SignInRow>, usize, usize),
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<SignInEntryPage>> {
     let (w, (_, mode)) = (ctx.locale(), loaded.body_and_mode()?);
     Ok(Page(SignInEntryPage {
@@ -92,7 +92,7 @@ fn build_sign_in_entry_page(
         page,
         pages,
         rows,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -113,12 +113,12 @@ pub(super) async fn show_sign_in_entry_form(
 pub(super) async fn record_sign_in_sheet_page(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
-    let (mut rows, n, pages) = load_page_rows(&ctx, &loaded, &f).await?;
+    let (mut rows, n, pages) = load_page_rows(&ctx, &loaded, &form).await?;
     for row in &mut rows {
-        row.on = f.all_values("unit").any(|ticked| Uuid::try_parse(ticked) == Ok(row.unit));
+        row.on = form.all_values("unit").any(|ticked| Uuid::try_parse(ticked) == Ok(row.unit));
     }
     let id = loaded.meeting.id;
     let next =
@@ -129,7 +129,7 @@ pub(super) async fn record_sign_in_sheet_page(
     }
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let force = rules.rules_in_force_at(&path, day);
         for unit in &ticked {
             let came = AttendanceInput { unit: *unit, who: None, mandate: false, presence: AttendanceMode::There };
@@ -138,8 +138,8 @@ pub(super) async fn record_sign_in_sheet_page(
         Ok(next.clone())
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "unit", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "unit", &ctx)? {
         Some(done) => Ok(done),
-        None => build_sign_in_entry_page(&ctx, &loaded, (rows, n, pages), f)?.render_unprocessable(),
+        None => build_sign_in_entry_page(&ctx, &loaded, (rows, n, pages), form)?.render_unprocessable(),
     }
 }

@@ -37,7 +37,7 @@ const HOUR_MS: i64 = 3_600_000;
 struct ObjectionFormPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     text: String,
@@ -50,7 +50,7 @@ struct ObjectionFormPage {
     who: Vec<(String, String)>,
 }
 
-fn build_objection_page(ctx: &RequestContext, hung: &ObjectionTargetData, f: FormState) -> Page<ObjectionFormPage> {
+fn build_objection_page(ctx: &RequestContext, hung: &ObjectionTargetData, form: FormState) -> Page<ObjectionFormPage> {
     let w = ctx.locale();
     let resident = ctx.signed.as_deref().and_then(|s| s.resident.as_ref());
     let name = resident.and_then(|r| r.name.clone());
@@ -71,7 +71,7 @@ fn build_objection_page(ctx: &RequestContext, hung: &ObjectionTargetData, f: For
             None => Vec::new(),
         },
         name,
-        f,
+        form,
         layout: hung.page_layout(ctx),
     })
 }
@@ -107,25 +107,25 @@ fn save_objection(
 pub(super) async fn submit_objection<T: ObjectionTargetId>(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (hung, _) = load_authorised_target::<T>(&ctx, &id).await?;
     let w = ctx.locale();
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let text = if spoken.is_some() || f.error_for("say").is_some() {
-        f.parse_optional_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w).map(Option::unwrap_or_default)
+    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
+    let text = if spoken.is_some() || form.error_for("say").is_some() {
+        form.parse_optional_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w).map(Option::unwrap_or_default)
     } else {
-        f.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w)
+        form.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w)
     };
-    let drops_name = ask_about_named_staff(&ctx, &mut f, "text", &hung.line).await?;
+    let drops_name = ask_about_named_staff(&ctx, &mut form, "text", &hung.line).await?;
     let resident = ctx.signed.as_deref().and_then(|s| s.resident.clone());
     let (channel, resident): (ObjectionChannel, Option<ResidentId>) = match resident {
         Some(resident) => {
-            let named = match f.value("who") {
+            let named = match form.value("who") {
                 "named" => !drops_name,
                 "unnamed" => false,
                 _ => {
-                    f.add_error("who", w.t("field-choose"));
+                    form.add_error("who", w.t("field-choose"));
                     false
                 }
             };
@@ -134,7 +134,7 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
         }
         None => (ObjectionChannel::Web, None),
     };
-    if let (Some(text), true) = (text, f.is_valid()) {
+    if let (Some(text), true) = (text, form.is_valid()) {
         let objected = ObjectionInput { resident, channel, received_on: ctx.today, text, audio: None };
         // Do not record the account of an anonymous objector in the audit log.
         let actor = if resident.is_some() || channel == ObjectionChannel::Helper {
@@ -149,7 +149,7 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
             &ctx,
             None,
             resident.is_some(),
-            &f,
+            &form,
             |_, _| Ok(true),
             move |uow| {
                 if let Some(subject) = &subject
@@ -173,13 +173,13 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
                 let mut shown = FormState::default();
                 shown.attach_refusal_or_propagate(error, "text", &w, &ctx.today)?;
                 for (_, sentence) in shown.errors() {
-                    f.add_error("text", sentence.clone());
+                    form.add_error("text", sentence.clone());
                 }
             }
             done => return done,
         }
     }
-    build_objection_page(&ctx, &hung, f).render_unprocessable()
+    build_objection_page(&ctx, &hung, form).render_unprocessable()
 }
 
 #[derive(Template)]
@@ -187,7 +187,7 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
 struct RecordObjectionPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     text: String,
@@ -198,7 +198,7 @@ struct RecordObjectionPage {
 fn build_record_objection_page(
     ctx: &RequestContext,
     hung: &ObjectionTargetData,
-    f: FormState,
+    form: FormState,
 ) -> Page<RecordObjectionPage> {
     let w = ctx.locale();
     let channels = [ObjectionChannel::Said, ObjectionChannel::Phone, ObjectionChannel::Paper];
@@ -215,7 +215,7 @@ fn build_record_objection_page(
             w.format_day(&hung.hanging.until, &ctx.today),
         ),
         channels: channels.iter().map(|c| (c.as_str().to_owned(), w.enum_label(*c))).collect(),
-        f,
+        form,
         layout: hung.page_layout(ctx),
     })
 }
@@ -227,38 +227,38 @@ pub(super) async fn show_record_objection_form<T: ObjectionTargetId>(
     Path(id): Path<String>,
 ) -> Result<Response> {
     let (hung, _) = load_authorised_target::<T>(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("received_on", ctx.today.to_string());
-    build_record_objection_page(&ctx, &hung, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("received_on", ctx.today.to_string());
+    build_record_objection_page(&ctx, &hung, form).render_ok()
 }
 
 /// Records an objection received offline, with its actual date of receipt.
 pub(super) async fn record_objection<T: ObjectionTargetId>(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (hung, post) = load_authorised_target::<T>(&ctx, &id).await?;
     let w = ctx.locale();
-    let text = f.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w);
-    let received_on = f.parse_day("received_on", &w);
-    let channel = f.parse_enum::<ObjectionChannel>("channel", &w);
+    let text = form.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w);
+    let received_on = form.parse_day("received_on", &w);
+    let channel = form.parse_enum::<ObjectionChannel>("channel", &w);
     if channel.is_some_and(|c| matches!(c, ObjectionChannel::Web | ObjectionChannel::Helper)) {
-        f.add_error("channel", w.t("field-choose"));
+        form.add_error("channel", w.t("field-choose"));
     }
-    if let (Some(text), Some(received_on), Some(channel), true) = (text, received_on, channel, f.is_valid()) {
+    if let (Some(text), Some(received_on), Some(channel), true) = (text, received_on, channel, form.is_valid()) {
         let objected = ObjectionInput { resident: None, channel, received_on, text, audio: None };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let (what, page) = (hung.hanging.what, hung.page_href());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let made = save_objection(uow, &rules, what, objected.clone())?;
             Ok(format!("{page}?objected={}", made.id))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "text", &ctx)? {
             return Ok(done);
         }
     }
-    build_record_objection_page(&ctx, &hung, f).render_unprocessable()
+    build_record_objection_page(&ctx, &hung, form).render_unprocessable()
 }
 
 #[derive(Template)]
@@ -266,7 +266,7 @@ pub(super) async fn record_objection<T: ObjectionTargetId>(
 struct AnswerObjectionPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     text: String,
@@ -322,7 +322,7 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<Objection
 fn build_answer_page(
     ctx: &RequestContext,
     answering: &ObjectionAnswerContext,
-    f: FormState,
+    form: FormState,
 ) -> Page<AnswerObjectionPage> {
     let w = ctx.locale();
     let one = &answering.objection;
@@ -356,7 +356,7 @@ fn build_answer_page(
             .filter(|o| answering.hung.allows_outcome(**o))
             .map(|o| (o.as_str().to_owned(), w.enum_label(*o)))
             .collect(),
-        f,
+        form,
         layout: answering.hung.page_layout(ctx),
     })
 }
@@ -364,8 +364,8 @@ fn build_answer_page(
 /// Shows the objection's text and the answer form.
 pub(super) async fn show_answer_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("answered_on", ctx.today.to_string());
-    build_answer_page(&ctx, &answering, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("answered_on", ctx.today.to_string());
+    build_answer_page(&ctx, &answering, form).render_ok()
 }
 
 pub(super) async fn download_voice_note(
@@ -377,10 +377,10 @@ pub(super) async fn download_voice_note(
     voice_note::serve_voice_note(&ctx, answering.objection.audio, &headers).await
 }
 
-pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let id = answering.objection.id;
-    transcript::save_transcript(&ctx, answering.post, f, format!("/objections/{id}"), move |uow, heard| {
+    transcript::save_transcript(&ctx, answering.post, form, format!("/objections/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let text =
             civic::transcript::append_transcript(&one.text, one.audio, heard, OBJECTION_TEXT_CHARS_MAX).refuse()?;
@@ -401,12 +401,16 @@ fn mark_final_account_disputed(uow: &mut UnitOfWork<'_, '_>, id: FinalAccountId)
 
 /// Answers an objection. `ToMeeting` sends the matter back to deliberation; `Changed` redirects to the form for a
 /// correction or a new final account.
-pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_answer(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let w = ctx.locale();
-    let text = f.parse_multiline_text("answer", OBJECTION_TEXT_CHARS_MAX, &w);
-    let outcome = f.parse_enum::<ObjectionOutcome>("outcome", &w);
-    let on = f.parse_day("answered_on", &w);
+    let text = form.parse_multiline_text("answer", OBJECTION_TEXT_CHARS_MAX, &w);
+    let outcome = form.parse_enum::<ObjectionOutcome>("outcome", &w);
+    let on = form.parse_day("answered_on", &w);
     if let (Some(text), Some(outcome), Some(on)) = (text, outcome, on) {
         let (id, base, page, project) = (
             answering.objection.id,
@@ -415,7 +419,7 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             answering.hung.project_id(),
         );
         let names_user = answering.names_user;
-        let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
+        let written = idempotent_write(&ctx, answering.post, &form, move |uow| {
             let waiting = uow.get(id)?;
             // The person named may still give in.
             // "Changed" alone changes no posting, so there only a new meeting counts as giving in.
@@ -450,9 +454,9 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             Ok(to)
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "answer", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "answer", &ctx)? {
             return Ok(done);
         }
     }
-    build_answer_page(&ctx, &answering, f).render_unprocessable()
+    build_answer_page(&ctx, &answering, form).render_unprocessable()
 }

@@ -62,7 +62,7 @@ async fn load_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PanelData, O
 #[template(path = "decide/panel/advice.html")]
 struct AdvicePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: Panel,
     delegates: Vec<(String, String)>,
     /// The names of each row's text and kind.
@@ -87,11 +87,11 @@ fn list_common_ground(tx: &mut Tx<'_>, id: PanelId, matter: MatterId) -> Result<
         .collect())
 }
 
-async fn build_page(ctx: &RequestContext, loaded: &PanelData, f: FormState) -> Result<Page<AdvicePage>> {
+async fn build_page(ctx: &RequestContext, loaded: &PanelData, form: FormState) -> Result<Page<AdvicePage>> {
     let (id, matter) = (loaded.panel.id, loaded.about.matter.id);
     Ok(Page(AdvicePage {
         layout: PageLayout::for_place(ctx, &loaded.about.line),
-        f,
+        form,
         one: loaded.panel.clone(),
         delegates: load_delegates(ctx, &loaded.panel).await?,
         rows: list_row_fields(),
@@ -107,27 +107,31 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
         .render_ok()
 }
 
-pub(super) async fn record_sitting(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_sitting(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let ((loaded, post, writer), w) = (load_for_keeper(&ctx, &id).await?, ctx.locale());
     let delegates =
-        parse_ticked_organisations(&mut f, "delegates", &load_delegates(&ctx, &loaded.panel).await?, &w).len();
+        parse_ticked_organisations(&mut form, "delegates", &load_delegates(&ctx, &loaded.panel).await?, &w).len();
     let parse_row = |(text, kind): (String, String)| {
         Some((
-            f.parse_optional_multiline_text(&text, POINT_TEXT_CHARS_MAX, &w)??,
-            f.parse_enum::<PanelAdvice>(&kind, &w)?,
+            form.parse_optional_multiline_text(&text, POINT_TEXT_CHARS_MAX, &w)??,
+            form.parse_enum::<PanelAdvice>(&kind, &w)?,
         ))
     };
     let points: Vec<_> = list_row_fields().into_iter().filter_map(parse_row).collect();
-    if !f.has_value("agreed", "1") {
-        f.add_error("agreed", w.t("panel-read-back-first"));
+    if !form.has_value("agreed", "1") {
+        form.add_error("agreed", w.t("panel-read-back-first"));
     }
     let (Some(day), Some(villagers), true) =
-        (f.parse_day("held_on", &w), f.parse_count("villagers", loaded.panel.seats.into(), &w), f.is_valid())
+        (form.parse_day("held_on", &w), form.parse_count("villagers", loaded.panel.seats.into(), &w), form.is_valid())
     else {
-        return build_page(&ctx, &loaded, f).await?.render_unprocessable();
+        return build_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, matter, to) = (loaded.panel.id, loaded.about.matter.id, format!("/m/{}/findings", loaded.about.number()));
-    let written = idempotent_write(&writer, post, &f, move |uow| {
+    let written = idempotent_write(&writer, post, &form, move |uow| {
         if point::list_advice(uow.tx, matter)?.len() + points.len() > ADVICE_PER_MATTER_MAX {
             return Err(Error::invalid("panel-advice-enough", None));
         }
@@ -136,19 +140,19 @@ pub(super) async fn record_sitting(ctx: RequestContext, Path(id): Path<String>, 
             .map(|()| to.clone())
     })
     .await;
-    f.respond_or_redisplay_form(written, "point_0", &ctx, |f| build_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "point_0", &ctx, |form| build_page(&ctx, &loaded, form)).await
 }
 
 pub(super) async fn object_to_point(
     ctx: RequestContext,
     Path((id, chosen)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post, writer) = load_for_keeper(&ctx, &id).await?;
     if loaded.panel.state != PanelState::Drawn {
         return Err(PanelRefusal::State { state: loaded.panel.state }).refuse();
     }
-    idempotent_write(&writer, post, &f, move |uow| {
+    idempotent_write(&writer, post, &form, move |uow| {
         let one = list_common_ground(uow.tx, loaded.panel.id, loaded.about.matter.id)?
             .into_iter()
             .find(|one| one.id.to_string() == chosen)

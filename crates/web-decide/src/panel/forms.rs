@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "decide/panel/new.html")]
 struct NewPanelPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     delegates: Vec<(String, String)>,
@@ -31,25 +31,25 @@ fn build_new_panel_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
     delegates: Vec<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewPanelPage> {
     Page(NewPanelPage {
         delegates,
         number: about.number(),
         title: about.title(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     })
 }
 
 pub(super) async fn show_panel_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (about, _) = load_authorised_matter(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("seats", "9")
         .with_value("until", ctx.today.plus_days(10).to_string())
         .with_value("draw_on", ctx.today.plus_days(15).to_string())
         .with_value("draw_by", ctx.locale().t("panel-draw-usual"));
-    build_new_panel_page(&ctx, &about, load_delegate_options(&ctx, &about).await?, f).render_ok()
+    build_new_panel_page(&ctx, &about, load_delegate_options(&ctx, &about).await?, form).render_ok()
 }
 
 pub(super) async fn create_panel(
@@ -108,13 +108,13 @@ pub(super) async fn volunteer_for_panel(ctx: RequestContext, Path(id): Path<Stri
 
 /// Withdraws the current resident from a panel, without asking why. Before the candidate lists are made, no record
 /// remains. After the draw, the next candidate gets the seat, and the audit log entry has no actor.
-pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_panel(&ctx, &id).await?;
     let (own, today, who) = (loaded.panel.id, ctx.today, find_current_resident(&ctx).ok_or(Error::Forbidden)?);
     let reader = ctx.clone();
     ctx.read_transaction(move |tx| web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &reader)).await?;
     if loaded.panel.state == PanelState::Drawn {
-        return idempotent_write(&ctx, None, &f, move |uow| {
+        return idempotent_write(&ctx, None, &form, move |uow| {
             let number = panel::find_volunteer(uow.tx, own, who)?.and_then(|one| one.number).unwrap_or(0);
             uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
             replace_dropout(uow, own, number)?;

@@ -30,7 +30,7 @@ const CHILD_PLACES_MAX: u32 = 2_000;
 #[template(path = "decide/panel/keep.html")]
 struct ManagePanelPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     here: String,
     said: String,
@@ -53,7 +53,7 @@ async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &PanelData,
     asked: &str,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ManagePanelPage>> {
     let one = &loaded.panel;
     let (id, at, today, state) = (one.id, one.place, ctx.today, one.state);
@@ -98,8 +98,8 @@ async fn build_manage_page(
         found: found.into_iter().map(ResidentMatchView::from).collect(),
         seated: drawn.iter().map(|(number, name, _)| (number.to_string(), name.clone())).collect(),
         drawn,
-        done: f.has_value("done", "1"),
-        f,
+        done: form.has_value("done", "1"),
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     }))
 }
@@ -111,30 +111,30 @@ pub(super) async fn show_manage_page(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_panel(&ctx, &id).await?;
     let (until, draw_on) = (loaded.panel.until.to_string(), loaded.panel.draw_on.to_string());
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("done", asked.value("done"))
         .with_value("until", until)
         .with_value("draw_on", draw_on);
-    build_manage_page(&ctx, &loaded, asked.value("q"), f).await?.render_ok()
+    build_manage_page(&ctx, &loaded, asked.value("q"), form).await?.render_ok()
 }
 
 /// Returns the response on success. On a refusal, shows the page again with the error next to `field`.
 async fn respond_or_show_errors(
     ctx: &RequestContext,
     loaded: &PanelData,
-    f: FormState,
+    form: FormState,
     (written, field): (Result<Response>, &str),
 ) -> Result<Response> {
-    f.respond_or_redisplay_form(written, field, ctx, |f| build_manage_page(ctx, loaded, "", f)).await
+    form.respond_or_redisplay_form(written, field, ctx, |form| build_manage_page(ctx, loaded, "", form)).await
 }
 
 /// Records a resident who volunteered by phone, on paper or in person.
-pub(super) async fn record_volunteer(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn record_volunteer(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
     let own = loaded.panel.id;
     let keeper = ctx.clone();
-    let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let who = ResidentId::parse(form.value("resident")).ok_or(Error::Malformed)?;
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let one = uow.get(own)?;
         let asked = survey::find_respondent_id(uow.tx, (one.place, SamplingFrame::Person), who, uow.today)?.is_some();
         one.check_can_volunteer((asked, panel::find_volunteer(uow.tx, own, who)?.is_some()), uow.today).refuse()?;
@@ -145,35 +145,35 @@ pub(super) async fn record_volunteer(ctx: RequestContext, Path(id): Path<String>
         Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "resident")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "resident")).await
 }
 
 /// Extends the volunteering period.
 pub(super) async fn extend_volunteering_period(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
     let w = ctx.locale();
-    let Some([until, draw_on]) = web::parts::matter::parse_date_fields(&mut f, ["until", "draw_on"], &w) else {
-        return build_manage_page(&ctx, &loaded, "", f).await?.render_unprocessable();
+    let Some([until, draw_on]) = web::parts::matter::parse_date_fields(&mut form, ["until", "draw_on"], &w) else {
+        return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     };
     let own = loaded.panel.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let later = uow.get(own)?.extend_volunteering_period(until, draw_on, uow.today).refuse()?;
         uow.update(&later, AuditVerb::Postpone)?;
         Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "until")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "until")).await
 }
 
 /// Generates the numbered candidate lists and publishes them.
 pub(super) async fn publish_candidate_lists(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
     let today = ctx.today;
@@ -204,7 +204,7 @@ pub(super) async fn publish_candidate_lists(
                 // No valid panel exists, for example with enough volunteers but too few households.
                 None => Err(Error::refused(&PanelRefusal::TooFew { people, seats: one.seats })),
                 Some(made) => {
-                    idempotent_write(&ctx, post, &f, move |uow| {
+                    idempotent_write(&ctx, post, &form, move |uow| {
                         made.publish(uow, &one)?;
                         Ok(format!("/panels/{own}"))
                     })
@@ -213,14 +213,18 @@ pub(super) async fn publish_candidate_lists(
             }
         }
     };
-    respond_or_show_errors(&ctx, &loaded, f, (written, "until")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "until")).await
 }
 
-pub(super) async fn record_drawn_number(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn record_drawn_number(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
     let own = loaded.panel.id;
-    let typed = f.value("number").to_owned();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let typed = form.value("number").to_owned();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let drawn = uow.get(own)?.record_drawn_number(&typed, uow.today).refuse()?;
         uow.update(&drawn, AuditVerb::Close)?;
         let living = matter::get_following_merge(uow.tx, drawn.matter)?.id;
@@ -228,7 +232,7 @@ pub(super) async fn record_drawn_number(ctx: RequestContext, Path(id): Path<Stri
         Ok(format!("/panels/{own}"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "number")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "number")).await
 }
 
 /// Replaces a member who drops out with the next candidate from the lists.
@@ -255,16 +259,20 @@ pub(super) fn replace_dropout(uow: &mut UnitOfWork<'_, '_>, id: PanelId, gone: i
 }
 
 /// Records that a member has withdrawn.
-pub(super) async fn record_dropout(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_dropout(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
-    if !f.has_value("asked", "1") {
-        f.add_error("asked", ctx.locale().t("panel-gone-ask"));
-        return build_manage_page(&ctx, &loaded, "", f).await?.render_unprocessable();
+    if !form.has_value("asked", "1") {
+        form.add_error("asked", ctx.locale().t("panel-gone-ask"));
+        return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     }
     let own = loaded.panel.id;
     let keeper = ctx.clone();
-    let number = f.value("gone").parse().unwrap_or(0);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let number = form.value("gone").parse().unwrap_or(0);
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         replace_dropout(uow, own, number)?;
         if let Some((_, member, ..)) =
             panel::list_numbered_volunteers(uow.tx, own)?.iter().find(|(listed, ..)| *listed == number)
@@ -274,5 +282,5 @@ pub(super) async fn record_dropout(ctx: RequestContext, Path(id): Path<String>, 
         Ok(format!("/panels/{own}/keep?done=1"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "gone")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "gone")).await
 }

@@ -36,7 +36,7 @@ struct VolunteerStatusView {
 #[template(path = "decide/panel/panel.html")]
 struct PanelPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     place: String,
     title: String,
@@ -178,7 +178,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
         delegates: super::advice::load_delegates(&ctx, one).await?,
         keeps_talk: one.state == PanelState::Drawn
             && (super::advice::is_facilitator(&ctx, &loaded) || super::advice::is_member(&ctx, one).await?),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         number: loaded.about.number(),
         place: format_full_place_name(&loaded.about.line),
         title: one.title.clone(),

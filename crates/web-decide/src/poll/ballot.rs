@@ -35,7 +35,7 @@ struct ExistingBallotView {
 #[template(path = "decide/poll/ballot.html")]
 struct BallotPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     said: String,
     lead: String,
@@ -50,7 +50,7 @@ struct BallotPage {
 impl BallotPage {
     fn is_ticked(&self, n: &usize) -> bool {
         let n = n.to_string();
-        self.f.all_values("pick").any(|pick| pick == n)
+        self.form.all_values("pick").any(|pick| pick == n)
     }
 }
 
@@ -58,7 +58,7 @@ fn build_ballot_page(
     ctx: &RequestContext,
     loaded: &PollData,
     before: ExistingBallotView,
-    f: FormState,
+    form: FormState,
 ) -> Page<BallotPage> {
     let w = ctx.locale();
     let one = &loaded.poll;
@@ -77,7 +77,7 @@ fn build_ballot_page(
         before,
         open,
         person: one.frame == SamplingFrame::Person,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
@@ -137,8 +137,9 @@ pub(super) async fn show_ballot(ctx: RequestContext, Path(id): Path<String>, ask
     if before.notes.is_empty() && asked.has_value("done", "1") {
         before.notes.push("poll-withdrawn");
     }
-    let f = before.picks.iter().fold(FormState::empty(&ctx.app), |f, pick| f.with_value("pick", pick.to_string()));
-    build_ballot_page(&ctx, &loaded, before, f).render_ok()
+    let form =
+        before.picks.iter().fold(FormState::empty(&ctx.app), |form, pick| form.with_value("pick", pick.to_string()));
+    build_ballot_page(&ctx, &loaded, before, form).render_ok()
 }
 
 /// A change to a voter's ballot, given how they have taken part so far.
@@ -149,12 +150,12 @@ type BallotChangeFn = fn(&mut Tx<'_>, (&RequestContext, &FormState), &Poll, (Uui
 async fn apply_ballot_change(
     ctx: RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     to: &str,
     change: BallotChangeFn,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_poll(&ctx, id).await?;
-    let (own, sent, id) = (ctx.clone(), f.clone(), loaded.poll.id);
+    let (own, sent, id) = (ctx.clone(), form.clone(), loaded.poll.id);
     let unit = move |tx: &mut Tx<'_>| {
         let one = tx.get(id)?;
         let voter = find_voter_id(tx, &own, &one)?.ok_or(PollRefusal::NotAsked).refuse()?;
@@ -165,14 +166,14 @@ async fn apply_ballot_change(
     let Err(error) = ctx.app.db().write(ctx.county.id, unit).await else {
         return Ok(redirect_see_other(&format!("{}{to}", loaded.href())));
     };
-    f.attach_refusal_or_propagate(error, "pick", &ctx.locale(), &ctx.today)?;
-    build_ballot_page(&ctx, &loaded, ExistingBallotView::default(), f).render_unprocessable()
+    form.attach_refusal_or_propagate(error, "pick", &ctx.locale(), &ctx.today)?;
+    build_ballot_page(&ctx, &loaded, ExistingBallotView::default(), form).render_unprocessable()
 }
 
 /// Casts a ballot, or replaces the earlier one.
-pub(super) async fn cast_ballot(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_ballot_change(ctx, &id, f, "?voted=1", |tx, (ctx, f), one, (voter, part)| {
-        let picks = f.all_values("pick").map(|pick| pick.parse().unwrap_or(0)).collect();
+pub(super) async fn cast_ballot(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_ballot_change(ctx, &id, form, "?voted=1", |tx, (ctx, form), one, (voter, part)| {
+        let picks = form.all_values("pick").map(|pick| pick.parse().unwrap_or(0)).collect();
         let picks = one.validate_online_ballot(picks, (true, part), ctx.today).refuse()?;
         BallotSubmitterComparison::load(tx, ctx, (one.id.uuid(), one.from), voter)?.set_current_login_as_submitter(
             tx,
@@ -188,8 +189,8 @@ pub(super) async fn cast_ballot(ctx: RequestContext, Path(id): Path<String>, f: 
 }
 
 /// Withdraws a ballot. Not allowed through a helper.
-pub(super) async fn withdraw_ballot(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_ballot_change(ctx, &id, f, "/ballot?done=1", |tx, (ctx, _), one, (voter, part)| {
+pub(super) async fn withdraw_ballot(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_ballot_change(ctx, &id, form, "/ballot?done=1", |tx, (ctx, _), one, (voter, part)| {
         ctx.signed_in_resident_id()?;
         one.check_accepts_ballots(ctx.today).refuse()?;
         if part == VoterParticipation::Paper {
@@ -210,9 +211,9 @@ pub(super) async fn withdraw_ballot(ctx: RequestContext, Path(id): Path<String>,
 pub(super) async fn object_to_paper_ballot(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    apply_ballot_change(ctx, &id, f, "/ballot", |tx, (ctx, _), one, (voter, _)| {
+    apply_ballot_change(ctx, &id, form, "/ballot", |tx, (ctx, _), one, (voter, _)| {
         ctx.signed_in_resident_id()?;
         if poll_paper::record_objection(tx, one.id, voter)? {
             Ok(())

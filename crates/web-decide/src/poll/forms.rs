@@ -22,20 +22,24 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 struct NewPollPage {
     circle: PolledAudienceNotice,
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     frames: Vec<(String, String)>,
 }
 
-async fn build_new_poll_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState) -> Result<Page<NewPollPage>> {
+async fn build_new_poll_page(
+    ctx: &RequestContext,
+    about: &MatterWithPlace,
+    form: FormState,
+) -> Result<Page<NewPollPage>> {
     let w = ctx.locale();
     Ok(Page(NewPollPage {
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepPoll).await?,
         number: about.number(),
         title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
@@ -46,11 +50,11 @@ pub(super) async fn show_poll_form(
     asked: FormState,
 ) -> Result<Response> {
     let (about, _) = load_matter_with_audience(&ctx, &number, &asked).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("frame", SamplingFrame::Household.as_str())
         .with_value("from", ctx.today.to_string())
         .with_value("until", ctx.today.plus_days(10).to_string());
-    build_new_poll_page(&ctx, &about, f).await?.render_ok()
+    build_new_poll_page(&ctx, &about, form).await?.render_ok()
 }
 
 /// Builds the options, replacing matter numbers with the matters' titles.

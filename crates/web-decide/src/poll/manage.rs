@@ -26,7 +26,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_writ
 #[template(path = "decide/poll/keep.html")]
 struct ManagePollPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     here: String,
     /// Whether the vote accepts ballots.
@@ -46,7 +46,7 @@ async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &PollData,
     asked: &str,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ManagePollPage>> {
     let one = &loaded.poll;
     let (id, place, today) = (one.id, one.place, ctx.today);
@@ -70,8 +70,8 @@ async fn build_manage_page(
         asked: asked.to_owned(),
         searched,
         people: found.into_iter().map(ResidentMatchView::from).collect(),
-        done: f.has_value("done", "1"),
-        f,
+        done: form.has_value("done", "1"),
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     }))
 }
@@ -82,8 +82,8 @@ pub(super) async fn show_manage_page(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_poll(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("done", asked.value("done"));
-    build_manage_page(&ctx, &loaded, asked.value("q"), f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("done", asked.value("done"));
+    build_manage_page(&ctx, &loaded, asked.value("q"), form).await?.render_ok()
 }
 
 /// Records that a resident gets a paper ballot. If they already voted online, they are first asked whether they object.
@@ -134,12 +134,12 @@ fn try_hand_out_ballot(
 pub(super) async fn hand_out_paper_ballot(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_poll(&ctx, &id).await?;
     let (own, id) = (ctx.clone(), loaded.poll.id);
-    let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
-    let written = idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Secret, move |tx: &mut Tx<'_>| {
+    let who = ResidentId::parse(form.value("resident")).ok_or(Error::Malformed)?;
+    let written = idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Secret, move |tx: &mut Tx<'_>| {
         let one = sheets::load_poll_and_register_counter(tx, &own, id, BallotCounterRole::Keeper)?;
         // Increment the version, so that a count that started earlier fails with a version conflict.
         one.change(tx, own.now)?;
@@ -151,55 +151,59 @@ pub(super) async fn hand_out_paper_ballot(
         Ok(format!("/polls/{id}/keep?done={done}"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "resident")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "resident")).await
 }
 
 /// Returns the response on success. On a refusal, shows the page again with the error next to `field`.
 async fn respond_or_show_errors(
     ctx: &RequestContext,
     loaded: &PollData,
-    f: FormState,
+    form: FormState,
     (written, field): (Result<Response>, &str),
 ) -> Result<Response> {
-    f.respond_or_redisplay_form(written, field, ctx, |f| build_manage_page(ctx, loaded, "", f)).await
+    form.respond_or_redisplay_form(written, field, ctx, |form| build_manage_page(ctx, loaded, "", form)).await
 }
 
-pub(super) async fn enter_paper_ballots(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn enter_paper_ballots(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
-    let written = sheets::save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Keeper, &f).await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "sheets")).await
+    let written = sheets::save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Keeper, &form).await;
+    respond_or_show_errors(&ctx, &loaded, form, (written, "sheets")).await
 }
 
-pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
     let today = ctx.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, own)?)).await?;
     if let Err(refusal) = one.check_can_count_ballots(today).and_then(|()| papers.check_reconciled()) {
-        f.add_refusal_error(&refusal, "sheets", &ctx.locale(), &today);
-        return build_manage_page(&ctx, &loaded, "", f).await?.render_unprocessable();
+        form.add_refusal_error(&refusal, "sheets", &ctx.locale(), &today);
+        return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     }
     let ballots = ctx.read_transaction(move |tx| Ok(poll::list_online_ballots(tx, own)?)).await?;
     let line = loaded.about.line.clone();
     let counted = run_blocking(move || UnsavedVoteCount::compute(one, &line, &ballots, &papers)).await?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         counted.save(uow)?;
         Ok(format!("/polls/{own}"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "sheets")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "sheets")).await
 }
 
 /// Breaks a tie by recounting with a publicly drawn number.
-pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
     let today = ctx.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
-    let drawn = match one.parse_tie_break_number(f.value("lot")) {
+    let drawn = match one.parse_tie_break_number(form.value("lot")) {
         Ok(drawn) => drawn,
         Err(refusal) => {
-            f.add_refusal_error(&refusal, "lot", &ctx.locale(), &today);
-            return build_manage_page(&ctx, &loaded, "", f).await?.render_unprocessable();
+            form.add_refusal_error(&refusal, "lot", &ctx.locale(), &today);
+            return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
         }
     };
     let files = ctx.read_transaction(move |tx| Ok(poll::find_ballots_and_result_files(tx, own)?)).await?;
@@ -207,7 +211,7 @@ pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut f
     let (ballots, by) = (file.clone(), drawn.clone());
     let result = run_blocking(move || tally::count_budget_ballots(&ballots, Some(&by))).await?;
     let chosen = tally::parse_option_positions(&tally::parse_budget_result(&result)?.selected);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let closed = one.record_tie_break(drawn.clone(), chosen.clone()).refuse()?;
         uow.update(&closed, AuditVerb::Close)?;
         if closed.are_ballots_published() {
@@ -220,5 +224,5 @@ pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut f
         Ok(format!("/polls/{own}"))
     })
     .await;
-    respond_or_show_errors(&ctx, &loaded, f, (written, "lot")).await
+    respond_or_show_errors(&ctx, &loaded, form, (written, "lot")).await
 }

@@ -110,10 +110,10 @@ pub(super) async fn save_typed_ballots(
     post: Option<StaffRole>,
     id: PollId,
     teller: BallotCounterRole,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<Response> {
-    let (own, lines, anew) = (ctx.clone(), f.value("sheets").to_owned(), f.has_value("anew", "1"));
-    idempotent_write(ctx, post, f, move |uow| {
+    let (own, lines, anew) = (ctx.clone(), form.value("sheets").to_owned(), form.has_value("anew", "1"));
+    idempotent_write(ctx, post, form, move |uow| {
         let one = load_poll_and_register_counter(uow.tx, &own, id, teller)?;
         let cleared = anew && poll_paper::delete_typed_ballots(uow.tx, id, teller)? > 0;
         let papers = poll_paper::load_paper_ballots(uow.tx, id)?;
@@ -138,7 +138,7 @@ pub(super) async fn save_typed_ballots(
 #[template(path = "decide/poll/check.html")]
 struct PaperBallotCheckPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     here: String,
     /// The reason why the paper ballots cannot be checked at present, if any.
@@ -149,18 +149,18 @@ struct PaperBallotCheckPage {
 async fn build_paper_check_page(
     ctx: &RequestContext,
     loaded: &PollData,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Page<PaperBallotCheckPage>> {
     let (w, id, brand) = (ctx.locale(), loaded.poll.id, build_place_header(&loaded.about.line));
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, id)?)).await?;
     for (name, known) in [("went_out", papers.count.out), ("came_back", papers.count.back)] {
-        if let Some(n) = known.filter(|_| f.all_values(name).next().is_none()) {
-            f = f.with_value(name, n.to_string());
+        if let Some(n) = known.filter(|_| form.all_values(name).next().is_none()) {
+            form = form.with_value(name, n.to_string());
         }
     }
     Ok(Page(PaperBallotCheckPage {
         layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
-        f,
+        form,
         title: loaded.poll.title.clone(),
         here: loaded.href(),
         shut: loaded
@@ -187,17 +187,19 @@ pub(super) async fn show_paper_check_page(
 pub(super) async fn record_witnessed_ballot_counts(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
     let (w, own, id) = (ctx.locale(), ctx.clone(), loaded.poll.id);
-    let (out, back) =
-        (f.parse_count("went_out", PAPER_BALLOTS_MAX, &w), f.parse_optional_count("came_back", PAPER_BALLOTS_MAX, &w));
-    if !f.has_value("present", "1") {
-        f.add_error("present", w.t("poll-present-missing"));
+    let (out, back) = (
+        form.parse_count("went_out", PAPER_BALLOTS_MAX, &w),
+        form.parse_optional_count("came_back", PAPER_BALLOTS_MAX, &w),
+    );
+    if !form.has_value("present", "1") {
+        form.add_error("present", w.t("poll-present-missing"));
     }
-    if let (Some(out), Some(back), true) = (out, back, f.is_valid()) {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if let (Some(out), Some(back), true) = (out, back, form.is_valid()) {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let one = load_poll_and_register_counter(uow.tx, &own, id, BallotCounterRole::Checker)?;
             let count = poll_paper::load_paper_ballots(uow.tx, id)?
                 .with_witnessed_counts(out.into(), back.map(i64::from))
@@ -207,19 +209,19 @@ pub(super) async fn record_witnessed_ballot_counts(
         })
         .await;
         let Err(error) = written else { return written };
-        f.attach_refusal_or_propagate(error, "went_out", &w, &ctx.today)?;
+        form.attach_refusal_or_propagate(error, "went_out", &w, &ctx.today)?;
     }
-    build_paper_check_page(&ctx, &loaded, f).await?.render_unprocessable()
+    build_paper_check_page(&ctx, &loaded, form).await?.render_unprocessable()
 }
 
 pub(super) async fn submit_checker_ballots(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
-    let written = save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Checker, &f).await;
+    let written = save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Checker, &form).await;
     let Err(error) = written else { return written };
-    f.attach_refusal_or_propagate(error, "sheets", &ctx.locale(), &ctx.today)?;
-    build_paper_check_page(&ctx, &loaded, f).await?.render_unprocessable()
+    form.attach_refusal_or_propagate(error, "sheets", &ctx.locale(), &ctx.today)?;
+    build_paper_check_page(&ctx, &loaded, form).await?.render_unprocessable()
 }

@@ -27,7 +27,7 @@ const CORRECTION_REASON_CHARS_MAX: usize = 300;
 struct PostResolutionPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     days: String,
@@ -47,7 +47,7 @@ async fn build_post_resolution_page(
     ctx: &RequestContext,
     id: ResolutionId,
     loaded: &ResolutionData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<PostResolutionPage>> {
     let rules = ctx.app.rules(ctx.county.id).await?;
     let days = rules.rules_in_force_at(&loaded.place_path(), ctx.today).decision_posting_days().refuse()?.value;
@@ -57,7 +57,7 @@ async fn build_post_resolution_page(
         action: format!("/r/{id}/post"),
         back: format!("/r/{id}"),
         days: w.t2("post-days", "n", days, "down", w.format_day(&ctx.today.period_end(days).plus_days(1), &ctx.today)),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -68,22 +68,26 @@ pub(super) async fn show_post_resolution_form(ctx: RequestContext, Path(id): Pat
     if let Some(hung) = &loaded.posting {
         return Ok(redirect_see_other(&format!("/postings/{}", hung.id)));
     }
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("text", &loaded.resolution.text)
         .with_value("posted_on", ctx.today.to_string());
-    build_post_resolution_page(&ctx, id, &loaded, f).await?.render_ok()
+    build_post_resolution_page(&ctx, id, &loaded, form).await?.render_ok()
 }
 
-pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_posting(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (id, loaded, post) = load_authorised_resolution(&ctx, &id).await?;
     let w = ctx.locale();
-    let text = f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
-    let hangs_at = parse_hangs_at(&mut f, &w);
-    let posted_on = f.parse_day("posted_on", &w);
-    if let (Some(text), Some(hangs_at), Some(posted_on), true) = (text, hangs_at, posted_on, f.is_valid()) {
+    let text = form.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
+    let hangs_at = parse_hangs_at(&mut form, &w);
+    let posted_on = form.parse_day("posted_on", &w);
+    if let (Some(text), Some(hangs_at), Some(posted_on), true) = (text, hangs_at, posted_on, form.is_valid()) {
         let hung = PublicNoticeInput { text, hangs_at, posted_on };
         let rules = ctx.app.rules(ctx.county.id).await?;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let made = uow.get(id)?;
             // Marks count too: a comma can turn the sense, and a point a sum.
             if !hung.text.split_whitespace().eq(made.text.split_whitespace()) {
@@ -92,17 +96,17 @@ pub(super) async fn create_posting(ctx: RequestContext, Path(id): Path<String>, 
             Ok(format!("/postings/{}", save_posting(uow, &rules, &made, hung.clone())?))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "text", &ctx)? {
             return Ok(done);
         }
     }
-    build_post_resolution_page(&ctx, id, &loaded, f).await?.render_unprocessable()
+    build_post_resolution_page(&ctx, id, &loaded, form).await?.render_unprocessable()
 }
 
-pub(crate) fn parse_hangs_at(f: &mut FormState, w: &app::Locale) -> Option<String> {
-    let hangs_at = f.parse_single_line_text("hangs_at", DISPLAY_LOCATIONS_CHARS_MAX, w);
-    if importers::cues::names_sum_or_duty(f.value("hangs_at")) {
-        f.add_error("hangs_at", w.t("post-hangs-at-only"));
+pub(crate) fn parse_hangs_at(form: &mut FormState, w: &app::Locale) -> Option<String> {
+    let hangs_at = form.parse_single_line_text("hangs_at", DISPLAY_LOCATIONS_CHARS_MAX, w);
+    if importers::cues::names_sum_or_duty(form.value("hangs_at")) {
+        form.add_error("hangs_at", w.t("post-hangs-at-only"));
     }
     hangs_at
 }
@@ -143,7 +147,7 @@ async fn load_authorised_posting(
 struct CorrectionFormPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     now_says: String,
@@ -167,7 +171,7 @@ async fn build_correction_page(
     ctx: &RequestContext,
     hung: &PublicNotice,
     loaded: &ResolutionData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<CorrectionFormPage>> {
     let id = hung.id;
     let forced = ctx
@@ -187,7 +191,7 @@ async fn build_correction_page(
             ("yes".to_owned(), w.t("correct-substantial-yes")),
             ("no".to_owned(), w.t("correct-substantial-no")),
         ],
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -195,8 +199,8 @@ async fn build_correction_page(
 /// Shows the form, prefilled with the current text.
 pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (hung, loaded, _) = load_authorised_posting(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("text", &hung.text);
-    build_correction_page(&ctx, &hung, &loaded, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("text", &hung.text);
+    build_correction_page(&ctx, &hung, &loaded, form).await?.render_ok()
 }
 
 /// Corrects a posting, keeping the old text. The correction is always dated today, because the web page showed the old
@@ -204,7 +208,7 @@ pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<Str
 pub(super) async fn submit_correction(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (hung, loaded, post) = load_authorised_posting(&ctx, &id).await?;
     let w = ctx.locale();
@@ -213,11 +217,14 @@ pub(super) async fn submit_correction(
         load_posting(tx, id).and_then(|(hung, loaded)| is_outdated_by_recount(tx, &hung, &loaded))
     });
     // After a recount the program writes the text, so that the correction cannot add what nobody voted on.
-    let text =
-        if recounted.await? { Some(String::new()) } else { f.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w) };
+    let text = if recounted.await? {
+        Some(String::new())
+    } else {
+        form.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w)
+    };
     let stored = ctx.app.locale(app::Lang::default());
-    let reason = f.parse_single_line_text("reason", CORRECTION_REASON_CHARS_MAX, &w);
-    let said = match f.value("substantial") {
+    let reason = form.parse_single_line_text("reason", CORRECTION_REASON_CHARS_MAX, &w);
+    let said = match form.value("substantial") {
         "yes" => Some(true),
         "no" => Some(false),
         _ => None,
@@ -226,7 +233,7 @@ pub(super) async fn submit_correction(
         let rules = ctx.app.rules(ctx.county.id).await?;
         let (id, path) = (hung.id, loaded.place_path());
         let missing = w.t("field-choose");
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
             if loaded.status == ResolutionStatus::Reopened && !recounted {
@@ -281,12 +288,12 @@ pub(super) async fn submit_correction(
         })
         .await;
         match written {
-            Err(Error::Malformed) if said.is_none() => f.add_error("substantial", missing),
-            Err(error) => f.attach_refusal_or_propagate(error, "text", &w, &ctx.today)?,
+            Err(Error::Malformed) if said.is_none() => form.add_error("substantial", missing),
+            Err(error) => form.attach_refusal_or_propagate(error, "text", &w, &ctx.today)?,
             done => return done,
         }
     }
-    build_correction_page(&ctx, &hung, &loaded, f).await?.render_unprocessable()
+    build_correction_page(&ctx, &hung, &loaded, form).await?.render_unprocessable()
 }
 
 #[derive(Template)]
@@ -294,7 +301,7 @@ pub(super) async fn submit_correction(
 struct PostingTakeDownPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     action: String,
     back: String,
     until: String,
@@ -305,7 +312,7 @@ fn build_take_down_page(
     ctx: &RequestContext,
     hung: &PublicNotice,
     loaded: &ResolutionData,
-    f: FormState,
+    form: FormState,
 ) -> Page<PostingTakeDownPage> {
     Page(PostingTakeDownPage {
         about: loaded.matter_caption(&ctx.locale()),
@@ -313,7 +320,7 @@ fn build_take_down_page(
         back: format!("/postings/{}", hung.id),
         until: ctx.locale().format_day(&hung.until, &ctx.today),
         over: hung.is_display_period_over(ctx.today) && hung.state == PublicNoticeState::Up,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -322,30 +329,30 @@ fn build_take_down_page(
 /// its last day.
 pub(super) async fn show_take_down_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (hung, loaded, _) = load_authorised_posting(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("on", ctx.today.to_string());
-    build_take_down_page(&ctx, &hung, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("on", ctx.today.to_string());
+    build_take_down_page(&ctx, &hung, &loaded, form).render_ok()
 }
 
 /// Records the day on which the paper notice was taken down. The notice stays on the website.
 pub(super) async fn record_posting_take_down_day(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (hung, loaded, post) = load_authorised_posting(&ctx, &id).await?;
     let w = ctx.locale();
-    if let Some(on) = f.parse_day("on", &w) {
+    if let Some(on) = form.parse_day("on", &w) {
         let id = hung.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let hung = uow.get(id)?;
             let down = law::take_down_public_notice(&hung, on, uow.today).refuse()?;
             uow.update(&down, AuditVerb::End)?;
             Ok(format!("/postings/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "on", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "on", &ctx)? {
             return Ok(done);
         }
     }
-    build_take_down_page(&ctx, &hung, &loaded, f).render_unprocessable()
+    build_take_down_page(&ctx, &hung, &loaded, form).render_unprocessable()
 }

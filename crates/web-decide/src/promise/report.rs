@@ -22,7 +22,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 struct PromiseReportPage {
     layout: PageLayout,
     /// The form state shared by the page's three forms, which have no field in common.
-    f: FormState,
+    form: FormState,
     origin: String,
     promise: PromiseView,
     gives_up: bool,
@@ -62,14 +62,14 @@ impl PromiseWithResponsibleRole {
         self.post != StaffRole::Organisation || self.placed.noun.post == StaffRole::Organisation
     }
 
-    fn build_page(&self, ctx: &RequestContext, f: FormState) -> Page<PromiseReportPage> {
+    fn build_page(&self, ctx: &RequestContext, form: FormState) -> Page<PromiseReportPage> {
         let one = &self.placed.noun;
         let dropped = one.state == PromiseState::GivenUp
-            && ["due", "why", "reason"].iter().all(|field| f.error_for(field).is_none());
+            && ["due", "why", "reason"].iter().all(|field| form.error_for(field).is_none());
         let gives_up = !matches!(one.source, PromiseSource::Task(_)) && self.made_it();
         Page(PromiseReportPage {
             layout: self.placed.page_layout(ctx),
-            f,
+            form,
             origin: format_promise_day_and_source(one, ctx),
             promise: PromiseView::new(one, ctx, &[]),
             gives_up,
@@ -84,16 +84,16 @@ impl PromiseWithResponsibleRole {
     async fn save_progress_report<F>(
         &self,
         ctx: &RequestContext,
-        mut f: FormState,
+        mut form: FormState,
         field: &str,
         step: F,
     ) -> Result<Response>
     where
         F: Fn(&mut UnitOfWork<'_, '_>, &Promise, &FormState) -> Result<Promise> + Send + 'static,
     {
-        if f.is_valid() {
-            let (id, typed) = (self.placed.noun.id, f.clone());
-            let written = idempotent_write(ctx, Some(self.post), &f, move |uow| {
+        if form.is_valid() {
+            let (id, typed) = (self.placed.noun.id, form.clone());
+            let written = idempotent_write(ctx, Some(self.post), &form, move |uow| {
                 let before = uow.get(id)?;
                 let after = step(uow, &before, &typed)?;
                 uow.update(&after, if after.is_open() { AuditVerb::Postpone } else { AuditVerb::End })?;
@@ -103,11 +103,11 @@ impl PromiseWithResponsibleRole {
                 Ok(format!("/promises/{id}?saved=1"))
             })
             .await;
-            if let Some(done) = f.catch_refusal_as_field_error(written, field, ctx)? {
+            if let Some(done) = form.catch_refusal_as_field_error(written, field, ctx)? {
                 return Ok(done);
             }
         }
-        self.build_page(ctx, f).render_unprocessable()
+        self.build_page(ctx, form).render_unprocessable()
     }
 }
 
@@ -123,11 +123,11 @@ pub(super) async fn show_report_form(ctx: RequestContext, Path(id): Path<String>
 pub(super) async fn report_promise_done(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
-    let photo = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.pop();
-    owed.save_progress_report(&ctx, f, "note", move |uow, one, f| {
+    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
+    owed.save_progress_report(&ctx, form, "note", move |uow, one, form| {
         let file =
             photo.as_ref().map(|photo| photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)).transpose()?;
         if let PromiseSource::Task(task) = one.source
@@ -138,7 +138,7 @@ pub(super) async fn report_promise_done(
         if let PromiseSource::Resolution(id) = one.source {
             app::cash::sharing::check_allocation_is_paid(uow.tx, id)?;
         }
-        one.mark_done(f.value("note"), file, uow.today).refuse()
+        one.mark_done(form.value("note"), file, uow.today).refuse()
     })
     .await
 }
@@ -146,36 +146,41 @@ pub(super) async fn report_promise_done(
 pub(super) async fn postpone_promise(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
-    let Some(day) = f.parse_day("due", &ctx.locale()) else { return owed.build_page(&ctx, f).render_unprocessable() };
-    owed.save_progress_report(&ctx, f, "why", move |uow, one, f| {
-        Ok(one.announce_delay(day, f.value("why"), uow.today)?)
+    let Some(day) = form.parse_day("due", &ctx.locale()) else {
+        return owed.build_page(&ctx, form).render_unprocessable();
+    };
+    owed.save_progress_report(&ctx, form, "why", move |uow, one, form| {
+        Ok(one.announce_delay(day, form.value("why"), uow.today)?)
     })
     .await
 }
 
-pub(super) async fn give_up_promise(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn give_up_promise(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
     // Only the staff role that made a promise may give it up.
     if !owed.made_it() {
         return Err(Error::Forbidden);
     }
-    owed.save_progress_report(&ctx, f, "reason", |uow, one, f| one.abandon(f.value("reason"), uow.today).refuse()).await
+    owed.save_progress_report(&ctx, form, "reason", |uow, one, form| {
+        one.abandon(form.value("reason"), uow.today).refuse()
+    })
+    .await
 }
 
 pub(super) async fn hand_promise_back(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
     let own = ctx.acting_organisation().filter(|own| owed.placed.noun.was_given_to(own.id)).ok_or(Error::Forbidden)?;
-    let reason = f.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, &ctx.locale()).unwrap_or_default();
+    let reason = form.parse_single_line_text("reason", PROMISE_NOTE_CHARS_MAX, &ctx.locale()).unwrap_or_default();
     let holder = ctx.app.locale(Lang::Zh).t("promise-back-with-committee");
     let note = ctx.app.locale(Lang::Zh).t2("promise-handed-back", "name", &own.name, "reason", reason);
-    owed.save_progress_report(&ctx, f, "reason", move |uow, one, _| {
+    owed.save_progress_report(&ctx, form, "reason", move |uow, one, _| {
         // The talk's page must not go on saying that the organisation will do it.
         if let PromiseSource::Point(id) = one.source {
             let mut point = uow.get(id)?;

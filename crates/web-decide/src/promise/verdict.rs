@@ -81,11 +81,11 @@ fn save_verdict(
 pub(super) async fn submit_verdict_signed_in(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let id = load_authorised_promise(&ctx, &id).await?.noun.id;
-    let verdict = ResidentVerdictOnPromise::parse(f.value("is")).ok_or(Error::Malformed)?;
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    let verdict = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one = uow.get(id)?;
         uow.actor = find_verdict_actor(uow.tx, &one, &ctx)?.ok_or(Error::Forbidden)?;
         save_verdict(uow, &one, verdict, can_confirm_promise_done(&one, &ctx, None))?;
@@ -97,15 +97,15 @@ pub(super) async fn submit_verdict_signed_in(
 pub(super) async fn submit_verdict_by_receipt_code(
     ctx: RequestContext,
     Path((code, id)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (code, id) = ReceiptCode::parse(&code).ok().zip(PromiseId::parse(&id)).ok_or(Error::NotFound)?;
-    let verdict = ResidentVerdictOnPromise::parse(f.value("is")).ok_or(Error::Malformed)?;
+    let verdict = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
     if find_receipt_kind_by_code(&ctx, code).await? != Some(ReceiptKind::Need) {
         return Err(Error::NotFound);
     }
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let (raised, all) = load_need_and_promises_by_receipt(uow.tx, code, uow.today)?;
         let one = all.into_iter().find(|one| one.id == id).ok_or(Error::NotFound)?;
         save_verdict(uow, &one, verdict, can_confirm_promise_done(&one, &ctx, Some(&raised)))?;

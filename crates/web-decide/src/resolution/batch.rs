@@ -61,7 +61,7 @@ fn load_passed_motions(tx: &mut Tx<'_>, id: MeetingId) -> Result<EntityWithPlace
 #[template(path = "decide/resolution/batch.html")]
 struct BatchPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: MeetingId,
     resolved: Vec<PassedMotion>,
     open: Vec<PassedMotion>,
@@ -71,11 +71,11 @@ fn build_page(
     ctx: &RequestContext,
     id: MeetingId,
     loaded: EntityWithPlace<Vec<PassedMotion>>,
-    f: FormState,
+    form: FormState,
 ) -> Page<BatchPage> {
     let layout = loaded.page_layout(ctx);
     let (resolved, open) = loaded.noun.into_iter().partition(|one| one.next_step.is_some());
-    Page(BatchPage { layout, f, id, resolved, open })
+    Page(BatchPage { layout, form, id, resolved, open })
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -87,7 +87,7 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
 pub(super) async fn resolve_and_post_motions(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (id, w) = (MeetingId::parse(&id).ok_or(Error::NotFound)?, ctx.locale());
     let (loaded, post) = load_authorised_entity(&ctx, id, load_passed_motions).await?;
@@ -97,25 +97,25 @@ pub(super) async fn resolve_and_post_motions(
         if [&one.who_field, &one.deadline_field]
             .into_iter()
             .chain(&one.sum_field)
-            .any(|name| !f.value(name).trim().is_empty())
+            .any(|name| !form.value(name).trim().is_empty())
         {
-            let who_acts = parse_who_acts(&mut f, &one.who_field, &w).unwrap_or_default();
-            let deadline = f.parse_optional_day(&one.deadline_field, &w).flatten();
-            let sum = one.sum_field.as_ref().and_then(|name| parse_sum(&mut f, name, &w));
+            let who_acts = parse_who_acts(&mut form, &one.who_field, &w).unwrap_or_default();
+            let deadline = form.parse_optional_day(&one.deadline_field, &w).flatten();
+            let sum = one.sum_field.as_ref().and_then(|name| parse_sum(&mut form, name, &w));
             chosen.push((one.motion.id, ResolutionTerms { who_acts, sum, deadline, ..ResolutionTerms::default() }));
         }
     }
     if chosen.is_empty() {
-        f.add_error("motions", w.t("resolve-all-empty"));
+        form.add_error("motions", w.t("resolve-all-empty"));
     }
-    let hangs_at = if f.value("hangs_at").trim().is_empty() { None } else { parse_hangs_at(&mut f, &w) };
-    let photos = save_photos(&ctx, &mut f, "photo", (0, SIGNED_SHEET_PHOTOS_MAX)).await?;
-    if f.is_valid() {
+    let hangs_at = if form.value("hangs_at").trim().is_empty() { None } else { parse_hangs_at(&mut form, &w) };
+    let photos = save_photos(&ctx, &mut form, "photo", (0, SIGNED_SHEET_PHOTOS_MAX)).await?;
+    if form.is_valid() {
         let rules = ctx.app.rules(ctx.county.id).await?;
         // The transaction returns only the refusal, so it notes here which motion it had reached.
         let reached = std::sync::Arc::new(std::sync::Mutex::new(None));
         let noted = reached.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             for (motion, terms) in &chosen {
                 if let Ok(mut noted) = noted.lock() {
                     *noted = Some(*motion);
@@ -142,10 +142,10 @@ pub(super) async fn resolve_and_post_motions(
                     (Some("sum"), Some(field)) => field,
                     _ => &one.who_field,
                 };
-                f.add_error(field, w.translate_with_domain_values(refusal.key, &refusal.values, &ctx.today));
+                form.add_error(field, w.translate_with_domain_values(refusal.key, &refusal.values, &ctx.today));
             }
             (written, _) => return written,
         }
     }
-    build_page(&ctx, id, loaded, f).render_unprocessable()
+    build_page(&ctx, id, loaded, form).render_unprocessable()
 }

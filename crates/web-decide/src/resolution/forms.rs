@@ -92,7 +92,7 @@ struct MissingPriorStepView {
 #[template(path = "decide/resolution/resolve.html")]
 struct NewResolutionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     action: String,
@@ -105,10 +105,10 @@ fn build_missing_step_view(gap: &MissingPriorStep, w: &Locale) -> MissingPriorSt
     MissingPriorStepView { text: describe_missing_step(w, gap), rule: gap.rule.id.clone(), href: rule_href(&gap.rule) }
 }
 
-fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f: FormState) -> NewResolutionPage {
+fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, form: FormState) -> NewResolutionPage {
     let w = ctx.locale();
     let number = passed.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-    let chosen = passed.ready.iter().find(|one| f.value("motion") == one.motion.id.to_string());
+    let chosen = passed.ready.iter().find(|one| form.value("motion") == one.motion.id.to_string());
     let motions = passed
         .ready
         .iter()
@@ -128,7 +128,7 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
             .map(|one| one.gaps.iter().map(|gap| build_missing_step_view(gap, &w)).collect())
             .unwrap_or_default(),
         number,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &passed.line),
     }
 }
@@ -149,11 +149,11 @@ pub(super) async fn show_new_resolution_form(
 ) -> Result<Response> {
     let passed = load_authorised_motions(&ctx, &number).await?;
     let chosen = passed.ready.iter().find(|one| asked.value("motion") == one.motion.id.to_string());
-    let mut f = FormState::empty(&ctx.app);
+    let mut form = FormState::empty(&ctx.app);
     if let Some(one) = chosen.or_else(|| passed.ready.first()) {
-        f = f.with_value("motion", one.motion.id.to_string());
+        form = form.with_value("motion", one.motion.id.to_string());
     }
-    Page(build_new_resolution_page(&ctx, &passed, f)).render_ok()
+    Page(build_new_resolution_page(&ctx, &passed, form)).render_ok()
 }
 
 /// Returns the resolution's sum, and refuses words or a sum that nobody voted on. A motion names its sum in its own
@@ -211,38 +211,38 @@ pub(super) fn save_resolution(
     Ok(id)
 }
 
-pub(super) fn parse_who_acts(f: &mut FormState, name: &str, w: &Locale) -> Option<String> {
-    if cues::names_sum_or_duty(f.value(name)) {
-        f.add_error(name, w.t("resolve-who-no-sum"));
+pub(super) fn parse_who_acts(form: &mut FormState, name: &str, w: &Locale) -> Option<String> {
+    if cues::names_sum_or_duty(form.value(name)) {
+        form.add_error(name, w.t("resolve-who-no-sum"));
     }
-    f.parse_single_line_text(name, RESPONSIBLE_NAME_CHARS_MAX, w)
+    form.parse_single_line_text(name, RESPONSIBLE_NAME_CHARS_MAX, w)
 }
 
 pub(super) async fn create_resolution(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let passed = load_authorised_motions(&ctx, &number).await?;
     let path: Vec<PlaceId> = passed.line.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     // Older clients send the words. They must be the voted ones.
-    let text = f.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
-    let who_acts = parse_who_acts(&mut f, "who_acts", &w);
-    let sum = parse_sum(&mut f, "sum", &w);
-    let deadline = f.parse_optional_day("deadline", &w);
-    let effective_on = f.parse_optional_day("effective_on", &w);
-    let motion = MotionId::parse(f.value("motion"));
+    let text = form.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
+    let who_acts = parse_who_acts(&mut form, "who_acts", &w);
+    let sum = parse_sum(&mut form, "sum", &w);
+    let deadline = form.parse_optional_day("deadline", &w);
+    let effective_on = form.parse_optional_day("effective_on", &w);
+    let motion = MotionId::parse(form.value("motion"));
     if motion.is_none() {
-        f.add_error("motion", w.t("field-choose"));
+        form.add_error("motion", w.t("field-choose"));
     }
     if let (Some(text), Some(who_acts), Some(deadline), Some(effective_on), Some(motion), true) =
-        (text, who_acts, deadline, effective_on, motion, f.is_valid())
+        (text, who_acts, deadline, effective_on, motion, form.is_valid())
     {
         let rules = ctx.app.rules(ctx.county.id).await?;
         let living = passed.matter.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let put = uow.get(motion)?;
             let of = uow.get(put.matter)?;
             if of.merge_target_or_own_id() != living {
@@ -253,11 +253,11 @@ pub(super) async fn create_resolution(
             Ok(format!("/r/{id}?made=1"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "motion", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "motion", &ctx)? {
             return Ok(done);
         }
     }
-    Page(build_new_resolution_page(&ctx, &passed, f)).render_unprocessable()
+    Page(build_new_resolution_page(&ctx, &passed, form)).render_unprocessable()
 }
 
 #[derive(Template)]
@@ -265,7 +265,7 @@ pub(super) async fn create_resolution(
 struct CertifyResolutionPage {
     layout: PageLayout,
     about: String,
-    f: FormState,
+    form: FormState,
     text: String,
     back: String,
     action: String,
@@ -273,14 +273,14 @@ struct CertifyResolutionPage {
 }
 
 pub(super) async fn show_certify_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let f = FormState::empty(&ctx.app);
-    build_certify_page(&ctx, parse_resolution_id(&id)?, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_certify_page(&ctx, parse_resolution_id(&id)?, form).await?.render_ok()
 }
 
 async fn build_certify_page(
     ctx: &RequestContext,
     id: ResolutionId,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<CertifyResolutionPage>> {
     let loaded = ctx.read_transaction(move |tx| load_resolution_data(tx, id)).await?;
     ctx.authorise(&loaded.place_path(), loaded.visibility())?;
@@ -290,7 +290,7 @@ async fn build_certify_page(
         back: format!("/r/{id}"),
         action: format!("/r/{id}/certify"),
         again: !loaded.resolution.scans.is_empty(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -299,7 +299,7 @@ async fn build_certify_page(
 pub(super) async fn upload_signed_sheet_photos(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let id = parse_resolution_id(&id)?;
     let (path, visibility) = ctx
@@ -309,18 +309,18 @@ pub(super) async fn upload_signed_sheet_photos(
         })
         .await?;
     let post = ctx.authorise(&path, visibility)?;
-    let photos = save_photos(&ctx, &mut f, "photo", (1, SIGNED_SHEET_PHOTOS_MAX)).await?;
-    if f.is_valid() {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let photos = save_photos(&ctx, &mut form, "photo", (1, SIGNED_SHEET_PHOTOS_MAX)).await?;
+    if form.is_valid() {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             attach_signed_sheets(uow, id, &photos)?;
             Ok(format!("/r/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "photo", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "photo", &ctx)? {
             return Ok(done);
         }
     }
-    build_certify_page(&ctx, id, f).await?.render_unprocessable()
+    build_certify_page(&ctx, id, form).await?.render_unprocessable()
 }
 
 pub(super) fn attach_signed_sheets(
@@ -340,10 +340,10 @@ pub(super) fn attach_signed_sheets(
     Ok(())
 }
 
-pub(super) fn parse_sum(f: &mut FormState, name: &str, w: &app::Locale) -> Option<Fen> {
-    let sum = Fen::parse_yuan(Some(f.value(name).trim()).filter(|typed| !typed.is_empty())?);
+pub(super) fn parse_sum(form: &mut FormState, name: &str, w: &app::Locale) -> Option<Fen> {
+    let sum = Fen::parse_yuan(Some(form.value(name).trim()).filter(|typed| !typed.is_empty())?);
     if sum.is_none() {
-        f.add_error(name, w.t("resolve-sum-wrong"));
+        form.add_error(name, w.t("resolve-sum-wrong"));
     }
     sum
 }

@@ -33,7 +33,7 @@ const PRESET_START_MINUTES_OF_DAY: [u16; 3] = [19 * 60, 19 * 60 + 30, 20 * 60];
 #[template(path = "decide/talk/call.html")]
 struct ScheduleInformalMeetingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     /// Whether the form creates a talk rather than rescheduling one.
     new: bool,
@@ -63,7 +63,7 @@ async fn build_schedule_form(
     ctx: &RequestContext,
     line: &[Place],
     action: String,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<ScheduleInformalMeetingPage> {
     let (w, today) = (ctx.locale(), ctx.today);
     let ids = find_village(line).zip(line.first()).map(|(village, own)| (village.id, own.id));
@@ -73,8 +73,8 @@ async fn build_schedule_form(
         })
         .await?;
     let yards = yards.unwrap_or_default();
-    if let Some(last) = yards.first().filter(|_| f.is_valid() && f.value("venue").is_empty()) {
-        f = f.with_value("yard", last);
+    if let Some(last) = yards.first().filter(|_| form.is_valid() && form.value("venue").is_empty()) {
+        form = form.with_value("yard", last);
     }
     let day = |(after, key): (i32, &str)| {
         let day = today.plus_days(after);
@@ -82,7 +82,7 @@ async fn build_schedule_form(
     };
     Ok(ScheduleInformalMeetingPage {
         layout: PageLayout::for_place(ctx, line),
-        f,
+        form,
         action,
         new: false,
         near: true,
@@ -136,27 +136,30 @@ pub(super) async fn show_schedule_meeting_form(ctx: RequestContext, asked: FormS
     let ground = load_new_meeting_context(&ctx, &asked).await?;
     let number =
         ground.matter.as_ref().and_then(|one| one.number.as_ref()).map(ToString::to_string).unwrap_or_default();
-    let f = default_form_state(&ctx)
+    let form = default_form_state(&ctx)
         .with_value("at", ground.place()?.code.to_string())
         .with_value("matter", &number)
         .with_value("about", &number);
-    build_schedule_meeting_page(&ctx, &ground, f).await?.render_ok()
+    build_schedule_meeting_page(&ctx, &ground, form).await?.render_ok()
 }
 
 /// Parses day, start minute and venue. A typed value overrides a preset.
-fn parse_schedule(ctx: &RequestContext, f: &mut FormState) -> Option<(Day, u16, String)> {
+fn parse_schedule(ctx: &RequestContext, form: &mut FormState) -> Option<(Day, u16, String)> {
     let w = ctx.locale();
     let [day, time, venue] = [("held_on", "evening"), ("time", "hour"), ("venue", "yard")].map(|(typed, tapped)| {
-        if f.value(typed).trim().is_empty() && !f.value(tapped).is_empty() { tapped } else { typed }
+        if form.value(typed).trim().is_empty() && !form.value(tapped).is_empty() { tapped } else { typed }
     });
-    let (day, at, venue) =
-        (f.parse_day(day, &w), parse_time_of_day(f.value(time)), f.parse_single_line_text(venue, VENUE_CHARS_MAX, &w));
+    let (day, at, venue) = (
+        form.parse_day(day, &w),
+        parse_time_of_day(form.value(time)),
+        form.parse_single_line_text(venue, VENUE_CHARS_MAX, &w),
+    );
     if at.is_none() {
-        f.add_error(time, w.t("talk-time-wrong"));
+        form.add_error(time, w.t("talk-time-wrong"));
     }
     let (day, at) = day.zip(at)?;
     if let Err(refusal) = check_meeting_day_and_time(day, at, ctx.today, current_minute_of_day(ctx)) {
-        f.add_refusal_error(&refusal, "held_on", &w, &ctx.today);
+        form.add_refusal_error(&refusal, "held_on", &w, &ctx.today);
     }
     Some((day, at, venue?))
 }
@@ -164,16 +167,16 @@ fn parse_schedule(ctx: &RequestContext, f: &mut FormState) -> Option<(Day, u16, 
 fn parse_selected_matters(
     ctx: &RequestContext,
     ground: &NewInformalMeetingContext,
-    f: &mut FormState,
+    form: &mut FormState,
 ) -> Vec<MatterId> {
-    let ticked = |number: &String| f.has_value("about", number);
+    let ticked = |number: &String| form.has_value("about", number);
     let chosen =
         ground.matters.iter().filter(|one| one.number.as_ref().map(ToString::to_string).as_ref().is_some_and(ticked));
     let ids: Vec<MatterId> = chosen.map(|one| one.id).collect();
     if ids.len() > MATTERS_PER_INFORMAL_MEETING_MAX
-        || ids.len() < f.all_values("about").filter(|one| !one.is_empty()).count()
+        || ids.len() < form.all_values("about").filter(|one| !one.is_empty()).count()
     {
-        f.add_error("about", ctx.locale().t("field-choose"));
+        form.add_error("about", ctx.locale().t("field-choose"));
     }
     ids
 }
@@ -218,30 +221,30 @@ pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormSt
 async fn build_reschedule_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ScheduleInformalMeetingPage>> {
-    Ok(Page(build_schedule_form(ctx, &loaded.line, format!("{}/call", loaded.url()), f).await?))
+    Ok(Page(build_schedule_form(ctx, &loaded.line, format!("{}/call", loaded.url()), form).await?))
 }
 
 pub(super) async fn show_reschedule_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load::load_meeting_for_organiser(&ctx, &id).await?;
-    let f = default_form_state(&ctx).with_value("venue", loaded.meeting.venue.clone().unwrap_or_default());
-    build_reschedule_page(&ctx, &loaded, f).await?.render_ok()
+    let form = default_form_state(&ctx).with_value("venue", loaded.meeting.venue.clone().unwrap_or_default());
+    build_reschedule_page(&ctx, &loaded, form).await?.render_ok()
 }
 
 /// Changes a talk's day, time or venue, and notifies the households again.
 pub(super) async fn reschedule_informal_meeting(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
-    let Some((day, at, venue)) = parse_schedule(&ctx, &mut f).filter(|_| f.is_valid()) else {
-        return build_reschedule_page(&ctx, &loaded, f).await?.render_unprocessable();
+    let Some((day, at, venue)) = parse_schedule(&ctx, &mut form).filter(|_| form.is_valid()) else {
+        return build_reschedule_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, sender) = (loaded.meeting.id, ctx.clone());
     let limited = !ctx.is_allowed(Action::HoldTalk, &loaded.path);
-    let written = load::write_as_organiser(&ctx, post, &f, move |uow| {
+    let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         let called = law::announce_informal_meeting(&before, day, Some(at), Some(venue.clone()), uow.today).refuse()?;
         uow.update(&called, AuditVerb::Convene)?;
@@ -255,5 +258,5 @@ pub(super) async fn reschedule_informal_meeting(
         Ok(format!("/talks/{id}?done=called"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "venue", &ctx, |f| build_reschedule_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "venue", &ctx, |form| build_reschedule_page(&ctx, &loaded, form)).await
 }

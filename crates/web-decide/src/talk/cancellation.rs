@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[template(path = "decide/meeting/off.html")]
 struct CancelInformalMeetingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     action: String,
     back: String,
@@ -25,20 +25,20 @@ struct CancelInformalMeetingPage {
 fn build_cancel_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
-    f: FormState,
+    form: FormState,
 ) -> Page<CancelInformalMeetingPage> {
     let w = ctx.locale();
     let ways: &[(&str, &str)] = match loaded.meeting.state {
         MeetingState::Postponed => &[("cancel", "talk-cancel")],
         // A rejected form is shown again with the same choices, whatever the meeting's state.
-        state if state == MeetingState::Convened || !f.is_valid() => {
+        state if state == MeetingState::Convened || !form.is_valid() => {
             &[("postpone", "talk-postpone"), ("cancel", "talk-cancel")]
         }
         _ => &[],
     };
     Page(CancelInformalMeetingPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         title: loaded.title(&w),
         action: format!("{}/off", loaded.url()),
         back: loaded.url(),
@@ -54,16 +54,18 @@ pub(super) async fn show_cancel_form(ctx: RequestContext, Path(id): Path<String>
 pub(super) async fn postpone_or_cancel_meeting(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
-    let (w, cancels) = (ctx.locale(), f.has_value("way", "cancel"));
-    if !cancels && !f.has_value("way", "postpone") {
-        f.add_error("way", w.t("field-choose"));
+    let (w, cancels) = (ctx.locale(), form.has_value("way", "cancel"));
+    if !cancels && !form.has_value("way", "postpone") {
+        form.add_error("way", w.t("field-choose"));
     }
-    if let Some(reason) = f.parse_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w).filter(|_| f.is_valid()) {
+    if let Some(reason) =
+        form.parse_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w).filter(|_| form.is_valid())
+    {
         let (id, sender) = (loaded.meeting.id, ctx.clone());
-        let written = load::write_as_organiser(&ctx, post, &f, move |uow| {
+        let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
             let before = uow.get(id)?;
             let (after, verb) = match cancels {
                 true => (law::cancel_meeting(&before, reason.clone()), AuditVerb::Cancel),
@@ -77,9 +79,9 @@ pub(super) async fn postpone_or_cancel_meeting(
             Ok(format!("/talks/{id}?done=1"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "reason", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "reason", &ctx)? {
             return Ok(done);
         }
     }
-    build_cancel_page(&ctx, &loaded, f).render_unprocessable()
+    build_cancel_page(&ctx, &loaded, form).render_unprocessable()
 }

@@ -74,9 +74,12 @@ pub fn build_new_meeting_links(ctx: &RequestContext, line: &[Place], query: &str
 
 /// Reads the fields `at`, `matter` and `about`, and authorises the request. The place defaults to the current user's
 /// own.
-pub(super) async fn load_new_meeting_context(ctx: &RequestContext, f: &FormState) -> Result<NewInformalMeetingContext> {
-    let (number, code) = (PublicNumber::parse(f.value("matter")).ok(), PlaceCode::parse(f.value("at")));
-    let named: Vec<PublicNumber> = f
+pub(super) async fn load_new_meeting_context(
+    ctx: &RequestContext,
+    form: &FormState,
+) -> Result<NewInformalMeetingContext> {
+    let (number, code) = (PublicNumber::parse(form.value("matter")).ok(), PlaceCode::parse(form.value("at")));
+    let named: Vec<PublicNumber> = form
         .all_values("about")
         .filter_map(|one| PublicNumber::parse(one).ok())
         .take(MATTERS_PER_INFORMAL_MEETING_MAX)
@@ -215,17 +218,17 @@ pub(super) fn assign_host(tx: &mut Tx<'_>, draft: Meeting, host: Option<Informal
 }
 
 /// A talk decides nothing, so it must not pass for a body that does.
-pub(super) fn reject_formal_name(f: &mut FormState, field: &'static str, w: &Locale) {
+pub(super) fn reject_formal_name(form: &mut FormState, field: &'static str, w: &Locale) {
     const FORMAL_WORDS: [&str; 7] = ["会议", "大会", "代表", "代会", "村民会", "居民会", "表决"];
-    let letters = civic::moderation::normalise_for_matching(f.value(field));
+    let letters = civic::moderation::normalise_for_matching(form.value(field));
     if FORMAL_WORDS.iter().any(|word| letters.contains(word)) {
-        f.add_error(field, w.t("talk-name-is-formal"));
+        form.add_error(field, w.t("talk-name-is-formal"));
     }
 }
 
 /// Parses the village's own name for the form of talk. A typed name overrides a ticked one.
-pub(super) fn parse_form_name(f: &mut FormState, w: &Locale) -> Option<String> {
-    let field = if f.value("form_name").trim().is_empty() { "own_form" } else { "form_name" };
-    reject_formal_name(f, field, w);
-    f.parse_optional_single_line_text(field, FORM_NAME_CHARS_MAX, w).flatten()
+pub(super) fn parse_form_name(form: &mut FormState, w: &Locale) -> Option<String> {
+    let field = if form.value("form_name").trim().is_empty() { "own_form" } else { "form_name" };
+    reject_formal_name(form, field, w);
+    form.parse_optional_single_line_text(field, FORM_NAME_CHARS_MAX, w).flatten()
 }

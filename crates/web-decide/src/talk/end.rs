@@ -14,7 +14,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[template(path = "decide/talk/end.html")]
 struct EndInformalMeetingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     meta: String,
     done: Option<String>,
@@ -29,12 +29,12 @@ fn build_end_meeting_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
     named: bool,
-    f: FormState,
+    form: FormState,
 ) -> EndInformalMeetingPage {
     let (w, today) = (ctx.locale(), ctx.today);
     EndInformalMeetingPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         here: loaded.url(),
         meta: w.join_list(&[&loaded.title(&w), &loaded.venue()]),
         done: None,
@@ -49,7 +49,7 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>, a
     let day = loaded.meeting.held_on.filter(|_| loaded.meeting.state != MeetingState::Postponed);
     let name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.clone()).unwrap_or_default();
     let day = day.unwrap_or(ctx.today).min(ctx.today);
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("held_on", day.to_string())
         .with_value("kept_by", ctx.acting_organisation().map_or(name, |own| own.name.clone()));
     let done = [("1", "point-corrected"), ("struck", "point-struck")]
@@ -57,26 +57,33 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>, a
         .find(|(word, _)| asked.has_value("done", word));
     Page(EndInformalMeetingPage {
         done: done.map(|(_, key)| ctx.locale().t(key)),
-        ..build_end_meeting_page(&ctx, &loaded, post.is_some(), f)
+        ..build_end_meeting_page(&ctx, &loaded, post.is_some(), form)
     })
     .render_ok()
 }
 
-pub(super) async fn submit_end_form(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_end_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
-    let (w, id, agreed) = (ctx.locale(), loaded.meeting.id, f.has_value("agreed", "1"));
+    let (w, id, agreed) = (ctx.locale(), loaded.meeting.id, form.has_value("agreed", "1"));
     let asks_name = post.is_some() && loaded.meeting.kept_by.is_none();
-    let kept_by =
-        if asks_name { f.parse_single_line_text("kept_by", OFFICER_NAME_CHARS_MAX, &w).map(Some) } else { Some(None) };
-    if let (Some(day), Some(kept_by)) = (f.parse_day("held_on", &w), kept_by) {
-        let written = load::write_as_organiser(&ctx, post, &f, move |uow| {
+    let kept_by = if asks_name {
+        form.parse_single_line_text("kept_by", OFFICER_NAME_CHARS_MAX, &w).map(Some)
+    } else {
+        Some(None)
+    };
+    if let (Some(day), Some(kept_by)) = (form.parse_day("held_on", &w), kept_by) {
+        let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
             commands::end_informal_meeting(uow, id, day, kept_by.clone(), agreed)?;
             Ok(format!("/talks/{id}?done=ended"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "held_on", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "held_on", &ctx)? {
             return Ok(done);
         }
     }
-    Page(build_end_meeting_page(&ctx, &loaded, post.is_some(), f)).render_unprocessable()
+    Page(build_end_meeting_page(&ctx, &loaded, post.is_some(), form)).render_unprocessable()
 }

@@ -87,14 +87,14 @@ pub(super) async fn load_meeting_for_organiser(
 pub(super) async fn write_as_organiser<F>(
     ctx: &RequestContext,
     post: Option<StaffRole>,
-    f: &FormState,
+    form: &FormState,
     act: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
     let writer = if post.is_some() { ctx.clone() } else { ctx.to_anonymous() };
-    idempotent_write(&writer, post, f, act).await
+    idempotent_write(&writer, post, form, act).await
 }
 
 /// Like `write_as_organiser`, for a form that creates a talk. Resubmitting the same text leads to the same talk, unless
@@ -102,7 +102,7 @@ where
 pub(super) async fn write_new_informal_meeting<F>(
     ctx: &RequestContext,
     post: Option<StaffRole>,
-    f: &FormState,
+    form: &FormState,
     act: F,
 ) -> Result<Response>
 where
@@ -112,7 +112,7 @@ where
         let Some(id) = to.split(['/', '?']).find_map(MeetingId::parse) else { return Ok(false) };
         Ok(tx.get(id)?.state != MeetingState::Cancelled)
     };
-    write_unless_duplicate_text(ctx, post, post.is_some(), f, stands, act).await
+    write_unless_duplicate_text(ctx, post, post.is_some(), form, stands, act).await
 }
 
 impl InformalMeetingData {

@@ -20,10 +20,10 @@ pub type MediaValidationResult = std::result::Result<DiscussionPointMedia, &'sta
 
 impl DiscussionPointMedia {
     /// Reads the fields rendered by the template macro `point::media`. Errors are attached to their fields.
-    pub async fn from_form(ctx: &RequestContext, f: &mut FormState) -> Result<Self> {
+    pub async fn from_form(ctx: &RequestContext, form: &mut FormState) -> Result<Self> {
         Ok(Self {
-            photo: save_photos(ctx, f, "photo", (0, 1)).await?.pop(),
-            voice: voice_note::store_voice_note_from_form(ctx, f).await?,
+            photo: save_photos(ctx, form, "photo", (0, 1)).await?.pop(),
+            voice: voice_note::store_voice_note_from_form(ctx, form).await?,
         })
     }
 

@@ -76,7 +76,7 @@ pub(super) fn url_after_saving_point(talk: MeetingId, point: PointId, slip: Opti
 #[template(path = "decide/talk/note.html")]
 struct NoteTakingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     title: String,
     meta: String,
@@ -95,7 +95,7 @@ struct NoteTakingPage {
 async fn build_note_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NoteTakingPage>> {
     let (w, today, own) = (ctx.locale(), ctx.today, loaded.meeting.place);
     let passes = build_conversion_buttons(&pass_on::list_conversion_targets(ctx, loaded).await?, &w);
@@ -107,7 +107,7 @@ async fn build_note_page(
     let matters = matters.chain([(String::new(), w.t("point-no-matter"))]).filter(|_| loaded.matters.len() > 1);
     Ok(Page(NoteTakingPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         here: loaded.url(),
         title: match loaded.subjects().as_slice() {
             [only] => only.clone(),
@@ -143,24 +143,26 @@ pub(super) async fn show_note_form(ctx: RequestContext, Path(id): Path<String>, 
 /// Parses the form fields `point`, `taken_by` and `due_on`, each with the suffix `tail`. If `spoken` is set, a voice
 /// recording replaces the text. Returns `None` if nothing was entered or a field is invalid.
 pub(super) fn parse_point_fields(
-    f: &mut FormState,
+    form: &mut FormState,
     tail: &str,
     spoken: bool,
     w: &Locale,
 ) -> Option<DiscussionPointInput> {
     let [text_name, by_name, due_name] = ["point", "taken_by", "due_on"].map(|name| format!("{name}{tail}"));
-    let text = f.parse_optional_multiline_text(&text_name, POINT_TEXT_CHARS_MAX, w);
-    let (taken_by, due_on) =
-        (f.parse_optional_single_line_text(&by_name, OFFICER_NAME_CHARS_MAX, w), f.parse_optional_day(&due_name, w));
+    let text = form.parse_optional_multiline_text(&text_name, POINT_TEXT_CHARS_MAX, w);
+    let (taken_by, due_on) = (
+        form.parse_optional_single_line_text(&by_name, OFFICER_NAME_CHARS_MAX, w),
+        form.parse_optional_day(&due_name, w),
+    );
     let (text, taken_by, due_on) = (text?, taken_by?, due_on?);
     if text.is_none() && !spoken {
         if taken_by.is_some() || due_on.is_some() {
-            f.add_error(&text_name, w.t("field-empty"));
+            form.add_error(&text_name, w.t("field-empty"));
         }
         return None;
     }
     if due_on.is_some() && taken_by.is_none() {
-        f.add_error(&by_name, w.t("point-due-needs-who"));
+        form.add_error(&by_name, w.t("point-due-needs-who"));
         return None;
     }
     Some(DiscussionPointInput { text: text.unwrap_or_default(), taken_by, due_on, ..DiscussionPointInput::default() })
@@ -171,28 +173,28 @@ pub(super) fn parse_point_fields(
 pub(super) async fn submit_discussion_point(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let w = ctx.locale();
-    let media = DiscussionPointMedia::from_form(&ctx, &mut f).await?;
-    let said = parse_point_fields(&mut f, "", media.has_voice(), &w);
-    if said.is_none() && f.is_valid() {
-        f.add_error("point", w.t("refusal-point-nothing-said"));
+    let media = DiscussionPointMedia::from_form(&ctx, &mut form).await?;
+    let said = parse_point_fields(&mut form, "", media.has_voice(), &w);
+    if said.is_none() && form.is_valid() {
+        form.add_error("point", w.t("refusal-point-nothing-said"));
     }
-    let (in_yard, became) = (f.all_values("kind").next().is_some(), PointConvertedInto::parse(f.value("kind")));
-    if f.has_value("kind", PROMISE_POINT_FORM_VALUE) && said.as_ref().is_some_and(|said| said.taken_by.is_none()) {
-        f.add_error("taken_by", w.t("point-promise-needs-who"));
+    let (in_yard, became) = (form.all_values("kind").next().is_some(), PointConvertedInto::parse(form.value("kind")));
+    if form.has_value("kind", PROMISE_POINT_FORM_VALUE) && said.as_ref().is_some_and(|said| said.taken_by.is_none()) {
+        form.add_error("taken_by", w.t("point-promise-needs-who"));
     }
     if let Some(became) = became
         && !pass_on::list_conversion_targets(&ctx, &loaded).await?.contains(&became)
     {
-        f.add_error("kind", w.t("field-choose"));
+        form.add_error("kind", w.t("field-choose"));
     }
-    let Some(said) = said.filter(|_| f.is_valid()) else {
-        return build_note_page(&ctx, &loaded, f).await?.render_unprocessable();
+    let Some(said) = said.filter(|_| form.is_valid()) else {
+        return build_note_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
-    let said = DiscussionPointInput { matter: MatterId::parse(f.value("matter")), ..said };
+    let said = DiscussionPointInput { matter: MatterId::parse(form.value("matter")), ..said };
     let (talk, due) = (loaded.meeting.clone(), pass_on::load_answer_deadline(&ctx, &loaded).await?);
     // If the earlier point was deleted, resubmitting the same text creates a new point instead of counting as a
     // duplicate.
@@ -201,7 +203,7 @@ pub(super) async fn submit_discussion_point(
         let one = tx.get(id)?;
         Ok(one != one.clear_content())
     };
-    let written = write_unless_duplicate_text(&ctx, post, post.is_some(), &f, stands, move |uow| {
+    let written = write_unless_duplicate_text(&ctx, post, post.is_some(), &form, stands, move |uow| {
         let said = media.attach_to_point_input(uow, said.clone())?;
         let one = commands::add_discussion_point(uow, &talk, said)?;
         // The yard did not hear this point when the others were read back.
@@ -213,5 +215,5 @@ pub(super) async fn submit_discussion_point(
         Ok(if in_yard { url_after_saving_point(talk.id, one.id, slip) } else { format!("/talks/{}?done=1", talk.id) })
     })
     .await;
-    f.respond_or_redisplay_form(written, "point", &ctx, |f| build_note_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "point", &ctx, |form| build_note_page(&ctx, &loaded, form)).await
 }

@@ -34,7 +34,7 @@ struct DiscussionPointView {
 struct InformalMeetingPage {
     history: HistoryLink,
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     title: String,
     meta: String,
@@ -129,7 +129,7 @@ pub(super) async fn show_informal_meeting(
         history: revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
             .filter(|_| !loaded.points.is_empty()),
         layout: PageLayout::for_place(&ctx, &loaded.line),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         title: loaded.title(&w),
         meta: w.join_list(&[
             &talk.minute.map(|_| loaded.format_start_date_and_time(&w, today)).unwrap_or_default(),

@@ -22,7 +22,7 @@ const DISCUSSION_POINTS_PER_FORM_MAX: usize = 6;
 #[template(path = "decide/talk/new.html")]
 struct PastInformalMeetingPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     rows: Vec<[String; 3]>,
     forms: Vec<(String, String)>,
     own_forms: Vec<(String, String)>,
@@ -48,7 +48,7 @@ fn build_past_meeting_page(
         running: ground.already_scheduled_meeting_links(ctx),
         place: ground.place()?.name.clone(),
         named: ground.asks_for_keeper(ctx),
-        f,
+        form: f,
         layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
@@ -56,12 +56,12 @@ fn build_past_meeting_page(
 pub(super) async fn show_past_meeting_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_new_meeting_context(&ctx, &asked).await?;
     let name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.clone()).unwrap_or_default();
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("matter", asked.value("matter"))
         .with_value("at", asked.value("at"))
         .with_value("held_on", ctx.today.to_string())
         .with_value("kept_by", ctx.acting_organisation().map_or(name, |own| own.name.clone()));
-    build_past_meeting_page(&ctx, &ground, f)?.render_ok()
+    build_past_meeting_page(&ctx, &ground, form)?.render_ok()
 }
 
 /// Records a past informal meeting. Requires the date, the organiser and one point. The recording and the photo are

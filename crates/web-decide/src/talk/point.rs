@@ -30,7 +30,7 @@ type PointPathParams = Path<(String, String)>;
 #[template(path = "decide/talk/point.html")]
 struct DiscussionPointPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     title: String,
     line: DiscussionPointListItem,
@@ -53,14 +53,14 @@ async fn build_point_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
     (n, one): (usize, &DiscussionPoint),
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<DiscussionPointPage>> {
     let (w, today) = (ctx.locale(), ctx.today);
     let gone = ctx.zone.local_day_of(one.raised_at).plus_days(i32::try_from(MEDIA_RETENTION_DAYS).unwrap_or_default());
-    let settles = f.error_for("outcome").or(f.error_for("reason")).is_some();
+    let settles = form.error_for("outcome").or(form.error_for("reason")).is_some();
     Ok(Page(DiscussionPointPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        back: format!("{}/{}", loaded.url(), if f.has_value("then", "end") { "end" } else { "note" }),
+        back: format!("{}/{}", loaded.url(), if form.has_value("then", "end") { "end" } else { "note" }),
         title: w.t1("talk-point-n", "n", n),
         line: DiscussionPointListItem::new(loaded, one, &w, today),
         voice: one.voice.is_some(),
@@ -69,7 +69,7 @@ async fn build_point_page(
         // A rejected form is shown again with its input, whatever the point's state.
         loose: !settles
             && (law::is_editable_without_revision(one, &loaded.meeting)
-                || (!f.is_valid() && f.all_values("point").next().is_some())),
+                || (!form.is_valid() && form.all_values("point").next().is_some())),
         untaken: !settles && one.taken_by.is_none() && one.outcome.is_none(),
         passes: build_conversion_buttons(&pass_on::list_conversion_targets(ctx, loaded).await?, &w),
         need: one.need.filter(|_| ctx.is_allowed(Action::ReadNeeds, &loaded.path)).map(|id| format!("/needs/{id}")),
@@ -78,13 +78,13 @@ async fn build_point_page(
             .filter(|_| settles)
             .map(|one| (one.as_str().to_owned(), w.enum_label(*one)))
             .collect(),
-        f,
+        form,
     }))
 }
 
-/// Fills `f` with the point's current values.
-fn prefill_form(f: FormState, one: &DiscussionPoint) -> FormState {
-    f.with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))
+/// Fills `form` with the point's current values.
+fn prefill_form(form: FormState, one: &DiscussionPoint) -> FormState {
+    form.with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))
         .with_value("taken_by", one.taken_by.clone().or_else(|| one.withheld_by.clone()).unwrap_or_default())
         .with_value("due_on", one.due_on.map(|day| day.to_string()).unwrap_or_default())
 }
@@ -96,9 +96,9 @@ pub(super) async fn show_discussion_point(
 ) -> Result<Response> {
     let (loaded, _) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let found = loaded.find_discussion_point(&point)?;
-    let f = prefill_form(FormState::empty(&ctx.app), found.1)
+    let form = prefill_form(FormState::empty(&ctx.app), found.1)
         .with_value("then", if asked.has_value("then", "end") { "end" } else { "" });
-    build_point_page(&ctx, &loaded, found, f).await?.render_ok()
+    build_point_page(&ctx, &loaded, found, form).await?.render_ok()
 }
 
 pub(super) async fn download_voice_recording(
@@ -123,49 +123,52 @@ pub(super) async fn download_photo(
 pub(super) async fn submit_correction(
     ctx: RequestContext,
     Path((id, point)): PointPathParams,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, found) = (ctx.locale(), loaded.find_discussion_point(&point)?);
     let (talk, id) = (loaded.meeting.id, found.1.id);
-    let to = if f.has_value("then", "end") {
+    let to = if form.has_value("then", "end") {
         format!("/talks/{talk}/end?done=1")
     } else {
         url_after_saving_point(talk, id, None)
     };
-    let written = if f.all_values("point").next().is_some() {
-        let said = parse_point_fields(&mut f, "", true, &w);
-        let Some(said) = said else { return build_point_page(&ctx, &loaded, found, f).await?.render_unprocessable() };
-        load::write_as_organiser(&ctx, post, &f, move |uow| {
+    let written = if form.all_values("point").next().is_some() {
+        let said = parse_point_fields(&mut form, "", true, &w);
+        let Some(said) = said else {
+            return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
+        };
+        load::write_as_organiser(&ctx, post, &form, move |uow| {
             commands::correct_point(uow, id, said.text.clone(), said.taken_by.clone(), said.due_on).map(|_| to.clone())
         })
         .await
     } else {
-        let (Some(by), Some(due)) =
-            (f.parse_single_line_text("taken_by", OFFICER_NAME_CHARS_MAX, &w), f.parse_optional_day("due_on", &w))
-        else {
-            return build_point_page(&ctx, &loaded, found, f).await?.render_unprocessable();
+        let (Some(by), Some(due)) = (
+            form.parse_single_line_text("taken_by", OFFICER_NAME_CHARS_MAX, &w),
+            form.parse_optional_day("due_on", &w),
+        ) else {
+            return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
         };
-        load::write_as_organiser(&ctx, post, &f, move |uow| {
+        load::write_as_organiser(&ctx, post, &form, move |uow| {
             commands::assign_discussion_point(uow, id, by.clone(), due).map(|_| to.clone())
         })
         .await
     };
-    f.respond_or_redisplay_form(written, "point", &ctx, |f| build_point_page(&ctx, &loaded, found, f)).await
+    form.respond_or_redisplay_form(written, "point", &ctx, |form| build_point_page(&ctx, &loaded, found, form)).await
 }
 
 pub(super) async fn submit_point_deletion(
     ctx: RequestContext,
     Path((id, point)): PointPathParams,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
     // Parse the id instead of looking the point up: after a double click the point is already deleted, and the
     // response must still redirect.
     let id = PointId::parse(&point).ok_or(Error::NotFound)?;
     let talk = loaded.meeting.id;
-    let to = format!("{}/{}?done=struck", loaded.url(), if f.has_value("then", "end") { "end" } else { "note" });
-    load::write_as_organiser(&ctx, post, &f, move |uow| {
+    let to = format!("{}/{}?done=struck", loaded.url(), if form.has_value("then", "end") { "end" } else { "note" });
+    load::write_as_organiser(&ctx, post, &form, move |uow| {
         if uow.get(id)?.meeting != talk {
             return Err(Error::NotFound);
         }
@@ -177,25 +180,26 @@ pub(super) async fn submit_point_deletion(
 pub(super) async fn submit_point_conversion(
     ctx: RequestContext,
     Path((id, point)): PointPathParams,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (found, offered) =
         (loaded.find_discussion_point(&point)?, pass_on::list_conversion_targets(&ctx, &loaded).await?);
     let (talk, id, due) = (loaded.meeting.id, found.1.id, pass_on::load_answer_deadline(&ctx, &loaded).await?);
-    if let Some(became) = PointConvertedInto::parse(f.value("kind")).filter(|became| offered.contains(became)) {
+    if let Some(became) = PointConvertedInto::parse(form.value("kind")).filter(|became| offered.contains(became)) {
         let act = move |uow: &mut store::UnitOfWork<'_, '_>| {
             Ok(url_after_saving_point(talk, id, convert_and_note_keeper(uow, id, became, due.clone())?))
         };
-        let written = load::write_as_organiser(&ctx, post, &f, act).await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "kind", &ctx)? {
+        let written = load::write_as_organiser(&ctx, post, &form, act).await;
+        if let Some(done) = form.catch_refusal_as_field_error(written, "kind", &ctx)? {
             return Ok(done);
         }
     } else {
-        f.add_error("kind", ctx.locale().t("field-choose"));
+        form.add_error("kind", ctx.locale().t("field-choose"));
     }
-    let f = if law::is_editable_without_revision(found.1, &loaded.meeting) { prefill_form(f, found.1) } else { f };
-    build_point_page(&ctx, &loaded, found, f).await?.render_unprocessable()
+    let form =
+        if law::is_editable_without_revision(found.1, &loaded.meeting) { prefill_form(form, found.1) } else { form };
+    build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable()
 }
 
 /// Whether the talk's page asks for the point's outcome. It does not ask while the talk is running, because the point
@@ -207,18 +211,18 @@ pub(super) fn is_point_awaiting_outcome(one: &DiscussionPoint, state: MeetingSta
 pub(super) async fn submit_point_outcome(
     ctx: RequestContext,
     Path((id, point)): PointPathParams,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, found) = (ctx.locale(), loaded.find_discussion_point(&point)?);
     let (Some(outcome), Some(reason)) = (
-        f.parse_enum::<DiscussionPointOutcome>("outcome", &w),
-        f.parse_optional_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w),
+        form.parse_enum::<DiscussionPointOutcome>("outcome", &w),
+        form.parse_optional_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w),
     ) else {
-        return build_point_page(&ctx, &loaded, found, f).await?.render_unprocessable();
+        return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
     };
     let (talk, id) = (loaded.meeting.id, found.1.id);
-    let written = load::write_as_organiser(&ctx, post, &f, move |uow| {
+    let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
         let settled = law::record_point_outcome(&uow.get(id)?, outcome, reason.clone()).refuse()?;
         if settled.is_settled_as_need() {
             return Err(Error::invalid("point-settled-as-need", Some("outcome")));
@@ -227,5 +231,5 @@ pub(super) async fn submit_point_outcome(
         Ok(format!("/talks/{talk}?done=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "reason", &ctx, |f| build_point_page(&ctx, &loaded, found, f)).await
+    form.respond_or_redisplay_form(written, "reason", &ctx, |form| build_point_page(&ctx, &loaded, found, form)).await
 }

@@ -22,7 +22,7 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 #[template(path = "decide/topic/comparison.html")]
 struct ComparisonPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     options: Vec<TopicOption>,
@@ -52,7 +52,7 @@ fn list_current_options(tx: &mut Tx<'_>, matter: MatterId) -> Result<(Vec<TopicO
     ))
 }
 
-async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState) -> Result<Page<ComparisonPage>> {
+async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, form: FormState) -> Result<Page<ComparisonPage>> {
     let id = about.matter.id;
     let ((options, is_open), proposals) = ctx
         .read_transaction(move |tx| {
@@ -65,7 +65,7 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState)
         .filter(|one| advises && !one.notes.iter().any(|note| ctx.is_acting_for_organisation(note.organisation)));
     Ok(Page(ComparisonPage {
         layout: PageLayout::for_place(ctx, &about.line),
-        f,
+        form,
         number: about.number(),
         title: about.title(),
         unadvised: unadvised.map(|one| (one.id.to_string(), one.title.clone())).collect(),
@@ -83,18 +83,18 @@ pub(super) async fn show_options(ctx: RequestContext, Path(number): Path<String>
     build_page(&ctx, &about, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mut form: FormState) -> Result<Response> {
     let ((about, post), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
     let own = ctx.acting_organisation().ok_or(Error::Forbidden)?;
     let (Some(verdict), Some(text)) =
-        (f.parse_enum("verdict", &w), f.parse_multiline_text("text", OPTION_TEXT_CHARS_MAX, &w))
+        (form.parse_enum("verdict", &w), form.parse_multiline_text("text", OPTION_TEXT_CHARS_MAX, &w))
     else {
-        return build_page(&ctx, &about, f).await?.render_unprocessable();
+        return build_page(&ctx, &about, form).await?.render_unprocessable();
     };
     let note = AdviserNote { organisation: own.id, name: own.name.clone(), verdict, text, written: ctx.today };
     let (id, chosen, to) =
-        (about.matter.id, OptionId::parse(f.value("option")), format!("/m/{}/options", about.number()));
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        (about.matter.id, OptionId::parse(form.value("option")), format!("/m/{}/options", about.number()));
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (options, is_open) = list_current_options(uow.tx, id)?;
         let one =
             options.iter().find(|one| Some(one.id) == chosen).ok_or_else(|| Error::invalid("field-choose", None))?;
@@ -106,5 +106,5 @@ pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mu
         Ok(to.clone())
     })
     .await;
-    f.respond_or_redisplay_form(written, "option", &ctx, |f| build_page(&ctx, &about, f)).await
+    form.respond_or_redisplay_form(written, "option", &ctx, |form| build_page(&ctx, &about, form)).await
 }

@@ -87,7 +87,7 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
 struct ComplaintPage {
     layout: PageLayout,
     /// One form state shared by all the page's forms, which works because their field names differ.
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     href: String,
     state: String,
@@ -111,7 +111,7 @@ struct ComplaintPage {
 fn build_complaint_page(
     ctx: &RequestContext,
     loaded: &ComplaintData,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
 ) -> Page<ComplaintPage> {
     let (w, today, need) = (ctx.locale(), ctx.today, &loaded.need);
@@ -126,7 +126,7 @@ fn build_complaint_page(
         ("complaint-earlier-answer", need.reply.clone().filter(|_| need.is_open())),
     ];
     Page(ComplaintPage {
-        f,
+        form,
         note,
         href: format!("/complaints/{}", need.id),
         state: w.enum_label(need.state),

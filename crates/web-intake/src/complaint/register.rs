@@ -30,7 +30,7 @@ struct ComplaintRowView {
 #[template(path = "intake/complaint/register.html")]
 struct ComplaintRegisterPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     rows: Vec<ComplaintRowView>,
     first: Option<String>,
@@ -78,7 +78,7 @@ pub(super) async fn list_complaints(ctx: RequestContext, fields: FormState) -> R
     let last = lines.last().filter(|_| more).map(|line| &line.need);
     let done = ["passed", "taken"].into_iter().find(|word| fields.has_value("done", word));
     Page(ComplaintRegisterPage {
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         note: done.map(|word| ctx.locale().t(&format!("needs-done-{word}"))),
         rows: lines.iter().map(|line| build_row_view(&ctx, line)).collect(),
         first: after.map(|_| "/complaints".to_owned()),

@@ -98,7 +98,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
 #[template(path = "intake/danger/duty-phone.html")]
 struct DutyPhonePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
     title: String,
     state: String,
@@ -108,7 +108,7 @@ struct DutyPhonePage {
 fn build_duty_phone_page(
     ctx: &RequestContext,
     loaded: &DutyPhoneData,
-    f: FormState,
+    form: FormState,
     done: bool,
 ) -> Page<DutyPhonePage> {
     let w = ctx.locale();
@@ -129,7 +129,7 @@ fn build_duty_phone_page(
         state: state(&loaded.own),
         others: loaded.others.iter().map(item).collect(),
         done,
-        f,
+        form,
         layout: if loaded.line.is_empty() { PageLayout::new(ctx) } else { PageLayout::for_place(ctx, &loaded.line) },
     })
 }
@@ -137,29 +137,29 @@ fn build_duty_phone_page(
 pub(super) async fn show_duty_phone(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let loaded = load_duty_phones(&ctx, &asked).await?;
     let now = loaded.phone_of(&loaded.own);
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("at", loaded.line.first().map(|own| own.code.to_string()).unwrap_or_default())
         .with_value("office", asked.value("office"))
         .with_value("phone", now.and_then(|one| one.phone.clone()).unwrap_or_default())
         .with_value("public", if now.is_some_and(|one| one.public) { "1" } else { "" });
-    build_duty_phone_page(&ctx, &loaded, f, asked.has_value("done", "1")).render_ok()
+    build_duty_phone_page(&ctx, &loaded, form, asked.has_value("done", "1")).render_ok()
 }
 
-pub(super) async fn save_duty_phone(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let loaded = load_duty_phones(&ctx, &f).await?;
-    let phone = match law::parse_duty_phone(f.value("phone")) {
+pub(super) async fn save_duty_phone(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let loaded = load_duty_phones(&ctx, &form).await?;
+    let phone = match law::parse_duty_phone(form.value("phone")) {
         Ok(phone) => phone,
         Err(refusal) => {
-            f.add_refusal_error(&refusal, "phone", &ctx.locale(), &ctx.today);
-            return build_duty_phone_page(&ctx, &loaded, f, false).render_unprocessable();
+            form.add_refusal_error(&refusal, "phone", &ctx.locale(), &ctx.today);
+            return build_duty_phone_page(&ctx, &loaded, form, false).render_unprocessable();
         }
     };
     if phone.is_some() && !loaded.own.takes_phone {
-        f.add_error("phone", ctx.locale().t("duty-phone-not-kept"));
-        return build_duty_phone_page(&ctx, &loaded, f, false).render_unprocessable();
+        form.add_error("phone", ctx.locale().t("duty-phone-not-kept"));
+        return build_duty_phone_page(&ctx, &loaded, form, false).render_unprocessable();
     }
-    let (body, public, to) = (loaded.own.id, f.has_value("public", "1"), format!("{}&done=1", loaded.own.href));
-    idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    let (body, public, to) = (loaded.own.id, form.has_value("public", "1"), format!("{}&done=1", loaded.own.href));
+    idempotent_write(&ctx, loaded.post, &form, move |uow| {
         duty_phone::upsert(uow, body, phone.clone(), public)?;
         Ok(to.clone())
     })

@@ -80,7 +80,7 @@ fn find_reporter(ctx: &RequestContext) -> Option<(ResidentId, String)> {
 #[template(path = "intake/danger/report.html")]
 struct ReportDangerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     numbers: Vec<EmergencyNumber>,
     /// Links and names of the places to choose from; `None` once the place is known.
     places: Option<Vec<(String, String)>>,
@@ -96,7 +96,7 @@ struct ReportDangerPage {
 async fn build_report_danger_page(
     ctx: &RequestContext,
     ground: &DangerFormContext,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ReportDangerPage>> {
     let (w, own) = (ctx.locale(), ground.line.first().ok_or(Error::NotFound)?);
     let rules = ctx.app.rules(ctx.county.id).await?;
@@ -129,7 +129,7 @@ async fn build_report_danger_page(
         hazards: web::parts::danger::list_hazard_options(&w, None),
         who: who.unwrap_or_default(),
         max: NEED_TEXT_MAX,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
@@ -139,23 +139,24 @@ pub(super) async fn show_danger_form(ctx: RequestContext, asked: FormState) -> R
     build_report_danger_page(&ctx, &ground, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-pub(super) async fn report_danger(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let ground = load_danger_form_context(&ctx, &f).await?;
+pub(super) async fn report_danger(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let ground = load_danger_form_context(&ctx, &form).await?;
     let place = ground.path.first().copied().filter(|_| ground.below.is_none()).ok_or(Error::Malformed)?;
-    let photo = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.pop();
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
-    if !f.is_valid() {
-        return build_report_danger_page(&ctx, &ground, f).await?.render_unprocessable();
+    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
+    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
+    let point = web::map::picker::read_picked_point(&ctx, &mut form).await?;
+    if !form.is_valid() {
+        return build_report_danger_page(&ctx, &ground, form).await?.render_unprocessable();
     }
     // Default to "other" if no hazard type was chosen, so that a validation error does not delay the alert.
-    let hazard = HazardKind::parse(f.value("hazard")).unwrap_or(HazardKind::Other);
-    let named = find_reporter(&ctx).filter(|_| f.has_value("who", NameDisclosure::Named.as_str()));
-    let (what, limited, zone) = (f.value("what").to_owned(), ctx.user_write_rate_limit_key("danger"), ctx.zone.clone());
+    let hazard = HazardKind::parse(form.value("hazard")).unwrap_or(HazardKind::Other);
+    let named = find_reporter(&ctx).filter(|_| form.has_value("who", NameDisclosure::Named.as_str()));
+    let (what, limited, zone) =
+        (form.value("what").to_owned(), ctx.user_write_rate_limit_key("danger"), ctx.zone.clone());
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (due, actor) = (compute_reply_deadline(&rules, &ground.path, ctx.today), ctx.audit_actor(None));
     // Write anonymously: a row linking the account to the receipt code would identify an anonymous reporter.
-    let written = idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         if let Some(subject) = &limited
             && !limit::try_consume_attempt(uow.tx, subject, uow.now, RATE_WINDOW_MS, REPORTS_PER_RATE_WINDOW_MAX)?
         {
@@ -191,10 +192,10 @@ pub(super) async fn report_danger(ctx: RequestContext, mut f: FormState) -> Resu
     })
     .await;
     if matches!(written, Err(Error::TooMany)) {
-        f.add_error("what", ctx.locale().t("danger-too-many"));
-        return build_report_danger_page(&ctx, &ground, f)
+        form.add_error("what", ctx.locale().t("danger-too-many"));
+        return build_report_danger_page(&ctx, &ground, form)
             .await?
             .render_with_status(axum::http::StatusCode::TOO_MANY_REQUESTS);
     }
-    f.respond_or_redisplay_form(written, "what", &ctx, |f| build_report_danger_page(&ctx, &ground, f)).await
+    form.respond_or_redisplay_form(written, "what", &ctx, |form| build_report_danger_page(&ctx, &ground, form)).await
 }

@@ -34,11 +34,11 @@ async fn resolve_receipt_code(ctx: &RequestContext, code: &str) -> Result<(Ticke
     Ok((subject, build_receipt_url(subject, code)))
 }
 
-pub(super) async fn submit_verdict(ctx: RequestContext, Path(code): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn submit_verdict(ctx: RequestContext, Path(code): Path<String>, form: FormState) -> Result<Response> {
     let (subject, slip) = resolve_receipt_code(&ctx, &code).await?;
-    let said = ResidentVerdictOnPromise::parse(f.value("is")).ok_or(Error::Malformed)?;
+    let said = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one = follow_up::find_by_need_or_fault(uow.tx, subject)?.ok_or(FollowUpRefusal::NotNow).refuse()?;
         verdict::save_verdict(uow, &rules, &one, said, false)?;
         Ok(slip.clone())
@@ -50,7 +50,7 @@ pub(super) async fn submit_verdict(ctx: RequestContext, Path(code): Path<String>
 #[template(path = "intake/follow_up/again.html")]
 struct PhoneFormErrorPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     part: String,
     back: String,
 }
@@ -59,11 +59,11 @@ struct PhoneFormErrorPage {
 pub(super) async fn save_follow_up_phone(
     ctx: RequestContext,
     Path(code): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (subject, back) = resolve_receipt_code(&ctx, &code).await?;
-    let (typed, stop, to) = (f.value("phone").trim().to_owned(), f.has_value("stop", "1"), back.clone());
-    let written = idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    let (typed, stop, to) = (form.value("phone").trim().to_owned(), form.has_value("stop", "1"), back.clone());
+    let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let (report, today) = (follow_up::load_follow_up_context(uow.tx, subject)?, uow.today);
         let stored = follow_up::find_by_need_or_fault(uow.tx, subject)?;
         let before = stored.clone().unwrap_or_else(|| FollowUp::new(uow.new_id(), &report, today));
@@ -74,9 +74,9 @@ pub(super) async fn save_follow_up_phone(
         Ok(to.clone())
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "phone", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "phone", &ctx)? {
         return Ok(done);
     }
-    let part = render_follow_up_partial(&ctx, subject, f.clone()).await?;
-    Page(PhoneFormErrorPage { layout: PageLayout::new(&ctx), f, part, back }).render_unprocessable()
+    let part = render_follow_up_partial(&ctx, subject, form.clone()).await?;
+    Page(PhoneFormErrorPage { layout: PageLayout::new(&ctx), form, part, back }).render_unprocessable()
 }

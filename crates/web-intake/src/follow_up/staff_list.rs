@@ -74,13 +74,13 @@ pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Re
 }
 
 /// Records the answer that a resident gave to the committee.
-pub(super) async fn record_verdict_for_resident(ctx: RequestContext, f: FormState) -> Result<Response> {
-    let (own, _, post) = load_authorised_place(&ctx, &f).await?;
-    let (id, said) = FollowUpId::parse(f.value("one"))
-        .zip(ResidentVerdictOnPromise::parse(f.value("is")))
+pub(super) async fn record_verdict_for_resident(ctx: RequestContext, form: FormState) -> Result<Response> {
+    let (own, _, post) = load_authorised_place(&ctx, &form).await?;
+    let (id, said) = FollowUpId::parse(form.value("one"))
+        .zip(ResidentVerdictOnPromise::parse(form.value("is")))
         .ok_or(Error::Malformed)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let all = follow_up::list_manual_follow_ups(uow.tx, own.id, uow.today)?;
         let one = all.iter().find(|one| one.follow_up.id == id).ok_or(FollowUpRefusal::NotNow).refuse()?;
         verdict::save_verdict(uow, &rules, &one.follow_up, said, true)?;

@@ -35,8 +35,8 @@ impl IdeaLinksPartial {
 }
 
 /// Finds the public matter named in the idea form's `about` field, following a merge.
-pub fn find_target_matter(tx: &mut Tx<'_>, f: &FormState) -> Result<Option<Matter>> {
-    let Some(number) = PublicNumber::parse(f.value("about")).ok().filter(|_| f.has_value("door", "idea")) else {
+pub fn find_target_matter(tx: &mut Tx<'_>, form: &FormState) -> Result<Option<Matter>> {
+    let Some(number) = PublicNumber::parse(form.value("about")).ok().filter(|_| form.has_value("door", "idea")) else {
         return Ok(None);
     };
     match matter::get_by_number(tx, &number) {
@@ -47,9 +47,9 @@ pub fn find_target_matter(tx: &mut Tx<'_>, f: &FormState) -> Result<Option<Matte
 }
 
 /// Prefills the form with the matter named in the query string.
-pub async fn prefill_target_matter(ctx: &RequestContext, asked: &FormState, f: FormState) -> Result<FormState> {
+pub async fn prefill_target_matter(ctx: &RequestContext, asked: &FormState, form: FormState) -> Result<FormState> {
     if asked.value("about").is_empty() {
-        return Ok(f);
+        return Ok(form);
     }
     let asked = asked.clone();
     Ok(
@@ -58,8 +58,8 @@ pub async fn prefill_target_matter(ctx: &RequestContext, asked: &FormState, f: F
             .await?
             .and_then(|one| one.number.zip(one.title))
         {
-            Some((number, title)) => f.with_value("about", number.to_string()).with_value("about_title", title),
-            None => f,
+            Some((number, title)) => form.with_value("about", number.to_string()).with_value("about_title", title),
+            None => form,
         },
     )
 }

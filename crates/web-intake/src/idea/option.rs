@@ -66,7 +66,7 @@ async fn load_authorised_idea(ctx: &RequestContext, id: &str) -> Result<(IdeaDat
 #[template(path = "intake/idea/option.html")]
 struct IdeaOptionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     href: String,
     /// The committee's public text. The resident's own words are shown only on the need's page.
     text: Option<String>,
@@ -76,7 +76,7 @@ struct IdeaOptionPage {
     prepare: Option<(String, String)>,
 }
 
-fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, f: FormState) -> Page<IdeaOptionPage> {
+fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, form: FormState) -> Page<IdeaOptionPage> {
     let w = ctx.locale();
     let topics = loaded.topics.iter().map(|one| (one.id.to_string(), one.title.clone()));
     let bare = loaded.likely.as_ref().filter(|likely| loaded.topics.iter().all(|one| one.matter != likely.id));
@@ -88,7 +88,7 @@ fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, f: FormState) -> P
         prepare: bare.and_then(|one| {
             Some((format!("/m/{}/prepare", one.number.as_ref()?), w.t1("idea-prepare", "title", one.title.as_ref()?)))
         }),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -96,10 +96,10 @@ fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, f: FormState) -> P
 pub(super) async fn show_option_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_idea(&ctx, &id).await?;
     let likely = loaded.topics.iter().find(|one| loaded.likely.as_ref().is_some_and(|likely| likely.id == one.matter));
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("topic", likely.map(|one| one.id.to_string()).unwrap_or_default())
         .with_value("option_title", loaded.title.clone().unwrap_or_default());
-    build_option_page(&ctx, &loaded, f).render_ok()
+    build_option_page(&ctx, &loaded, form).render_ok()
 }
 
 pub(super) async fn create_option_from_idea(

@@ -37,7 +37,7 @@ struct BatchRow {
 #[template(path = "intake/need/batch.html")]
 struct BatchPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     saved: bool,
     rows: Vec<BatchRow>,
     sortings: Vec<(String, String)>,
@@ -73,25 +73,31 @@ async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> 
     Ok((line, rows))
 }
 
-fn build_page(ctx: &RequestContext, line: &[Place], rows: Vec<BatchRow>, f: FormState, saved: bool) -> Page<BatchPage> {
+fn build_page(
+    ctx: &RequestContext,
+    line: &[Place],
+    rows: Vec<BatchRow>,
+    form: FormState,
+    saved: bool,
+) -> Page<BatchPage> {
     let w = ctx.locale();
     let sortings = std::iter::once((String::new(), w.t("needs-batch-later")))
         .chain(w.enum_select_options(&list_sortings()))
         .collect();
     let categories =
         std::iter::once((String::new(), w.t("choose"))).chain(w.enum_select_options(Category::ALL)).collect();
-    Page(BatchPage { layout: PageLayout::for_place(ctx, line), f, saved, rows, sortings, categories })
+    Page(BatchPage { layout: PageLayout::for_place(ctx, line), form, saved, rows, sortings, categories })
 }
 
 pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Result<Response> {
     let (line, rows) = load_rows(&ctx).await?;
-    let mut f = FormState::empty(&ctx.app);
+    let mut form = FormState::empty(&ctx.app);
     for row in &rows {
-        f = f
+        form = form
             .with_value(&row.title_field, load_suggested_title(&ctx, &row.need).await?)
             .with_value(&row.category_field, suggest_category(&row.need).map_or("", StrEnum::as_str));
     }
-    build_page(&ctx, &line, rows, f, query.has_value("done", "1")).render_ok()
+    build_page(&ctx, &line, rows, form, query.has_value("done", "1")).render_ok()
 }
 
 fn save_triage(
@@ -122,22 +128,22 @@ fn save_triage(
     Ok(())
 }
 
-pub(super) async fn triage_needs(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let ((line, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
     let mut chosen = Vec::new();
     for row in &rows {
-        let Some(sorting) = list_sortings().into_iter().find(|one| f.has_value(&row.sorting_field, one.as_str()))
+        let Some(sorting) = list_sortings().into_iter().find(|one| form.has_value(&row.sorting_field, one.as_str()))
         else {
             continue;
         };
-        let title = f.parse_single_line_text(&row.title_field, MATTER_TITLE_CHARS_MAX, &w);
-        let category = f.parse_enum::<Category>(&row.category_field, &w);
+        let title = form.parse_single_line_text(&row.title_field, MATTER_TITLE_CHARS_MAX, &w);
+        let category = form.parse_enum::<Category>(&row.category_field, &w);
         chosen.extend(title.zip(category).map(|(title, category)| (row.need.clone(), sorting, title, category)));
     }
-    if !f.is_valid() {
-        return build_page(&ctx, &line, rows, f, false).render_unprocessable();
+    if !form.is_valid() {
+        return build_page(&ctx, &line, rows, form, false).render_unprocessable();
     }
-    let written = idempotent_write(&ctx, Some(StaffRole::Committee), &f, move |uow| {
+    let written = idempotent_write(&ctx, Some(StaffRole::Committee), &form, move |uow| {
         if chosen.is_empty() {
             return Err(Error::invalid("needs-batch-none-chosen", None));
         }
@@ -146,5 +152,6 @@ pub(super) async fn triage_needs(ctx: RequestContext, mut f: FormState) -> Resul
     })
     .await;
     let first = rows.first().map_or_else(|| "form".to_owned(), |row| row.sorting_field.clone());
-    f.respond_or_redisplay_form(written, &first, &ctx, async |f| Ok(build_page(&ctx, &line, rows, f, false))).await
+    form.respond_or_redisplay_form(written, &first, &ctx, async |form| Ok(build_page(&ctx, &line, rows, form, false)))
+        .await
 }

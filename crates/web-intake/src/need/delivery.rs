@@ -61,7 +61,7 @@ fn build_row_view(line: &answer::ListedAnswer, calls: bool, w: &Locale, today: D
 #[template(path = "intake/need/answers.html")]
 struct UndeliveredAnswersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     place: String,
     places: Vec<(String, String)>,
@@ -92,7 +92,7 @@ async fn build_answers_page(
     ctx: &RequestContext,
     ground: NeedListContext,
     after: Option<AnswerId>,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
 ) -> Result<Page<UndeliveredAnswersPage>> {
     let (lines, more) = load_undelivered(ctx, &ground, after).await?;
@@ -101,7 +101,7 @@ async fn build_answers_page(
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let next = lines.last().filter(|_| more).map(|last| format!("/needs/answers?v={code}&after={}", last.answer.id));
     Ok(Page(UndeliveredAnswersPage {
-        f,
+        form,
         note,
         rows: lines.iter().map(|line| build_row_view(line, ground.private, &w, today)).collect(),
         next,
@@ -116,9 +116,9 @@ async fn build_answers_page(
 
 pub(super) async fn list_undelivered_answers(ctx: RequestContext, fields: FormState) -> Result<Response> {
     let ground = load_list_context(&ctx, fields.value("v")).await?;
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
     let note = fields.has_value("done", "1").then(|| ctx.locale().t("needs-done-arrived"));
-    build_answers_page(&ctx, ground, AnswerId::parse(fields.value("after")), f, note).await?.render_ok()
+    build_answers_page(&ctx, ground, AnswerId::parse(fields.value("after")), form, note).await?.render_ok()
 }
 
 #[derive(Template)]
@@ -154,17 +154,17 @@ pub(super) async fn record_deliveries(ctx: RequestContext, fields: FormState) ->
     let ground = load_list_context(&ctx, fields.value("v")).await?;
     let post = ctx.authorise(&ground.path, Visibility::Draft)?;
     let w = ctx.locale();
-    let mut f = fields.clone();
-    let day = f.parse_day("day", &w);
+    let mut form = fields.clone();
+    let day = form.parse_day("day", &w);
     let mut ids: Vec<AnswerId> = fields.all_values("one").filter_map(AnswerId::parse).collect();
     ids.sort_unstable();
     ids.dedup();
     ids.truncate(usize::try_from(ANSWERS_PER_PAGE).unwrap_or(usize::MAX));
     if ids.is_empty() {
-        f.add_error("one", w.t("answers-none-ticked"));
+        form.add_error("one", w.t("answers-none-ticked"));
     }
-    let Some(day) = day.filter(|_| f.is_valid()) else {
-        return build_answers_page(&ctx, ground, None, f, None).await?.render_unprocessable();
+    let Some(day) = day.filter(|_| form.is_valid()) else {
+        return build_answers_page(&ctx, ground, None, form, None).await?.render_unprocessable();
     };
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let by = ctx.account()?;
@@ -185,9 +185,9 @@ pub(super) async fn record_deliveries(ctx: RequestContext, fields: FormState) ->
     .await;
     match done {
         Err(error @ (Error::Refused(_) | Error::Faults(_))) => {
-            let mut f = fields.clone();
-            f.attach_refusal_or_propagate(error, "one", &w, &ctx.today)?;
-            build_answers_page(&ctx, ground, None, f, None).await?.render_unprocessable()
+            let mut form = fields.clone();
+            form.attach_refusal_or_propagate(error, "one", &w, &ctx.today)?;
+            build_answers_page(&ctx, ground, None, form, None).await?.render_unprocessable()
         }
         done => done,
     }

@@ -319,8 +319,8 @@ fn build_need_page(
         if own.categories.is_empty() { Vec::from_iter(suggest_category(need)) } else { own.categories.clone() };
     let part = |part: NeedFormKind, there: bool| {
         (handles && there).then(|| match &shown {
-            Some((one, f)) if *one == part => f.clone(),
-            _ => categories.iter().fold(fresh(), |f, category| f.with_value("category", category.as_str())),
+            Some((one, form)) if *one == part => form.clone(),
+            _ => categories.iter().fold(fresh(), |form, category| form.with_value("category", category.as_str())),
         })
     };
     let private = need.is_private();
@@ -395,7 +395,7 @@ fn build_need_page(
         // Anyone who can read the need may escalate it to a higher office, because it may be about the person who
         // handles it.
         pass: match &shown {
-            Some((NeedFormKind::Pass, f)) => f.clone(),
+            Some((NeedFormKind::Pass, form)) => form.clone(),
             _ => FormState::empty(&ctx.app),
         },
         desks: pass::build_handling_level_options(
@@ -496,9 +496,9 @@ pub(super) async fn show_form_errors(
 ) -> Result<Response> {
     let loaded = load_need(ctx, id).await?;
     authorise_need(ctx, &loaded)?;
-    let mut f = fields.clone();
-    f.attach_refusal_or_propagate(error.clone(), "form", &ctx.locale(), &ctx.today)?;
-    let page = build_need_page(ctx, &loaded, Some((part, f.clone())), None)?;
+    let mut form = fields.clone();
+    form.attach_refusal_or_propagate(error.clone(), "form", &ctx.locale(), &ctx.today)?;
+    let page = build_need_page(ctx, &loaded, Some((part, form.clone())), None)?;
     let there = match part {
         NeedFormKind::Sort => page.0.sort.is_some(),
         NeedFormKind::Merge => page.0.merge.is_some(),
@@ -510,5 +510,5 @@ pub(super) async fn show_form_errors(
     if !there {
         return Err(error);
     }
-    render_need_page(ctx, &loaded, Some((part, f)), None, error.status()).await
+    render_need_page(ctx, &loaded, Some((part, form)), None, error.status()).await
 }

@@ -42,17 +42,17 @@ pub(super) fn build_place_options(ctx: &RequestContext, places: &[Place], line: 
 /// returns `None` if either is invalid.
 pub(super) fn parse_place_and_kind(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     places: &[Place],
     line: &[Place],
 ) -> Option<(PlaceId, MatterKind)> {
     let w = ctx.locale();
-    let code = f.value("place").to_owned();
+    let code = form.value("place").to_owned();
     let at =
         filter_permitted_places(ctx, places, line).iter().find(|one| code.is_empty() || one.code.to_string() == code);
     if at.is_none() {
-        f.add_error("place", w.t("field-choose"));
+        form.add_error("place", w.t("field-choose"));
     }
-    let kind = if f.value("kind").is_empty() { Some(MatterKind::Works) } else { f.parse_enum("kind", &w) };
+    let kind = if form.value("kind").is_empty() { Some(MatterKind::Works) } else { form.parse_enum("kind", &w) };
     Some((at?.id, kind?))
 }

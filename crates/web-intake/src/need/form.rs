@@ -52,44 +52,44 @@ async fn render_need_form(ctx: RequestContext, fields: FormState, help: bool) ->
     if !kind.chosen {
         return super::door::render_door(&ctx, &raiser, &code, &ground);
     }
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value(
             "reply",
             if matches!(raiser, NeedReporter::Own(_)) { ReplyChannel::Site } else { ReplyChannel::Slip }.as_str(),
         )
         .with_value("phone", if help { String::new() } else { ctx.own_phone().await? })
         .with_value("via", SubmissionChannel::Visit.as_str());
-    let f = if kind.opinion {
-        f.with_value("as", PROCEDURE_FEEDBACK_FORM_VALUE)
+    let form = if kind.opinion {
+        form.with_value("as", PROCEDURE_FEEDBACK_FORM_VALUE)
             .with_value("about", kind.about.as_str())
             .with_value("where", kind.describe_subject(&ctx.locale()))
     } else if kind.staff {
-        let f = if kind.about == "distribution" {
-            f.with_value("what", ctx.locale().t("sharing-objection-text"))
+        let form = if kind.about == "distribution" {
+            form.with_value("what", ctx.locale().t("sharing-objection-text"))
         } else {
-            f
+            form
         };
-        f.with_value("desk", GovernmentLevel::Township.as_str()).with_value("door", "staff")
+        form.with_value("desk", GovernmentLevel::Township.as_str()).with_value("door", "staff")
     } else {
         // The resident chose the readers on the first screen. The feedback form has no such screen, so it asks.
-        f.with_value("desk", GovernmentLevel::Village.as_str())
+        form.with_value("desk", GovernmentLevel::Village.as_str())
             .with_value("door", if kind.idea { "idea" } else { "need" })
     };
-    let f = if kind.idea { crate::idea::prefill_target_matter(&ctx, &fields, f).await? } else { f };
+    let form = if kind.idea { crate::idea::prefill_target_matter(&ctx, &fields, form).await? } else { form };
     let same = match civic::lifecycle::code::PublicNumber::parse(fields.value("same")) {
         Ok(number) => ctx.read_transaction(move |tx| find_matter_following_merge(tx, &number)).await?,
         Err(_) => None,
     };
     let same = same.and_then(|matter| SimilarMatterView::new(&matter, &ctx.locale(), true));
-    let f = if same.is_some() { f.with_value("what", ctx.locale().t("we-too")) } else { f };
-    build_form_page(&ctx, &raiser, &ground, f, same).render_ok()
+    let form = if same.is_some() { form.with_value("what", ctx.locale().t("we-too")) } else { form };
+    build_form_page(&ctx, &raiser, &ground, form, same).render_ok()
 }
 
 #[derive(Template)]
 #[template(path = "intake/need/form.html")]
 pub(super) struct NeedFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: &'static str,
     title: String,
     opinion: bool,
@@ -126,14 +126,14 @@ pub(super) fn build_form_page(
     ctx: &RequestContext,
     raiser: &NeedReporter,
     ground: &NeedPlaceContext,
-    f: FormState,
+    form: FormState,
     same: Option<SimilarMatterView>,
 ) -> Page<NeedFormPage> {
     let w = ctx.locale();
     let brand = build_place_header(&ground.line);
     let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
     let village = find_village(&ground.line).map(|v| v.code.to_string()).unwrap_or_default();
-    let kind = NeedFormVariant::from_fields(&f);
+    let kind = NeedFormVariant::from_fields(&form);
     let option = |token: &str, text: String| (token.to_owned(), text);
     let who = match raiser.name() {
         None => Vec::new(),
@@ -168,10 +168,11 @@ pub(super) fn build_form_page(
         raiser: raiser.resident_id_field_value(),
         helper,
         agree: matches!(raiser, NeedReporter::Anybody(_)),
-        asks_reader: f.has_value("asked", "staff")
-            && f.error_for("desk").is_some()
-            && f.errors().len() == ["desk", "who", "danger"].iter().filter(|name| f.error_for(name).is_some()).count(),
-        unfolded: helper || kind.opinion || kind.staff || !f.errors().is_empty() || !f.value("name").is_empty(),
+        asks_reader: form.has_value("asked", "staff")
+            && form.error_for("desk").is_some()
+            && form.errors().len()
+                == ["desk", "who", "danger"].iter().filter(|name| form.error_for(name).is_some()).count(),
+        unfolded: helper || kind.opinion || kind.staff || !form.errors().is_empty() || !form.value("name").is_empty(),
         who_title: w.t(if helper { "need-who-helped" } else { "need-who" }),
         // A helper's browser would autofill the helper's number instead of the resident's.
         phone_auto: if helper { "off" } else { "tel" },
@@ -194,12 +195,12 @@ pub(super) fn build_form_page(
         help: (!helper && ctx.is_allowed(Action::HelpRaise, &ground.path))
             .then(|| format!("/need/help?at={code}{}", kind.query_suffix())),
         what_max: NEED_TEXT_MAX,
-        dangers: if f.has_value("asked", "danger") {
+        dangers: if form.has_value("asked", "danger") {
             vec![option("yes", w.t("need-danger-yes")), option("no", w.t("need-danger-no"))]
         } else {
             Vec::new()
         },
         layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
-        f,
+        form,
     })
 }

@@ -34,10 +34,10 @@ use store::{Entity, UnitOfWork};
 use web::parts::need::allocate_public_number;
 use web::{FormState, RequestContext, idempotent_write};
 
-pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let post = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
-    web::parts::transcript::save_transcript(&ctx, post, f, format!("/needs/{id}"), move |uow, heard| {
+    web::parts::transcript::save_transcript(&ctx, post, form, format!("/needs/{id}"), move |uow, heard| {
         let one = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &one)?;
         let said = one.what.as_deref().unwrap_or_default();
@@ -344,13 +344,13 @@ pub(super) async fn record_answer_delivery(
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
     let post = authorise_need(&ctx, &loaded)?;
-    let mut f = fields.clone();
-    let day = f.parse_day("day", &ctx.locale());
+    let mut form = fields.clone();
+    let day = form.parse_day("day", &ctx.locale());
     let Some(day) = day else {
         return render_need_page(
             &ctx,
             &loaded,
-            Some((NeedFormKind::Arrive, f)),
+            Some((NeedFormKind::Arrive, form)),
             None,
             StatusCode::UNPROCESSABLE_ENTITY,
         )

@@ -183,23 +183,23 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     let post = ctx.authorise(&ground.path, Visibility::Public)?;
     let raiser = NeedReporter::from_request(&ctx, help)?;
     let (w, today) = (ctx.locale(), ctx.today);
-    let mut f = fields.clone();
+    let mut form = fields.clone();
     // Only staff receive needs on paper, so a relative cannot date one back.
     if post.is_none() {
-        f = f.with_replaced_value("via", SubmissionChannel::Site.as_str()).with_replaced_value("raised", "");
+        form = form.with_replaced_value("via", SubmissionChannel::Site.as_str()).with_replaced_value("raised", "");
     }
     if fields.value("for") != raiser.resident_id_field_value() {
-        f.add_error("what", w.t1("need-for-changed", "name", raiser.name().unwrap_or_default()));
+        form.add_error("what", w.t1("need-for-changed", "name", raiser.name().unwrap_or_default()));
     } else if !help && raiser.helper_account_id().is_some() {
         return Err(Error::Malformed);
     }
-    let photo = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.pop();
-    let audio = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
+    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
+    let audio = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
+    let point = web::map::picker::read_picked_point(&ctx, &mut form).await?;
     let before = load_need_submission_data(&ctx, &raiser, &ground, &fields).await?;
     let same = before.same.as_ref();
-    let mut f = super::prompts::ask_about_staff_and_danger(&ctx, f, &before.staff);
-    let draft = parse_need_draft(&mut f, &raiser, &ground, &w, (audio, photo), same.map(|matter| matter.id));
+    let mut form = super::prompts::ask_about_staff_and_danger(&ctx, form, &before.staff);
+    let draft = parse_need_draft(&mut form, &raiser, &ground, &w, (audio, photo), same.map(|matter| matter.id));
     let rules = ctx.app.rules(ctx.county.id).await?;
     let draft = draft.map(|draft| {
         // The period runs from the day on which the need arrived, not from the day on which a helper types it in.
@@ -208,7 +208,7 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     });
     if let Some(draft) = &draft {
         // If the recording or photo was rejected, that error is enough; skip the error about an empty need.
-        let silent = f.error_for("say").is_some() || f.error_for("photo").is_some();
+        let silent = form.error_for("say").is_some() || form.error_for("photo").is_some();
         let faults = draft.validate(&before.standing, &ctx);
         for fault in faults.iter().filter(|fault| !(silent && **fault == NeedRefusal::NothingSaid)) {
             // Show a name error on the `who` field for a signed-in resident, who selects their name there instead of
@@ -218,14 +218,14 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
                 Some(field) => field,
                 None => "what",
             };
-            f.add_error(at, w.refusal_message(fault, &today));
+            form.add_error(at, w.refusal_message(fault, &today));
         }
     }
-    match draft.filter(|_| f.is_valid()) {
+    match draft.filter(|_| form.is_valid()) {
         Some(draft) => save_need(&ctx, &fields, draft, post, before).await,
         None => {
             let same = same.and_then(|matter| SimilarMatterView::new(matter, &w, true));
-            build_form_page(&ctx, &raiser, &ground, f, same).render_unprocessable()
+            build_form_page(&ctx, &raiser, &ground, form, same).render_unprocessable()
         }
     }
 }
@@ -271,35 +271,35 @@ async fn load_need_submission_data(
     .await
 }
 
-/// Parses the need form. Returns `None` if a field is invalid, after adding its error to `f`.
+/// Parses the need form. Returns `None` if a field is invalid, after adding its error to `form`.
 fn parse_need_draft(
-    f: &mut FormState,
+    form: &mut FormState,
     raiser: &NeedReporter,
     ground: &NeedPlaceContext,
     w: &Locale,
     (audio, photo): (Option<StoredVoiceNote>, Option<StoredPhoto>),
     same: Option<MatterId>,
 ) -> Option<NeedDraft> {
-    let typed = f.value("name").trim().to_owned();
+    let typed = form.value("name").trim().to_owned();
     let (who, name) = match raiser.name() {
-        Some(name) => (f.parse_enum::<NameDisclosure>("who", w), name.to_owned()),
+        Some(name) => (form.parse_enum::<NameDisclosure>("who", w), name.to_owned()),
         None if typed.is_empty() => (Some(NameDisclosure::Anonymous), typed),
         // If only a surname was typed, record it as such.
         None if extract_surname(&typed) == typed => (Some(NameDisclosure::Surname), typed),
         None => (Some(NameDisclosure::Named), typed),
     };
     // A form from an older version sends neither `asks` nor `desk`. That form told the author that the village reads the need.
-    let asked = f.error_for("desk").is_none() && (f.has_value("asks", "desk") || !f.value("desk").is_empty());
+    let asked = form.error_for("desk").is_none() && (form.has_value("asks", "desk") || !form.value("desk").is_empty());
     let desk =
-        if asked { f.parse_enum::<GovernmentLevel>("desk", w) } else { None }.unwrap_or(GovernmentLevel::Village);
+        if asked { form.parse_enum::<GovernmentLevel>("desk", w) } else { None }.unwrap_or(GovernmentLevel::Village);
     // An unnamed need cannot show under "my things", so its answer goes to the slip.
     let unnamed =
-        who == Some(NameDisclosure::Anonymous) && raiser.resident().is_some() && f.has_value("asks", "prompts");
-    let reply = f.parse_enum::<ReplyChannel>("reply", w);
+        who == Some(NameDisclosure::Anonymous) && raiser.resident().is_some() && form.has_value("asks", "prompts");
+    let reply = form.parse_enum::<ReplyChannel>("reply", w);
     let reply = reply.map(|reply| if unnamed && reply == ReplyChannel::Site { ReplyChannel::Slip } else { reply });
     let door = match desk {
-        GovernmentLevel::Village if f.has_value("danger", "yes") => NeedEntryPoint::Danger,
-        _ if NeedFormVariant::from_fields(f).idea => NeedEntryPoint::Idea,
+        GovernmentLevel::Village if form.has_value("danger", "yes") => NeedEntryPoint::Danger,
+        _ if NeedFormVariant::from_fields(form).idea => NeedEntryPoint::Idea,
         _ => NeedEntryPoint::Need,
     };
     let helper = raiser.helper_account_id();
@@ -307,29 +307,29 @@ fn parse_need_draft(
         None => (Some(SubmissionChannel::Site), Some(None)),
         Some(_) => {
             let raised =
-                if f.value("raised").trim().is_empty() { Some(None) } else { f.parse_day("raised", w).map(Some) };
-            (f.parse_enum::<SubmissionChannel>("via", w), raised)
+                if form.value("raised").trim().is_empty() { Some(None) } else { form.parse_day("raised", w).map(Some) };
+            (form.parse_enum::<SubmissionChannel>("via", w), raised)
         }
     };
     Some(NeedDraft {
         desk,
         place: ground.line.first()?.id,
-        category: f.has_value("as", PROCEDURE_FEEDBACK_FORM_VALUE).then_some(Category::Affairs),
+        category: form.has_value("as", PROCEDURE_FEEDBACK_FORM_VALUE).then_some(Category::Affairs),
         door,
-        show_media: f.has_value("show_media", "1"),
-        urgent: f.value("danger").is_empty() && app::intake::need::find_danger_words(f.value("what")).is_some(),
+        show_media: form.has_value("show_media", "1"),
+        urgent: form.value("danger").is_empty() && app::intake::need::find_danger_words(form.value("what")).is_some(),
         point: None,
-        what: f.value("what").to_owned(),
-        spot: f.value("where").to_owned(),
+        what: form.value("what").to_owned(),
+        spot: form.value("where").to_owned(),
         who: who?,
         name,
         resident: raiser.resident().map(|resident| resident.id),
-        show_surname: f.has_value("show_surname", "1"),
+        show_surname: form.has_value("show_surname", "1"),
         helper,
-        agreed: f.has_value("helped", "1"),
+        agreed: form.has_value("helped", "1"),
         reply: reply?,
-        phone: f.value("phone").to_owned(),
-        affected: AffectedHouseholds::parse(f.value("affected")),
+        phone: form.value("phone").to_owned(),
+        affected: AffectedHouseholds::parse(form.value("affected")),
         same,
         via: via?,
         raised: raised?,

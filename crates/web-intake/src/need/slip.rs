@@ -540,9 +540,9 @@ pub(super) async fn withdraw_need(
 ) -> Result<Response> {
     let code = parse_need_receipt_code(&ctx, &code).await?;
     if !fields.has_value("sure", "1") {
-        let mut f = fields.clone();
-        f.add_error("sure", ctx.locale().t("need-withdraw-unsure"));
-        return render_need_receipt_page(&ctx, code, &FormState::default(), Some(f)).await;
+        let mut form = fields.clone();
+        form.add_error("sure", ctx.locale().t("need-withdraw-unsure"));
+        return render_need_receipt_page(&ctx, code, &FormState::default(), Some(form)).await;
     }
     idempotent_write(&ctx.to_anonymous(), None, &fields, move |uow| {
         let old = load_need_for_change(uow.tx, &ctx, code)?;
@@ -557,18 +557,18 @@ pub(super) async fn withdraw_need(
 #[template(path = "intake/need/look-up.html")]
 struct CodeLookupPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
 }
 
 pub(super) async fn show_code_lookup_form(ctx: RequestContext) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    Page(CodeLookupPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app) }).render_ok()
+    Page(CodeLookupPage { layout: PageLayout::new(&ctx), form: FormState::empty(&ctx.app) }).render_ok()
 }
 
 fn show_code_not_found(ctx: &RequestContext, code: &str, sentence: &str) -> Result<Response> {
-    let mut f = FormState::empty(&ctx.app).with_value("code", code);
-    f.add_error("code", sentence.to_owned());
-    Page(CodeLookupPage { layout: PageLayout::new(ctx), f }).render_with_status(StatusCode::NOT_FOUND)
+    let mut form = FormState::empty(&ctx.app).with_value("code", code);
+    form.add_error("code", sentence.to_owned());
+    Page(CodeLookupPage { layout: PageLayout::new(ctx), form }).render_with_status(StatusCode::NOT_FOUND)
 }
 
 /// Looks up a receipt code or public number. It uses POST to keep codes out of URLs, which proxies log.
@@ -617,7 +617,7 @@ pub(super) async fn look_up_code(ctx: RequestContext, fields: FormState) -> Resu
             Err(refusal) => w.refusal_message(&refusal, &today),
         }
     };
-    let mut f = fields.clone();
-    f.add_error("code", sentence);
-    Page(CodeLookupPage { layout: PageLayout::new(&ctx), f }).render_unprocessable()
+    let mut form = fields.clone();
+    form.add_error("code", sentence);
+    Page(CodeLookupPage { layout: PageLayout::new(&ctx), form }).render_unprocessable()
 }

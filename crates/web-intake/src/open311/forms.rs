@@ -24,18 +24,18 @@ use web::{FormState, RequestContext, idempotent_write};
 async fn apply_partner_change<F>(
     ctx: &RequestContext,
     loaded: &PartnerData,
-    f: &FormState,
+    form: &FormState,
     done: &'static str,
     change: F,
 ) -> Result<Response>
 where
     F: Fn(&mut Partner) + Send + 'static,
 {
-    if !f.is_valid() {
-        return build_partner_page(ctx, loaded, f.clone()).render_unprocessable();
+    if !form.is_valid() {
+        return build_partner_page(ctx, loaded, form.clone()).render_unprocessable();
     }
     let id = loaded.organisation.id;
-    idempotent_write(ctx, loaded.post, f, move |uow| {
+    idempotent_write(ctx, loaded.post, form, move |uow| {
         partner::upsert_partner_settings(uow, id, &change)?;
         outbound::schedule_immediate_retry(uow.tx, id, uow.now)?;
         Ok(format!("/partners/{id}?done={done}"))
@@ -75,40 +75,42 @@ pub(super) async fn issue_partner_api_key(
 pub(super) async fn revoke_partner_api_key(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    apply_partner_change(&ctx, &load_partner(&ctx, &id).await?, &f, "revoked", |one| one.key = None).await
+    apply_partner_change(&ctx, &load_partner(&ctx, &id).await?, &form, "revoked", |one| one.key = None).await
 }
 
 pub(super) async fn set_fallback_village(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_partner(&ctx, &id).await?;
     let village =
-        loaded.villages.iter().find(|(id, _)| f.has_value("fallback", id)).and_then(|(id, _)| PlaceId::parse(id));
-    if village.is_none() && !f.value("fallback").is_empty() {
-        f.add_error("fallback", ctx.locale().t("field-choose"));
+        loaded.villages.iter().find(|(id, _)| form.has_value("fallback", id)).and_then(|(id, _)| PlaceId::parse(id));
+    if village.is_none() && !form.value("fallback").is_empty() {
+        form.add_error("fallback", ctx.locale().t("field-choose"));
     }
-    apply_partner_change(&ctx, &loaded, &f, "saved", move |one| one.fallback = village).await
+    apply_partner_change(&ctx, &loaded, &form, "saved", move |one| one.fallback = village).await
 }
 
 /// Saves the address of the partner's Open311 server, but only if its service list can be fetched.
 pub(super) async fn connect_endpoint(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, w) = (load_partner(&ctx, &id).await?, ctx.locale());
-    let address = f
+    let address = form
         .parse_single_line_text("address", ENDPOINT_SETTING_CHARS_MAX, &w)
         .map(|address| address.trim_end_matches('/').to_owned());
-    let jurisdiction =
-        f.parse_optional_single_line_text("jurisdiction", ENDPOINT_SETTING_CHARS_MAX, &w).flatten().unwrap_or_default();
-    let key = f.parse_optional_single_line_text("api_key", ENDPOINT_SETTING_CHARS_MAX, &w).flatten();
-    let Some(address) = address.filter(|_| f.is_valid()) else {
-        return build_partner_page(&ctx, &loaded, f).render_unprocessable();
+    let jurisdiction = form
+        .parse_optional_single_line_text("jurisdiction", ENDPOINT_SETTING_CHARS_MAX, &w)
+        .flatten()
+        .unwrap_or_default();
+    let key = form.parse_optional_single_line_text("api_key", ENDPOINT_SETTING_CHARS_MAX, &w).flatten();
+    let Some(address) = address.filter(|_| form.is_valid()) else {
+        return build_partner_page(&ctx, &loaded, form).render_unprocessable();
     };
     // The stored key and service codes are kept only if the address is unchanged.
     let old = loaded.endpoint().filter(|old| old.address == address).cloned().unwrap_or_default();
@@ -119,19 +121,20 @@ pub(super) async fn connect_endpoint(
             .ok_or_else(|| Error::Internal("a key cannot be encrypted".to_owned()))
     };
     let sealed_key = key.map(sealed).transpose()?.or_else(|| old.sealed_key.clone());
-    let endpoint = Endpoint { address, jurisdiction, sealed_key, updates: f.has_value("updates", "1"), ..old };
+    let endpoint = Endpoint { address, jurisdiction, sealed_key, updates: form.has_value("updates", "1"), ..old };
     let read = run_blocking(move || {
         let offers = Open311Client::new(&app, county, &endpoint).and_then(|client| client.fetch_services());
         Ok::<_, Error>(offers.map(|offers| endpoint.with_services(offers)))
     });
     match read.await? {
         Ok(endpoint) => {
-            apply_partner_change(&ctx, &loaded, &f, "connected", move |one| one.endpoint = Some(endpoint.clone())).await
+            apply_partner_change(&ctx, &loaded, &form, "connected", move |one| one.endpoint = Some(endpoint.clone()))
+                .await
         }
         Err(failure) => {
             let field = if failure.problem == EndpointProblem::Key { "api_key" } else { "address" };
-            f.add_error(field, describe_endpoint_problem(failure.problem, failure.detail.as_deref(), &w));
-            build_partner_page(&ctx, &loaded, f).render_unprocessable()
+            form.add_error(field, describe_endpoint_problem(failure.problem, failure.detail.as_deref(), &w));
+            build_partner_page(&ctx, &loaded, form).render_unprocessable()
         }
     }
 }
@@ -139,20 +142,20 @@ pub(super) async fn connect_endpoint(
 pub(super) async fn save_service_codes(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_partner(&ctx, &id).await?;
     let mut codes = BTreeMap::new();
     for category in Category::ALL.iter().copied() {
         let field = service_code_field_name(category);
-        let code = f.value(&field).to_owned();
+        let code = form.value(&field).to_owned();
         if loaded.endpoint().is_some_and(|one| one.offers.iter().any(|offer| offer.code == code)) {
             codes.insert(category.as_str().to_owned(), code);
         } else if !code.is_empty() {
-            f.add_error(&field, ctx.locale().t("field-choose"));
+            form.add_error(&field, ctx.locale().t("field-choose"));
         }
     }
-    apply_partner_change(&ctx, &loaded, &f, "saved", move |one| {
+    apply_partner_change(&ctx, &loaded, &form, "saved", move |one| {
         if let Some(endpoint) = &mut one.endpoint {
             endpoint.codes.clone_from(&codes);
         }
@@ -160,6 +163,10 @@ pub(super) async fn save_service_codes(
     .await
 }
 
-pub(super) async fn disconnect_endpoint(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_partner_change(&ctx, &load_partner(&ctx, &id).await?, &f, "disconnected", |one| one.endpoint = None).await
+pub(super) async fn disconnect_endpoint(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    apply_partner_change(&ctx, &load_partner(&ctx, &id).await?, &form, "disconnected", |one| one.endpoint = None).await
 }

@@ -39,7 +39,7 @@ pub(super) fn describe_endpoint_problem(problem: EndpointProblem, detail: Option
 #[template(path = "intake/open311/partners.html")]
 struct PartnersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     rows: Vec<ListItemLinkView>,
     organisations: Vec<(String, String)>,
 }
@@ -72,7 +72,7 @@ pub(super) async fn list_partners(ctx: RequestContext, asked: FormState) -> Resu
     let mut organisations = vec![(String::new(), w.t("referral-choose"))];
     organisations.extend(listed.into_iter().map(|one| (one.organisation.id.to_string(), one.organisation.name)));
     let rows = partners.iter().filter_map(row).collect();
-    Page(PartnersPage { rows, organisations, f: FormState::default(), layout: PageLayout::new(&ctx) }).render_ok()
+    Page(PartnersPage { rows, organisations, form: FormState::default(), layout: PageLayout::new(&ctx) }).render_ok()
 }
 
 /// The data for one organisation's partner page.
@@ -116,7 +116,7 @@ pub(super) async fn load_partner(ctx: &RequestContext, id: &str) -> Result<Partn
 #[template(path = "intake/open311/partner.html")]
 pub(super) struct PartnerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     /// A newly issued key, shown only in this response.
     pub(super) key: Option<String>,
@@ -142,13 +142,13 @@ pub(super) fn service_code_field_name(category: Category) -> String {
 }
 
 /// Fills the forms that were not submitted with the stored values.
-fn prefill_partner_forms(mut f: FormState, loaded: &PartnerData) -> FormState {
+fn prefill_partner_forms(mut form: FormState, loaded: &PartnerData) -> FormState {
     let mut stored = Vec::new();
     stored
         .extend(loaded.partner.as_ref().and_then(|one| one.fallback).map(|id| ("fallback".to_owned(), id.to_string())));
     if let Some(one) = loaded.endpoint() {
-        if one.updates && f.all_values("address").next().is_none() {
-            f.push_value("updates", "1");
+        if one.updates && form.all_values("address").next().is_none() {
+            form.push_value("updates", "1");
         }
         stored.extend([
             ("address".to_owned(), one.address.clone()),
@@ -161,10 +161,10 @@ fn prefill_partner_forms(mut f: FormState, loaded: &PartnerData) -> FormState {
         );
     }
     // A field shows its first value, so the submitted input takes precedence over the stored value.
-    stored.into_iter().fold(f, |f, (name, value)| f.with_value(&name, value))
+    stored.into_iter().fold(form, |form, (name, value)| form.with_value(&name, value))
 }
 
-pub(super) fn build_partner_page(ctx: &RequestContext, loaded: &PartnerData, f: FormState) -> Page<PartnerPage> {
+pub(super) fn build_partner_page(ctx: &RequestContext, loaded: &PartnerData, form: FormState) -> Page<PartnerPage> {
     let (w, today) = (ctx.locale(), ctx.today);
     let first = |key: &str| (String::new(), w.t(key));
     let offers = loaded.endpoint().map(|one| one.offers.as_slice()).unwrap_or_default();
@@ -191,7 +191,7 @@ pub(super) fn build_partner_page(ctx: &RequestContext, loaded: &PartnerData, f: 
         categories: Category::ALL.iter().map(|one| (service_code_field_name(*one), w.enum_label(*one))).collect(),
         offers: [first("partner-code-none")].into_iter().chain(offers).collect(),
         requests: loaded.requests.iter().map(request).collect(),
-        f: prefill_partner_forms(f, loaded),
+        form: prefill_partner_forms(form, loaded),
         layout: PageLayout::new(ctx),
     })
 }

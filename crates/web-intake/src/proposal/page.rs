@@ -29,7 +29,7 @@ fn list_own_support(tx: &mut Tx<'_>, ctx: &RequestContext, id: IdeaId) -> Result
 #[template(path = "intake/proposal/proposal.html")]
 struct ProposalPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: IdeaId,
     one: Proposal,
     meta: String,
@@ -104,7 +104,7 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                 helped.is_some_and(|own| own.resident.home.contains(&one.place)) && one.kind == ProposalKind::Option;
             Ok(ProposalPage {
                 layout: loaded.page_layout(&ctx),
-                f: FormState::empty(&ctx.app),
+                form: FormState::empty(&ctx.app),
                 id: links.id,
                 meta: w.join_list(&[
                     &w.enum_label(one.kind),
@@ -138,12 +138,12 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
 pub(super) async fn give_or_withdraw_support(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (id, withdraws, reader) =
-        (load_authorised_proposal(&ctx, &id).await?.0.noun.0.id, f.has_value("back", "1"), ctx.clone());
+        (load_authorised_proposal(&ctx, &id).await?.0.noun.0.id, form.has_value("back", "1"), ctx.clone());
     let (who, today) = (ctx.require_acting_resident_id()?, ctx.today);
-    idempotent_unaudited_write(&ctx.to_anonymous(), &f, UnauditedWriteReason::Secret, move |tx| {
+    idempotent_unaudited_write(&ctx.to_anonymous(), &form, UnauditedWriteReason::Secret, move |tx| {
         let one =
             tx.get(id)?.proposal.filter(|one| one.takes_support(today)).ok_or(ProposalRefusal::Closed).refuse()?;
         let own = list_own_support(tx, &reader, id)?;

@@ -30,7 +30,7 @@ const fn level_of(post: Option<StaffRole>) -> GovernmentLevel {
 #[template(path = "intake/proposal/review.html")]
 struct ReviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: IdeaId,
     one: Proposal,
     /// Why this user cannot review it now.
@@ -43,7 +43,7 @@ async fn build_page(
     ctx: &RequestContext,
     loaded: &PlacedProposal,
     level: GovernmentLevel,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ReviewPage>> {
     let ((idea, one), w) = (loaded.noun.clone(), ctx.locale());
     let (mut choices, mut twins, at) =
@@ -65,7 +65,7 @@ async fn build_page(
         );
     }
     let refusal = one.check_can_be_reviewed_by(level).err().map(|refusal| w.refusal_message(&refusal, &ctx.today));
-    Ok(Page(ReviewPage { layout: loaded.page_layout(ctx), f, id: idea.id, one, refusal, choices, twins }))
+    Ok(Page(ReviewPage { layout: loaded.page_layout(ctx), form, id: idea.id, one, refusal, choices, twins }))
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -74,15 +74,15 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
     build_page(&ctx, &loaded, level_of(post), FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = IdeaId::parse(&id).ok_or(Error::NotFound)?;
     let (loaded, post) = load_authorised_entity(&ctx, id, load_proposal).await?;
-    let (level, choice, twin) = (level_of(post), f.value("find").to_owned(), IdeaId::parse(f.value("twin")));
+    let (level, choice, twin) = (level_of(post), form.value("find").to_owned(), IdeaId::parse(form.value("twin")));
     let fault = StatementDeclineReason::parse(&choice);
     if fault.is_some() && level == GovernmentLevel::Village {
         return Err(Error::Forbidden);
     }
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (idea, one) = load_proposal(uow.tx, id)?.noun;
         let after = match (choice.as_str(), fault) {
             ("show", _) => one.show(level, uow.today),
@@ -102,5 +102,5 @@ pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>,
         Ok(if choice == "show" { format!("/ideas/{id}") } else { "/work".to_owned() })
     })
     .await;
-    f.respond_or_redisplay_form(written, "find", &ctx, |f| build_page(&ctx, &loaded, level, f)).await
+    form.respond_or_redisplay_form(written, "find", &ctx, |form| build_page(&ctx, &loaded, level, form)).await
 }

@@ -31,11 +31,11 @@ struct ProposalTarget {
     places: Vec<Place>,
 }
 
-async fn load_target(ctx: &RequestContext, f: &FormState) -> Result<ProposalTarget> {
+async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalTarget> {
     let home = ctx.principal().home;
     ctx.authorise(&home, Visibility::Public)?;
-    let (varies, number) = (IdeaId::parse(f.value("varies")), PublicNumber::parse(f.value("about")).ok());
-    let kind = ProposalKind::parse(f.value("kind")).unwrap_or(ProposalKind::Option);
+    let (varies, number) = (IdeaId::parse(form.value("varies")), PublicNumber::parse(form.value("about")).ok());
+    let kind = ProposalKind::parse(form.value("kind")).unwrap_or(ProposalKind::Option);
     ctx.read_transaction(move |tx| {
         let line = place::ancestors(tx, *home.first().ok_or(Error::Forbidden)?)?;
         let village = find_village(&line).ok_or(Error::Forbidden)?.id;
@@ -68,18 +68,18 @@ async fn load_target(ctx: &RequestContext, f: &FormState) -> Result<ProposalTarg
 #[template(path = "intake/proposal/new.html")]
 struct NewProposalPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     heading: &'static str,
     is_petition: bool,
     about: Option<String>,
     places: Vec<(String, String)>,
 }
 
-fn build_page(ctx: &RequestContext, target: &ProposalTarget, f: FormState) -> Page<NewProposalPage> {
+fn build_page(ctx: &RequestContext, target: &ProposalTarget, form: FormState) -> Page<NewProposalPage> {
     let is_petition = target.kind == ProposalKind::Petition;
     Page(NewProposalPage {
         layout: PageLayout::for_place(ctx, &target.line),
-        f,
+        form,
         heading: if is_petition { "petition-new" } else { "proposal-new" },
         is_petition,
         about: target.about.clone(),
@@ -88,45 +88,46 @@ fn build_page(ctx: &RequestContext, target: &ProposalTarget, f: FormState) -> Pa
 }
 
 pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let f = ["varies", "about", "kind"]
+    let form = ["varies", "about", "kind"]
         .iter()
-        .fold(FormState::empty(&ctx.app), |f, name| f.with_value(name, asked.value(name)));
-    let target = load_target(&ctx, &f).await?;
-    let f = match target.varies {
-        Some(id) => f.with_value(
+        .fold(FormState::empty(&ctx.app), |form, name| form.with_value(name, asked.value(name)));
+    let target = load_target(&ctx, &form).await?;
+    let form = match target.varies {
+        Some(id) => form.with_value(
             "words",
             ctx.read_transaction(move |tx| super::load_shown_proposal(tx, id)).await?.noun.1.words,
         ),
-        None => f,
+        None => form,
     };
-    build_page(&ctx, &target, f).render_ok()
+    build_page(&ctx, &target, form).render_ok()
 }
 
 /// A text about staff goes without a name, and only after its author was offered the township instead.
-fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, f: &FormState) -> Result<()> {
+fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, form: &FormState) -> Result<()> {
     let staff = store::people::standing::list_village_staff_names(tx, village, one.since)?;
     match app::intake::need::find_named_post(&format!("{}\n{}", one.title, one.words), &staff) {
-        Some(_) if f.has_value("named", "1") => Err(Error::invalid("proposal-names-staff", Some("named"))),
-        Some(_) if !f.has_value("anyway", "1") => Err(Error::invalid("proposal-about-staff", Some("anyway"))),
+        Some(_) if form.has_value("named", "1") => Err(Error::invalid("proposal-names-staff", Some("named"))),
+        Some(_) if !form.has_value("anyway", "1") => Err(Error::invalid("proposal-about-staff", Some("anyway"))),
         _ => Ok(()),
     }
 }
 
-pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let target = load_target(&ctx, &f).await?;
-    let Some(at) = target.places.iter().find(|one| f.has_value("at", &one.code.to_string())).map(|one| one.id) else {
-        f.add_error("at", ctx.locale().t("field-choose"));
-        return build_page(&ctx, &target, f).render_unprocessable();
+pub(super) async fn submit_proposal(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let target = load_target(&ctx, &form).await?;
+    let Some(at) = target.places.iter().find(|one| form.has_value("at", &one.code.to_string())).map(|one| one.id)
+    else {
+        form.add_error("at", ctx.locale().t("field-choose"));
+        return build_page(&ctx, &target, form).render_unprocessable();
     };
     let (rules, typed, ProposalTarget { kind, matter, varies, .. }) =
-        (ctx.app.rules(ctx.county.id).await?, f.clone(), &target);
+        (ctx.app.rules(ctx.county.id).await?, form.clone(), &target);
     let (kind, matter, varies, village) =
         (*kind, *matter, *varies, find_village(&target.line).map_or(at, |one| one.id));
     let due = compute_reply_deadline(&rules, &ctx.principal().home, ctx.today);
-    let named = Some(ctx.require_acting_resident_id()?).filter(|_| f.has_value("named", "1"));
+    let named = Some(ctx.require_acting_resident_id()?).filter(|_| form.has_value("named", "1"));
     // A counter for each account would identify the author, so it counts for the session.
     let limited = ctx.hashed_rate_limit_key("proposal", ctx.session_token().unwrap_or_default());
-    let written = idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one =
             Proposal { varies, ..Proposal::new(at, kind, (typed.value("title"), typed.value("words")), uow.today)? };
         load_support_threshold(uow.tx, &rules, &one, uow.today)?;
@@ -144,5 +145,5 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut f: FormState) -> Re
         Ok(format!("/s/{}?sent=1", need.code.to_digit_string()))
     })
     .await;
-    f.respond_or_redisplay_form(written, "words", &ctx, async |f| Ok(build_page(&ctx, &target, f))).await
+    form.respond_or_redisplay_form(written, "words", &ctx, async |form| Ok(build_page(&ctx, &target, form))).await
 }

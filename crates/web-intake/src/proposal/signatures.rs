@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "intake/proposal/signatures.html")]
 struct SignaturesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: IdeaId,
     title: String,
     signers: Vec<(String, String)>,
@@ -36,7 +36,7 @@ pub(super) async fn list_signers(ctx: RequestContext, Path(id): Path<String>) ->
         .collect();
     Page(SignaturesPage {
         layout: loaded.page_layout(&ctx),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         id,
         title: one.title.clone(),
         signers,
@@ -44,10 +44,14 @@ pub(super) async fn list_signers(ctx: RequestContext, Path(id): Path<String>) ->
     .render_ok()
 }
 
-pub(super) async fn confirm_signatures(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn confirm_signatures(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let ((loaded, post), rules) = (load_authorised_proposal(&ctx, &id).await?, ctx.app.rules(ctx.county.id).await?);
-    let (id, typed) = (loaded.noun.0.id, f.clone());
-    idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, typed) = (loaded.noun.0.id, form.clone());
+    idempotent_write(&ctx, post, &form, move |uow| {
         let ((idea, one), mut valid, mut struck) = (load_shown_proposal(uow.tx, id)?.noun, 0, 0);
         for (who, ..) in proposal::list_signers(uow.tx, id)? {
             if typed.has_value("struck", &who.to_string()) {

@@ -19,7 +19,7 @@ use web::{FormState, PageLayout, RequestContext, idempotent_write};
 #[template(path = "intake/proposal/slip.html")]
 struct ProposalStateSection {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     text: String,
     link: Option<(IdeaId, &'static str)>,
     /// The slip's code, if its holder can appeal.
@@ -45,15 +45,19 @@ pub(crate) fn render_proposal_state(ctx: &RequestContext, need: &Need, id: IdeaI
     };
     // The staff's page of the need shows this section too, and must not learn the code.
     let appeal = (ctx.route.starts_with("/s/") && one.appeal(ctx.today).is_ok()).then(|| need.code.to_digit_string());
-    Ok(ProposalStateSection { layout: PageLayout::new(ctx), f: FormState::empty(&ctx.app), text, link, appeal }
+    Ok(ProposalStateSection { layout: PageLayout::new(ctx), form: FormState::empty(&ctx.app), text, link, appeal }
         .render()?)
 }
 
-pub(super) async fn appeal_to_county(ctx: RequestContext, Path(code): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn appeal_to_county(
+    ctx: RequestContext,
+    Path(code): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let code = ReceiptCode::parse(&code).map_err(|_| Error::NotFound)?;
     find_receipt_kind_by_code(&ctx, code).await?.ok_or(Error::NotFound)?;
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let need = store::intake::need::get_by_receipt_code(uow.tx, code)?;
         let idea = store::intake::idea::find_by_need(uow.tx, need.id)?.ok_or(ProposalRefusal::NoAppeal).refuse()?;
         let after =

@@ -73,16 +73,16 @@ fn triage_if_new(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal, owner: A
 #[template(path = "intake/proposal/take-up.html")]
 struct TakeUpPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: IdeaId,
     one: Proposal,
     heading: String,
 }
 
-fn build_page(ctx: &RequestContext, loaded: &PlacedProposal, f: FormState) -> Page<TakeUpPage> {
+fn build_page(ctx: &RequestContext, loaded: &PlacedProposal, form: FormState) -> Page<TakeUpPage> {
     let (idea, one) = loaded.noun.clone();
     let heading = ctx.locale().t(&format!("proposal-take-up-{}", one.kind.as_str()));
-    Page(TakeUpPage { layout: loaded.page_layout(ctx), f, id: idea.id, one, heading })
+    Page(TakeUpPage { layout: loaded.page_layout(ctx), form, id: idea.id, one, heading })
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

@@ -32,7 +32,7 @@ pub(super) const FAULT_ANSWER_STATES: [InspectionState; 3] =
 pub(super) async fn run_referral_step<F>(
     ctx: &RequestContext,
     held: &AuthorisedTicket,
-    mut f: FormState,
+    mut form: FormState,
     done: &'static str,
     step: F,
 ) -> Result<Response>
@@ -42,13 +42,13 @@ where
     let (about, party) = (held.about, held.party);
     let outlasts_answer = matches!(done, "progress" | "lowered") && held.reports_progress;
     let passes_judgement = done == "lowered"
-        || (done == "handed" && !matches!(f.value("why").trim(), "" | "不归我们修"))
-        || (done == "progress" && !matches!(f.value("note").trim(), "" | "修好了"));
+        || (done == "handed" && !matches!(form.value("why").trim(), "" | "不归我们修"))
+        || (done == "progress" && !matches!(form.value("note").trim(), "" | "修好了"));
     let acts = held.ticket.can_be_handled_by(party) || outlasts_answer;
-    if acts && !f.is_valid() {
-        return build_referral_page(ctx, held, f)?.render_unprocessable();
+    if acts && !form.is_valid() {
+        return build_referral_page(ctx, held, form)?.render_unprocessable();
     }
-    let written = idempotent_write(ctx, held.post, &f, move |uow| {
+    let written = idempotent_write(ctx, held.post, &form, move |uow| {
         let mut ticket = referral::load_ticket(uow.tx, about)?;
         ticket.open |=
             outlasts_answer && danger::find_by_need_or_fault(uow.tx, about.uuid())?.is_some_and(|one| one.is_open());
@@ -78,17 +78,17 @@ where
     if !acts {
         return written;
     }
-    match f.catch_refusal_as_field_error(written, "form", ctx)? {
+    match form.catch_refusal_as_field_error(written, "form", ctx)? {
         Some(done) => Ok(done),
-        None => build_referral_page(ctx, held, f)?.render_unprocessable(),
+        None => build_referral_page(ctx, held, form)?.render_unprocessable(),
     }
 }
 
-pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let held = load_authorised_ticket(&ctx, &id).await?;
     match held.about {
-        TicketId::Need(id) => submit_need_answer(&ctx, &held, id, f).await,
-        TicketId::Fault(id) => submit_fault_answer(&ctx, &held, id, f).await,
+        TicketId::Need(id) => submit_need_answer(&ctx, &held, id, form).await,
+        TicketId::Fault(id) => submit_fault_answer(&ctx, &held, id, form).await,
     }
 }
 
@@ -117,17 +117,17 @@ async fn submit_fault_answer(
     ctx: &RequestContext,
     held: &AuthorisedTicket,
     id: InspectionId,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let outcome = FAULT_ANSWER_STATES.into_iter().find(|one| f.has_value("outcome", one.as_str()));
+    let outcome = FAULT_ANSWER_STATES.into_iter().find(|one| form.has_value("outcome", one.as_str()));
     // A repair that is not done yet needs a promised date, or it would have no deadline.
     let promised =
-        if outcome == Some(InspectionState::Answered) { f.parse_day("promised", &ctx.locale()) } else { None };
+        if outcome == Some(InspectionState::Answered) { form.parse_day("promised", &ctx.locale()) } else { None };
     if outcome.is_none() {
-        f.add_error("outcome", ctx.locale().t("field-choose"));
+        form.add_error("outcome", ctx.locale().t("field-choose"));
     }
-    let (text, party) = (f.value("answer").to_owned(), held.party);
-    run_referral_step(ctx, held, f, "answered", move |uow| {
+    let (text, party) = (form.value("answer").to_owned(), held.party);
+    run_referral_step(ctx, held, form, "answered", move |uow| {
         let (old, today) = (uow.get(id)?, uow.today);
         let (after, verb) = match outcome {
             Some(InspectionState::Mended) => (old.mark_repaired(&text, today, today), AuditVerb::Close),
@@ -142,12 +142,12 @@ async fn submit_fault_answer(
 pub(super) async fn submit_forwarding(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let held = load_authorised_ticket(&ctx, &id).await?;
-    let to = parse_office_field(&mut f, &held.offices, &ctx.locale()).map(|office| office.id);
-    let (about, party, why) = (held.about, held.party, f.value("why").to_owned());
-    run_referral_step(&ctx, &held, f, "handed", move |uow| {
+    let to = parse_office_field(&mut form, &held.offices, &ctx.locale()).map(|office| office.id);
+    let (about, party, why) = (held.about, held.party, form.value("why").to_owned());
+    run_referral_step(&ctx, &held, form, "handed", move |uow| {
         referral::forward_ticket(uow, about, party, to, &why)?.refuse().map(drop)
     })
     .await
@@ -157,13 +157,14 @@ pub(super) async fn submit_forwarding(
 pub(super) async fn set_ticket_hazard(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let held = load_authorised_ticket(&ctx, &id).await?;
-    let hazard = if f.has_value("hazard", "none") { None } else { f.parse_enum::<HazardKind>("hazard", &ctx.locale()) };
+    let hazard =
+        if form.has_value("hazard", "none") { None } else { form.parse_enum::<HazardKind>("hazard", &ctx.locale()) };
     let (about, party, zone) = (held.about, held.party, ctx.zone.clone());
     let rules = ctx.app.rules(ctx.county.id).await?;
-    run_referral_step(&ctx, &held, f, if hazard.is_some() { "marked" } else { "lowered" }, move |uow| match hazard {
+    run_referral_step(&ctx, &held, form, if hazard.is_some() { "marked" } else { "lowered" }, move |uow| match hazard {
         Some(hazard) => danger::mark_as_danger(uow, about, hazard, &rules, &zone)?.refuse(),
         None => danger::downgrade_danger(uow, about, party, &rules)?.refuse(),
     })

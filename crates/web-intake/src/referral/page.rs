@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, serve_private_photo};
 #[template(path = "intake/referral/referral.html")]
 pub(super) struct ReferralPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     href: String,
     title: String,
@@ -52,7 +52,7 @@ pub(super) struct ReferralPage {
 pub(super) fn build_referral_page(
     ctx: &RequestContext,
     held: &AuthorisedTicket,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ReferralPage>> {
     let (w, today, id) = (ctx.locale(), ctx.today, held.about.uuid());
     let AuthorisedTicket { ticket, thing, .. } = held;
@@ -100,7 +100,7 @@ pub(super) fn build_referral_page(
             AdoptionDecision::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect()
         },
         offices,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &held.line),
     }))
 }

@@ -39,16 +39,20 @@ fn settle_ticket(uow: &mut UnitOfWork<'_, '_>, app: &App, about: TicketId, by: H
     }
 }
 
-pub(super) async fn submit_progress(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_progress(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let held = load_authorised_ticket(&ctx, &id).await?;
-    let kind = PROGRESS_STEPS.into_iter().find(|kind| f.has_value("step", kind.as_str()));
-    let photo = save_photos(&ctx, &mut f, "work_photo", (0, 1)).await?.pop();
+    let kind = PROGRESS_STEPS.into_iter().find(|kind| form.has_value("step", kind.as_str()));
+    let photo = save_photos(&ctx, &mut form, "work_photo", (0, 1)).await?.pop();
     // This step cannot be undone, so a stray tap must not take it.
-    if kind == Some(ReferralStepKind::Repaired) && photo.is_none() && f.value("note").trim().is_empty() {
-        f.add_error("note", ctx.locale().t("referral-repaired-how"));
+    if kind == Some(ReferralStepKind::Repaired) && photo.is_none() && form.value("note").trim().is_empty() {
+        form.add_error("note", ctx.locale().t("referral-repaired-how"));
     }
-    let (app, about, party, note) = (ctx.app.clone(), held.about, held.party, f.value("note").to_owned());
-    run_referral_step(&ctx, &held, f, "progress", move |uow| {
+    let (app, about, party, note) = (ctx.app.clone(), held.about, held.party, form.value("note").to_owned());
+    run_referral_step(&ctx, &held, form, "progress", move |uow| {
         let kind = kind.ok_or_else(|| Error::invalid("field-choose", None))?;
         if kind == ReferralStepKind::Repaired {
             settle_ticket(uow, &app, about, party)?;

@@ -23,7 +23,7 @@ struct PaperNotificationView {
 #[template(path = "people/notification/list.html")]
 struct PaperNotificationListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     notes: Vec<PaperNotificationView>,
 }
 
@@ -70,7 +70,8 @@ async fn load_paper_notification_views(ctx: &RequestContext) -> Result<Vec<Paper
 
 pub(super) async fn list_paper_notifications(ctx: RequestContext) -> Result<Response> {
     let notes = load_paper_notification_views(&ctx).await?;
-    Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), notes }).render_ok()
+    Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), form: FormState::empty(&ctx.app), notes })
+        .render_ok()
 }
 
 pub(super) async fn print_paper_notifications(ctx: RequestContext) -> Result<Response> {
@@ -79,17 +80,18 @@ pub(super) async fn print_paper_notifications(ctx: RequestContext) -> Result<Res
 }
 
 /// Marks the ticked notes as delivered.
-pub(super) async fn mark_notifications_delivered(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn mark_notifications_delivered(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    if f.value("note").is_empty() {
-        f.add_error("note", ctx.locale().t("field-choose"));
+    if form.value("note").is_empty() {
+        form.add_error("note", ctx.locale().t("field-choose"));
         let notes = load_paper_notification_views(&ctx).await?;
-        return Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), f, notes }).render_unprocessable();
+        return Page(PaperNotificationListPage { layout: PageLayout::new(&ctx), form, notes }).render_unprocessable();
     }
     let own = ctx.clone();
     let write = move |tx: &mut Tx<'_>| {
-        for one in
-            load_deliverable_notifications(tx, &own)?.iter().filter(|one| f.has_value("note", &one.told.id.to_string()))
+        for one in load_deliverable_notifications(tx, &own)?
+            .iter()
+            .filter(|one| form.has_value("note", &one.told.id.to_string()))
         {
             notification::mark_delivered(tx, one.told.id)?;
         }

@@ -30,7 +30,7 @@ const PLACE_OPTIONS_MAX: u32 = 200;
 #[template(path = "people/organisation/activity.html")]
 struct ActivityFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     action: String,
     back: String,
@@ -67,7 +67,7 @@ fn build_activity_page(
     loaded: &OrganisationWithPlace,
     places: &[Place],
     guests: Vec<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Page<ActivityFormPage> {
     let w = ctx.locale();
     let id = loaded.noun.id;
@@ -79,15 +79,16 @@ fn build_activity_page(
         kinds: ActivityKind::ALL.iter().map(|k| (k.as_str().to_owned(), w.enum_label(*k))).collect(),
         open_to: ActivityAudience::ALL.iter().map(|o| (o.as_str().to_owned(), w.enum_label(*o))).collect(),
         places: places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
 
 pub(super) async fn show_activity_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, places, _) = load_authorised_organisation(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("held", ctx.today.to_string()).with_value("at", loaded.place_code());
-    build_activity_page(&ctx, &loaded, &places, list_possible_guests(&ctx, &loaded.noun).await?, f).render_ok()
+    let form =
+        FormState::empty(&ctx.app).with_value("held", ctx.today.to_string()).with_value("at", loaded.place_code());
+    build_activity_page(&ctx, &loaded, &places, list_possible_guests(&ctx, &loaded.noun).await?, form).render_ok()
 }
 
 /// Finds a public matter by number, following a merge.
@@ -100,10 +101,10 @@ fn find_public_matter(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Option<M
 }
 
 /// Parses the turnout. Returns `None` unless both counts are valid.
-fn parse_turnout(f: &mut FormState, ctx: &RequestContext) -> Option<ActivityTurnout> {
+fn parse_turnout(form: &mut FormState, ctx: &RequestContext) -> Option<ActivityTurnout> {
     let w = ctx.locale();
-    let organisations = f.parse_count("organisations", PARTICIPANTS_MAX, &w);
-    let people = f.parse_count("people", PARTICIPANTS_MAX, &w);
+    let organisations = form.parse_count("organisations", PARTICIPANTS_MAX, &w);
+    let people = form.parse_count("people", PARTICIPANTS_MAX, &w);
     Some(ActivityTurnout { organisations: organisations?, people: people? })
 }
 
@@ -165,7 +166,7 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
 #[template(path = "people/organisation/activity-keep.html")]
 struct ManageActivityPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     g: FormState,
     id: String,
     purpose: String,
@@ -200,7 +201,7 @@ fn build_manage_activity_page(
     ctx: &RequestContext,
     activity: &Activity,
     loaded: &OrganisationWithPlace,
-    f: FormState,
+    form: FormState,
     g: FormState,
 ) -> Page<ManageActivityPage> {
     let w = ctx.locale();
@@ -215,7 +216,7 @@ fn build_manage_activity_page(
         back: format!("/organisations/{}", activity.organisation),
         due: activity.state == ActivityState::Planned && activity.held <= ctx.today,
         struck: activity.state == ActivityState::Struck,
-        f,
+        form,
         g,
         layout: loaded.page_layout(ctx),
     })
@@ -224,27 +225,31 @@ fn build_manage_activity_page(
 /// Shows the forms for recording an activity's turnout and for cancelling it.
 pub(super) async fn show_manage_activity_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (activity, loaded, _) = load_authorised_activity(&ctx, &id).await?;
-    let (f, g) = (FormState::empty(&ctx.app), FormState::empty(&ctx.app));
-    build_manage_activity_page(&ctx, &activity, &loaded, f, g).render_ok()
+    let (form, g) = (FormState::empty(&ctx.app), FormState::empty(&ctx.app));
+    build_manage_activity_page(&ctx, &activity, &loaded, form, g).render_ok()
 }
 
 /// Marks a planned activity as held, with its turnout.
-pub(super) async fn record_turnout(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_turnout(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (activity, loaded, post) = load_authorised_activity(&ctx, &id).await?;
-    if let Some(came) = parse_turnout(&mut f, &ctx) {
+    if let Some(came) = parse_turnout(&mut form, &ctx) {
         let (id, back) = (activity.id, activity.organisation);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let new = uow.get(id)?.mark_held(came, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/organisations/{back}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "people", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "people", &ctx)? {
             return Ok(done);
         }
     }
     let g = FormState::empty(&ctx.app);
-    build_manage_activity_page(&ctx, &activity, &loaded, f, g).render_unprocessable()
+    build_manage_activity_page(&ctx, &activity, &loaded, form, g).render_unprocessable()
 }
 
 pub(super) async fn cancel_activity(ctx: RequestContext, Path(id): Path<String>, mut g: FormState) -> Result<Response> {
@@ -259,6 +264,6 @@ pub(super) async fn cancel_activity(ctx: RequestContext, Path(id): Path<String>,
     if let Some(done) = g.catch_refusal_as_field_error(written, "reason", &ctx)? {
         return Ok(done);
     }
-    let f = FormState::empty(&ctx.app);
-    build_manage_activity_page(&ctx, &activity, &loaded, f, g).render_unprocessable()
+    let form = FormState::empty(&ctx.app);
+    build_manage_activity_page(&ctx, &activity, &loaded, form, g).render_unprocessable()
 }

@@ -268,15 +268,15 @@ fn build_need_assessment_views(
 #[template(path = "people/organisation/judge.html")]
 struct NeedAssessmentFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     kinds: Vec<(String, String)>,
     places: Vec<(String, String)>,
     answers: Vec<(String, String)>,
     back: String,
 }
 
-async fn build_need_assessment_page(ctx: &RequestContext, f: FormState) -> Result<Page<NeedAssessmentFormPage>> {
-    let ground = load_place_choices(ctx, f.value("at")).await?;
+async fn build_need_assessment_page(ctx: &RequestContext, form: FormState) -> Result<Page<NeedAssessmentFormPage>> {
+    let ground = load_place_choices(ctx, form.value("at")).await?;
     let w = ctx.locale();
     let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NeedAssessmentFormPage {
@@ -288,43 +288,43 @@ async fn build_need_assessment_page(ctx: &RequestContext, f: FormState) -> Resul
         places: ground.places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
         answers: ["yes", "no"].map(|word| (word.to_owned(), w.t(&format!("coverage-judge-{word}")))).to_vec(),
         back: format!("/coverage?at={at}"),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
 
 pub(super) async fn show_need_assessment_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let f = FormState::empty(&ctx.app).with_value("at", asked.value("at"));
-    build_need_assessment_page(&ctx, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("at", asked.value("at"));
+    build_need_assessment_page(&ctx, form).await?.render_ok()
 }
 
 /// Records a staff judgement on whether a place should have an association of a given kind.
-pub(super) async fn record_association_need_assessment(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_association_need_assessment(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let w = ctx.locale();
-    let chosen = authorise_chosen_place(&ctx, &mut f).await?;
-    let kind = f.parse_enum::<OrganisationKind>("kind", &w);
-    let should = match f.value("should") {
+    let chosen = authorise_chosen_place(&ctx, &mut form).await?;
+    let kind = form.parse_enum::<OrganisationKind>("kind", &w);
+    let should = match form.value("should") {
         "yes" => Some(true),
         "no" => Some(false),
         _ => {
-            f.add_error("should", w.t("field-choose"));
+            form.add_error("should", w.t("field-choose"));
             None
         }
     };
     if let (Some((place, post)), Some(kind), Some(should)) = (chosen, kind, should) {
-        let reason = f.value("reason").to_owned();
+        let reason = form.value("reason").to_owned();
         let to = format!("/coverage?at={}", place.code);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let made =
                 law::create_association_judgement(uow.new_id(), place.id, kind, should, &reason, uow.today, uow.now)?;
             uow.insert(&made, AuditVerb::Create)?;
             Ok(to.clone())
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "reason", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "reason", &ctx)? {
             return Ok(done);
         }
     }
-    build_need_assessment_page(&ctx, f).await?.render_unprocessable()
+    build_need_assessment_page(&ctx, form).await?.render_unprocessable()
 }

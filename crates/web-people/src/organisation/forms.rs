@@ -53,7 +53,7 @@ pub(crate) async fn load_place_choices(ctx: &RequestContext, typed: &str) -> Res
 #[template(path = "people/organisation/new.html")]
 struct NewOrganisationPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     kinds: Vec<(String, String)>,
     places: Vec<(String, String)>,
     parents: Vec<(String, String)>,
@@ -63,7 +63,7 @@ struct NewOrganisationPage {
 async fn build_new_organisation_page(
     ctx: &RequestContext,
     ground: &PlaceChoices,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewOrganisationPage>> {
     let associations = ctx.read_transaction(|tx| Ok(organisation::list_top_level_associations(tx)?)).await?;
     let w = ctx.locale();
@@ -75,7 +75,7 @@ async fn build_new_organisation_page(
             .chain(associations.iter().map(|o| (o.id.to_string(), o.name.clone())))
             .collect(),
         back: format!("/organisations?at={at}"),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
@@ -89,10 +89,10 @@ pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> R
 /// Loads the place chosen in the form, and the role in which the user may act there.
 pub(crate) async fn authorise_chosen_place(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
 ) -> Result<Option<(Place, Option<StaffRole>)>> {
-    let Some(code) = PlaceCode::parse(f.value("at")) else {
-        f.add_error("at", ctx.locale().t("field-choose"));
+    let Some(code) = PlaceCode::parse(form.value("at")) else {
+        form.add_error("at", ctx.locale().t("field-choose"));
         return Ok(None);
     };
     let today = ctx.today;
@@ -152,7 +152,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[template(path = "people/organisation/keep.html")]
 struct ManageOrganisationPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     g: FormState,
     name: String,
     now: String,
@@ -163,7 +163,7 @@ struct ManageOrganisationPage {
 fn build_manage_page(
     ctx: &RequestContext,
     loaded: &OrganisationWithPlace,
-    f: FormState,
+    form: FormState,
     g: FormState,
 ) -> Page<ManageOrganisationPage> {
     let w = ctx.locale();
@@ -174,7 +174,7 @@ fn build_manage_page(
         now: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &ctx.today)),
         id: one.id.to_string(),
         states: next.map(|s| (s.as_str().to_owned(), w.t(&format!("organisation-to-{}", s.as_str())))).collect(),
-        f,
+        form,
         g,
         layout: loaded.page_layout(ctx),
     })
@@ -195,33 +195,34 @@ fn default_state_change_form(ctx: &RequestContext) -> FormState {
 /// Shows the forms for editing an organisation and for changing its state.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
-    let (f, g) = (default_edit_form(&ctx, &loaded), default_state_change_form(&ctx));
-    build_manage_page(&ctx, &loaded, f, g).render_ok()
+    let (form, g) = (default_edit_form(&ctx, &loaded), default_state_change_form(&ctx));
+    build_manage_page(&ctx, &loaded, form, g).render_ok()
 }
 
 /// Updates the name and contact details.
 pub(super) async fn update_organisation(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
     let id = loaded.noun.id;
     // Older clients do not send the document.
-    let document = f.all_values("document").next().or(loaded.noun.document.as_deref()).unwrap_or_default().to_owned();
-    let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let document =
+        form.all_values("document").next().or(loaded.noun.document.as_deref()).unwrap_or_default().to_owned();
+    let (name, contact) = (form.value("name").to_owned(), form.value("contact").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let old = uow.get(id)?;
         let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
         uow.update(&new, AuditVerb::Change)?;
         Ok(format!("/organisations/{id}"))
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "name", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "name", &ctx)? {
         return Ok(done);
     }
     let g = default_state_change_form(&ctx);
-    build_manage_page(&ctx, &loaded, f, g).render_unprocessable()
+    build_manage_page(&ctx, &loaded, form, g).render_unprocessable()
 }
 
 pub(super) async fn change_organisation_state(
@@ -245,6 +246,6 @@ pub(super) async fn change_organisation_state(
             return Ok(done);
         }
     }
-    let f = default_edit_form(&ctx, &loaded);
-    build_manage_page(&ctx, &loaded, f, g).render_unprocessable()
+    let form = default_edit_form(&ctx, &loaded);
+    build_manage_page(&ctx, &loaded, form, g).render_unprocessable()
 }

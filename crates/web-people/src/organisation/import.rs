@@ -77,7 +77,7 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
     configure_page(&super::load_place_choices(&ctx, "").await?.line).show_form(&ctx, FormState::empty(&ctx.app))
 }
 
-pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (line, w, today) = (super::load_place_choices(&ctx, "").await?.line, ctx.locale(), ctx.today);
     let (scope, mut page) = (line.first().cloned().ok_or(Error::NotFound)?, configure_page(&line));
     let (at, post) = (scope.id, ctx.authorise(&[scope.id], Visibility::Public)?);
@@ -88,16 +88,16 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) 
         .iter()
         .flat_map(|kind| [Lang::Zh, Lang::En].map(|lang| (*kind, ctx.app.locale(lang).enum_label(*kind))))
         .collect();
-    let source = read_table_upload(&ctx, &mut f, ORGANISATION_COLUMNS).await?;
+    let source = read_table_upload(&ctx, &mut form, ORGANISATION_COLUMNS).await?;
     let parsed = parse_upload(&ctx, source, ORGANISATION_COLUMNS, move |table, _| {
         parse_organisations(table, (&places, &scope), &register, &labels, today)
     });
     let mut rows = match parsed.await? {
-        _ if f.has_value("back", "1") => return page.show_form(&ctx, f),
+        _ if form.has_value("back", "1") => return page.show_form(&ctx, form),
         Ok(rows) => rows,
-        Err(faults) => return page.show_errors(&ctx, f, faults),
+        Err(faults) => return page.show_errors(&ctx, form, faults),
     };
-    if !f.has_value("confirm", "1") {
+    if !form.has_value("confirm", "1") {
         let (mut new, old) = ctx.read_transaction(move |tx| partition_new_rows(tx, at, &rows)).await?;
         let confirm = Vec::from_iter(new.first().map(|_| ("confirm".to_owned(), "1".to_owned())));
         let describe = |row: &OrganisationRow| {
@@ -131,19 +131,20 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut f: FormState) 
             (w.t1("work-plan-import-new", "n", new.len()), list(&new)),
             (w.t("setup-import-existing"), old.into_iter().map(|row| (String::new(), row.name)).collect()),
         ];
-        return page.show_report(&ctx, f, Vec::new(), sections, confirm);
+        return page.show_report(&ctx, form, Vec::new(), sections, confirm);
     }
     for row in &mut rows {
-        row.kind = row.kind.or(OrganisationKind::parse(RowQuestion::read_answer(&f, row.number)));
+        row.kind = row.kind.or(OrganisationKind::parse(RowQuestion::read_answer(&form, row.number)));
     }
     // The check of public texts reads what is published, and not the other columns.
     let texts: Vec<_> =
         rows.iter().filter(|row| row.kind.is_some()).flat_map(|row| [row.name.as_str(), &row.contact]).collect();
-    let checked = f.clone().with_replaced_value("rows", texts.join("\n"));
+    let checked = form.clone().with_replaced_value("rows", texts.join("\n"));
     let written = idempotent_write(&ctx, post, &checked, move |uow| {
         let (new, _) = partition_new_rows(uow.tx, at, &rows)?;
         insert_rows(uow, &new).map(|()| to.clone())
     })
     .await;
-    f.catch_refusal_as_field_error(written, "table", &ctx)?.map_or_else(|| page.show_errors(&ctx, f, Vec::new()), Ok)
+    form.catch_refusal_as_field_error(written, "table", &ctx)?
+        .map_or_else(|| page.show_errors(&ctx, form, Vec::new()), Ok)
 }

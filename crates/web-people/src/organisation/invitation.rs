@@ -33,16 +33,16 @@ pub(super) async fn list_possible_guests(ctx: &RequestContext, host: &Organisati
     .await
 }
 
-pub(super) fn parse_activity_details(f: &mut FormState, guests: &[(String, String)], w: &Locale) -> ActivityDetails {
-    let minute = parse_time_of_day(f.value("time"));
-    if minute.is_none() && !f.value("time").trim().is_empty() {
-        f.add_error("time", w.t("talk-time-wrong"));
+pub(super) fn parse_activity_details(form: &mut FormState, guests: &[(String, String)], w: &Locale) -> ActivityDetails {
+    let minute = parse_time_of_day(form.value("time"));
+    if minute.is_none() && !form.value("time").trim().is_empty() {
+        form.add_error("time", w.t("talk-time-wrong"));
     }
-    let invited = parse_ticked_organisations(f, "invited", guests, w);
+    let invited = parse_ticked_organisations(form, "invited", guests, w);
     if invited.len() > INVITED_ORGANISATIONS_MAX {
-        f.add_error("invited", w.t1("activity-invited-too-many", "max", INVITED_ORGANISATIONS_MAX));
+        form.add_error("invited", w.t1("activity-invited-too-many", "max", INVITED_ORGANISATIONS_MAX));
     }
-    let venue = f.parse_optional_single_line_text("venue", VENUE_CHARS_MAX, w).flatten();
+    let venue = form.parse_optional_single_line_text("venue", VENUE_CHARS_MAX, w).flatten();
     ActivityDetails { minute, venue, invited, files: Vec::new() }
 }
 

@@ -164,26 +164,26 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
 #[template(path = "people/organisation/contact.html")]
 struct ContactPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
 }
 
 pub(super) async fn show_contact_form(ctx: RequestContext) -> Result<Response> {
     let (loaded, _) = load_own_organisation(&ctx).await?;
-    let f = FormState::empty(&ctx.app).with_value("contact", loaded.noun.contact.clone().unwrap_or_default());
-    Page(ContactPage { layout: loaded.page_layout(&ctx), f }).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("contact", loaded.noun.contact.clone().unwrap_or_default());
+    Page(ContactPage { layout: loaded.page_layout(&ctx), form }).render_ok()
 }
 
-pub(super) async fn update_contact(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn update_contact(ctx: RequestContext, form: FormState) -> Result<Response> {
     let (loaded, post) = load_own_organisation(&ctx).await?;
-    let (id, contact) = (loaded.noun.id, f.value("contact").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, contact) = (loaded.noun.id, form.value("contact").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let old = uow.get(id)?;
         uow.update(&old.update_name_and_contact(&old.name, &contact)?, AuditVerb::Change)?;
         Ok(format!("{WORK_LIST_PATH}?saved=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "contact", &ctx, async |f| {
-        Ok(Page(ContactPage { layout: loaded.page_layout(&ctx), f }))
+    form.respond_or_redisplay_form(written, "contact", &ctx, async |form| {
+        Ok(Page(ContactPage { layout: loaded.page_layout(&ctx), form }))
     })
     .await
 }

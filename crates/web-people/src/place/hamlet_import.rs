@@ -38,23 +38,23 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
     configure_page(&load_own_place(&ctx).await?).show_form(&ctx, FormState::empty(&ctx.app))
 }
 
-pub(super) async fn import_hamlets(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn import_hamlets(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (seat, places, w) = (load_own_place(&ctx).await?, load_current_places(&ctx).await?, ctx.locale());
     let existing: BTreeSet<_> = places.iter().map(|place| (place.parent, text::plain(&place.name))).collect();
     let (source, scope, mut page) =
-        (read_table_upload(&ctx, &mut f, HAMLET_COLUMNS).await?, seat.own.clone(), configure_page(&seat));
+        (read_table_upload(&ctx, &mut form, HAMLET_COLUMNS).await?, seat.own.clone(), configure_page(&seat));
     let rows = match parse_upload(&ctx, source, HAMLET_COLUMNS, move |table, _| parse_hamlets(table, &places, &scope))
         .await?
     {
-        _ if f.has_value("back", "1") => return page.show_form(&ctx, f),
+        _ if form.has_value("back", "1") => return page.show_form(&ctx, form),
         Ok(rows) => rows,
-        Err(faults) => return page.show_errors(&ctx, f, faults),
+        Err(faults) => return page.show_errors(&ctx, form, faults),
     };
     // The confirmation posts the names back, so that the check of public texts reads them.
     let names = rows.iter().map(|row| row.name.as_str()).collect::<Vec<_>>().join("。");
     let (old, mut new): (Vec<NamedRow>, Vec<NamedRow>) =
         rows.into_iter().partition(|row| existing.contains(&(Some(row.place.id), text::plain(&row.name))));
-    if !f.has_value("names", &names) {
+    if !form.has_value("names", &names) {
         let confirm = if new.is_empty() { Vec::new() } else { vec![("names".to_owned(), names)] };
         for row in new.extract_if(.., |row| row.is_doubtful) {
             page.questions.push(RowQuestion::new(
@@ -67,10 +67,10 @@ pub(super) async fn import_hamlets(ctx: RequestContext, mut f: FormState) -> Res
         let list = |rows: &[NamedRow]| rows.iter().map(|row| (String::new(), row.label.clone())).collect();
         let sections =
             vec![(w.t1("places-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
-        return page.show_report(&ctx, f, Vec::new(), sections, confirm);
+        return page.show_report(&ctx, form, Vec::new(), sections, confirm);
     }
-    new.retain(|row| !row.is_doubtful || RowQuestion::read_answer(&f, row.number) == "add");
-    let written = idempotent_write(&ctx, Some(seat.post), &f, move |uow| {
+    new.retain(|row| !row.is_doubtful || RowQuestion::read_answer(&form, row.number) == "add");
+    let written = idempotent_write(&ctx, Some(seat.post), &form, move |uow| {
         if new.is_empty() {
             return Err(Error::invalid("setup-import-nothing-new", None));
         }
@@ -83,5 +83,6 @@ pub(super) async fn import_hamlets(ctx: RequestContext, mut f: FormState) -> Res
         Ok("/places?done=1".to_owned())
     })
     .await;
-    f.catch_refusal_as_field_error(written, "table", &ctx)?.map_or_else(|| page.show_errors(&ctx, f, Vec::new()), Ok)
+    form.catch_refusal_as_field_error(written, "table", &ctx)?
+        .map_or_else(|| page.show_errors(&ctx, form, Vec::new()), Ok)
 }

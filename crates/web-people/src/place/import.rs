@@ -19,7 +19,7 @@ const PREVIEW_ROWS_MAX: usize = 200;
 #[template(path = "people/place/import.html")]
 struct ImportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     faults: Vec<String>,
     /// Whether the uploaded table was parsed without errors.
     read: bool,
@@ -30,9 +30,9 @@ struct ImportPage {
 }
 
 impl ImportPage {
-    fn blank(ctx: &RequestContext, county: &Place, f: FormState) -> Self {
+    fn blank(ctx: &RequestContext, county: &Place, form: FormState) -> Self {
         let layout = PageLayout::for_place(ctx, std::slice::from_ref(county));
-        Self { layout, f, faults: Vec::new(), read: false, notes: Vec::new(), added: Vec::new(), count: 0 }
+        Self { layout, form, faults: Vec::new(), read: false, notes: Vec::new(), added: Vec::new(), count: 0 }
     }
 }
 
@@ -67,14 +67,15 @@ pub(super) async fn preview_import(ctx: RequestContext, mut fields: FormState) -
     match planned {
         Err(faults) => page.faults = describe_row_errors(&ctx.locale(), &faults, &today),
         Ok((rows, notes)) => {
-            page.f = page.f.with_replaced_value("names", join_place_names(&rows)).with_new_idempotency_key(&ctx.app);
+            page.form =
+                page.form.with_replaced_value("names", join_place_names(&rows)).with_new_idempotency_key(&ctx.app);
             page.notes = describe_row_errors(&ctx.locale(), &notes, &today);
             page.added =
                 rows.iter().take(PREVIEW_ROWS_MAX).map(|row| (row.name.clone(), row.code.to_string())).collect();
             (page.read, page.count) = (true, rows.len());
         }
     }
-    if page.read && page.f.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
+    if page.read && page.form.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
 }
 
 pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> Result<Response> {

@@ -21,7 +21,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[template(path = "people/place/phone.html")]
 struct OfficePhonePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     /// Whether the place is a village, which gets the form. A township or the county gets a list of its child places
     /// instead.
@@ -30,7 +30,7 @@ struct OfficePhonePage {
     done: bool,
 }
 
-fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, f: FormState, done: bool) -> Page<OfficePhonePage> {
+fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, form: FormState, done: bool) -> Page<OfficePhonePage> {
     let none =
         if at.own.kind.level() == PlaceLevel::Township { ctx.locale().t("office-phone-none") } else { String::new() };
     let item = |one: &Place| ListItemLinkView {
@@ -41,7 +41,7 @@ fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, f: FormState, done: 
     let below = at.below.iter().filter(|one| one.is_valid_on(ctx.today)).map(item).collect();
     Page(OfficePhonePage {
         layout: PageLayout::for_place(ctx, &at.line),
-        f,
+        form,
         code: at.own.code.to_string(),
         village: at.own.kind.level() == PlaceLevel::Village,
         below,
@@ -53,25 +53,25 @@ async fn show_phone_form(ctx: RequestContext, asked: FormState) -> Result<Respon
     ctx.authorise_at_any_place()?;
     let at =
         load_authorised_parent(&ctx, &requested_or_own_place_code(&ctx, Action::ArrangePlaces, &asked).await?).await?;
-    let f = FormState::empty(&ctx.app).with_value("office", at.own.phone.clone().unwrap_or_default());
-    build_phone_page(&ctx, &at, f, asked.has_value("done", "1")).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("office", at.own.phone.clone().unwrap_or_default());
+    build_phone_page(&ctx, &at, form, asked.has_value("done", "1")).render_ok()
 }
 
-async fn update_office_phone(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn update_office_phone(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let at = load_authorised_parent(&ctx, f.value("at")).await?;
+    let at = load_authorised_parent(&ctx, form.value("at")).await?;
     if at.own.kind.level() != PlaceLevel::Village {
         return Err(Error::NotFound);
     }
-    let (id, typed) = (at.own.id, f.value("office").to_owned());
-    let written = idempotent_write(&ctx, Some(at.post), &f, move |uow| {
+    let (id, typed) = (at.own.id, form.value("office").to_owned());
+    let written = idempotent_write(&ctx, Some(at.post), &form, move |uow| {
         let after = uow.get(id)?.with_phone(&typed).refuse()?;
         uow.update(&after, AuditVerb::Change)?;
         Ok(format!("/places/phone?at={}&done=1", after.code))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "office", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "office", &ctx)? {
         Some(done) => Ok(done),
-        None => build_phone_page(&ctx, &at, f, false).render_unprocessable(),
+        None => build_phone_page(&ctx, &at, form, false).render_unprocessable(),
     }
 }

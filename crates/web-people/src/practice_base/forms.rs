@@ -43,18 +43,18 @@ async fn load_organisation_options(ctx: &RequestContext, path: &[PlaceId]) -> Re
     .await
 }
 
-async fn parse_base_form(ctx: &RequestContext, f: &mut FormState) -> Result<Option<PracticeBaseForm>> {
+async fn parse_base_form(ctx: &RequestContext, form: &mut FormState) -> Result<Option<PracticeBaseForm>> {
     let w = ctx.locale();
-    let theme = f.parse_enum::<PracticeBaseTheme>("theme", &w);
-    let partners: Option<Vec<OrganisationId>> = f.all_values("partners").map(OrganisationId::parse).collect();
-    let links: Option<Vec<EvidenceLink>> = evidence_link::parse_links_field(ctx, f, "links").await?;
+    let theme = form.parse_enum::<PracticeBaseTheme>("theme", &w);
+    let partners: Option<Vec<OrganisationId>> = form.all_values("partners").map(OrganisationId::parse).collect();
+    let links: Option<Vec<EvidenceLink>> = evidence_link::parse_links_field(ctx, form, "links").await?;
     let (Some(theme), Some(partners), Some(links)) = (theme, partners, links) else { return Ok(None) };
     Ok(Some(PracticeBaseForm {
-        name: f.value("name").to_owned(),
+        name: form.value("name").to_owned(),
         theme,
         partners,
-        services: f.value("services").to_owned(),
-        results: f.value("results").to_owned(),
+        services: form.value("services").to_owned(),
+        results: form.value("results").to_owned(),
         links,
     }))
 }
@@ -63,7 +63,7 @@ async fn parse_base_form(ctx: &RequestContext, f: &mut FormState) -> Result<Opti
 #[template(path = "people/practice_base/new.html")]
 struct NewBasePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
     themes: Vec<(String, String)>,
     organisations: Vec<(String, String)>,
@@ -73,7 +73,7 @@ struct NewBasePage {
 async fn build_new_practice_base_page(
     ctx: &RequestContext,
     ground: &PlaceChoices,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewBasePage>> {
     let w = ctx.locale();
     let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
@@ -83,7 +83,7 @@ async fn build_new_practice_base_page(
         themes: PracticeBaseTheme::ALL.iter().map(|t| (t.as_str().to_owned(), w.enum_label(*t))).collect(),
         organisations: load_organisation_options(ctx, &path).await?,
         back: format!("/bases?at={at}"),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &ground.line),
     }))
 }
@@ -125,7 +125,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[template(path = "people/practice_base/keep.html")]
 struct ManageBasePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     g: FormState,
     id: String,
     name: String,
@@ -139,7 +139,7 @@ struct ManageBasePage {
 async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &PracticeBaseWithPlace,
-    f: FormState,
+    form: FormState,
     g: FormState,
 ) -> Result<Page<ManageBasePage>> {
     let w = ctx.locale();
@@ -159,7 +159,7 @@ async fn build_manage_page(
         themes: PracticeBaseTheme::ALL.iter().map(|t| (t.as_str().to_owned(), w.enum_label(*t))).collect(),
         organisations: load_organisation_options(ctx, &loaded.place_path()).await?,
         ended: one.state == PracticeBaseState::Ended,
-        f,
+        form,
         g,
         layout: loaded.page_layout(ctx),
     }))
@@ -169,16 +169,16 @@ async fn default_edit_form(ctx: &RequestContext, loaded: &PracticeBaseWithPlace)
     let one = loaded.noun.clone();
     let (w, today, links) = (ctx.locale(), ctx.today, one.links.clone());
     let links = ctx.read_transaction(move |tx| Ok(evidence_link::load_link_views(tx, &links, &w, today)?)).await?;
-    let mut f = FormState::empty(&ctx.app)
+    let mut form = FormState::empty(&ctx.app)
         .with_value("name", one.name.as_str())
         .with_value("theme", one.theme.as_str())
         .with_value("services", one.services.as_str())
         .with_value("results", one.results.unwrap_or_default())
         .with_value("links", evidence_link::format_links_field(&links));
     for partner in &one.partners {
-        f = f.with_value("partners", partner.to_string());
+        form = form.with_value("partners", partner.to_string());
     }
-    Ok(f)
+    Ok(form)
 }
 
 fn default_state_change_form(ctx: &RequestContext) -> FormState {
@@ -188,8 +188,8 @@ fn default_state_change_form(ctx: &RequestContext) -> FormState {
 /// Shows the forms for editing a practice base and for changing its state.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_base_for_keeper(&ctx, &id).await?;
-    let (f, g) = (default_edit_form(&ctx, &loaded).await?, default_state_change_form(&ctx));
-    build_manage_page(&ctx, &loaded, f, g).await?.render_ok()
+    let (form, g) = (default_edit_form(&ctx, &loaded).await?, default_state_change_form(&ctx));
+    build_manage_page(&ctx, &loaded, form, g).await?.render_ok()
 }
 
 pub(super) async fn update_base(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
@@ -232,8 +232,8 @@ pub(super) async fn change_practice_base_state(
             return Ok(done);
         }
     }
-    let f = default_edit_form(&ctx, &loaded).await?;
-    build_manage_page(&ctx, &loaded, f, g).await?.render_unprocessable()
+    let form = default_edit_form(&ctx, &loaded).await?;
+    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
 }
 
 /// Admits the host beside the staff of the place.

@@ -42,7 +42,7 @@ async fn load_authorised_responsibility(ctx: &RequestContext, id: &str) -> Resul
 struct ResponsibilityPage {
     layout: PageLayout,
     /// The state of the form that hands the responsibility over to another body.
-    f: FormState,
+    form: FormState,
     /// The form that ends the responsibility.
     g: FormState,
     back: String,
@@ -55,7 +55,7 @@ fn build_responsibility_page(ctx: &RequestContext, loaded: &ResponsibilityData) 
     let ResponsibilityData { own, about, candidates, .. } = loaded;
     ResponsibilityPage {
         layout: PageLayout::for_place(ctx, &about.line),
-        f: FormState::empty(&ctx.app).with_value("day", own.line.from.max(ctx.today).to_string()),
+        form: FormState::empty(&ctx.app).with_value("day", own.line.from.max(ctx.today).to_string()),
         g: FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()),
         back: about.url(),
         title: about.title.clone(),
@@ -75,13 +75,13 @@ pub(super) async fn show_responsibility(ctx: RequestContext, Path(id): Path<Stri
 pub(super) async fn hand_over_responsibility(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_responsibility(&ctx, &id).await?;
-    let office = parse_office_field(&mut f, &loaded.candidates, &ctx.locale()).map(|one| one.id);
-    if let (Some(day), true) = (f.parse_day("day", &ctx.locale()), f.is_valid()) {
+    let office = parse_office_field(&mut form, &loaded.candidates, &ctx.locale()).map(|one| one.id);
+    if let (Some(day), true) = (form.parse_day("day", &ctx.locale()), form.is_valid()) {
         let (id, here) = (loaded.own.line.id, loaded.about.url());
-        let written = idempotent_write(&ctx, loaded.post, &f, move |uow| {
+        let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
             let (line, body) = (uow.get(id)?, office.map(|id| uow.get(id)).transpose()?);
             let matrix = responsibility::list_by_subject(uow.tx, line.subject.id)?;
             let (ended, next) = line.hand_over(uow.new_id(), body.as_ref(), day, &matrix, uow.today).refuse()?;
@@ -90,11 +90,11 @@ pub(super) async fn hand_over_responsibility(
             Ok(format!("{here}?saved=1"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "office", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "office", &ctx)? {
             return Ok(done);
         }
     }
-    Page(ResponsibilityPage { f, ..build_responsibility_page(&ctx, &loaded) }).render_unprocessable()
+    Page(ResponsibilityPage { form, ..build_responsibility_page(&ctx, &loaded) }).render_unprocessable()
 }
 
 pub(super) async fn end_responsibility(

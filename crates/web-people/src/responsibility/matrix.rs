@@ -45,7 +45,7 @@ async fn load_authorised_matrix(
 #[template(path = "people/responsibility/matrix.html")]
 struct MatrixPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     saved: bool,
     here: String,
     back: String,
@@ -64,7 +64,7 @@ struct MatrixPage {
 fn build_matrix_page(
     ctx: &RequestContext,
     loaded: &ResponsibilityMatrixData,
-    f: FormState,
+    form: FormState,
     saved: bool,
 ) -> Page<MatrixPage> {
     let (w, about) = (ctx.locale(), &loaded.about);
@@ -81,7 +81,7 @@ fn build_matrix_page(
         edits: loaded.candidates.is_some(),
         choices: ResponsibilityRole::ALL.iter().map(|role| (role.as_str().to_owned(), w.enum_label(*role))).collect(),
         offices: build_office_options(loaded.candidates.as_deref().unwrap_or_default(), &about.line, &w),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     })
 }
@@ -92,24 +92,24 @@ pub(super) async fn show_matrix(
     asked: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_matrix(&ctx, address).await?;
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
-    build_matrix_page(&ctx, &loaded, f, asked.has_value("saved", "1")).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    build_matrix_page(&ctx, &loaded, form, asked.has_value("saved", "1")).render_ok()
 }
 
 pub(super) async fn create_responsibility(
     ctx: RequestContext,
     Path(address): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_matrix(&ctx, address).await?;
     let w = ctx.locale();
-    let role = f.parse_enum::<ResponsibilityRole>("role", &w);
-    let office = parse_office_field(&mut f, loaded.candidates.as_deref().unwrap_or_default(), &w).map(|one| one.id);
-    let (Some(role), Some(day), true) = (role, f.parse_day("day", &w), f.is_valid()) else {
-        return build_matrix_page(&ctx, &loaded, f, false).render_unprocessable();
+    let role = form.parse_enum::<ResponsibilityRole>("role", &w);
+    let office = parse_office_field(&mut form, loaded.candidates.as_deref().unwrap_or_default(), &w).map(|one| one.id);
+    let (Some(role), Some(day), true) = (role, form.parse_day("day", &w), form.is_valid()) else {
+        return build_matrix_page(&ctx, &loaded, form, false).render_unprocessable();
     };
     let (subject, here) = (loaded.about.subject, loaded.about.url());
-    let written = idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
         let (body, matrix) =
             (office.map(|id| uow.get(id)).transpose()?, responsibility::list_by_subject(uow.tx, subject.id)?);
         let line = law::assign_role(uow.new_id(), subject, (role, body.as_ref()), day, &matrix, uow.today).refuse()?;
@@ -117,5 +117,8 @@ pub(super) async fn create_responsibility(
         Ok(format!("{here}?saved=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "office", &ctx, async |f| Ok(build_matrix_page(&ctx, &loaded, f, false))).await
+    form.respond_or_redisplay_form(written, "office", &ctx, async |form| {
+        Ok(build_matrix_page(&ctx, &loaded, form, false))
+    })
+    .await
 }

@@ -27,11 +27,11 @@ pub(super) enum ApprovedStep {
 /// the field.
 pub(super) async fn require_phone_approval(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     (who, name): (ResidentId, String),
     step: ApprovedStep,
 ) -> Result<()> {
-    let (own, typed) = (ctx.clone(), civic::text::to_half_width(f.value("approval").trim()));
+    let (own, typed) = (ctx.clone(), civic::text::to_half_width(form.value("approval").trim()));
     let refusal = ctx.write_transaction(None, UnauditedWriteReason::Limit, move |uow| {
         let phones: Vec<String> =
             account::list_by_resident(uow.tx, who, uow.today)?.into_iter().filter_map(|one| one.phone).collect();
@@ -74,7 +74,7 @@ pub(super) async fn require_phone_approval(
         Ok::<_, Error>(Some("roll-approval-sent"))
     });
     if let Some(key) = refusal.await? {
-        f.add_error("approval", ctx.locale().t(key));
+        form.add_error("approval", ctx.locale().t(key));
     }
     Ok(())
 }

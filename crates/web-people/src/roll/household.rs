@@ -101,7 +101,7 @@ struct MemberView {
 #[template(path = "people/roll/household.html")]
 struct HouseholdPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     code: String,
     label: String,
@@ -112,7 +112,7 @@ struct HouseholdPage {
     people: Vec<MemberView>,
 }
 
-fn build_household_page(ctx: &RequestContext, home: &HouseholdData, f: FormState) -> HouseholdPage {
+fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormState) -> HouseholdPage {
     let w = ctx.locale();
     let village = find_village(&home.line);
     let people = home
@@ -135,7 +135,7 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, f: FormState
         .collect();
     HouseholdPage {
         layout: PageLayout::for_place(ctx, &home.line),
-        f,
+        form,
         id: home.household.id.to_string(),
         code: village.map(|p| p.code.to_string()).unwrap_or_default(),
         label: home.household.label.clone(),
@@ -155,8 +155,8 @@ fn default_form_state(ctx: &RequestContext) -> FormState {
 
 pub(super) async fn show_household(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (home, _) = load_authorised_household(&ctx, &id).await?;
-    let f = default_form_state(&ctx).with_value("label", home.household.label.clone());
-    Page(build_household_page(&ctx, &home, f)).render_ok()
+    let form = default_form_state(&ctx).with_value("label", home.household.label.clone());
+    Page(build_household_page(&ctx, &home, form)).render_ok()
 }
 
 /// Runs the write `f`, and renders the household page again with the errors if it is refused.

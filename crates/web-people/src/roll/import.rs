@@ -33,7 +33,7 @@ const PREVIEW_ROWS_MAX: usize = 200;
 #[template(path = "people/roll/import.html")]
 struct ImportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     name: String,
     faults: Vec<String>,
@@ -43,7 +43,7 @@ struct ImportPage {
 #[template(path = "people/roll/preview.html")]
 struct PreviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     name: String,
     empty: bool,
@@ -57,10 +57,15 @@ struct PreviewPage {
     left_out: Vec<String>,
 }
 
-fn build_import_page(ctx: &RequestContext, village: &VillageContext, f: FormState, faults: &[RowError]) -> ImportPage {
+fn build_import_page(
+    ctx: &RequestContext,
+    village: &VillageContext,
+    form: FormState,
+    faults: &[RowError],
+) -> ImportPage {
     ImportPage {
         layout: village.page_layout(ctx),
-        f,
+        form,
         code: village.own.code.to_string(),
         name: village.own.name.clone(),
         faults: describe_row_errors(&ctx.locale(), faults, &ctx.today),
@@ -69,8 +74,8 @@ fn build_import_page(ctx: &RequestContext, village: &VillageContext, f: FormStat
 
 pub(super) async fn show_import_form(ctx: RequestContext, fields: FormState) -> Result<Response> {
     let (village, _) = load_authorised_village(&ctx, fields.value("village")).await?;
-    let f = FormState::empty(&ctx.app).with_value("extent", ImportScope::Additions.as_str());
-    Page(build_import_page(&ctx, &village, f, &[])).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("extent", ImportScope::Additions.as_str());
+    Page(build_import_page(&ctx, &village, form, &[])).render_ok()
 }
 
 /// Parses the optional first day in the household register, which must not be in the future.
@@ -91,15 +96,15 @@ fn parse_registered_since_day(ctx: &RequestContext, fields: &mut FormState) -> O
 async fn read_register_upload(
     ctx: &RequestContext,
     village: &VillageContext,
-    f: &mut FormState,
+    form: &mut FormState,
 ) -> Result<Option<String>> {
-    let (id, today, only_adds) = (village.own.id, ctx.today, f.has_value("extent", ImportScope::Additions.as_str()));
+    let (id, today, only_adds) = (village.own.id, ctx.today, form.has_value("extent", ImportScope::Additions.as_str()));
     let held = ctx.read_transaction(move |tx| Ok(rows::load_snapshot(tx, id, today)?)).await?;
-    let text = read_reviewed_table_upload(ctx, f, RESIDENT_REGISTER_COLUMNS, id.uuid(), move |table, review| {
+    let text = read_reviewed_table_upload(ctx, form, RESIDENT_REGISTER_COLUMNS, id.uuid(), move |table, review| {
         review_register(table, review, &held.as_current_register(), only_adds, today)
     })
     .await?;
-    let answers = f.table_step.questions.iter().map(|one| f.value(&one.field));
+    let answers = form.table_step.questions.iter().map(|one| form.value(&one.field));
     let names: Vec<String> =
         answers.filter_map(|answer| answer.strip_prefix(ADD_HAMLET_PREFIX)).map(str::to_owned).collect();
     if text.is_none() || names.is_empty() {
@@ -121,18 +126,18 @@ async fn read_register_upload(
         }
         Ok(())
     });
-    Ok(f.catch_refusal_as_field_error(written.await, "table", ctx)?.and(text))
+    Ok(form.catch_refusal_as_field_error(written.await, "table", ctx)?.and(text))
 }
 
 /// Renders the preview, or the form again with the table's errors.
 async fn render_preview(
     ctx: &RequestContext,
     village: &VillageContext,
-    f: FormState,
+    form: FormState,
     extent: ImportScope,
     since: Option<Day>,
 ) -> Result<Response> {
-    let (id, today, source) = (village.own.id, ctx.today, f.value("table").to_owned());
+    let (id, today, source) = (village.own.id, ctx.today, form.value("table").to_owned());
     let held: ResidentRegisterSnapshot =
         ctx.read_transaction(move |tx| Ok(rows::load_snapshot(tx, id, today)?)).await?;
     let (plan, held) = run_blocking(move || {
@@ -142,9 +147,9 @@ async fn render_preview(
     })
     .await?;
     match plan {
-        Err(faults) => Page(build_import_page(ctx, village, f, &faults)).render_unprocessable(),
-        Ok(plan) if f.is_valid() => Page(build_preview_page(ctx, village, &held, f, &plan)).render_ok(),
-        Ok(plan) => Page(build_preview_page(ctx, village, &held, f, &plan)).render_unprocessable(),
+        Err(faults) => Page(build_import_page(ctx, village, form, &faults)).render_unprocessable(),
+        Ok(plan) if form.is_valid() => Page(build_preview_page(ctx, village, &held, form, &plan)).render_ok(),
+        Ok(plan) => Page(build_preview_page(ctx, village, &held, form, &plan)).render_unprocessable(),
     }
 }
 
@@ -164,7 +169,7 @@ fn build_preview_page(
     ctx: &RequestContext,
     village: &VillageContext,
     held: &ResidentRegisterSnapshot,
-    f: FormState,
+    form: FormState,
     plan: &ResidentRegisterImportPlan,
 ) -> PreviewPage {
     use civic::people::roll_import::HouseholdRef;
@@ -202,10 +207,10 @@ fn build_preview_page(
         ("import-unchanged", plan.unchanged),
         ("import-children", plan.children),
     ];
-    let f = f.with_replaced_value("digest", encode_hex(&plan.digest())).with_new_idempotency_key(&ctx.app);
+    let form = form.with_replaced_value("digest", encode_hex(&plan.digest())).with_new_idempotency_key(&ctx.app);
     PreviewPage {
         layout: village.page_layout(ctx),
-        f,
+        form,
         code: village.own.code.to_string(),
         name: village.own.name.clone(),
         empty: plan.is_empty(),

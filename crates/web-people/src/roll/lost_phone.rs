@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "people/roll/lost-phone.html")]
 struct LostPhonePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
 }
 
@@ -24,17 +24,18 @@ pub(super) async fn show_lost_phone_form(ctx: RequestContext, asked: FormState) 
     ctx.authorise_at_any_place()?;
     Page(LostPhonePage {
         layout: PageLayout::new(&ctx),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         done: asked.has_value("done", "1"),
     })
     .render_ok()
 }
 
 /// The officer types name and number as the resident gives them, so the page shows nothing from the roll.
-pub(super) async fn detach_lost_phone(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn detach_lost_phone(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let (w, today) = (ctx.locale(), ctx.today);
-    let (name, phone) = (f.value("name").to_owned(), civic::text::parse_phone(f.value("phone")).unwrap_or_default());
+    let (name, phone) =
+        (form.value("name").to_owned(), civic::text::parse_phone(form.value("phone")).unwrap_or_default());
     let read = ctx.read_transaction(move |tx| {
         let Some(one) = account::find_by_phone(tx, &phone)?.filter(|one| one.kind == AccountKind::Phone) else {
             return Ok(None);
@@ -47,16 +48,16 @@ pub(super) async fn detach_lost_phone(ctx: RequestContext, mut f: FormState) -> 
     });
     let found = read.await?.and_then(|(id, who, home)| Some((id, who, ctx.authorise(&home, Visibility::Draft).ok()?)));
     if found.is_none() {
-        f.add_error("phone", w.t("lost-phone-unknown"));
+        form.add_error("phone", w.t("lost-phone-unknown"));
     }
-    if !f.has_value("seen", "1") {
-        f.add_error("seen", w.t("lost-phone-unseen"));
+    if !form.has_value("seen", "1") {
+        form.add_error("seen", w.t("lost-phone-unseen"));
     }
-    let Some((id, who, post)) = found.filter(|_| f.is_valid()) else {
-        return Page(LostPhonePage { layout: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
+    let Some((id, who, post)) = found.filter(|_| form.is_valid()) else {
+        return Page(LostPhonePage { layout: PageLayout::new(&ctx), form, done: false }).render_unprocessable();
     };
     let own = ctx.clone();
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         notify_resident(uow.tx, &own, who, ActionOnBehalfKind::PhoneLost)?;
         let links = account::list_links_by_account(uow.tx, id)?;
         let link =

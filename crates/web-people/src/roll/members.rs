@@ -83,7 +83,7 @@ struct MemberView {
 #[template(path = "people/roll/members.html")]
 struct MembersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     here: String,
     kind: String,
@@ -199,7 +199,7 @@ async fn build_members_page(
     ctx: &RequestContext,
     village: &VillageContext,
     kind: MembershipKind,
-    f: FormState,
+    form: FormState,
     done: bool,
 ) -> Result<Page<MembersPage>> {
     let w = ctx.locale();
@@ -279,7 +279,7 @@ async fn build_members_page(
             MembershipKind::Owner => "members-people-hint-owner",
             _ => "members-people-hint",
         }),
-        f,
+        form,
         layout: village.page_layout(ctx),
         done,
     }))

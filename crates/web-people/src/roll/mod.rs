@@ -112,7 +112,7 @@ struct HouseholdView {
 #[template(path = "people/roll/list.html")]
 struct HouseholdListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     counts: (i64, i64),
     keeps: bool,
@@ -171,8 +171,8 @@ async fn list_households(ctx: RequestContext, fields: FormState) -> Result<Respo
     if let Some(file) = ExportFormat::from_query(&fields) {
         return export_resident_register(&ctx, &village, file).await;
     }
-    let f = FormState::empty(&ctx.app).with_value("label", "");
-    build_household_list_page(&ctx, &village, f, &fields).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("label", "");
+    build_household_list_page(&ctx, &village, form, &fields).await?.render_ok()
 }
 
 /// Exports the whole household register with the import's columns, so that importing it again changes nothing.
@@ -201,7 +201,7 @@ async fn export_resident_register(
 async fn build_household_list_page(
     ctx: &RequestContext,
     village: &VillageContext,
-    f: FormState,
+    form: FormState,
     asked: &FormState,
 ) -> Result<Page<HouseholdListPage>> {
     let keeps = ctx.is_allowed(Action::KeepRoll, &village.place_path());
@@ -248,10 +248,10 @@ async fn build_household_list_page(
             people: line.people.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>().join(" "),
         })
         .collect();
-    let f = f.with_value("q", text).with_value("hamlet", hamlet.map(|h| h.to_string()).unwrap_or_default());
+    let form = form.with_value("q", text).with_value("hamlet", hamlet.map(|h| h.to_string()).unwrap_or_default());
     Ok(Page(HouseholdListPage {
         layout: village.page_layout(ctx).with_compact_table_style(),
-        f,
+        form,
         code: village.own.code.to_string(),
         counts,
         keeps,

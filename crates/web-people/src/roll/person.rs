@@ -98,7 +98,7 @@ struct MembershipView {
 #[template(path = "people/roll/person.html")]
 struct PersonPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     name: String,
     age: String,
@@ -115,7 +115,7 @@ struct PersonPage {
     done: Option<String>,
 }
 
-fn build_person_page(ctx: &RequestContext, person: &PersonData, f: FormState, done: Option<String>) -> PersonPage {
+fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState, done: Option<String>) -> PersonPage {
     let w = ctx.locale();
     let memberships = person
         .memberships
@@ -151,7 +151,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, f: FormState, do
     });
     PersonPage {
         layout: PageLayout::for_place(ctx, &person.line),
-        f,
+        form,
         id: person.resident.id.to_string(),
         name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },
         age: format_adult_status(&w, &person.resident, ctx.today),
@@ -169,7 +169,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, f: FormState, do
 
 fn default_form_state(ctx: &RequestContext, person: &PersonData) -> FormState {
     let long = Some(person.resident.adult_from) == placeholder_adulthood_date();
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("name", person.resident.name.clone())
         .with_value("adult", if long { "yes" } else { "from" })
         .with_value(
@@ -178,7 +178,7 @@ fn default_form_state(ctx: &RequestContext, person: &PersonData) -> FormState {
         )
         .with_value("until", ctx.today.to_string())
         .with_value("day", ctx.today.to_string());
-    if long { f } else { f.with_value("adult_from", person.resident.adult_from.to_string()) }
+    if long { form } else { form.with_value("adult_from", person.resident.adult_from.to_string()) }
 }
 
 pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
@@ -186,8 +186,8 @@ pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fie
     let known = ["correct", "leave", "move", "phone", "card"];
     let done =
         known.into_iter().find(|d| *d == fields.value("done")).map(|d| ctx.locale().t(&format!("roll-done-{d}")));
-    let f = default_form_state(&ctx, &person);
-    Page(build_person_page(&ctx, &person, f, done)).render_ok()
+    let form = default_form_state(&ctx, &person);
+    Page(build_person_page(&ctx, &person, form, done)).render_ok()
 }
 
 /// Runs the write `f`, and renders the person's page again with the errors if it is refused.
@@ -213,14 +213,14 @@ where
 pub(super) fn render_person_page_with_errors(
     ctx: &RequestContext,
     person: &PersonData,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     for (name, value) in default_form_state(ctx, person).pairs() {
-        if f.value(name).is_empty() {
-            f.push_value(name, value);
+        if form.value(name).is_empty() {
+            form.push_value(name, value);
         }
     }
-    Page(build_person_page(ctx, person, f, None)).render_unprocessable()
+    Page(build_person_page(ctx, person, form, None)).render_unprocessable()
 }
 
 fn success_url(id: ResidentId, done: &str) -> String {

@@ -43,7 +43,7 @@ struct NameChangeRequestView {
 #[template(path = "people/roll/waiting.html")]
 struct PendingRequestsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     accounts: Vec<RegistrationView>,
     names: Vec<NameChangeRequestView>,
@@ -53,7 +53,7 @@ struct PendingRequestsPage {
 async fn build_pending_page(
     ctx: &RequestContext,
     village: &VillageContext,
-    f: FormState,
+    form: FormState,
     asked: &FormState,
 ) -> Result<PendingRequestsPage> {
     let (id, today) = (village.own.id, ctx.today);
@@ -117,7 +117,7 @@ async fn build_pending_page(
     let done = known.into_iter().find(|d| *d == asked.value("done")).map(|d| w.t(&format!("waiting-done-{d}")));
     Ok(PendingRequestsPage {
         layout: village.page_layout(ctx),
-        f,
+        form,
         code: village.own.code.to_string(),
         accounts,
         names,
@@ -127,8 +127,8 @@ async fn build_pending_page(
 
 pub(super) async fn list_pending_requests(ctx: RequestContext, fields: FormState) -> Result<Response> {
     let (village, _) = load_authorised_village(&ctx, fields.value("village")).await?;
-    let f = FormState::empty(&ctx.app);
-    Page(build_pending_page(&ctx, &village, f, &fields).await?).render_ok()
+    let form = FormState::empty(&ctx.app);
+    Page(build_pending_page(&ctx, &village, form, &fields).await?).render_ok()
 }
 
 /// Links a registrant to a resident, or rejects them as unknown. Either way, an SMS notifies the registrant.

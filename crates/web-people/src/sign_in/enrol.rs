@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
 #[template(path = "people/sign_in/app.html")]
 struct EnrolAuthenticatorAppPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     qr: String,
     address: String,
     /// The TOTP key, in groups of four characters.
@@ -41,14 +41,14 @@ fn build_authenticator_app_page(
     ctx: &RequestContext,
     account: &Account,
     key: &totp::TotpKey,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<EnrolAuthenticatorAppPage>> {
     let address = key.otpauth_uri(&ctx.county.name, account.login.as_deref().unwrap_or_default());
     let qr = paper::qr::render_svg(&address, &ctx.locale().t("factor-app-qr"))
         .map_err(|error| Error::Internal(error.to_string()))?;
     let groups: Vec<String> =
         key.to_base32().as_bytes().chunks(4).map(|group| String::from_utf8_lossy(group).into_owned()).collect();
-    Ok(Page(EnrolAuthenticatorAppPage { layout: PageLayout::new(ctx), f, qr, address, key: groups.join(" ") }))
+    Ok(Page(EnrolAuthenticatorAppPage { layout: PageLayout::new(ctx), form, qr, address, key: groups.join(" ") }))
 }
 
 pub(super) async fn show_authenticator_app_form(ctx: RequestContext) -> Result<Response> {

@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "people/sign_in/factor_rule.html")]
 struct SecondFactorPolicyPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
     state: String,
     choices: Vec<(String, String)>,
@@ -33,7 +33,10 @@ pub async fn needs_second_factor_policy(ctx: &RequestContext) -> Result<bool> {
     Ok(officer && ctx.read_transaction(|tx| Ok(factor_rule::find_second_factor_policy(tx)?)).await?.is_none())
 }
 
-async fn build_second_factor_policy_page(ctx: &RequestContext, f: FormState) -> Result<Page<SecondFactorPolicyPage>> {
+async fn build_second_factor_policy_page(
+    ctx: &RequestContext,
+    form: FormState,
+) -> Result<Page<SecondFactorPolicyPage>> {
     let id = ctx.account()?;
     let (rule, held) = ctx
         .read_transaction(move |tx| Ok((factor_rule::find_second_factor_policy(tx)?, credential::list_active(tx, id)?)))
@@ -44,7 +47,7 @@ async fn build_second_factor_policy_page(ctx: &RequestContext, f: FormState) -> 
     let required = rule.as_ref().map_or(SecondFactorRequirement::Nobody, |rule| rule.required);
     Ok(Page(SecondFactorPolicyPage {
         layout: PageLayout::new(ctx),
-        done: f.has_value("done", "1"),
+        done: form.has_value("done", "1"),
         state: match &rule {
             Some(rule) => {
                 w.t2("factor-rule-state", "who", w.enum_label(required), "day", w.format_full_day(&rule.since))
@@ -63,7 +66,7 @@ async fn build_second_factor_policy_page(ctx: &RequestContext, f: FormState) -> 
             Some(known) => w.t1("factor-rule-provider-counts", "name", provider::provider_display_name(known, &w)),
         },
         // Append the stored value as a default. A submitted value comes first and so takes precedence.
-        f: f.with_value("required", required.as_str()),
+        form: form.with_value("required", required.as_str()),
     }))
 }
 
@@ -71,7 +74,7 @@ async fn build_second_factor_policy_page(ctx: &RequestContext, f: FormState) -> 
 /// because an organisation's account appears in no staff list.
 pub(super) async fn show_second_factor_policy(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let mut f =
+    let mut form =
         FormState::empty(&ctx.app).with_value("done", asked.value("done")).with_value("login", asked.value("login"));
     if !asked.value("login").is_empty() {
         let login = parse_staff_user_name(asked.value("login")).unwrap_or_default();
@@ -84,10 +87,10 @@ pub(super) async fn show_second_factor_policy(ctx: RequestContext, asked: FormSt
                 };
                 return Ok(redirect_see_other(&to));
             }
-            _ => f.add_error("login", ctx.locale().t("factor-rule-unknown")),
+            _ => form.add_error("login", ctx.locale().t("factor-rule-unknown")),
         }
     }
-    build_second_factor_policy_page(&ctx, f).await?.render_ok()
+    build_second_factor_policy_page(&ctx, form).await?.render_ok()
 }
 
 pub(super) async fn update_second_factor_policy(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
@@ -119,5 +122,7 @@ pub(super) async fn update_second_factor_policy(ctx: RequestContext, mut fields:
         .await
     };
     let written = written.await;
-    fields.respond_or_redisplay_form(written, "required", &ctx, |f| build_second_factor_policy_page(&ctx, f)).await
+    fields
+        .respond_or_redisplay_form(written, "required", &ctx, |form| build_second_factor_policy_page(&ctx, form))
+        .await
 }

@@ -39,7 +39,7 @@ struct IdentityProviderView {
 #[template(path = "people/sign_in/factors.html")]
 pub(super) struct FactorsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     notes: Vec<String>,
     back: String,
     confirmed: bool,
@@ -58,7 +58,7 @@ pub(super) struct FactorsPage {
 pub(super) async fn build_factors_page(
     ctx: &RequestContext,
     account: &Account,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<FactorsPage>> {
     let id = account.id;
     let (keys, reset) = ctx
@@ -67,7 +67,7 @@ pub(super) async fn build_factors_page(
     let w = ctx.locale();
     let done = SUCCESS_MESSAGE_PARAM_VALUES
         .into_iter()
-        .find(|word| f.has_value("done", word))
+        .find(|word| form.has_value("done", word))
         .map(|word| w.t(&format!("factor-done-{word}")));
     let owed = ctx.signed.as_ref().filter(|signed| signed.owes_factor).map(|_| w.t("factor-owed"));
     let reset = reset.filter(|day| ctx.today <= day.plus_days(FACTOR_RESET_NOTICE_DAYS));
@@ -80,7 +80,7 @@ pub(super) async fn build_factors_page(
         let text = if one.key.label.is_some() { w.join_list(&[&kind, &since]) } else { since };
         FactorView { id: one.credential.id.to_string(), name: one.key.label.clone().unwrap_or(kind), text }
     });
-    let back = if f.value("back").is_empty() { "" } else { local_path_or_root(f.value("back")) }.to_owned();
+    let back = if form.value("back").is_empty() { "" } else { local_path_or_root(form.value("back")) }.to_owned();
     let link = keys.iter().find(|one| one.credential.kind == CredentialKind::Provider);
     let provider = ctx.app.setup().provider.as_ref().map(|known| IdentityProviderView {
         name: provider::provider_display_name(known, &w),
@@ -106,15 +106,15 @@ pub(super) async fn build_factors_page(
         ),
         user: BASE64URL_NOPAD.encode(id.public_alias().as_bytes()),
         login: account.login.clone().unwrap_or_default(),
-        f: f.with_new_idempotency_key(&ctx.app),
+        form: form.with_new_idempotency_key(&ctx.app),
     }))
 }
 
 pub(super) async fn show_factors(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let account = load_own_staff_account(&ctx).await?;
-    let f = FormState::default().with_value("done", asked.value("done")).with_value("back", asked.value("back"));
-    build_factors_page(&ctx, &account, f).await?.render_ok()
+    let form = FormState::default().with_value("done", asked.value("done")).with_value("back", asked.value("back"));
+    build_factors_page(&ctx, &account, form).await?.render_ok()
 }
 
 /// Fails unless the owner has recently re-authenticated.
@@ -133,7 +133,7 @@ pub(super) async fn respond_or_rerender(
     fields: FormState,
     written: Result<Response>,
 ) -> Result<Response> {
-    fields.respond_or_redisplay_form(written, "factors", ctx, |f| build_factors_page(ctx, account, f)).await
+    fields.respond_or_redisplay_form(written, "factors", ctx, |form| build_factors_page(ctx, account, form)).await
 }
 
 /// Removes a credential. Every other session ends, because one may be on the lost device.

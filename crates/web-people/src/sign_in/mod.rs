@@ -106,7 +106,7 @@ impl SignInMethod {
 #[template(path = "people/sign_in/sign_in.html")]
 struct SignInPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     by: SignInMethod,
     back: String,
     back_query: String,
@@ -122,15 +122,15 @@ struct SignInPage {
 }
 
 impl SignInPage {
-    fn new(ctx: &RequestContext, f: FormState, by: SignInMethod) -> Self {
-        let back = local_path_or_root(f.value("back")).to_owned();
+    fn new(ctx: &RequestContext, form: FormState, by: SignInMethod) -> Self {
+        let back = local_path_or_root(form.value("back")).to_owned();
         let back_query = form_urlencoded::byte_serialize(back.as_bytes()).collect();
-        let waiting = !f.value(SENT).is_empty();
+        let waiting = !form.value(SENT).is_empty();
         let provider =
             ctx.app.setup().provider.as_ref().map(|known| provider::provider_display_name(known, &ctx.locale()));
         Self {
             layout: PageLayout::new(ctx),
-            f,
+            form,
             by,
             back,
             back_query,
@@ -167,10 +167,10 @@ fn wall_clock_now(ctx: &RequestContext) -> Timestamp {
 async fn show_sign_in(ctx: RequestContext, fields: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let by = SignInMethod::parse(fields.value("by"));
-    let f = FormState::default().with_value("back", fields.value("back"));
+    let form = FormState::default().with_value("back", fields.value("back"));
     let offers_wechat =
         by != SignInMethod::Staff && ctx.is_inside_wechat() && wechat::load_account(&ctx).await?.is_some();
-    Page(SignInPage { offers_wechat, ..SignInPage::new(&ctx, f, by) }).render_ok()
+    Page(SignInPage { offers_wechat, ..SignInPage::new(&ctx, form, by) }).render_ok()
 }
 
 /// Shows the sign-in page to a user who submitted a form without a session. That form is carried through every step and
@@ -180,8 +180,8 @@ async fn show_sign_in_with_pending_form(ctx: RequestContext, fields: FormState) 
     let by = SignInMethod::parse(fields.value("by"));
     let sent = fields.value(SENT);
     let sent = if SubmittedForm::from_signed_string(&ctx, sent).is_some() { sent } else { "" };
-    let f = FormState::default().with_value("back", fields.value("back")).with_value(SENT, sent);
-    Page(SignInPage::new(&ctx, f, by)).render_ok()
+    let form = FormState::default().with_value("back", fields.value("back")).with_value(SENT, sent);
+    Page(SignInPage::new(&ctx, form, by)).render_ok()
 }
 
 /// Signs the user out. `FormState` is extracted only to check the form token.

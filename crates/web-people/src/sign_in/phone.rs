@@ -33,7 +33,7 @@ const VILLAGE_OPTIONS_MAX: u32 = 1000;
 #[template(path = "people/sign_in/code.html")]
 struct EnterSmsCodePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     phone: String,
     shown: String,
     minutes: i64,
@@ -45,7 +45,7 @@ struct EnterSmsCodePage {
 #[template(path = "people/sign_in/register.html")]
 struct RegisterPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     villages: Vec<(String, String)>,
 }
 
@@ -63,13 +63,13 @@ pub(crate) fn mask_phone(phone: &str) -> String {
 
 fn build_enter_sms_code_page(
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
     phone: &str,
     demo_code: Option<String>,
 ) -> EnterSmsCodePage {
     EnterSmsCodePage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         phone: phone.to_owned(),
         shown: mask_phone(phone),
         minutes: PHONE_CODE_VALID_SECONDS / 60,
@@ -165,14 +165,14 @@ pub(super) async fn verify_phone_code(ctx: RequestContext, mut fields: FormState
         VerifyCodeOutcome::In(signed) => signed.to_response(&ctx, &fields),
         VerifyCodeOutcome::Unknown => {
             let until = ctx.now.plus_seconds(PHONE_PROOF_VALID_SECONDS);
-            let f = FormState::default()
+            let form = FormState::default()
                 .with_value("phone", &phone)
                 .with_value("until", until.millis().to_string())
                 .with_value("proof", sign_verified_phone_token(&ctx, &phone, until))
                 .with_value("back", fields.value("back"))
                 .with_value("shared", fields.value("shared"))
                 .with_value(SENT, fields.value(SENT));
-            Page(build_register_page(&ctx, f).await?).render_ok()
+            Page(build_register_page(&ctx, form).await?).render_ok()
         }
         VerifyCodeOutcome::Refused(refusal) => {
             fields.add_refusal_error(&refusal, "code", &ctx.locale(), &ctx.today);
@@ -190,7 +190,7 @@ fn sign_verified_phone_token(ctx: &RequestContext, phone: &str, until: Timestamp
     encode_hex(&hash)
 }
 
-async fn build_register_page(ctx: &RequestContext, f: FormState) -> Result<RegisterPage> {
+async fn build_register_page(ctx: &RequestContext, form: FormState) -> Result<RegisterPage> {
     let today = ctx.today;
     let villages = ctx
         .read_transaction(move |tx| {
@@ -210,11 +210,11 @@ async fn build_register_page(ctx: &RequestContext, f: FormState) -> Result<Regis
     let visited = villages
         .iter()
         .find(|village| ctx.cookie("place").is_some_and(|code| code.starts_with(&village.code.to_string())));
-    let f = match visited.filter(|_| f.value("village").is_empty() && f.is_valid()) {
-        Some(village) => f.with_replaced_value("village", village.id.to_string()),
-        None => f,
+    let form = match visited.filter(|_| form.value("village").is_empty() && form.is_valid()) {
+        Some(village) => form.with_replaced_value("village", village.id.to_string()),
+        None => form,
     };
-    Ok(RegisterPage { layout: PageLayout::new(ctx), f, villages: options })
+    Ok(RegisterPage { layout: PageLayout::new(ctx), form, villages: options })
 }
 
 /// Registers an account with a verified phone, a name and a village. The village then has to confirm it.

@@ -340,11 +340,11 @@ async fn complete_oidc_flow(
             if fresh && holder == Some(ctx.account()?) {
                 return Ok(confirm::redirect_after_reauthentication(ctx, &value));
             }
-            let mut f = FormState::default();
+            let mut form = FormState::default();
             // A logout proves nothing here: whoever sits at an unattended computer could skip it.
             let key = if identity.authenticated.is_some() { "provider-unconfirmed" } else { "provider-cannot-confirm" };
-            f.add_error("factors", w.t1(key, "name", provider_display_name(provider, &w)));
-            factors::build_factors_page(ctx, &staff::load_own_staff_account(ctx).await?, f)
+            form.add_error("factors", w.t1(key, "name", provider_display_name(provider, &w)));
+            factors::build_factors_page(ctx, &staff::load_own_staff_account(ctx).await?, form)
                 .await?
                 .render_unprocessable()
         }

@@ -27,7 +27,7 @@ pub(super) struct PendingSecondFactor {
 #[template(path = "people/sign_in/second.html")]
 struct SecondFactorPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     has_app: bool,
     passkey: PasskeyScriptData,
 }
@@ -54,11 +54,11 @@ impl PendingSecondFactor {
         fields: &FormState,
         refusal: Option<CredentialRefusal>,
     ) -> Result<Response> {
-        let mut f = FormState::default().with_value(SENT, fields.value(SENT));
-        f.add_refusal_errors(refusal.as_slice(), "code", &ctx.locale(), &ctx.today);
+        let mut form = FormState::default().with_value(SENT, fields.value(SENT));
+        form.add_refusal_errors(refusal.as_slice(), "code", &ctx.locale(), &ctx.today);
         let page = Page(SecondFactorPage {
             layout: build_layout_with_return_url(ctx, "/sign-in?by=staff"),
-            f,
+            form,
             has_app: proof::keys_of_kind(&self.keys, CredentialKind::App).next().is_some(),
             passkey: PasskeyScriptData::new(ctx, &self.ticket, SECOND_FACTOR_TICKET_PURPOSE, &self.keys),
         });

@@ -61,7 +61,7 @@ pub(super) async fn sign_in_with_password(ctx: RequestContext, mut fields: FormS
 #[template(path = "people/sign_in/password.html")]
 struct PasswordPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     login: String,
     /// Whether the form asks for the old password.
@@ -75,7 +75,7 @@ struct PasswordPage {
 
 fn build_password_form_page(
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
     action: &str,
     account: &Account,
     old: bool,
@@ -83,7 +83,7 @@ fn build_password_form_page(
     let login = account.login.clone().unwrap_or_default();
     PasswordPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         action: action.to_owned(),
         login,
         old,
@@ -131,11 +131,11 @@ pub(super) async fn show_set_password_by_link_form(ctx: RequestContext, Path(tok
 /// credentials.
 async fn build_set_password_by_link_page(
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
     token: &str,
     account: &Account,
 ) -> Result<PasswordPage> {
-    let (id, page) = (account.id, build_password_form_page(ctx, f, &ctx.path, account, false));
+    let (id, page) = (account.id, build_password_form_page(ctx, form, &ctx.path, account, false));
     let Some(known) = &ctx.app.setup().provider else { return Ok(page) };
     let held = ctx.read_transaction(move |tx| Ok(credential::list_active(tx, id)?)).await?;
     let provider = held

@@ -16,7 +16,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "people/sign_in/term_reset.html")]
 struct ResetFactorsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     login: String,
     /// The kinds of credential that the account has, as display text; empty if it has none.
@@ -49,7 +49,7 @@ pub(super) async fn show_reset_form(ctx: RequestContext, Path(id): Path<String>,
     let kinds: Vec<String> = CredentialKind::ALL.iter().filter(is_held).map(|kind| w.enum_label(*kind)).collect();
     let page = ResetFactorsPage {
         layout: PageLayout::new(&ctx),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         id: term.id.to_string(),
         login: account.login.unwrap_or_default(),
         credentials: kinds.join(&w.t("comma")),

@@ -121,7 +121,7 @@ async fn complete_flow(ctx: &RequestContext, openid: String, back: Option<String
 #[template(path = "people/sign_in/wechat.html")]
 struct WechatPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     is_offered: bool,
     linked_on: Option<String>,
     /// Only inside WeChat.
@@ -137,7 +137,7 @@ pub(super) async fn show_link(ctx: RequestContext) -> Result<Response> {
         .then(|| SignInTicket::new(&ctx, Vec::new()).seal(&ctx, &ticket::bind_purpose_to_current_session(&ctx, FLOW)));
     Page(WechatPage {
         layout: PageLayout::new(&ctx),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         is_offered,
         linked_on: link.map(|(day, _)| ctx.locale().format_full_day(&day)),
         ticket,
@@ -146,10 +146,10 @@ pub(super) async fn show_link(ctx: RequestContext) -> Result<Response> {
 }
 
 /// Also ends the sessions that the link may have opened elsewhere.
-pub(super) async fn remove_link(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn remove_link(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (id, here) = (ctx.signed_in_resident_id().and(ctx.account())?, ctx.signed.as_ref().map(|own| own.session.hash));
-    idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Session, move |tx| {
+    idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Session, move |tx| {
         if wechat_link::find_by_account(tx, id)?.is_some() {
             store::people::session::delete_by_account(tx, id, here)?;
         }

@@ -70,7 +70,7 @@ struct AppointmentView {
 #[template(path = "people/standing/account.html")]
 struct AccountPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     name: String,
     login: String,
@@ -91,7 +91,7 @@ struct AccountPage {
 fn build_account_page(
     ctx: &RequestContext,
     staff: &StaffAccountData,
-    f: FormState,
+    form: FormState,
     link: Option<String>,
 ) -> Result<AccountPage> {
     let w = ctx.locale();
@@ -111,9 +111,9 @@ fn build_account_page(
     Ok(AccountPage {
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
-        was_reset: f.has_value("done", "reset"),
+        was_reset: form.has_value("done", "reset"),
         layout: PageLayout::new(ctx),
-        f,
+        form,
         id: staff.account.id.to_string(),
         name: staff.account.name.clone().unwrap_or_else(|| w.t("standing-closed")),
         login: staff.account.login.clone().unwrap_or_default(),

@@ -53,22 +53,22 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
     configure_page(&load_own_place(&ctx).await?).show_form(&ctx, FormState::empty(&ctx.app))
 }
 
-pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (seat, places, w) = (load_own_place(&ctx).await?, load_current_places(&ctx).await?, ctx.locale());
     let (scope, giver, today, mut page) = (seat.own.clone(), seat.giver, ctx.today, configure_page(&seat));
-    let source = read_table_upload(&ctx, &mut f, STAFF_COLUMNS).await?;
+    let source = read_table_upload(&ctx, &mut form, STAFF_COLUMNS).await?;
     let mut rows =
         match parse_upload(&ctx, source, STAFF_COLUMNS, move |table, _| parse_staff(table, &places, &scope, giver))
             .await?
         {
-            _ if f.has_value("back", "1") => return page.show_form(&ctx, f),
+            _ if form.has_value("back", "1") => return page.show_form(&ctx, form),
             Ok(rows) => rows,
-            Err(faults) => return page.show_errors(&ctx, f, faults),
+            Err(faults) => return page.show_errors(&ctx, form, faults),
         };
     let own_name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.as_ref());
     let own = rows.extract_if(.., |(row, _)| Some(&row.name) == own_name && row.place.id != seat.own.id);
     let notes = own.map(|(row, _)| w.t1("staff-import-self", "row", row.number)).collect();
-    if !f.has_value("confirm", "1") {
+    if !form.has_value("confirm", "1") {
         let (mut new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
         let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
         let describe = |row: &NamedRow| w.join_list(&[&row.label, &row.details]);
@@ -87,13 +87,13 @@ pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Resul
         };
         let sections =
             vec![(w.t1("staff-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
-        return page.show_report(&ctx, f, notes, sections, confirm);
+        return page.show_report(&ctx, form, notes, sections, confirm);
     }
     for (row, post) in &mut rows {
-        *post = post.or(StaffRole::parse(RowQuestion::read_answer(&f, row.number)));
+        *post = post.or(StaffRole::parse(RowQuestion::read_answer(&form, row.number)));
     }
     let document = Some(ctx.app.locale(app::Lang::Zh).t("staff-import-document"));
-    let written = idempotent_write(&ctx, Some(giver), &f, move |uow| {
+    let written = idempotent_write(&ctx, Some(giver), &form, move |uow| {
         let (new, _) = partition_new_staff(uow.tx, &rows, today)?;
         let new: Vec<_> = new.into_iter().filter_map(|(row, post)| Some((row, post?))).collect();
         if new.is_empty() {
@@ -113,5 +113,6 @@ pub(super) async fn import_staff(ctx: RequestContext, mut f: FormState) -> Resul
         Ok("/standings/links".to_owned())
     })
     .await;
-    f.catch_refusal_as_field_error(written, "table", &ctx)?.map_or_else(|| page.show_errors(&ctx, f, Vec::new()), Ok)
+    form.catch_refusal_as_field_error(written, "table", &ctx)?
+        .map_or_else(|| page.show_errors(&ctx, form, Vec::new()), Ok)
 }

@@ -55,7 +55,7 @@ fn list_staff_needing_password_link(
 #[template(path = "people/standing/links.html")]
 struct PasswordLinksFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     code: String,
     /// A sentence giving the number of officers without a password, and how many of those have a link.
     counts: String,
@@ -96,7 +96,7 @@ async fn render_password_links_form(
     };
     let page = PasswordLinksFormPage {
         layout: PageLayout::for_place(ctx, &seat.line),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         code: seat.own.code.to_string(),
         counts: ctx.locale().t2("links-counts", "n", all.len(), "linked", all.iter().filter(|one| one.linked).count()),
         nobody,
@@ -114,10 +114,10 @@ pub(super) async fn show_password_links_form(ctx: RequestContext, asked: FormSta
 
 /// Creates the password links and shows them once. Links that still work are kept, unless the `renew` checkbox is
 /// ticked.
-pub(super) async fn print_password_links(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn print_password_links(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let seat = load_authorised_place(&ctx, f.value("at")).await?;
-    let (own, at, giver, renew) = (ctx.clone(), seat.own.id, seat.giver, f.has_value("renew", "1"));
+    let seat = load_authorised_place(&ctx, form.value("at")).await?;
+    let (own, at, giver, renew) = (ctx.clone(), seat.own.id, seat.giver, form.has_value("renew", "1"));
     let mut slips = ctx
         .write_transaction(Some(giver), UnauditedWriteReason::Code, move |uow| {
             let mut slips = Vec::new();

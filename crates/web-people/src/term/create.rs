@@ -30,13 +30,13 @@ pub(super) struct NewAccountTermInput {
 impl NewAccountTermInput {
     /// Parses the fields of `people/term/parts.html`. If the organisation's kind allows no personal names, the account
     /// gets the organisation's name.
-    pub(super) fn from_form(f: &mut FormState, organisation: &Organisation, w: &Locale) -> Option<Self> {
+    pub(super) fn from_form(form: &mut FormState, organisation: &Organisation, w: &Locale) -> Option<Self> {
         let name = if organisation.kind.can_store_contact_person() {
-            f.parse_single_line_text("name", NAME_CHARS_MAX, w)
+            form.parse_single_line_text("name", NAME_CHARS_MAX, w)
         } else {
             Some(organisation.name.chars().take(NAME_CHARS_MAX).collect())
         };
-        let (from, until) = (f.parse_day("from", w), f.parse_day("until", w));
+        let (from, until) = (form.parse_day("from", w), form.parse_day("until", w));
         Some(Self { name: name?, from: from?, until: until? })
     }
 
@@ -95,7 +95,7 @@ async fn load_authorised_terms(ctx: &RequestContext, id: &str) -> Result<Account
 #[template(path = "people/term/list.html")]
 struct AccountTermListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     name: String,
     ended: bool,
@@ -108,7 +108,7 @@ struct AccountTermListPage {
 fn build_account_term_list_page(
     ctx: &RequestContext,
     loaded: &AccountTermListData,
-    f: FormState,
+    form: FormState,
     ended: bool,
 ) -> Page<AccountTermListPage> {
     let (w, one) = (ctx.locale(), &loaded.placed.noun);
@@ -131,7 +131,7 @@ fn build_account_term_list_page(
         past: past.iter().map(|holder| super::format_term_period(&holder.term, &w)).collect(),
         gives: one.state != OrganisationState::Dissolved,
         named: one.kind.can_store_contact_person(),
-        f,
+        form,
         layout: loaded.placed.page_layout(ctx),
     })
 }
@@ -149,19 +149,19 @@ pub(super) async fn list_account_terms(
 pub(super) async fn create_account_term(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_terms(&ctx, &id).await?;
     let of = loaded.placed.noun.id;
-    let Some(newcomer) = NewAccountTermInput::from_form(&mut f, &loaded.placed.noun, &ctx.locale()) else {
-        return build_account_term_list_page(&ctx, &loaded, f, false).render_unprocessable();
+    let Some(newcomer) = NewAccountTermInput::from_form(&mut form, &loaded.placed.noun, &ctx.locale()) else {
+        return build_account_term_list_page(&ctx, &loaded, form, false).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
         Ok(format!("/terms/{}?done=given", newcomer.insert_account_and_term(uow, of)?))
     })
     .await;
-    f.respond_or_redisplay_form(written, "until", &ctx, async |f| {
-        Ok(build_account_term_list_page(&ctx, &loaded, f, false))
+    form.respond_or_redisplay_form(written, "until", &ctx, async |form| {
+        Ok(build_account_term_list_page(&ctx, &loaded, form, false))
     })
     .await
 }

@@ -44,7 +44,7 @@ async fn load_authorised_term(ctx: &RequestContext, id: &str) -> Result<AccountT
 struct AccountTermPage {
     layout: PageLayout,
     /// The state of the form that hands the term over to a successor.
-    f: FormState,
+    form: FormState,
     /// The state of the form that changes the term's last day.
     g: FormState,
     /// The form that ends the term. Holds only its idempotency key.
@@ -69,7 +69,7 @@ fn build_account_term_page(ctx: &RequestContext, loaded: &AccountTermData) -> Ac
     let w = ctx.locale();
     AccountTermPage {
         layout: placed.page_layout(ctx),
-        f: default_term_form(ctx, ctx.today),
+        form: default_term_form(ctx, ctx.today),
         g: FormState::empty(&ctx.app).with_value("until", term.until.to_string()),
         h: FormState::empty(&ctx.app),
         note: None,
@@ -140,28 +140,28 @@ pub(super) async fn update_term_end_date(
 pub(super) async fn hand_over_account_term(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_term(&ctx, &id).await?;
-    if let Some(newcomer) = NewAccountTermInput::from_form(&mut f, &loaded.placed.noun, &ctx.locale()) {
+    if let Some(newcomer) = NewAccountTermInput::from_form(&mut form, &loaded.placed.noun, &ctx.locale()) {
         let id = loaded.term.id;
-        let written = idempotent_write(&ctx, loaded.post, &f, move |uow| {
+        let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
             let term = uow.get(id)?.end_before_day(newcomer.from, uow.today).refuse()?;
             uow.update(&term, if term.closed { AuditVerb::End } else { AuditVerb::Change })?;
             Ok(format!("/terms/{}?done=handed", newcomer.insert_account_and_term(uow, term.organisation)?))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "from", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "from", &ctx)? {
             return Ok(done);
         }
     }
-    Page(AccountTermPage { f, ..build_account_term_page(&ctx, &loaded) }).render_unprocessable()
+    Page(AccountTermPage { form, ..build_account_term_page(&ctx, &loaded) }).render_unprocessable()
 }
 
-pub(super) async fn end_account_term(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn end_account_term(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let loaded = load_authorised_term(&ctx, &id).await?;
     let id = loaded.term.id;
-    idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    idempotent_write(&ctx, loaded.post, &form, move |uow| {
         let term = uow.get(id)?.end_before_day(uow.today, uow.today).refuse()?;
         uow.update(&term, AuditVerb::End)?;
         Ok(format!("/organisations/{}/terms?ended=1", term.organisation))

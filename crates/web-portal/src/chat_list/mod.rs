@@ -43,38 +43,38 @@ async fn show_chat_list_form(ctx: RequestContext) -> Result<Response> {
 fn render_form_with_list_error(
     ctx: &RequestContext,
     target: &ChatListTarget,
-    mut f: FormState,
+    mut form: FormState,
     refusal: &dyn Refuse,
 ) -> Result<Response> {
-    f.add_refusal_error(refusal, "list", &ctx.locale(), &ctx.today);
-    page::build_chat_list_page(ctx, target, f, None).render_unprocessable()
+    form.add_refusal_error(refusal, "list", &ctx.locale(), &ctx.today);
+    page::build_chat_list_page(ctx, target, form, None).render_unprocessable()
 }
 
 /// Shows how the list was parsed, or saves it if the user confirms.
-async fn preview_or_save_chat_list(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn preview_or_save_chat_list(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let target = Arc::new(ChatListTarget::load_authorised(&ctx).await?);
-    let (w, takes) = (ctx.locale(), f.has_value("step", "take"));
+    let (w, takes) = (ctx.locale(), form.has_value("step", "take"));
     let purpose = match target.uses.as_deref() {
-        Ok([only]) if f.value("use").is_empty() => Some(*only),
-        Ok(all) => all.iter().copied().find(|one| f.has_value("use", &target::purpose_form_value(*one))),
-        Err(refusal) => return render_form_with_list_error(&ctx, &target, f, refusal),
+        Ok([only]) if form.value("use").is_empty() => Some(*only),
+        Ok(all) => all.iter().copied().find(|one| form.has_value("use", &target::purpose_form_value(*one))),
+        Err(refusal) => return render_form_with_list_error(&ctx, &target, form, refusal),
     };
     if purpose.is_none() {
-        f.add_error("use", w.t("field-choose"));
+        form.add_error("use", w.t("field-choose"));
     }
     // Nicknames may contain direction marks and joiners, which the parser drops. No chat contains a zero byte.
-    if f.value("list").contains('\0') {
-        f.add_error("list", w.t("field-control"));
-        return page::build_chat_list_page(&ctx, &target, f, None).render_unprocessable();
+    if form.value("list").contains('\0') {
+        form.add_error("list", w.t("field-control"));
+        return page::build_chat_list_page(&ctx, &target, form, None).render_unprocessable();
     }
-    let list = match law::parse_chat_list(f.value("list")) {
+    let list = match law::parse_chat_list(form.value("list")) {
         Ok(list) => Arc::new(list),
-        Err(refusal) => return render_form_with_list_error(&ctx, &target, f, &refusal),
+        Err(refusal) => return render_form_with_list_error(&ctx, &target, form, &refusal),
     };
     let Some(purpose) = purpose else {
-        return page::build_chat_list_page(&ctx, &target, f, None).render_unprocessable();
+        return page::build_chat_list_page(&ctx, &target, form, None).render_unprocessable();
     };
-    let (own, pasted, sent, reader) = (Arc::clone(&target), Arc::clone(&list), f.clone(), ctx.clone());
+    let (own, pasted, sent, reader) = (Arc::clone(&target), Arc::clone(&list), form.clone(), ctx.clone());
     let read = ctx.read_transaction(move |tx| {
         let known = own.load_snapshot(tx, purpose, reader.today)?;
         if known.people.is_empty() {
@@ -90,21 +90,21 @@ async fn preview_or_save_chat_list(ctx: RequestContext, mut f: FormState) -> Res
         )))
     });
     let Some(review) = read.await? else {
-        return render_form_with_list_error(&ctx, &target, f, &ChatListRefusal::NoRoll);
+        return render_form_with_list_error(&ctx, &target, form, &ChatListRefusal::NoRoll);
     };
     // Record these residents in the access log: the preview shows none of their stored data, but it reveals that they
     // are in the household register.
     ctx.set_access_log_subjects(review.shown.iter().copied());
     for (field, sentence) in &review.faults {
-        f.add_error(field, sentence.clone());
+        form.add_error(field, sentence.clone());
     }
-    if takes && f.is_valid() {
-        let seen = Uuid::try_parse(f.value("seen")).ok();
+    if takes && form.is_valid() {
+        let seen = Uuid::try_parse(form.value("seen")).ok();
         let done = if purpose == ChatListPurpose::Voting {
             review.confirmed.refuse().map(|()| redirect_see_other(&target.prefilled_vote_count_href(review.sums)))
         } else {
-            let (own, sent, writer) = (Arc::clone(&target), f.clone(), ctx.clone());
-            idempotent_write(&ctx, target.post, &f, move |uow| {
+            let (own, sent, writer) = (Arc::clone(&target), form.clone(), ctx.clone());
+            idempotent_write(&ctx, target.post, &form, move |uow| {
                 let known = own.load_snapshot(uow.tx, purpose, uow.today)?;
                 let plan = known.build_preview(&list, &sent, &writer.locale());
                 plan.check_can_be_confirmed(seen).refuse()?;
@@ -118,10 +118,10 @@ async fn preview_or_save_chat_list(ctx: RequestContext, mut f: FormState) -> Res
             return Ok(done);
         }
         for (_, sentence) in said.errors() {
-            f.add_error("list", sentence.clone());
+            form.add_error("list", sentence.clone());
         }
     }
-    let ok = f.is_valid();
-    let page = page::build_chat_list_page(&ctx, &target, f, Some(review));
+    let ok = form.is_valid();
+    let page = page::build_chat_list_page(&ctx, &target, form, Some(review));
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }

@@ -132,7 +132,7 @@ impl ChatListReview {
         plan: &ChatListPreview<'_>,
         list: &ChatList,
         known: &RegisterAndContributionsSnapshot,
-        f: &FormState,
+        form: &FormState,
         w: &Locale,
     ) -> Self {
         let (meanings, button) = match known.purpose {
@@ -163,7 +163,7 @@ impl ChatListReview {
             faults: Vec::new(),
             shown: BTreeSet::new(),
             sums: plan.for_against_abstain_counts(),
-            confirmed: plan.check_can_be_confirmed(Uuid::try_parse(f.value("seen")).ok()),
+            confirmed: plan.check_can_be_confirmed(Uuid::try_parse(form.value("seen")).ok()),
         };
         for row in &plan.rows {
             let asks = row.asks_who || row.asks_what;
@@ -174,7 +174,7 @@ impl ChatListReview {
             let view = EntryRowView::from_entry(row, w);
             let named = row.who.iter().map(|who| who.person).chain(row.choices.iter().copied());
             review.shown.extend(named.map(|one| one.resident.uuid()));
-            let typed = |field: &str| !field.is_empty() && !f.value(field).trim().is_empty();
+            let typed = |field: &str| !field.is_empty() && !form.value(field).trim().is_empty();
             if typed(&view.name) && row.who.is_none() {
                 let key = if row.choices.is_empty() { "chat-list-name-unknown" } else { "chat-list-name-several" };
                 review.faults.push((view.name.clone(), w.t(key)));
@@ -203,7 +203,7 @@ impl ChatListReview {
 #[template(path = "chat_list/list.html")]
 pub(super) struct ChatListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     action: String,
     title: String,
     about: String,
@@ -287,7 +287,7 @@ pub(super) fn build_chat_list_page(
         ),
         about,
         review,
-        f,
+        form: f,
         layout: PageLayout::for_place(ctx, &target.line),
     })
 }

@@ -73,7 +73,7 @@ pub(super) struct RegisterAndContributionsSnapshot {
 
 impl RegisterAndContributionsSnapshot {
     /// Interprets a list, applying the clarifications from the form.
-    pub fn build_preview<'a>(&'a self, list: &'a ChatList, f: &FormState, w: &Locale) -> ChatListPreview<'a> {
+    pub fn build_preview<'a>(&'a self, list: &'a ChatList, form: &FormState, w: &Locale) -> ChatListPreview<'a> {
         let task = w.t("gift-labour");
         let ground = ChatListContext {
             purpose: self.purpose,
@@ -81,14 +81,14 @@ impl RegisterAndContributionsSnapshot {
             by_household: self.by_household,
             units: &self.units,
             book: &self.book,
-            bare: f.has_value("bare", "1"),
+            bare: form.has_value("bare", "1"),
             task,
         };
         ground.build_preview(list, |key| EntryClarification {
-            picked: ResidentId::parse(f.value(&format!("who-{key}"))),
-            name: f.value(&format!("name-{key}")),
-            said: f.value(&format!("said-{key}")),
-            left_out: f.has_value(&format!("out-{key}"), "1"),
+            picked: ResidentId::parse(form.value(&format!("who-{key}"))),
+            name: form.value(&format!("name-{key}")),
+            said: form.value(&format!("said-{key}")),
+            left_out: form.has_value(&format!("out-{key}"), "1"),
         })
     }
 }

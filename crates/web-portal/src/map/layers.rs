@@ -41,7 +41,7 @@ struct LayerDetailView {
 #[template(path = "map/layers.html")]
 pub(super) struct LayersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     shown: Option<LayerDetailView>,
     rows: Vec<ListItemLinkView>,
@@ -103,7 +103,7 @@ async fn load_layer_detail(ctx: &RequestContext, layers: &[Layer], one: &Layer) 
 
 pub(super) async fn build_layers_page(
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
     chosen: Option<LayerId>,
 ) -> Result<Page<LayersPage>> {
     let (layers, root) = ctx.read_transaction(|tx| Ok((map::list_active_layers(tx)?, place::get_root(tx)?))).await?;
@@ -141,7 +141,7 @@ pub(super) async fn build_layers_page(
                 (one.id.to_string(), w.join_list(&[&w.enum_label(one.kind), &summarise_layer(one, &w, today)]))
             }))
             .collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &[root]),
     }))
 }
@@ -158,12 +158,12 @@ pub(super) async fn list_layers(ctx: RequestContext, asked: FormState) -> Result
 pub(super) async fn save_layer(
     ctx: &RequestContext,
     post: Option<StaffRole>,
-    f: FormState,
+    form: FormState,
     layer: Layer,
     pieces: Vec<LayerGeometryPiece>,
 ) -> Result<Response> {
-    let (chosen, field) = (LayerId::parse(f.value("replaces")), if pieces.is_empty() { "address" } else { "file" });
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let (chosen, field) = (LayerId::parse(form.value("replaces")), if pieces.is_empty() { "address" } else { "file" });
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         if let Some(old) = law::find_replaced_layer(&map::list_active_layers(uow.tx)?, layer.kind, chosen).refuse()? {
             map::deactivate_layer(uow, old)?;
         }
@@ -171,35 +171,35 @@ pub(super) async fn save_layer(
         Ok(format!("/layers?layer={}&done=added", layer.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, field, ctx, |f| build_layers_page(ctx, f, None)).await
+    form.respond_or_redisplay_form(written, field, ctx, |form| build_layers_page(ctx, form, None)).await
 }
 
-pub(super) async fn set_tile_server(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn set_tile_server(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (post, w, today) = (authorise_at_county(&ctx).await?, ctx.locale(), ctx.today);
-    let source = f.value("address").trim().to_owned();
+    let source = form.value("address").trim().to_owned();
     if let Err(refusal) = law::parse_tile_origin(&source) {
-        f.add_refusal_error(&refusal, "address", &w, &today);
+        form.add_refusal_error(&refusal, "address", &w, &today);
     }
-    let labels = f.value("labels").trim().to_owned();
+    let labels = form.value("labels").trim().to_owned();
     if let Err(refusal) = law::parse_tile_origin(&labels)
         && !labels.is_empty()
     {
-        f.add_error("labels", w.refusal_message(&refusal, &today));
+        form.add_error("labels", w.refusal_message(&refusal, &today));
     }
     let source = format!("{source} {labels}").trim_end().to_owned();
     let (datum, credit) = (
-        f.parse_enum::<GeodeticDatum>("grid", &w),
-        f.parse_optional_single_line_text("credit", ATTRIBUTION_CHARS_MAX, &w),
+        form.parse_enum::<GeodeticDatum>("grid", &w),
+        form.parse_optional_single_line_text("credit", ATTRIBUTION_CHARS_MAX, &w),
     );
     if datum == Some(GeodeticDatum::Bd09) {
-        f.add_refusal_error(&LayerRefusal::Grid, "grid", &w, &today);
+        form.add_refusal_error(&LayerRefusal::Grid, "grid", &w, &today);
     }
-    let centre = GeoPoint::parse(f.value("centre"));
-    if centre.is_none() && !f.value("centre").trim().is_empty() {
-        f.add_error("centre", w.t("refusal-facility-at"));
+    let centre = GeoPoint::parse(form.value("centre"));
+    if centre.is_none() && !form.value("centre").trim().is_empty() {
+        form.add_error("centre", w.t("refusal-facility-at"));
     }
-    let Some((datum, credit)) = datum.zip(credit).filter(|_| f.is_valid()) else {
-        return build_layers_page(&ctx, f, None).await?.render_unprocessable();
+    let Some((datum, credit)) = datum.zip(credit).filter(|_| form.is_valid()) else {
+        return build_layers_page(&ctx, form, None).await?.render_unprocessable();
     };
     let layer = Layer {
         id: LayerId::generate(ctx.now, &mut ctx.app.entropy()),
@@ -217,13 +217,13 @@ pub(super) async fn set_tile_server(ctx: RequestContext, mut f: FormState) -> Re
         ended: false,
         version: 1,
     };
-    save_layer(&ctx, post, f, layer, Vec::new()).await
+    save_layer(&ctx, post, form, layer, Vec::new()).await
 }
 
-pub(super) async fn remove_layer(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn remove_layer(ctx: RequestContext, form: FormState) -> Result<Response> {
     let post = authorise_at_county(&ctx).await?;
-    let id = LayerId::parse(f.value("layer")).ok_or(Error::Malformed)?;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    let id = LayerId::parse(form.value("layer")).ok_or(Error::Malformed)?;
+    idempotent_write(&ctx, post, &form, move |uow| {
         let layer = Some(uow.get(id)?).filter(|one| !one.ended).ok_or(store::Error::Clash)?;
         map::deactivate_layer(uow, &layer)?;
         Ok("/layers?done=removed".to_owned())

@@ -71,18 +71,22 @@ async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<Lo
 #[template(path = "map/point.html")]
 struct LocationFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     about: String,
     datums: Vec<(String, String)>,
 }
 
-fn build_location_form_page(ctx: &RequestContext, loaded: &LocationFormData, f: FormState) -> Page<LocationFormPage> {
+fn build_location_form_page(
+    ctx: &RequestContext,
+    loaded: &LocationFormData,
+    form: FormState,
+) -> Page<LocationFormPage> {
     let w = ctx.locale();
     let datums = GeodeticDatum::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     Page(LocationFormPage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         back: loaded.href.clone(),
         about: loaded.title.clone(),
         datums: std::iter::once((String::new(), w.t("facility-datum-none"))).chain(datums).collect(),
@@ -90,31 +94,31 @@ fn build_location_form_page(ctx: &RequestContext, loaded: &LocationFormData, f: 
 }
 
 async fn render_location_form(ctx: &RequestContext, loaded: LocationFormData) -> Result<Response> {
-    let mut f = FormState::empty(&ctx.app)
+    let mut form = FormState::empty(&ctx.app)
         .with_value("map_go", "open")
         .with_value("map_at", loaded.line.first().map(|own| own.code.to_string()).unwrap_or_default())
         .with_value("map_point", loaded.point.map(|point| point.to_string()).unwrap_or_default());
-    read_picked_point(ctx, &mut f).await?;
-    f.picker.pressed = false;
-    build_location_form_page(ctx, &loaded, f).render_ok()
+    read_picked_point(ctx, &mut form).await?;
+    form.picker.pressed = false;
+    build_location_form_page(ctx, &loaded, form).render_ok()
 }
 
-async fn save_location(ctx: &RequestContext, loaded: LocationFormData, mut f: FormState) -> Result<Response> {
-    let (mut point, w) = (read_picked_point(ctx, &mut f).await?, ctx.locale());
-    if !f.value("numbers").trim().is_empty() {
-        let typed = GeoPoint::parse(f.value("numbers"));
+async fn save_location(ctx: &RequestContext, loaded: LocationFormData, mut form: FormState) -> Result<Response> {
+    let (mut point, w) = (read_picked_point(ctx, &mut form).await?, ctx.locale());
+    if !form.value("numbers").trim().is_empty() {
+        let typed = GeoPoint::parse(form.value("numbers"));
         if typed.is_none() {
-            f.add_error("numbers", w.t("refusal-facility-at"));
+            form.add_error("numbers", w.t("refusal-facility-at"));
         }
         point = typed
-            .zip(f.parse_enum::<GeodeticDatum>("datum", &w))
+            .zip(form.parse_enum::<GeodeticDatum>("datum", &w))
             .and_then(|(typed, datum)| convert_to_wgs84(typed, datum));
     }
-    if !f.is_valid() {
-        return build_location_form_page(ctx, &loaded, f).render_unprocessable();
+    if !form.is_valid() {
+        return build_location_form_page(ctx, &loaded, form).render_unprocessable();
     }
     let (thing, to) = (loaded.thing, loaded.href.clone());
-    let written = idempotent_write(ctx, loaded.post, &f, move |uow| {
+    let written = idempotent_write(ctx, loaded.post, &form, move |uow| {
         match thing {
             LocatedEntityId::Matter(id) => {
                 let living = matter::get_following_merge(uow.tx, id)?;
@@ -128,7 +132,8 @@ async fn save_location(ctx: &RequestContext, loaded: LocationFormData, mut f: Fo
         Ok(to.clone())
     })
     .await;
-    f.respond_or_redisplay_form(written, "map", ctx, async |f| Ok(build_location_form_page(ctx, &loaded, f))).await
+    form.respond_or_redisplay_form(written, "map", ctx, async |form| Ok(build_location_form_page(ctx, &loaded, form)))
+        .await
 }
 
 pub(super) async fn show_matter_location_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -138,9 +143,9 @@ pub(super) async fn show_matter_location_form(ctx: RequestContext, Path(number):
 pub(super) async fn update_matter_location(
     ctx: RequestContext,
     Path(number): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    save_location(&ctx, load_matter_location(&ctx, &number).await?, f).await
+    save_location(&ctx, load_matter_location(&ctx, &number).await?, form).await
 }
 
 pub(super) async fn show_facility_location_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -150,7 +155,7 @@ pub(super) async fn show_facility_location_form(ctx: RequestContext, Path(number
 pub(super) async fn update_facility_location(
     ctx: RequestContext,
     Path(number): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    save_location(&ctx, load_facility_location(&ctx, &number).await?, f).await
+    save_location(&ctx, load_facility_location(&ctx, &number).await?, form).await
 }

@@ -47,7 +47,7 @@ fn describe_read_error(error: &atlas::Error, w: &Locale) -> String {
 #[template(path = "map/preview.html")]
 struct PreviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     svg: String,
     facts: Vec<String>,
     warning: Option<String>,
@@ -62,20 +62,23 @@ fn name_layout(kind: LayerKind, columns: &FileColumns) -> String {
 /// Reads the file with the chosen column, or with the one chosen for such a file before.
 async fn parse_file(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     bytes: &Arc<Vec<u8>>,
     (kind, datum): (LayerKind, GeodeticDatum),
 ) -> Result<Option<ParsedMapFile>> {
     loop {
-        let (own, chosen) = (bytes.clone(), Some(f.value("column").to_owned()).filter(|name| !name.is_empty()));
+        let (own, chosen) = (bytes.clone(), Some(form.value("column").to_owned()).filter(|name| !name.is_empty()));
         let read =
             run_blocking(move || Ok::<_, Error>(atlas::read_map_file_by_column(&own, datum_shift(datum), chosen)))
                 .await?;
-        let Ok(reading) = read.map_err(|error| f.add_error("file", describe_read_error(&error, &ctx.locale()))) else {
+        let Ok(reading) = read.map_err(|error| form.add_error("file", describe_read_error(&error, &ctx.locale())))
+        else {
             return Ok(None);
         };
         match web::load_choices(ctx, &name_layout(kind, &reading.columns)).await?.get("column") {
-            Some(name) if !name.is_empty() && f.all_values("column").next().is_none() => f.push_value("column", name),
+            Some(name) if !name.is_empty() && form.all_values("column").next().is_none() => {
+                form.push_value("column", name)
+            }
             _ => return Ok(Some(reading)),
         }
     }
@@ -164,30 +167,30 @@ fn list_columns(columns: &FileColumns, w: &Locale) -> Vec<(String, String)> {
     [(String::new(), w.t("layer-column-usual"))].into_iter().chain(own).collect()
 }
 
-pub(super) async fn upload_layer(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn upload_layer(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (post, w) = (authorise_at_county(&ctx).await?, ctx.locale());
-    let kind = LayerKind::parse(f.value("kind")).filter(|kind| *kind != LayerKind::Tiles);
-    let new = f.uploads("file").next().map(|one| one.bytes.to_vec());
+    let kind = LayerKind::parse(form.value("kind")).filter(|kind| *kind != LayerKind::Tiles);
+    let new = form.uploads("file").next().map(|one| one.bytes.to_vec());
     let bytes = match new {
-        Some(bytes) => hold_upload(&ctx, &mut f, &bytes).await.map(|()| Some(bytes))?,
-        None => open_upload(&ctx, &f).await,
+        Some(bytes) => hold_upload(&ctx, &mut form, &bytes).await.map(|()| Some(bytes))?,
+        None => open_upload(&ctx, &form).await,
     };
     if kind.is_none() {
-        f.add_error("kind", w.t("field-choose"));
+        form.add_error("kind", w.t("field-choose"));
     }
     if bytes.is_none() {
-        f.add_error("file", w.t("layer-no-file"));
+        form.add_error("file", w.t("layer-no-file"));
     }
     let (datum, credit) = (
-        f.parse_enum::<GeodeticDatum>("datum", &w),
-        f.parse_optional_single_line_text("review_number", ATTRIBUTION_CHARS_MAX, &w),
+        form.parse_enum::<GeodeticDatum>("datum", &w),
+        form.parse_optional_single_line_text("review_number", ATTRIBUTION_CHARS_MAX, &w),
     );
     let (Some(kind), Some(bytes), Some(datum), Some(credit)) = (kind, bytes, datum, credit) else {
-        return build_layers_page(&ctx, f, None).await?.render_unprocessable();
+        return build_layers_page(&ctx, form, None).await?.render_unprocessable();
     };
     let turn = FILE_PARSE_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
-    let Some(reading) = parse_file(&ctx, &mut f, &Arc::new(bytes), (kind, datum)).await?.map(Arc::new) else {
-        return build_layers_page(&ctx, f, None).await?.render_unprocessable();
+    let Some(reading) = parse_file(&ctx, &mut form, &Arc::new(bytes), (kind, datum)).await?.map(Arc::new) else {
+        return build_layers_page(&ctx, form, None).await?.render_unprocessable();
     };
     let (lent, columns, with) = (
         reading.clone(),
@@ -198,7 +201,7 @@ pub(super) async fn upload_layer(ctx: RequestContext, mut f: FormState) -> Resul
     let made = run_blocking(move || Ok::<_, Error>((make(Arc::unwrap_or_clone(reading)), turn))).await?.0;
     let mut page = PreviewPage {
         layout: PageLayout::new(&ctx),
-        f,
+        form,
         svg: String::new(),
         facts: Vec::new(),
         warning: None,
@@ -207,22 +210,24 @@ pub(super) async fn upload_layer(ctx: RequestContext, mut f: FormState) -> Resul
     let (layer, pieces) = match made {
         Ok(made) => made,
         Err(key @ ("layer-no-place" | "layer-nothing-fits")) if !columns.samples.is_empty() => {
-            page.f.add_error("column", w.t(key));
+            page.form.add_error("column", w.t(key));
             return Page(page).render_unprocessable();
         }
         Err(key) => {
-            page.f.add_error("file", w.t(key));
-            return build_layers_page(&ctx, page.f, None).await?.render_unprocessable();
+            page.form.add_error("file", w.t(key));
+            return build_layers_page(&ctx, page.form, None).await?.render_unprocessable();
         }
     };
     page.warning = describe_distance(&ctx, &layer).await?.or(describe_moved_places(&ctx, &pieces).await?);
     let (is_doubtful, column) =
-        (page.warning.is_some() && !page.f.has_value("far", "1"), page.f.value("column").to_owned());
-    if is_doubtful || page.f.has_value("preview", "1") || page.f.all_values("shown_column").any(|shown| shown != column)
+        (page.warning.is_some() && !page.form.has_value("far", "1"), page.form.value("column").to_owned());
+    if is_doubtful
+        || page.form.has_value("preview", "1")
+        || page.form.all_values("shown_column").any(|shown| shown != column)
     {
         draw_preview(&ctx, &mut page, &layer, &pieces).await?;
         return if is_doubtful { Page(page).render_unprocessable() } else { Page(page).render_ok() };
     }
     web::save_choices(&ctx, &name_layout(kind, &columns), [("column".to_owned(), column)].into()).await?;
-    save_layer(&ctx, post, page.f, Layer { credit, ..layer }, pieces).await
+    save_layer(&ctx, post, page.form, Layer { credit, ..layer }, pieces).await
 }

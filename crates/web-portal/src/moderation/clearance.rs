@@ -40,7 +40,7 @@ async fn load_authorised_moderation_review(
 #[template(path = "moderation/clearance.html")]
 struct ModerationReviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: FindingClearance,
     why: String,
     text: String,
@@ -59,7 +59,7 @@ fn build_moderation_review_page(
     ctx: &RequestContext,
     loaded: ModerationReviewData,
     by: (AccountId, StaffRole),
-    f: FormState,
+    form: FormState,
 ) -> Page<ModerationReviewPage> {
     let (layout, w) = (loaded.page_layout(ctx), ctx.locale());
     let (one, held, name) = loaded.noun;
@@ -73,7 +73,7 @@ fn build_moderation_review_page(
         closed: one.check_may_be_reviewed_by(&held, by).err().map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         text: held.text,
         one,
-        f,
+        form,
         layout,
     })
 }
@@ -86,21 +86,21 @@ pub(super) async fn show_moderation_review(ctx: RequestContext, Path(id): Path<S
 pub(super) async fn decide_moderation_review(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, by) = load_authorised_moderation_review(&ctx, &id).await?;
     let w = ctx.locale();
-    if let Some(state) = f.parse_enum::<ClearanceState>("outcome", &w) {
-        let (id, held, reason) = (loaded.noun.0.id, loaded.noun.1.clone(), f.value("reason").to_owned());
-        let written = idempotent_write(&ctx, Some(by.1), &f, move |uow| {
+    if let Some(state) = form.parse_enum::<ClearanceState>("outcome", &w) {
+        let (id, held, reason) = (loaded.noun.0.id, loaded.noun.1.clone(), form.value("reason").to_owned());
+        let written = idempotent_write(&ctx, Some(by.1), &form, move |uow| {
             let settled = uow.get(id)?.record_reviewer_decision(&held, by, state, &reason).refuse()?;
             uow.update(&settled, AuditVerb::Confirm)?;
             Ok(format!("/clearances/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "outcome", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "outcome", &ctx)? {
             return Ok(done);
         }
     }
-    build_moderation_review_page(&ctx, loaded, by, f).render_unprocessable()
+    build_moderation_review_page(&ctx, loaded, by, form).render_unprocessable()
 }

@@ -53,7 +53,7 @@ struct MatchingSentenceView {
 #[template(path = "moderation/decision.html")]
 struct RemovalDecisionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: TakedownRequest,
     state: String,
     found: Vec<MatchingSentenceView>,
@@ -66,11 +66,11 @@ struct RemovalDecisionPage {
 async fn build_decision_page(
     ctx: &RequestContext,
     loaded: EntityWithPlace<TakedownRequest>,
-    f: FormState,
+    form: FormState,
     first: bool,
 ) -> Result<Page<RemovalDecisionPage>> {
     let (layout, w, one) = (loaded.page_layout(ctx), ctx.locale(), loaded.noun);
-    let further: String = f.value("q").chars().take(REMOVAL_TEXT_CHARS_MAX).collect();
+    let further: String = form.value("q").chars().take(REMOVAL_TEXT_CHARS_MAX).collect();
     let words = build_search_terms(&format!("{}\n{further}", one.words));
     let (place, asked) = (one.place, words.clone());
     let texts = match one.answer {
@@ -85,7 +85,7 @@ async fn build_decision_page(
         for sentence in split_sentences(&text.text) {
             let mark = sentence_digest(one.id, sentence);
             if seen.insert(mark.clone()) {
-                let on = if first { contains_any_term(sentence, &words) } else { f.has_value("sentence", &mark) };
+                let on = if first { contains_any_term(sentence, &words) } else { form.has_value("sentence", &mark) };
                 found.push(MatchingSentenceView { mark, text: sentence.to_owned(), of: w.enum_label(text.noun), on });
             }
         }
@@ -95,7 +95,7 @@ async fn build_decision_page(
         found.sort_by_key(|sentence| !sentence.on);
         found.truncate(LISTED_SENTENCES_MAX);
     }
-    Ok(Page(RemovalDecisionPage { layout, f, state: w.enum_label(one.state), one, found, more }))
+    Ok(Page(RemovalDecisionPage { layout, form, state: w.enum_label(one.state), one, found, more }))
 }
 
 /// Shows a removal request with the published sentences that match it.
@@ -114,12 +114,12 @@ pub(super) async fn show_removal_request(
 pub(super) async fn decide_removal_request(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_removal_request(&ctx, &id).await?;
-    let (id, granted, answer) = (loaded.noun.id, f.has_value("outcome", "granted"), f.value("answer").to_owned());
-    let marks: Vec<String> = f.all_values("sentence").map(str::to_owned).collect();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, granted, answer) = (loaded.noun.id, form.has_value("outcome", "granted"), form.value("answer").to_owned());
+    let marks: Vec<String> = form.all_values("sentence").map(str::to_owned).collect();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let one = uow.get(id)?.record_answer(granted, &answer).refuse()?;
         uow.update(&one, AuditVerb::Answer)?;
         if granted {
@@ -139,5 +139,5 @@ pub(super) async fn decide_removal_request(
         Ok(format!("/removals/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "answer", &ctx, |f| build_decision_page(&ctx, loaded, f, false)).await
+    form.respond_or_redisplay_form(written, "answer", &ctx, |form| build_decision_page(&ctx, loaded, form, false)).await
 }

@@ -71,7 +71,7 @@ struct HeldTextView {
 #[template(path = "moderation/mine.html")]
 struct MyHeldTextsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     named: Vec<MentionView>,
     held: Vec<HeldTextView>,
 }
@@ -100,15 +100,15 @@ pub(super) async fn show_my_held_texts(ctx: RequestContext) -> Result<Response> 
         Ok::<_, Error>((who.map(|who| list_mentions(tx, who)).transpose()?.unwrap_or_default(), views))
     };
     let (named, held) = ctx.read_transaction(read).await?;
-    Page(MyHeldTextsPage { layout: PageLayout::new(&ctx), f: FormState::empty(&ctx.app), named, held }).render_ok()
+    Page(MyHeldTextsPage { layout: PageLayout::new(&ctx), form: FormState::empty(&ctx.app), named, held }).render_ok()
 }
 
 /// Records whether the person named in a withheld sentence consents to its publication.
-pub(super) async fn answer_mention_consent_request(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn answer_mention_consent_request(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let id = ClearanceId::parse(f.value("id")).ok_or(Error::Malformed)?;
-    let (who, yes) = (ctx.signed_in_resident_id()?.ok_or(Error::NotFound)?, f.has_value("say", "yes"));
-    idempotent_write(&ctx, None, &f, move |uow| {
+    let id = ClearanceId::parse(form.value("id")).ok_or(Error::Malformed)?;
+    let (who, yes) = (ctx.signed_in_resident_id()?.ok_or(Error::NotFound)?, form.has_value("say", "yes"));
+    idempotent_write(&ctx, None, &form, move |uow| {
         let asked = uow.get(id)?;
         if asked.resident != Some(who) {
             return Err(Error::NotFound);
@@ -130,10 +130,10 @@ pub(super) async fn answer_mention_consent_request(ctx: RequestContext, f: FormS
 }
 
 /// Lets the author discard a text held back by moderation, which removes it from all work lists.
-pub(super) async fn discard_held_text(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn discard_held_text(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (id, account) = (HeldTextId::parse(f.value("id")).ok_or(Error::Malformed)?, ctx.account()?);
-    idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Wish, move |tx| {
+    let (id, account) = (HeldTextId::parse(form.value("id")).ok_or(Error::Malformed)?, ctx.account()?);
+    idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Wish, move |tx| {
         let held =
             Some(clearance::get_held_text(tx, id)?).filter(|held| held.author == account).ok_or(Error::NotFound)?;
         clearance::upsert_held_text(tx, &TextAwaitingClearance { form: None, ..held })?;

@@ -32,7 +32,7 @@ const PLACE_QUERY_ROWS_MAX: u32 = 1000;
 #[template(path = "moderation/request.html")]
 struct RemovalRequestPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
     days: i32,
 }
@@ -47,7 +47,7 @@ fn load_place_with_ancestors(tx: &mut Tx<'_>, code: PlaceCode) -> Result<Vec<Pla
 async fn build_removal_request_page(
     ctx: &RequestContext,
     at: Option<PlaceCode>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<RemovalRequestPage>> {
     let today = ctx.today;
     let read = move |tx: &mut Tx<'_>| {
@@ -68,7 +68,7 @@ async fn build_removal_request_page(
     let open = found.first().is_some_and(|one| one.kind.level() != PlaceLevel::Village);
     let choose = open.then(|| (String::new(), ctx.locale().t("field-choose")));
     let places = choose.into_iter().chain(found.into_iter().map(|one| (one.code.to_string(), one.name))).collect();
-    Ok(Page(RemovalRequestPage { layout: PageLayout::new(ctx), f, places, days: REMOVAL_ANSWER_DEADLINE_DAYS }))
+    Ok(Page(RemovalRequestPage { layout: PageLayout::new(ctx), form, places, days: REMOVAL_ANSWER_DEADLINE_DAYS }))
 }
 
 pub(super) async fn show_removal_request_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -137,19 +137,19 @@ fn choose_deciding_office(
 }
 
 /// Creates a removal request. Officers use the same form to enter a visit, a call or a letter.
-pub(super) async fn create_removal_request(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_removal_request(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let w = ctx.locale();
-    let at = PlaceCode::parse(f.value("at"));
+    let at = PlaceCode::parse(form.value("at"));
     if at.is_none() {
-        f.add_error("at", w.t("field-choose"));
+        form.add_error("at", w.t("field-choose"));
     }
     let (Some(code), Some(words), Some(note)) = (
         at,
-        f.parse_multiline_text("words", REMOVAL_TEXT_CHARS_MAX, &w),
-        f.parse_optional_multiline_text("note", REMOVAL_TEXT_CHARS_MAX, &w),
+        form.parse_multiline_text("words", REMOVAL_TEXT_CHARS_MAX, &w),
+        form.parse_optional_multiline_text("note", REMOVAL_TEXT_CHARS_MAX, &w),
     ) else {
-        return build_removal_request_page(&ctx, at, f).await?.render_unprocessable();
+        return build_removal_request_page(&ctx, at, form).await?.render_unprocessable();
     };
     let (now, today) = (ctx.now, ctx.today);
     // Rate-limit before the search, which reads every text of a place.
@@ -163,10 +163,10 @@ pub(super) async fn create_removal_request(ctx: RequestContext, mut f: FormState
         };
         ctx.app.db().write(ctx.county.id, count).await?;
     }
-    let (said, to_county) = (words.clone(), f.has_value("county", "1"));
+    let (said, to_county) = (words.clone(), form.has_value("county", "1"));
     let RemovalRequestRouting { place, office, recused } =
         ctx.read_transaction(move |tx| choose_deciding_office(tx, code, &said, to_county, today)).await?;
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one = TakedownRequest {
             id: uow.new_id(),
             code: question::generate_unused_slip_code(uow.tx, uow.chance)?,

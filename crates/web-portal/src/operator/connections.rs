@@ -19,7 +19,7 @@ const VALUE_BYTES_MAX: usize = 200;
 #[template(path = "operator/connections.html")]
 struct ServicesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     part: &'static str,
     is_set: bool,
     /// The addresses that the operator allows for this part.
@@ -36,10 +36,10 @@ impl ServicesPage {
     }
 }
 
-fn parse_part(f: &FormState, all: &CountyServices) -> &'static str {
+fn parse_part(form: &FormState, all: &CountyServices) -> &'static str {
     PARTS
         .into_iter()
-        .find(|part| f.has_value("part", part))
+        .find(|part| form.has_value("part", part))
         .unwrap_or(all.carrier.as_ref().map_or(Carrier::Aliyun, |own| own.carrier).as_str())
 }
 
@@ -79,7 +79,7 @@ fn build_page(
     ctx: &RequestContext,
     all: CountyServices,
     part: &'static str,
-    f: FormState,
+    form: FormState,
     note: Option<&str>,
 ) -> Page<ServicesPage> {
     let stored = list_stored(all, part);
@@ -90,7 +90,7 @@ fn build_page(
         layout: PageLayout::new(ctx),
         part,
         is_set: stored.is_some(),
-        f: stored.into_iter().flatten().fold(f, |f, (name, value)| f.with_value(&name, value)),
+        form: stored.into_iter().flatten().fold(form, |form, (name, value)| form.with_value(&name, value)),
         origins: list_origins(ctx, part).into_iter().map(|origin| (origin.clone(), origin)).collect(),
         wanted_origin: find_fixed_origin(part).unwrap_or_else(|| ctx.locale().t("services-origin")),
         templates: Carrier::parse(part).into_iter().flat_map(list_templates).collect(),
@@ -112,36 +112,39 @@ pub(super) async fn show_services(ctx: RequestContext, asked: FormState) -> Resu
 }
 
 /// Reads an id or a key. `fallback` stands for an empty field, which is otherwise an error.
-fn parse_token(f: &mut FormState, name: &str, fallback: Option<&str>, w: &Locale) -> String {
-    let typed = f.value(name).trim().to_owned();
+fn parse_token(form: &mut FormState, name: &str, fallback: Option<&str>, w: &Locale) -> String {
+    let typed = form.value(name).trim().to_owned();
     if (typed.is_empty() && fallback.is_none())
         || typed.len() > VALUE_BYTES_MAX
         || !typed.chars().all(|c| c.is_ascii_graphic())
     {
-        f.add_error(name, w.t("services-token-wrong"));
+        form.add_error(name, w.t("services-token-wrong"));
     }
     if typed.is_empty() { fallback.unwrap_or_default().to_owned() } else { typed }
 }
 
-fn parse_carrier(f: &mut FormState, carrier: Carrier, old: Option<&CarrierAccount>, w: &Locale) -> CarrierAccount {
+fn parse_carrier(form: &mut FormState, carrier: Carrier, old: Option<&CarrierAccount>, w: &Locale) -> CarrierAccount {
     let (key_id, signature) = (
-        parse_token(f, "key_id", None, w),
-        f.value("signature").trim().replace(|c: char| c.is_control() || "【】".contains(c), ""),
+        parse_token(form, "key_id", None, w),
+        form.value("signature").trim().replace(|c: char| c.is_control() || "【】".contains(c), ""),
     );
     if !(2..=12).contains(&signature.chars().count()) {
-        f.add_error("signature", w.t("services-signature-hint"));
+        form.add_error("signature", w.t("services-signature-hint"));
     }
     let ids = CARRIER_TEMPLATES.map(|one| {
-        (one.name.to_owned(), parse_token(f, &format!("template-{}", one.name), (one.name != "code").then_some(""), w))
+        (
+            one.name.to_owned(),
+            parse_token(form, &format!("template-{}", one.name), (one.name != "code").then_some(""), w),
+        )
     });
     CarrierAccount {
         secret: parse_token(
-            f,
+            form,
             "secret",
             old.filter(|old| old.carrier == carrier && old.key_id == key_id).map(|old| old.secret.as_str()),
             w,
         ),
-        app_id: parse_token(f, "app_id", (carrier == Carrier::Aliyun).then_some(""), w),
+        app_id: parse_token(form, "app_id", (carrier == Carrier::Aliyun).then_some(""), w),
         templates: ids.into_iter().filter(|(_, id)| !id.is_empty()).collect(),
         carrier,
         key_id,
@@ -149,19 +152,19 @@ fn parse_carrier(f: &mut FormState, carrier: Carrier, old: Option<&CarrierAccoun
     }
 }
 
-fn parse_wechat(f: &mut FormState, old: Option<&WechatAccount>, w: &Locale) -> WechatAccount {
-    let (app_id, template) = (parse_token(f, "app_id", None, w), parse_token(f, "template", Some(""), w));
+fn parse_wechat(form: &mut FormState, old: Option<&WechatAccount>, w: &Locale) -> WechatAccount {
+    let (app_id, template) = (parse_token(form, "app_id", None, w), parse_token(form, "template", Some(""), w));
     let typed =
-        f.value("keywords").split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !["", "DATA"].contains(word));
+        form.value("keywords").split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !["", "DATA"].contains(word));
     let keywords: Vec<String> = typed.take(10).map(str::to_owned).collect();
     let is_known =
         |word: &String| word.len() < 10 && ["thing", "time"].contains(&word.trim_end_matches(char::is_numeric));
     if !keywords.iter().all(is_known) || keywords.is_empty() != template.is_empty() {
-        f.add_error("keywords", w.t("services-keywords-hint"));
+        form.add_error("keywords", w.t("services-keywords-hint"));
     }
     WechatAccount {
-        secret: parse_token(f, "secret", old.filter(|old| old.app_id == app_id).map(|old| old.secret.as_str()), w),
-        verification: parse_token(f, "verification", Some(""), w)
+        secret: parse_token(form, "secret", old.filter(|old| old.app_id == app_id).map(|old| old.secret.as_str()), w),
+        verification: parse_token(form, "verification", Some(""), w)
             .trim_start_matches("MP_verify_")
             .trim_end_matches(".txt")
             .to_owned(),
@@ -171,23 +174,27 @@ fn parse_wechat(f: &mut FormState, old: Option<&WechatAccount>, w: &Locale) -> W
     }
 }
 
-fn parse_speech(ctx: &RequestContext, f: &mut FormState, old: Option<&SpeechServer>) -> SpeechServer {
-    let (origin, w) = (f.value("origin").to_owned(), &ctx.locale());
+fn parse_speech(ctx: &RequestContext, form: &mut FormState, old: Option<&SpeechServer>) -> SpeechServer {
+    let (origin, w) = (form.value("origin").to_owned(), &ctx.locale());
     if !list_origins(ctx, "speech").contains(&origin) {
-        f.add_error("origin", w.t("field-choose"));
+        form.add_error("origin", w.t("field-choose"));
     }
     let kept = old.filter(|old| old.origin == origin).map_or("", |old| old.secret.as_str());
-    SpeechServer { model: parse_token(f, "model", None, w), secret: parse_token(f, "secret", Some(kept), w), origin }
+    SpeechServer {
+        model: parse_token(form, "model", None, w),
+        secret: parse_token(form, "secret", Some(kept), w),
+        origin,
+    }
 }
 
 async fn try_service(
     ctx: &RequestContext,
     all: CountyServices,
     part: &'static str,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (phone, app, own, is_carrier) =
-        (civic::text::parse_phone(f.value("phone")), ctx.app.clone(), all.clone(), Carrier::parse(part).is_some());
+        (civic::text::parse_phone(form.value("phone")), ctx.app.clone(), all.clone(), Carrier::parse(part).is_some());
     let id = ctx.new_idempotency_key();
     let tried = run_blocking(move || {
         let client = &*app.setup().services;
@@ -207,34 +214,34 @@ async fn try_service(
                 ctx,
                 all,
                 part,
-                f,
+                form,
                 Some(if is_carrier { "services-accepted" } else { "services-answers" }),
             )
             .render_ok();
         }
-        Some(Err(error)) => f.add_error("secret", ctx.locale().t1("services-failed", "why", error.to_string())),
-        None => f.add_error("phone", ctx.locale().t("services-phone-wrong")),
+        Some(Err(error)) => form.add_error("secret", ctx.locale().t1("services-failed", "why", error.to_string())),
+        None => form.add_error("phone", ctx.locale().t("services-phone-wrong")),
     }
-    build_page(ctx, all, part, f, None).render_unprocessable()
+    build_page(ctx, all, part, form, None).render_unprocessable()
 }
 
-pub(super) async fn update_service(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn update_service(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let post = ctx.authorise_at_any_place()?;
-    let (old, w, keeps) = (load_services(&ctx).await?, ctx.locale(), !f.has_value("step", "remove"));
-    let (part, mut new) = (parse_part(&f, &old), old.clone());
-    if f.has_value("step", "try") {
-        return try_service(&ctx, old, part, f).await;
+    let (old, w, keeps) = (load_services(&ctx).await?, ctx.locale(), !form.has_value("step", "remove"));
+    let (part, mut new) = (parse_part(&form, &old), old.clone());
+    if form.has_value("step", "try") {
+        return try_service(&ctx, old, part, form).await;
     }
     match Carrier::parse(part) {
-        Some(carrier) => new.carrier = keeps.then(|| parse_carrier(&mut f, carrier, old.carrier.as_ref(), &w)),
-        None if part == "wechat" => new.wechat = keeps.then(|| parse_wechat(&mut f, old.wechat.as_ref(), &w)),
-        None => new.speech = keeps.then(|| parse_speech(&ctx, &mut f, old.speech.as_ref())),
+        Some(carrier) => new.carrier = keeps.then(|| parse_carrier(&mut form, carrier, old.carrier.as_ref(), &w)),
+        None if part == "wechat" => new.wechat = keeps.then(|| parse_wechat(&mut form, old.wechat.as_ref(), &w)),
+        None => new.speech = keeps.then(|| parse_speech(&ctx, &mut form, old.speech.as_ref())),
     }
-    if !f.is_valid() || (keeps && list_origins(&ctx, part).is_empty()) {
-        return build_page(&ctx, old, part, f, None).render_unprocessable();
+    if !form.is_valid() || (keeps && list_origins(&ctx, part).is_empty()) {
+        return build_page(&ctx, old, part, form, None).render_unprocessable();
     }
     let key = ctx.app.code_hashing_secret(ctx.county.id);
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         if serde_json::json!(CountyServices::load(uow.tx, &key)?.unwrap_or_default()) != serde_json::json!(old) {
             return Err(store::Error::Clash.into());
         }

@@ -53,7 +53,7 @@ struct RouteStatisticsView {
 #[template(path = "operator/operator.html")]
 struct OperatorPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: Option<String>,
     version: String,
     unused: usize,
@@ -109,7 +109,7 @@ async fn show_operator_page(ctx: RequestContext, fields: FormState) -> Result<Re
     };
     let (kept, fresh) = measures.county_cache_hits_and_misses(ctx.county.id);
     let page = OperatorPage {
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         done: ["again", "gone"]
             .into_iter()
             .find(|word| *word == fields.value("done"))

@@ -112,8 +112,8 @@ fn hash_batch_photos(photos: &[ScannedSheetPhoto]) -> String {
     encode_hex(&hasher.finalize())
 }
 
-fn check_photos_unchanged(photos: &[ScannedSheetPhoto], f: &FormState) -> Result<()> {
-    if f.has_value("seen", &hash_batch_photos(photos)) {
+fn check_photos_unchanged(photos: &[ScannedSheetPhoto], form: &FormState) -> Result<()> {
+    if form.has_value("seen", &hash_batch_photos(photos)) {
         Ok(())
     } else {
         Err(Error::refused(&ScannedBatchRefusal::Changed))

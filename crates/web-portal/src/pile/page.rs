@@ -15,7 +15,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 #[template(path = "pile/pile.html")]
 pub(super) struct ScanBatchPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     heading: String,
     title: String,
     here: String,
@@ -47,7 +47,7 @@ pub(super) struct ScanBatchPage {
 pub(super) async fn build_scan_batch_page(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ScanBatchPage>> {
     let (w, about) = (ctx.locale(), target.about);
     let (pile, second) = ctx
@@ -77,7 +77,7 @@ pub(super) async fn build_scan_batch_page(
             ("pile-questionnaires", "pile-questionnaires-how", sums::build_questionnaire_totals(&w, asked, &pile))
         }
     };
-    let number = |name: &str| f.value(name).parse::<u32>().ok();
+    let number = |name: &str| form.value(name).parse::<u32>().ok();
     let taken = number("taken").filter(|n| *n > 0).map(|n| w.t1("pile-taken", "n", n));
     let confirmed = || match target.kind {
         ScanBatchKind::Ballots(_) => number("entered").map(|_| w.t("pile-second-kept")),
@@ -97,7 +97,7 @@ pub(super) async fn build_scan_batch_page(
         shut: target.shut.clone(),
         note: taken.or_else(confirmed),
         open: signers::count_open_questions(&target.kind, &pile.photos),
-        undo: review::find_mark_to_undo(&pile.photos, &f),
+        undo: review::find_mark_to_undo(&pile.photos, &form),
         twin: twins.first().map(|photo| (photo.id.to_string(), w.t1("pile-twin", "n", twins.len()))),
         seen: any.then(|| hash_batch_photos(&pile.photos)),
         ready: any && !rows && target.shut.is_none() && law::check_fully_reviewed(&pile.photos).is_ok(),
@@ -105,7 +105,7 @@ pub(super) async fn build_scan_batch_page(
         waiting,
         pages,
         sums,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &target.line),
     }))
 }
@@ -117,22 +117,22 @@ pub(super) async fn show_scan_batch(
     asked: FormState,
 ) -> Result<Response> {
     let target = load_scan_batch_target(&ctx, &ids).await?;
-    let f = asked.with_new_idempotency_key(&ctx.app);
+    let form = asked.with_new_idempotency_key(&ctx.app);
     match &target.kind {
         ScanBatchKind::Signatures(_) if target.shut.is_some() => {
-            build_scan_batch_page(&ctx, &target, f).await?.render_ok()
+            build_scan_batch_page(&ctx, &target, form).await?.render_ok()
         }
-        _ if !f.value("ask").is_empty() => review::render_uncertain_mark(&ctx, &target, &f).await,
-        ScanBatchKind::SignIn(seats) if !f.value("page").is_empty() => {
-            sign_in::render_sign_in_review(&ctx, &target, seats, f).await
+        _ if !form.value("ask").is_empty() => review::render_uncertain_mark(&ctx, &target, &form).await,
+        ScanBatchKind::SignIn(seats) if !form.value("page").is_empty() => {
+            sign_in::render_sign_in_review(&ctx, &target, seats, form).await
         }
-        ScanBatchKind::Signatures(signers) if !f.value("page").is_empty() => {
-            signatures::render_signature_review(&ctx, &target, signers, f).await
+        ScanBatchKind::Signatures(signers) if !form.value("page").is_empty() => {
+            signatures::render_signature_review(&ctx, &target, signers, form).await
         }
-        ScanBatchKind::Payout(list) if !f.value("page").is_empty() => {
-            super::payout::render_review(&ctx, &target, list, f).await
+        ScanBatchKind::Payout(list) if !form.value("page").is_empty() => {
+            super::payout::render_review(&ctx, &target, list, form).await
         }
-        _ => build_scan_batch_page(&ctx, &target, f).await?.render_ok(),
+        _ => build_scan_batch_page(&ctx, &target, form).await?.render_ok(),
     }
 }
 
@@ -141,21 +141,21 @@ pub(super) async fn show_scan_batch(
 pub(super) async fn confirm_scan_batch(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let target = load_scan_batch_target(&ctx, &ids).await?;
     let written = match &target.kind {
-        ScanBatchKind::SignIn(seats) => return sign_in::confirm_sign_in_page(&ctx, &target, seats, f).await,
+        ScanBatchKind::SignIn(seats) => return sign_in::confirm_sign_in_page(&ctx, &target, seats, form).await,
         ScanBatchKind::Signatures(signers) => {
-            return signatures::confirm_signature_page(&ctx, &target, signers, f).await;
+            return signatures::confirm_signature_page(&ctx, &target, signers, form).await;
         }
-        ScanBatchKind::Payout(list) => return super::payout::confirm_page(&ctx, &target, list, f).await,
-        ScanBatchKind::Ballots(ballots) => sums::confirm_ballots(&ctx, &target, ballots, &f).await,
-        ScanBatchKind::Questionnaires(asked) => match f.parse_count("sheets", 9999, &ctx.locale()) {
-            Some(sheets) => sums::confirm_questionnaires(&ctx, &target, asked, (sheets, &f)).await,
-            None => return build_scan_batch_page(&ctx, &target, f).await?.render_unprocessable(),
+        ScanBatchKind::Payout(list) => return super::payout::confirm_page(&ctx, &target, list, form).await,
+        ScanBatchKind::Ballots(ballots) => sums::confirm_ballots(&ctx, &target, ballots, &form).await,
+        ScanBatchKind::Questionnaires(asked) => match form.parse_count("sheets", 9999, &ctx.locale()) {
+            Some(sheets) => sums::confirm_questionnaires(&ctx, &target, asked, (sheets, &form)).await,
+            None => return build_scan_batch_page(&ctx, &target, form).await?.render_unprocessable(),
         },
     };
     let field = if matches!(target.kind, ScanBatchKind::Questionnaires(_)) { "sheets" } else { "seen" };
-    f.respond_or_redisplay_form(written, field, &ctx, |f| build_scan_batch_page(&ctx, &target, f)).await
+    form.respond_or_redisplay_form(written, field, &ctx, |form| build_scan_batch_page(&ctx, &target, form)).await
 }

@@ -35,10 +35,10 @@ pub(super) async fn render_review(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     list: &PayoutList,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (w, about, of, id) =
-        (ctx.locale(), target.about, list.distribution, uuid::Uuid::try_parse(f.value("page")).unwrap_or_default());
+        (ctx.locale(), target.about, list.distribution, uuid::Uuid::try_parse(form.value("page")).unwrap_or_default());
     let (pile, cuts, one) = ctx
         .read_transaction(move |tx| {
             Ok((ScanBatchState::load(tx, about)?, pile::list_crops(tx, about, id)?, tx.get(of)?))
@@ -47,7 +47,7 @@ pub(super) async fn render_review(
     let Some(photo) = pile.photos.iter().find(|photo| photo.id == id) else {
         return Ok(redirect_see_other(&target.here));
     };
-    let ((new, booked), spots, is_valid) = (split_signed_lines(photo, &one), &photo.reading.spots, f.is_valid());
+    let ((new, booked), spots, is_valid) = (split_signed_lines(photo, &one), &photo.reading.spots, form.is_valid());
     let sum = civic::money::sum_amounts(new.iter().filter_map(|n| Some(one.find_line(*n)?.amount)));
     let booked: Vec<String> = booked.iter().filter_map(|n| list.names.get(n - 1).cloned()).collect();
     let page = Page(SignInSheetReviewPage {
@@ -61,12 +61,12 @@ pub(super) async fn render_review(
         open: spots.iter().filter(|spot| spot.mark.is_none()).count(),
         new: new.len(),
         seen: hash_batch_photos(std::slice::from_ref(photo)),
-        undo: find_mark_to_undo(std::slice::from_ref(photo), &f),
+        undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),
         photo: id.to_string(),
         dated: true,
-        f: f.with_value("day", ctx.today.to_string()),
+        form: form.with_value("day", ctx.today.to_string()),
         layout: PageLayout::for_place(ctx, &target.line),
     });
     if is_valid { page.render_ok() } else { page.render_unprocessable() }
@@ -76,11 +76,11 @@ pub(super) async fn confirm_page(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     list: &PayoutList,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let Some(day) = f.parse_day("day", &ctx.locale()) else { return render_review(ctx, target, list, f).await };
+    let Some(day) = form.parse_day("day", &ctx.locale()) else { return render_review(ctx, target, list, form).await };
     let (about, here, id, sent, rules) =
-        (target.about, target.here.clone(), list.distribution, f.clone(), ctx.app.rules(ctx.county.id).await?);
+        (target.about, target.here.clone(), list.distribution, form.clone(), ctx.app.rules(ctx.county.id).await?);
     let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
         photos.retain(|photo| sent.has_value("page", &photo.id.to_string()));
@@ -119,8 +119,8 @@ pub(super) async fn confirm_page(
     match written.await {
         Ok(done) => Ok(done),
         Err(error) => {
-            f.add_error("day", refusal_message(ctx, error)?);
-            render_review(ctx, target, list, f).await
+            form.add_error("day", refusal_message(ctx, error)?);
+            render_review(ctx, target, list, form).await
         }
     }
 }

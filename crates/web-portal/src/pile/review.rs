@@ -71,7 +71,7 @@ pub(super) fn find_mark_to_undo(photos: &[ScannedSheetPhoto], asked: &FormState)
 #[template(path = "pile/ask.html")]
 struct UncertainMarkPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     heading: String,
     /// The person or household named on a sign-in row. `None` for a ballot box.
@@ -165,7 +165,7 @@ pub(super) async fn render_uncertain_mark(
         name,
         cut,
         answers,
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         layout: PageLayout::for_place(ctx, &target.line),
     };
     Page(page).render_ok()
@@ -177,27 +177,27 @@ fn save_reviewed_mark(
     (about, marks): (Uuid, Option<&[(&str, TickBoxMark)]>),
     questionnaire: &Questionnaire,
     photos: &[ScannedSheetPhoto],
-    f: &FormState,
+    form: &FormState,
 ) -> Result<String> {
     let rows = marks.is_some();
-    let cut = f.value("cut");
+    let cut = form.value("cut");
     let Some((photo, spot)) = find_field_by_crop_id(photos, cut) else { return Ok(String::new()) };
     let boxes = list_box_answers(questionnaire, spot);
     // A button sends one answer as `mark`. Tick boxes send several as `answers`, under the button `chosen`.
     let several =
-        is_unanswered_item(spot) && takes_several_answers(questionnaire, spot) && f.has_value("mark", "chosen");
+        is_unanswered_item(spot) && takes_several_answers(questionnaire, spot) && form.has_value("mark", "chosen");
     let is_chosen = |at: usize| {
-        boxes.get(at).is_some_and(|(value, _)| f.has_value(if several { "answers" } else { "mark" }, value))
+        boxes.get(at).is_some_and(|(value, _)| form.has_value(if several { "answers" } else { "mark" }, value))
     };
     let mark = match marks
         .unwrap_or(&MARK_FORM_VALUES)
         .iter()
-        .find(|(value, mark)| f.has_value("mark", value) && (rows || *mark != TickBoxMark::Proxy))
+        .find(|(value, mark)| form.has_value("mark", value) && (rows || *mark != TickBoxMark::Proxy))
     {
         Some((_, mark)) => Some(*mark),
         None if several && is_chosen(0) => Some(TickBoxMark::Ticked),
         None if several || (is_unanswered_item(spot) && (0..boxes.len()).any(is_chosen)) => Some(TickBoxMark::Empty),
-        None if f.has_value("mark", "undo") && spot.doubt.is_some() => None,
+        None if form.has_value("mark", "undo") && spot.doubt.is_some() => None,
         None => return Err(Error::Malformed),
     };
     let mut reading = photo.reading.clone();
@@ -225,16 +225,16 @@ fn save_reviewed_mark(
 pub(super) async fn submit_scan_review_action(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let target = load_scan_batch_target(&ctx, &ids).await?;
-    let (about, rows, here, sent) = (target.about, target.kind.allowed_row_marks(), target.here.clone(), f.clone());
+    let (about, rows, here, sent) = (target.about, target.kind.allowed_row_marks(), target.here.clone(), form.clone());
     let questionnaire = match &target.kind {
         ScanBatchKind::Questionnaires(asked) => asked.questionnaire.clone(),
         _ => Questionnaire::default(),
     };
     // On a levy's sheet a signature does not say which opinion is meant.
-    let all_came = f.has_value("signers", "came") && matches!(target.kind, ScanBatchKind::SignIn(_));
+    let all_came = form.has_value("signers", "came") && matches!(target.kind, ScanBatchKind::SignIn(_));
     let written = ctx.write_transaction(None, UnauditedWriteReason::Pile, move |uow| {
         let photos = pile::list_pending_photos(uow.tx, about)?;
         let named = |field: &str| photos.iter().find(|photo| sent.has_value(field, &photo.id.to_string()));
@@ -260,5 +260,6 @@ pub(super) async fn submit_scan_review_action(
             save_reviewed_mark(uow.tx, (about, rows), &questionnaire, &photos, &sent)?
         )))
     });
-    f.respond_or_redisplay_form(written.await, "seen", &ctx, |f| page::build_scan_batch_page(&ctx, &target, f)).await
+    form.respond_or_redisplay_form(written.await, "seen", &ctx, |form| page::build_scan_batch_page(&ctx, &target, form))
+        .await
 }

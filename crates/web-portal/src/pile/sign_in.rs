@@ -62,7 +62,7 @@ pub(super) struct ScannedRowView {
 #[template(path = "pile/rows.html")]
 pub(super) struct SignInSheetReviewPage {
     pub layout: PageLayout,
-    pub f: FormState,
+    pub form: FormState,
     pub here: String,
     pub heading: String,
     pub photo: String,
@@ -85,10 +85,10 @@ pub(super) async fn render_sign_in_review(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     seats: &EligibleAttendeeList,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (w, about, roll) = (ctx.locale(), target.about, seats.roll);
-    let id = Uuid::try_parse(f.value("page")).unwrap_or_default();
+    let id = Uuid::try_parse(form.value("page")).unwrap_or_default();
     let (pile, cuts, marked) = ctx
         .read_transaction(move |tx| {
             Ok((ScanBatchState::load(tx, about)?, pile::list_crops(tx, about, id)?, load_attendance(tx, roll)?))
@@ -142,7 +142,7 @@ pub(super) async fn render_sign_in_review(
     let count = |mark: Option<TickBoxMark>| spots.iter().filter(|spot| spot.mark == mark).count();
     let [came, proxy, absent] =
         [TickBoxMark::Ticked, TickBoxMark::Proxy, TickBoxMark::Empty].map(|mark| count(Some(mark)));
-    let ok = f.is_valid();
+    let ok = form.is_valid();
     let page = Page(SignInSheetReviewPage {
         heading: w.t2("pile-page-of", "n", page, "all", pile.page_count()),
         sums: w.t3("pile-page-sums", "came", came, "proxy", proxy, "absent", absent),
@@ -150,13 +150,13 @@ pub(super) async fn render_sign_in_review(
         open: super::signers::count_open_questions(&target.kind, std::slice::from_ref(photo)),
         new: new.len(),
         seen: hash_batch_photos(std::slice::from_ref(photo)),
-        undo: find_mark_to_undo(std::slice::from_ref(photo), &f),
+        undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),
         photo: id.to_string(),
         dated: false,
         differences,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &target.line),
     });
     if ok { page.render_ok() } else { page.render_unprocessable() }
@@ -167,11 +167,11 @@ pub(super) async fn confirm_sign_in_page(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     seats: &EligibleAttendeeList,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let rules = ctx.app.rules(ctx.county.id).await?;
     let path: Vec<PlaceId> = target.line.iter().map(|place| place.id).collect();
-    let (about, here, own, sent) = (target.about, target.here.clone(), seats.clone(), f.clone());
+    let (about, here, own, sent) = (target.about, target.here.clone(), seats.clone(), form.clone());
     // A refusal rolls back the transaction, so the failing row's name is passed out through shared state.
     let refused = Arc::new(Mutex::new(None::<String>));
     let at_row = refused.clone();
@@ -212,9 +212,9 @@ pub(super) async fn confirm_sign_in_page(
         Err(error) => refusal_message(ctx, error)?,
     };
     let row = refused.lock().ok().and_then(|row| row.clone()).filter(|_| target.shut.is_none());
-    f.add_error(
+    form.add_error(
         "seen",
         row.map_or_else(|| why.clone(), |name| ctx.locale().t2("pile-row-refused", "name", name, "why", &why)),
     );
-    render_sign_in_review(ctx, target, seats, f).await
+    render_sign_in_review(ctx, target, seats, form).await
 }

@@ -50,14 +50,14 @@ pub(super) async fn render_signature_review(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     signers: &LevyHouseholdList,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     // Do not show the photo once the vote is over, because it would reveal who disagreed.
     if target.shut.is_some() {
         return Ok(redirect_see_other(&target.here));
     }
     let (w, about, levy) = (ctx.locale(), target.about, signers.levy);
-    let id = Uuid::try_parse(f.value("page")).unwrap_or_default();
+    let id = Uuid::try_parse(form.value("page")).unwrap_or_default();
     let (pile, cuts, known) = ctx
         .read_transaction(move |tx| {
             Ok((ScanBatchState::load(tx, about)?, pile::list_crops(tx, about, id)?, load_recorded_opinions(tx, levy)?))
@@ -85,9 +85,9 @@ pub(super) async fn render_signature_review(
     let count = |mark: Option<TickBoxMark>| spots.iter().filter(|spot| spot.mark == mark).count();
     let [agree, disagree, other] =
         [TickBoxMark::Ticked, TickBoxMark::Disagree, TickBoxMark::Other].map(|mark| count(Some(mark)));
-    let ok = f.is_valid();
+    let ok = form.is_valid();
     if ok {
-        f = f.with_value("day", ctx.today.to_string());
+        form = form.with_value("day", ctx.today.to_string());
     }
     let page = Page(SignInSheetReviewPage {
         heading: w.t2("pile-page-of", "n", photo.reading.page, "all", pile.page_count()),
@@ -109,12 +109,12 @@ pub(super) async fn render_signature_review(
         open: count(None),
         new,
         seen: hash_batch_photos(std::slice::from_ref(photo)),
-        undo: find_mark_to_undo(std::slice::from_ref(photo), &f),
+        undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),
         photo: id.to_string(),
         dated: true,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &target.line),
     });
     if ok { page.render_ok() } else { page.render_unprocessable() }
@@ -125,15 +125,15 @@ pub(super) async fn confirm_signature_page(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     signers: &LevyHouseholdList,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     let (Some(on), Some(asked_by)) =
-        (f.parse_day("day", &w), f.parse_optional_single_line_text("asked_by", LEVY_LINE_CHARS_MAX, &w))
+        (form.parse_day("day", &w), form.parse_optional_single_line_text("asked_by", LEVY_LINE_CHARS_MAX, &w))
     else {
-        return render_signature_review(ctx, target, signers, f).await;
+        return render_signature_review(ctx, target, signers, form).await;
     };
-    let (about, here, own, sent) = (target.about, target.here.clone(), signers.clone(), f.clone());
+    let (about, here, own, sent) = (target.about, target.here.clone(), signers.clone(), form.clone());
     let sender = ctx.clone();
     let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
@@ -159,8 +159,8 @@ pub(super) async fn confirm_signature_page(
     match written.await {
         Ok(done) => Ok(done),
         Err(error) => {
-            f.add_error("day", refusal_message(ctx, error)?);
-            render_signature_review(ctx, target, signers, f).await
+            form.add_error("day", refusal_message(ctx, error)?);
+            render_signature_review(ctx, target, signers, form).await
         }
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn mark_signers_present(tx: &mut Tx<'_>, about: Uuid, photo: &Scanned
 #[template(path = "pile/signers.html")]
 struct SignersQuestionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     here: String,
     how: String,
     photo: String,
@@ -77,7 +77,7 @@ pub(super) fn render_signers_question(
         photo: photo.id.to_string(),
         rows,
         undo,
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
         layout: PageLayout::for_place(ctx, &target.line),
     })
     .render_ok()

@@ -88,9 +88,9 @@ pub(super) async fn confirm_ballots(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     ballots: &BallotScanTarget,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<Response> {
-    let (about, here, sent) = (target.about, target.here.clone(), f.clone());
+    let (about, here, sent) = (target.about, target.here.clone(), form.clone());
     let (vote, answers) = (ballots.vote, ballots.answers.len());
     let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
         let pile = ScanBatchState::load(uow.tx, about)?;
@@ -149,9 +149,9 @@ pub(super) async fn confirm_questionnaires(
     ctx: &RequestContext,
     target: &ScanBatchTarget,
     asked: &QuestionnaireScanTarget,
-    (sheets, f): (u32, &FormState),
+    (sheets, form): (u32, &FormState),
 ) -> Result<Response> {
-    let (about, here, sent, id) = (target.about, target.here.clone(), f.clone(), asked.survey);
+    let (about, here, sent, id) = (target.about, target.here.clone(), form.clone(), asked.survey);
     let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
         let all = pile::list_pending_photos(uow.tx, about)?;
         if all.is_empty() {

@@ -231,16 +231,16 @@ pub(super) async fn upload_photos(
 ) -> Result<Response> {
     let (target, w) = (load_scan_batch_target(&ctx, &ids).await?, ctx.locale());
     let files: Vec<Bytes> = sent.uploads("photo").chain(sent.uploads("photos")).map(|one| one.bytes.clone()).collect();
-    let (mut f, mut taken) = (FormState::empty(&ctx.app), 0);
+    let (mut form, mut taken) = (FormState::empty(&ctx.app), 0);
     if let Some(shut) = &target.shut {
-        f.add_error("photo", shut.clone());
+        form.add_error("photo", shut.clone());
     } else if files.is_empty() {
-        f.add_error("photo", w.t("pile-photo-missing"));
+        form.add_error("photo", w.t("pile-photo-missing"));
     } else if files.len() > FILES_PER_UPLOAD_MAX {
-        f.add_error("photos", w.t1("scan-too-many", "max", FILES_PER_UPLOAD_MAX));
+        form.add_error("photos", w.t1("scan-too-many", "max", FILES_PER_UPLOAD_MAX));
     } else {
         let files = web::split_scans_into_pages(&ctx, files, FILES_PER_UPLOAD_MAX).await?.unwrap_or_else(|why| {
-            f.add_error("photos", why);
+            form.add_error("photos", why);
             Vec::new()
         });
         let several = files.len() > 1;
@@ -254,14 +254,16 @@ pub(super) async fn upload_photos(
                 Err(error) => refusal_message(&ctx, error)?,
             };
             if several {
-                f.add_error("photos", w.t2("pile-photo-n", "n", n, "why", why));
+                form.add_error("photos", w.t2("pile-photo-n", "n", n, "why", why));
             } else {
-                f.add_error("photo", why);
+                form.add_error("photo", why);
             }
         }
     }
-    if f.is_valid() {
+    if form.is_valid() {
         return Ok(redirect_see_other(&format!("{}?taken={taken}", target.here)));
     }
-    page::build_scan_batch_page(&ctx, &target, f.with_value("taken", taken.to_string())).await?.render_unprocessable()
+    page::build_scan_batch_page(&ctx, &target, form.with_value("taken", taken.to_string()))
+        .await?
+        .render_unprocessable()
 }

@@ -18,7 +18,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 #[template(path = "revision/correct.html")]
 struct CorrectionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     history: String,
     item: String,
@@ -39,9 +39,9 @@ fn get_revisable_item(tx: &mut Tx<'_>, kind: RevisablePageKind, page: Uuid, key:
 async fn load_selected_item(
     ctx: &RequestContext,
     source: &RevisablePageContext,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<RevisableItem> {
-    let (kind, id, key) = (source.kind, source.origin.page, f.value("item").to_owned());
+    let (kind, id, key) = (source.kind, source.origin.page, form.value("item").to_owned());
     ctx.read_transaction(move |tx| get_revisable_item(tx, kind, id, &key)).await
 }
 
@@ -49,7 +49,7 @@ fn build_correction_page(
     ctx: &RequestContext,
     source: &RevisablePageContext,
     item: &RevisableItem,
-    f: FormState,
+    form: FormState,
 ) -> Page<CorrectionPage> {
     let w = ctx.locale();
     let (part, photo) = match &item.content {
@@ -59,7 +59,7 @@ fn build_correction_page(
     let ways = [(RevisionKind::Withdrawn, "revision-withdraw"), (RevisionKind::Replaced, "revision-replace")];
     Page(CorrectionPage {
         layout: PageLayout::for_place(ctx, &source.line),
-        f,
+        form,
         about: w.join_list(&[&w.enum_label(source.kind), &source.title]),
         history: source.here.clone(),
         item: item.form_key(),
@@ -78,32 +78,32 @@ pub(super) async fn show_correction_form(
     let source = load_authorised_revisable_page(&ctx, &kind, key).await?;
     source.permitted_editor_role(&ctx).ok_or(Error::Forbidden)?;
     let item = load_selected_item(&ctx, &source, &asked).await?;
-    let f = match &item.content {
+    let form = match &item.content {
         _ if item.fixed => return Err(Error::refused(&RevisionRefusal::Voted)),
         RevisableItemContent::Text(_, text) => FormState::empty(&ctx.app).with_value("text", text.clone()),
         RevisableItemContent::Photo(..) => FormState::empty(&ctx.app),
     };
-    build_correction_page(&ctx, &source, &item, f).render_ok()
+    build_correction_page(&ctx, &source, &item, form).render_ok()
 }
 
 pub(super) async fn submit_correction(
     ctx: RequestContext,
     Path((kind, key)): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let source = load_authorised_revisable_page(&ctx, &kind, key).await?;
     let post = source.permitted_editor_role(&ctx).ok_or(Error::Forbidden)?;
-    let reason = f.parse_single_line_text("reason", REASON_CHARS_MAX, &ctx.locale());
-    let how = RevisionKind::parse(f.value("how"));
+    let reason = form.parse_single_line_text("reason", REASON_CHARS_MAX, &ctx.locale());
+    let how = RevisionKind::parse(form.value("how"));
     let least = usize::from(how == Some(RevisionKind::Replaced));
     let new = if how == Some(RevisionKind::Withdrawn) {
         Vec::new()
     } else {
-        save_photos(&ctx, &mut f, "photo", (least, 1)).await?
+        save_photos(&ctx, &mut form, "photo", (least, 1)).await?
     };
-    if let (Some(reason), true) = (reason, f.is_valid()) {
-        let (kind, origin, typed, to) = (source.kind, source.origin, f.clone(), format!("{}?done=1", source.here));
-        let written = idempotent_write(&ctx, Some(post), &f, move |uow| {
+    if let (Some(reason), true) = (reason, form.is_valid()) {
+        let (kind, origin, typed, to) = (source.kind, source.origin, form.clone(), format!("{}?done=1", source.here));
+        let written = idempotent_write(&ctx, Some(post), &form, move |uow| {
             let item = get_revisable_item(uow.tx, kind, origin.page, typed.value("item"))?;
             let change = match (&item.content, new.first()) {
                 _ if item.fixed => return Err(Error::from_refusals(&[RevisionRefusal::Voted])),
@@ -128,17 +128,17 @@ pub(super) async fn submit_correction(
             Ok(to.clone())
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "text", &ctx)? {
             return Ok(done);
         }
     }
-    let item = load_selected_item(&ctx, &source, &f).await?;
+    let item = load_selected_item(&ctx, &source, &form).await?;
     // Validate the text even if the reason is missing, so that both errors are shown at once.
     if let RevisableItemContent::Text(part, before) = &item.content
-        && f.error_for("text").is_none()
-        && let Err(refusal) = part.parse_replacement(before, f.value("text"))
+        && form.error_for("text").is_none()
+        && let Err(refusal) = part.parse_replacement(before, form.value("text"))
     {
-        f.add_refusal_error(&refusal, "text", &ctx.locale(), &ctx.today);
+        form.add_refusal_error(&refusal, "text", &ctx.locale(), &ctx.today);
     }
-    build_correction_page(&ctx, &source, &item, f).render_unprocessable()
+    build_correction_page(&ctx, &source, &item, form).render_unprocessable()
 }

@@ -87,7 +87,7 @@ struct EntryConditionView {
 #[template(path = "stage/gate.html")]
 struct StageEntryConditionsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     place: String,
@@ -160,11 +160,11 @@ async fn show_stage_entry_conditions(
     Path((number, stage)): Path<(String, String)>,
 ) -> Result<Response> {
     let name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.clone());
-    let f = FormState::empty(&ctx.app).with_value("name", name.unwrap_or_default());
-    render_stage_entry_page(&ctx, &number, &stage, f).await
+    let form = FormState::empty(&ctx.app).with_value("name", name.unwrap_or_default());
+    render_stage_entry_page(&ctx, &number, &stage, form).await
 }
 
-async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str, f: FormState) -> Result<Response> {
+async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str, form: FormState) -> Result<Response> {
     let (loaded, stage, _) = load_authorised_stage_entry(ctx, number, stage).await?;
     let w = ctx.locale();
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
@@ -199,7 +199,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         .collect();
     let path = loaded.place_path();
     let here = entry_conditions_href(&number, stage);
-    let again = !f.errors().is_empty();
+    let again = !form.errors().is_empty();
     let by = if ctx.is_allowed(Action::Waive, &path) { StaffRole::Township } else { StaffRole::Committee };
     let changes = ctx.is_allowed(Action::ChangeKind, &path);
     let changed = |to: MatterKind| loaded.matter.change_kind(to, by, &loaded.resolutions, &loaded.progress.projects);
@@ -236,7 +236,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         missing: ahead && !missing.is_empty(),
         conditions,
         number,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }

@@ -37,7 +37,7 @@ struct WaiverRowView {
 #[template(path = "stage/waivers.html")]
 struct WaiverRegisterPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
     at: String,
     conditions: Vec<(String, String)>,
@@ -49,18 +49,18 @@ struct WaiverRegisterPage {
 }
 
 /// Lists the waivers at a place and below, latest first.
-async fn list_waivers(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+async fn list_waivers(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let w = ctx.locale();
-    let asked = match f.value("at") {
+    let asked = match form.value("at") {
         "" => None,
         code => Some(PlaceCode::parse(code).ok_or(Error::NotFound)?),
     };
-    let condition = StageCondition::parse(f.value("condition"));
+    let condition = StageCondition::parse(form.value("condition"));
     // An invalid date shows an error beside its field, and the list ignores that filter.
-    let (from, until) = (f.parse_optional_day("from", &w).flatten(), f.parse_optional_day("until", &w).flatten());
-    let before = WaiverId::parse(f.value("before"));
-    let (today, file) = (ctx.today, ExportFormat::from_query(&f));
+    let (from, until) = (form.parse_optional_day("from", &w).flatten(), form.parse_optional_day("until", &w).flatten());
+    let before = WaiverId::parse(form.value("before"));
+    let (today, file) = (ctx.today, ExportFormat::from_query(&form));
     let rows_max = query_row_limit(file, WAIVERS_PER_PAGE);
     let (line, below, mut rows) = ctx
         .read_transaction(move |tx| {
@@ -98,10 +98,10 @@ async fn list_waivers(ctx: RequestContext, mut f: FormState) -> Result<Response>
         at,
         condition,
         here,
-        f,
+        form,
         layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
     };
-    if page.f.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
+    if page.form.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
 }
 
 fn build_waiver_row(line: WaiverListRow, ctx: &RequestContext, w: &Locale) -> WaiverRowView {

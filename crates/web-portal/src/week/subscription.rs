@@ -17,7 +17,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[template(path = "week/subscription.html")]
 struct SubscriptionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: Option<String>,
     has_household: bool,
     /// A sentence that says to which phone the weekly message is currently sent.
@@ -35,7 +35,7 @@ async fn find_current_household(ctx: &RequestContext) -> Result<Option<Household
 
 async fn build_subscription_page(
     ctx: &RequestContext,
-    f: FormState,
+    form: FormState,
     done: Option<String>,
 ) -> Result<Page<SubscriptionPage>> {
     let home = find_current_household(ctx).await?;
@@ -46,7 +46,7 @@ async fn build_subscription_page(
         phone.map(|phone| ctx.locale().t1("subscription-current", "end", phone.chars().skip(7).collect::<String>()));
     Ok(Page(SubscriptionPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         done,
         has_household: home.is_some(),
         current,
@@ -59,27 +59,27 @@ pub(super) async fn show_subscription(ctx: RequestContext, asked: FormState) -> 
         .into_iter()
         .find(|(word, _)| asked.has_value("done", word));
     let done = done.map(|(_, key)| ctx.locale().t(key));
-    let f = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
-    build_subscription_page(&ctx, f, done).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
+    build_subscription_page(&ctx, form, done).await?.render_ok()
 }
 
-fn parse_phone_field(ctx: &RequestContext, f: &mut FormState) -> Option<String> {
-    let phone = civic::text::parse_phone(f.value("phone"));
+fn parse_phone_field(ctx: &RequestContext, form: &mut FormState) -> Option<String> {
+    let phone = civic::text::parse_phone(form.value("phone"));
     if phone.is_none() {
-        f.add_error("phone", ctx.locale().t("refusal-follow-up-phone"));
+        form.add_error("phone", ctx.locale().t("refusal-follow-up-phone"));
     }
     phone
 }
 
-pub(super) async fn update_subscription(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn update_subscription(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let home = find_current_household(&ctx).await?;
-    let phone = if f.has_value("stop", "1") { None } else { parse_phone_field(&ctx, &mut f) };
-    let Some(home) = home.filter(|_| f.is_valid()) else {
-        return build_subscription_page(&ctx, f, None).await?.render_unprocessable();
+    let phone = if form.has_value("stop", "1") { None } else { parse_phone_field(&ctx, &mut form) };
+    let Some(home) = home.filter(|_| form.is_valid()) else {
+        return build_subscription_page(&ctx, form, None).await?.render_unprocessable();
     };
     let (who, today) = (ctx.require_acting_resident_id()?, ctx.today);
     let writer = ctx.clone();
-    idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {
+    idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Preference, move |tx| {
         web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &writer)?;
         match &phone {
             Some(phone) => subscription::subscribe(tx, home, who, phone, today)?,
@@ -94,24 +94,24 @@ pub(super) async fn update_subscription(ctx: RequestContext, mut f: FormState) -
 #[template(path = "week/stop.html")]
 struct UnsubscribePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: bool,
 }
 
 pub(super) async fn show_unsubscribe_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let f = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
-    Page(UnsubscribePage { layout: PageLayout::new(&ctx), f, done: asked.has_value("done", "1") }).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
+    Page(UnsubscribePage { layout: PageLayout::new(&ctx), form, done: asked.has_value("done", "1") }).render_ok()
 }
 
 /// Unsubscribes a phone number without sign-in. The response does not reveal whether the number was subscribed.
-pub(super) async fn unsubscribe(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn unsubscribe(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let Some(phone) = parse_phone_field(&ctx, &mut f) else {
-        return Page(UnsubscribePage { layout: PageLayout::new(&ctx), f, done: false }).render_unprocessable();
+    let Some(phone) = parse_phone_field(&ctx, &mut form) else {
+        return Page(UnsubscribePage { layout: PageLayout::new(&ctx), form, done: false }).render_unprocessable();
     };
     let (subject, now) = (ctx.hashed_rate_limit_key("stop", &ctx.client), ctx.now);
-    idempotent_unaudited_write(&ctx.to_anonymous(), &f, UnauditedWriteReason::Preference, move |tx| {
+    idempotent_unaudited_write(&ctx.to_anonymous(), &form, UnauditedWriteReason::Preference, move |tx| {
         if !limit::try_consume_attempt(tx, &subject, now, HOUR_MS, UNSUBSCRIBES_PER_HOUR_MAX)? {
             return Err(Error::TooMany);
         }

@@ -37,7 +37,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[template(path = "evaluate/rectify.html")]
 struct NewRectificationPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     causes: Vec<(String, String)>,
@@ -46,7 +46,7 @@ struct NewRectificationPage {
 fn build_new_rectification_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewRectificationPage> {
     let w = ctx.locale();
     Page(NewRectificationPage {
@@ -57,17 +57,17 @@ fn build_new_rectification_page(
             .filter(|one| **one != RectificationCause::Acceptance || about.matter.kind == MatterKind::Works)
             .map(|one| (one.as_str().to_owned(), w.enum_label(*one)))
             .collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     })
 }
 
 async fn show_new_form(ctx: RequestContext, Path(number): Path<String>, asked: FormState) -> Result<Response> {
     let (about, _) = load_authorised_matter(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("cause", RectificationCause::Survey.as_str())
         .with_value("survey", asked.value("survey"));
-    build_new_rectification_page(&ctx, &about, f).render_ok()
+    build_new_rectification_page(&ctx, &about, form).render_ok()
 }
 
 async fn create_rectification(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
@@ -125,7 +125,7 @@ async fn load_authorised_rectification(
 #[template(path = "evaluate/rectification.html")]
 struct RectificationPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     state: String,
@@ -136,7 +136,7 @@ struct RectificationPage {
     recheck: Option<String>,
 }
 
-fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, f: FormState) -> Page<RectificationPage> {
+fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, form: FormState) -> Page<RectificationPage> {
     let (w, today, one, path) = (ctx.locale(), ctx.today, &loaded.one, loaded.about.place_and_ancestor_ids());
     let mut facts = vec![
         (w.t("rectification-cause"), w.enum_label(one.cause)),
@@ -173,52 +173,54 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, f: FormSt
             .then(|| format!("/rectifications/{}/done", one.id)),
         recheck: (one.state == RectificationState::Done && !own && ctx.is_allowed(Action::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.about.line),
     })
 }
 
 async fn show_rectification(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_rectification(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app);
-    build_detail_page(&ctx, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_detail_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Records that the problem was fixed.
-async fn report_rectification_done(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+async fn report_rectification_done(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_rectification(&ctx, &id).await?;
     let account = ctx.account()?;
     let (own, living) = (loaded.one.id, loaded.about.matter.id);
-    let typed = f.clone();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let typed = form.clone();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let done = uow.get(own)?.mark_done(typed.value("evidence"), account, uow.today).refuse()?;
         uow.update(&done, AuditVerb::Change)?;
         uow.touch_matter_last_activity(living)?;
         Ok(format!("/rectifications/{own}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "evidence", &ctx, async |f| Ok(build_detail_page(&ctx, &loaded, f))).await
+    form.respond_or_redisplay_form(written, "evidence", &ctx, async |form| Ok(build_detail_page(&ctx, &loaded, form)))
+        .await
 }
 
 /// Records the recheck, which closes or reopens the rectification.
-async fn recheck_rectification(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+async fn recheck_rectification(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_rectification(&ctx, &id).await?;
     let w = ctx.locale();
-    let mut number = |name: &str| f.parse_optional_count(name, FOLLOW_UP_POLL_PEOPLE_MAX, &w).flatten().map(i64::from);
+    let mut number =
+        |name: &str| form.parse_optional_count(name, FOLLOW_UP_POLL_PEOPLE_MAX, &w).flatten().map(i64::from);
     let asked_again = number("content").zip(number("asked"));
-    let right = match f.value("right") {
+    let right = match form.value("right") {
         "yes" => Some(true),
         "no" => Some(false),
         _ => None,
     };
     if right.is_none() {
-        f.add_error("right", w.t("field-choose"));
+        form.add_error("right", w.t("field-choose"));
     }
-    if let (Some(right), true) = (right, f.is_valid()) {
+    if let (Some(right), true) = (right, form.is_valid()) {
         let account = ctx.account()?;
         let (own, living) = (loaded.one.id, loaded.about.matter.id);
-        let typed = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let typed = form.clone();
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let found = (typed.value("finding"), asked_again, right);
             let checked = uow.get(own)?.record_recheck(found, account, uow.today).refuse()?;
             uow.update(&checked, AuditVerb::Change)?;
@@ -227,9 +229,9 @@ async fn recheck_rectification(ctx: RequestContext, Path(id): Path<String>, mut 
             Ok(format!("/rectifications/{own}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "finding", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "finding", &ctx)? {
             return Ok(done);
         }
     }
-    build_detail_page(&ctx, &loaded, f).render_unprocessable()
+    build_detail_page(&ctx, &loaded, form).render_unprocessable()
 }

@@ -27,14 +27,18 @@ pub(super) fn routes() -> Vec<Route> {
 #[template(path = "share/benefit.html")]
 struct BenefitFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     corrects: bool,
     places: Vec<(String, String)>,
 }
 
-async fn build_form_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormState) -> Result<Page<BenefitFormPage>> {
+async fn build_form_page(
+    ctx: &RequestContext,
+    about: &MatterWithPlace,
+    form: FormState,
+) -> Result<Page<BenefitFormPage>> {
     let id = about.matter.id;
     let before = ctx.read_transaction(move |tx| Ok(benefit::list_by_matter(tx, id)?)).await?;
     Ok(Page(BenefitFormPage {
@@ -48,15 +52,15 @@ async fn build_form_page(ctx: &RequestContext, about: &MatterWithPlace, f: FormS
             })
             .collect(),
         corrects: !before.is_empty(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
 
 async fn show_benefit_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (about, _) = load_authorised_matter(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app);
-    build_form_page(&ctx, &about, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_form_page(&ctx, &about, form).await?.render_ok()
 }
 
 async fn publish_benefit(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
@@ -113,22 +117,22 @@ async fn count_roll(ctx: &RequestContext, about: &MatterWithPlace) -> Result<Vec
 
 /// Counts the households and persons of the ticked places. Typed numbers can only be lower. Without a tick, the village is their limit.
 fn parse_reach(
-    f: &mut FormState,
+    form: &mut FormState,
     roll: &[benefit::PlaceCount],
     w: &app::Locale,
 ) -> ([Option<i64>; 2], Option<(String, i64)>) {
-    let ticked: Vec<_> = roll.iter().filter(|(id, ..)| f.has_value("places", &id.to_string())).cloned().collect();
+    let ticked: Vec<_> = roll.iter().filter(|(id, ..)| form.has_value("places", &id.to_string())).cloned().collect();
     let sum =
         |all: &[benefit::PlaceCount]| all.iter().fold([0, 0], |[a, b], (_, _, homes, people)| [a + homes, b + people]);
     let [homes, people] = sum(if ticked.is_empty() { roll } else { &ticked });
-    let is_typed = roll.is_empty() || ["households", "persons"].iter().any(|name| !f.value(name).trim().is_empty());
+    let is_typed = roll.is_empty() || ["households", "persons"].iter().any(|name| !form.value(name).trim().is_empty());
     if !is_typed && ticked.is_empty() {
-        f.add_error("places", w.t("field-choose"));
+        form.add_error("places", w.t("field-choose"));
     }
     let counts @ [reached, _] = [("households", homes), ("persons", people)].map(|(name, most)| {
-        let n = if is_typed { f.parse_count(name, BENEFICIARY_COUNT_MAX, w)?.into() } else { most };
+        let n = if is_typed { form.parse_count(name, BENEFICIARY_COUNT_MAX, w)?.into() } else { most };
         if n > most && !roll.is_empty() {
-            f.add_error(name, w.t1("benefit-above-roll", "n", most));
+            form.add_error(name, w.t1("benefit-above-roll", "n", most));
         }
         Some(n)
     });
@@ -136,17 +140,17 @@ fn parse_reach(
     (counts, reached.filter(|_| !roll.is_empty()).map(|n| (names.join("、"), sum(roll)[0] - n)))
 }
 
-fn parse_industry(f: &mut FormState, w: &app::Locale) -> Option<law::IndustryFigures> {
-    let jobs = f.parse_optional_count("jobs", BENEFICIARY_COUNT_MAX, w).flatten().map(i64::from);
-    let income = civic::money::Fen::parse_yuan(f.value("income"));
-    if income.is_none() && !f.value("income").trim().is_empty() {
-        f.add_error("income", w.t("refusal-bill-amount"));
+fn parse_industry(form: &mut FormState, w: &app::Locale) -> Option<law::IndustryFigures> {
+    let jobs = form.parse_optional_count("jobs", BENEFICIARY_COUNT_MAX, w).flatten().map(i64::from);
+    let income = civic::money::Fen::parse_yuan(form.value("income"));
+    if income.is_none() && !form.value("income").trim().is_empty() {
+        form.add_error("income", w.t("refusal-bill-amount"));
     }
-    let is_stated = jobs.is_some() || income.is_some() || !f.value("source").trim().is_empty();
-    if (1..4).contains(&f.value("source").trim().chars().count()) {
-        f.add_error("source", w.t("benefit-source-short"));
+    let is_stated = jobs.is_some() || income.is_some() || !form.value("source").trim().is_empty();
+    if (1..4).contains(&form.value("source").trim().chars().count()) {
+        form.add_error("source", w.t("benefit-source-short"));
     }
     is_stated
-        .then(|| f.parse_single_line_text("source", law::COUNTING_BASIS_CHARS_MAX, w))?
+        .then(|| form.parse_single_line_text("source", law::COUNTING_BASIS_CHARS_MAX, w))?
         .map(|source| law::IndustryFigures { jobs, income, source })
 }

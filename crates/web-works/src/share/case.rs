@@ -45,7 +45,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[template(path = "share/case-form.html")]
 struct CaseStudyFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     /// Whether the form corrects a published edition.
@@ -57,13 +57,13 @@ struct CaseStudyFormPage {
 async fn build_form_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
-    f: Option<FormState>,
+    form: Option<FormState>,
 ) -> Result<Page<CaseStudyFormPage>> {
     let id = about.matter.id;
     let editions = ctx.read_transaction(move |tx| Ok(case::list_by_matter(tx, id)?)).await?;
     let last = editions.last();
-    let f = match (f, last.map(|case| &case.story)) {
-        (Some(f), _) => f,
+    let form = match (form, last.map(|case| &case.story)) {
+        (Some(form), _) => form,
         (None, None) => super::case_draft::prefill_from_records(ctx, about).await?,
         (None, Some(story)) => FormState::empty(&ctx.app)
             .with_value("title", &story.title)
@@ -81,7 +81,7 @@ async fn build_form_page(
         publish: last
             .filter(|case| case.state == CaseStudyState::Draft && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
@@ -148,10 +148,10 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
 }
 
 /// Publishes the draft, which completes the matter's last stage.
-async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
+async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
     let (about, post) = load_authorised_matter(&ctx, &number).await?;
     let id = about.matter.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let there = case::list_by_matter(uow.tx, id)?;
         let last = there.last().ok_or_else(|| Error::refused(&law::CaseStudyRefusal::NotDraft))?;
         let public = last.publish(uow.today).refuse()?;
@@ -161,7 +161,7 @@ async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, f: 
         Ok(format!("/cases/{}", public.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "title", &ctx, |f| build_form_page(&ctx, &about, Some(f))).await
+    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_form_page(&ctx, &about, Some(form))).await
 }
 
 #[derive(Template)]

@@ -17,7 +17,7 @@ const FACILITY_OPTIONS_MAX: u32 = 300;
 #[template(path = "share/case-copy.html")]
 struct CopyPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     case: CaseStudy,
     /// The value of an option is the end of its form's URL.
     models: Vec<(String, String)>,
@@ -45,7 +45,7 @@ fn list_models(tx: &mut Tx<'_>, matter: MatterId, w: &Locale) -> Result<Vec<(Str
 pub(super) async fn show_copy_choices(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let own = ctx
@@ -70,15 +70,15 @@ pub(super) async fn show_copy_choices(
         .into_iter()
         .map(|one| (one.facility.number.to_string(), format!("{} {}", one.place_name, one.facility.sheet.name)))
         .collect();
-    if f.has_value("chosen", "1") {
+    if form.has_value("chosen", "1") {
         for (name, options) in [("model", &models), ("facility", &facilities)] {
-            if options.iter().all(|(value, _)| value != f.value(name)) {
-                f.add_error(name, ctx.locale().t("field-choose"));
+            if options.iter().all(|(value, _)| value != form.value(name)) {
+                form.add_error(name, ctx.locale().t("field-choose"));
             }
         }
-        if f.is_valid() {
-            return Ok(redirect_see_other(&format!("/f/{}/{}", f.value("facility"), f.value("model"))));
+        if form.is_valid() {
+            return Ok(redirect_see_other(&format!("/f/{}/{}", form.value("facility"), form.value("model"))));
         }
     }
-    Page(CopyPage { layout: PageLayout::new(&ctx), f, case, models, facilities }).render_ok()
+    Page(CopyPage { layout: PageLayout::new(&ctx), form, case, models, facilities }).render_ok()
 }

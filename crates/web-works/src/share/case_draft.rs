@@ -13,7 +13,7 @@ use surveys::survey::SurveyTemplate;
 use web::{FormState, RequestContext};
 
 pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWithPlace) -> Result<FormState> {
-    let (id, w, f) = (about.matter.id, ctx.locale(), FormState::empty(&ctx.app).with_value("title", about.title()));
+    let (id, w, form) = (about.matter.id, ctx.locale(), FormState::empty(&ctx.app).with_value("title", about.title()));
     ctx.read_transaction(move |tx| {
         let problem = need::list_by_matter(tx, id)?.into_iter().filter(Need::is_public).find_map(|one| one.public_text);
         let held = meeting::list_by_matter(tx, id)?.iter().filter(|one| one.state == MeetingState::Closed).count();
@@ -45,7 +45,8 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
                 .filter(|one| one.template == SurveyTemplate::Satisfaction)
                 .filter_map(|one| Some(w.t1("case-draft-survey", "n", one.public_outcome()?.answered))),
         );
-        Ok(f.clone()
+        Ok(form
+            .clone()
             .with_value("problem", problem.unwrap_or_default())
             .with_value("process", process.join("\n"))
             .with_value("money", money.join("\n"))

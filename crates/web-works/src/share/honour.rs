@@ -76,7 +76,7 @@ fn build_honour_view(one: &Honour, w: &Locale, today: Day, here: &str, agree: &s
 #[template(path = "share/honour-form.html")]
 struct HonourFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// Id of the honour whose form was submitted, or `"f"` if it was the form for a new honour.
     at: String,
     /// Default state for the forms of all other honours.
@@ -92,14 +92,14 @@ struct HonourFormPage {
 impl HonourFormPage {
     /// Returns the form state to show for one honour.
     fn form_state_for(&self, one: &HonourView) -> &FormState {
-        if one.id == self.at { &self.f } else { &self.fresh }
+        if one.id == self.at { &self.form } else { &self.fresh }
     }
 }
 
 async fn build_form_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
-    f: FormState,
+    form: FormState,
     at: Option<HonourId>,
 ) -> Result<Page<HonourFormPage>> {
     let id = about.matter.id;
@@ -114,7 +114,7 @@ async fn build_form_page(
             .to_vec(),
         title: about.title(),
         number,
-        f,
+        form,
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: default_form_state(ctx),
         runs: ctx.is_feature_active(civic::retirement::RetirableFeature::Honour),
@@ -147,15 +147,15 @@ fn find_resident_by_name(tx: &mut Tx<'_>, line: &[Place], typed: &str, today: Da
     }
 }
 
-async fn create_honour(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
+async fn create_honour(ctx: RequestContext, Path(number): Path<String>, mut form: FormState) -> Result<Response> {
     let (about, post) = load_authorised_matter(&ctx, &number).await?;
-    let on_roll = f.value("whom") == "resident";
-    if !on_roll && f.value("whom") != "organisation" {
-        f.add_error("whom", ctx.locale().t("field-choose"));
-        return build_form_page(&ctx, &about, f, None).await?.render_unprocessable();
+    let on_roll = form.value("whom") == "resident";
+    if !on_roll && form.value("whom") != "organisation" {
+        form.add_error("whom", ctx.locale().t("field-choose"));
+        return build_form_page(&ctx, &about, form, None).await?.render_unprocessable();
     }
-    let (id, line, typed) = (about.matter.id, about.line.clone(), f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, line, typed) = (about.matter.id, about.line.clone(), form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (name, words) = (typed.value("name"), typed.value("words"));
         let who = if on_roll { find_resident_by_name(uow.tx, &line, name, uow.today)? } else { None };
         let one = law::create_honour(&uow.get(id)?, who, (name, words), (uow.new_id(), uow.now, uow.today))?;
@@ -163,7 +163,7 @@ async fn create_honour(ctx: RequestContext, Path(number): Path<String>, mut f: F
         Ok(format!("/m/{number}/honour"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "name", &ctx, |f| build_form_page(&ctx, &about, f, None)).await
+    form.respond_or_redisplay_form(written, "name", &ctx, |form| build_form_page(&ctx, &about, form, None)).await
 }
 
 /// Publishes an honour to which the person thanked consented on the day `on`.
@@ -186,7 +186,7 @@ async fn run_committee_action<F>(
     ctx: &RequestContext,
     number: String,
     id: &str,
-    f: FormState,
+    form: FormState,
     step: F,
 ) -> Result<Response>
 where
@@ -194,27 +194,27 @@ where
 {
     let (about, post) = load_authorised_matter(ctx, &number).await?;
     let (id, matter) = (HonourId::parse(id).ok_or(Error::NotFound)?, about.matter.id);
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let one = Some(uow.get(id)?).filter(|one| one.matter == matter).ok_or(Error::NotFound)?;
         step(uow, &one)?;
         Ok(format!("/m/{number}/honour"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "day", ctx, |f| build_form_page(ctx, &about, f, Some(id))).await
+    form.respond_or_redisplay_form(written, "day", ctx, |form| build_form_page(ctx, &about, form, Some(id))).await
 }
 
 /// Records consent that the person thanked gave orally to the committee.
 async fn record_oral_consent(
     ctx: RequestContext,
     Path((number, id)): Path<(String, String)>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let Some(on) = f.parse_day("day", &ctx.locale()) else {
+    let Some(on) = form.parse_day("day", &ctx.locale()) else {
         let (about, _) = load_authorised_matter(&ctx, &number).await?;
-        return build_form_page(&ctx, &about, f, HonourId::parse(&id)).await?.render_unprocessable();
+        return build_form_page(&ctx, &about, form, HonourId::parse(&id)).await?.render_unprocessable();
     };
     let own = ctx.clone();
-    run_committee_action(&ctx, number, &id, f, move |uow, one| {
+    run_committee_action(&ctx, number, &id, form, move |uow, one| {
         if let Some(who) = one.resident {
             notify_resident(uow.tx, &own, who, ActionOnBehalfKind::Honour)?;
         }
@@ -227,21 +227,21 @@ async fn record_oral_consent(
 async fn remove_honour(
     ctx: RequestContext,
     Path((number, id)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    run_committee_action(&ctx, number, &id, f, erase_honour_and_start_cooldown).await
+    run_committee_action(&ctx, number, &id, form, erase_honour_and_start_cooldown).await
 }
 
 #[derive(Template)]
 #[template(path = "share/honour-mine.html")]
 struct OwnHonoursPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     there: Vec<HonourView>,
     pause: Option<String>,
 }
 
-async fn build_own_honours_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnHonoursPage>> {
+async fn build_own_honours_page(ctx: &RequestContext, form: FormState) -> Result<Page<OwnHonoursPage>> {
     let (rows, pause) = match ctx.signed_in_resident_id()? {
         None => (Vec::new(), None),
         Some(who) => {
@@ -260,7 +260,7 @@ async fn build_own_honours_page(ctx: &RequestContext, f: FormState) -> Result<Pa
         })
         .collect();
     let pause = pause.map(|until| w.t1("honour-pause", "day", w.format_full_day(&until)));
-    Ok(Page(OwnHonoursPage { there, pause, f, layout: PageLayout::new(ctx) }))
+    Ok(Page(OwnHonoursPage { there, pause, form, layout: PageLayout::new(ctx) }))
 }
 
 async fn list_own_honours(ctx: RequestContext) -> Result<Response> {
@@ -272,33 +272,34 @@ async fn list_own_honours(ctx: RequestContext) -> Result<Response> {
 async fn run_honoured_resident_action(
     ctx: &RequestContext,
     id: &str,
-    f: FormState,
+    form: FormState,
     step: fn(&mut UnitOfWork, &Honour) -> Result<()>,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (who, id) = ctx.signed_in_resident_id()?.zip(HonourId::parse(id)).ok_or(Error::NotFound)?;
-    let written = idempotent_write(ctx, None, &f, move |uow| {
+    let written = idempotent_write(ctx, None, &form, move |uow| {
         let one = Some(uow.get(id)?).filter(|one| one.resident == Some(who)).ok_or(Error::NotFound)?;
         step(uow, &one)?;
         Ok("/mine/honours".to_owned())
     })
     .await;
-    f.respond_or_redisplay_form(written, "honour", ctx, |f| build_own_honours_page(ctx, f)).await
+    form.respond_or_redisplay_form(written, "honour", ctx, |form| build_own_honours_page(ctx, form)).await
 }
 
-async fn consent_to_own_honour(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    run_honoured_resident_action(&ctx, &id, f, |uow, one| publish_honour(uow, one, HonourConsent::Own, uow.today)).await
+async fn consent_to_own_honour(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    run_honoured_resident_action(&ctx, &id, form, |uow, one| publish_honour(uow, one, HonourConsent::Own, uow.today))
+        .await
 }
 
-async fn remove_own_honour(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    run_honoured_resident_action(&ctx, &id, f, erase_honour_and_start_cooldown).await
+async fn remove_own_honour(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    run_honoured_resident_action(&ctx, &id, form, erase_honour_and_start_cooldown).await
 }
 
 /// Ends the current resident's waiting period (pause), so that they may be offered an honour again.
-async fn end_own_honour_cooldown(ctx: RequestContext, f: FormState) -> Result<Response> {
+async fn end_own_honour_cooldown(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let who = ctx.signed_in_resident_id()?.ok_or(Error::NotFound)?;
-    idempotent_unaudited_write(&ctx, &f, store::UnauditedWriteReason::Preference, move |tx| {
+    idempotent_unaudited_write(&ctx, &form, store::UnauditedWriteReason::Preference, move |tx| {
         honour_pause::delete(tx, who)?;
         Ok("/mine/honours".to_owned())
     })

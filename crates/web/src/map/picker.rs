@@ -46,14 +46,14 @@ pub struct MapPicker {
 }
 
 /// Makes the picker of a new form open around a point instead of showing the whole place.
-pub fn open_picker_near(f: FormState, at: Option<GeoPoint>) -> FormState {
-    f.with_value("map_near", at.map(|at| at.to_string()).unwrap_or_default())
+pub fn open_picker_near(form: FormState, at: Option<GeoPoint>) -> FormState {
+    form.with_value("map_near", at.map(|at| at.to_string()).unwrap_or_default())
 }
 
 /// Returns the pixel that was tapped on the map. Activating the map by keyboard reports (0, 0), which is treated as the
 /// centre.
-fn read_tapped_pixel(f: &FormState) -> Option<MapPoint> {
-    let number = |name: &str, max: f64| f.value(name).parse::<f64>().ok().filter(|n| (0.0..=max).contains(n));
+fn read_tapped_pixel(form: &FormState) -> Option<MapPoint> {
+    let number = |name: &str, max: f64| form.value(name).parse::<f64>().ok().filter(|n| (0.0..=max).contains(n));
     let at = [number("map_tap.x", PICKER_SIZE_PIXELS[0])?, number("map_tap.y", PICKER_SIZE_PIXELS[1])?];
     Some(if at == [0.0, 0.0] { PICKER_SIZE_PIXELS.map(|side| side / 2.0) } else { at })
 }
@@ -62,11 +62,11 @@ fn read_tapped_pixel(f: &FormState) -> Option<MapPoint> {
 ///
 /// After a click in the picker, `FormState::is_valid` is false and later errors are dropped: redisplay the form, as for
 /// any error. Call this after `save_photos`, so that a refused photo is still reported.
-pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Result<Option<GeoPoint>> {
-    let (go, tap, w) = (f.value("map_go").to_owned(), read_tapped_pixel(f), ctx.locale());
-    let pressed = !go.is_empty() || !f.value("map_tap.x").is_empty();
-    let mut window = Viewport::parse(f.value("map_view"), PICKER_SIZE_PIXELS).filter(|_| go != "here");
-    let mut written = if go == "clear" { "" } else { f.value("map_point").trim() }.to_owned();
+pub async fn read_picked_point(ctx: &RequestContext, form: &mut FormState) -> Result<Option<GeoPoint>> {
+    let (go, tap, w) = (form.value("map_go").to_owned(), read_tapped_pixel(form), ctx.locale());
+    let pressed = !go.is_empty() || !form.value("map_tap.x").is_empty();
+    let mut window = Viewport::parse(form.value("map_view"), PICKER_SIZE_PIXELS).filter(|_| go != "here");
+    let mut written = if go == "clear" { "" } else { form.value("map_point").trim() }.to_owned();
     if let (Some(shown), Some(pixel)) = (window, tap) {
         let at = shown.pixel_to_map_point(pixel);
         written = viewport::unproject_point(at).to_string();
@@ -79,8 +79,8 @@ pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Resul
     if !pressed && written.is_empty() && window.is_none() {
         return Ok(None);
     }
-    let (given, near) = (GeoPoint::parse(&written), GeoPoint::parse(f.value("map_near")));
-    let (code, today) = (PlaceCode::parse(f.value("map_at")), ctx.today);
+    let (given, near) = (GeoPoint::parse(&written), GeoPoint::parse(form.value("map_near")));
+    let (code, today) = (PlaceCode::parse(form.value("map_at")), ctx.today);
     let read = ctx.read_transaction(move |tx| {
         let layers = map::list_active_layers(tx)?;
         let reach = viewport::layer_bounds(&layers)
@@ -103,7 +103,7 @@ pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Resul
     });
     let (point, base) = read.await?;
     if point.is_none() && !written.is_empty() {
-        f.add_error("map", w.t("map-pick-far"));
+        form.add_error("map", w.t("map-pick-far"));
     }
     let mut picker = MapPicker { open: true, pressed, point, ..MapPicker::default() };
     if let Some(base) = base {
@@ -111,7 +111,7 @@ pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Resul
         (picker.view, picker.credit, picker.tiles) = (base.window.to_string(), base.attribution(), base.has_tiles());
         picker.moves = PAN_AND_ZOOM_BUTTONS.iter().map(|(word, ..)| (*word, w.t(&format!("map-go-{word}")))).collect();
     }
-    f.picker = picker;
+    form.picker = picker;
     Ok(point)
 }
 
@@ -119,18 +119,18 @@ pub async fn read_picked_point(ctx: &RequestContext, f: &mut FormState) -> Resul
 #[template(path = "map/fragment.html")]
 struct PickerFragment {
     w: Locale,
-    f: FormState,
+    form: FormState,
 }
 
 /// Renders the picker's inner HTML after one click. It writes nothing, but is a POST so that the coordinates appear in
 /// no log.
-pub async fn render_picker_fragment(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub async fn render_picker_fragment(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    read_picked_point(&ctx, &mut f).await?;
+    read_picked_point(&ctx, &mut form).await?;
     // If the page was served without a map, its content security policy blocks the tiles. Respond with 204, so that
     // the script submits the whole form instead.
-    if f.picker.tiles && f.value("map_view").is_empty() {
+    if form.picker.tiles && form.value("map_view").is_empty() {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    Page(PickerFragment { w: ctx.locale(), f }).render_ok()
+    Page(PickerFragment { w: ctx.locale(), form }).render_ok()
 }

@@ -45,7 +45,7 @@ impl FormResubmissionData {
 #[template(path = "moderation/stopped.html")]
 struct BlockedFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// Each flagged sentence, with the reasons why it was flagged. Empty if the text only needs a second reader.
     sentences: Vec<(String, Vec<String>)>,
     typed: FormResubmissionData,
@@ -117,7 +117,7 @@ fn render_blocked_form_page(
     typed: FormResubmissionData,
 ) -> Result<Response> {
     let w = ctx.locale();
-    let mut f = FormState::from_pairs(typed.pairs.clone());
+    let mut form = FormState::from_pairs(typed.pairs.clone());
     let (mut sentences, mut mended, mut texts) = (Vec::new(), typed.clone(), Vec::new());
     for part in &stopped.parts {
         let cut = |span: &std::ops::Range<usize>| part.text.get(span.clone()).unwrap_or_default().to_owned();
@@ -145,7 +145,7 @@ fn render_blocked_form_page(
             sentences.extend(own.first().map(|one| (cut(&one.sentence), said)));
         }
         let Some(field) = &part.field else { continue };
-        f.add_error(field, w.t("wording-rewrite-here"));
+        form.add_error(field, w.t("wording-rewrite-here"));
         let text = mask_harmful_content(&part.text, &harmful);
         if let Some((_, value)) = mended.pairs.iter_mut().find(|(name, _)| name == field && !text.is_empty()) {
             value.clone_from(&text);
@@ -162,7 +162,7 @@ fn render_blocked_form_page(
     let mended = (texts.len() == harmful).then_some((mended, texts));
     Page(BlockedFormPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         sentences,
         typed,
         mended,

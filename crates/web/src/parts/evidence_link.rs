@@ -67,19 +67,19 @@ fn find_public_target(tx: &mut Tx<'_>, named: &ParsedLink) -> store::Result<Opti
 /// Parses a field with one link per line, and the boxes `ticked_links`. A line without a public target becomes a field error.
 pub async fn parse_links_field(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     field: &str,
 ) -> Result<Option<Vec<EvidenceLink>>> {
     let w = ctx.locale();
-    let lines: Vec<String> = f
+    let lines: Vec<String> = form
         .value(field)
         .lines()
-        .chain(f.all_values("ticked_links"))
+        .chain(form.all_values("ticked_links"))
         .map(|line| line.trim().to_owned())
         .filter(|line| !line.is_empty())
         .collect();
     if lines.len() > LINKS_PER_FIELD_MAX {
-        f.add_error(field, w.t1("link-too-many", "max", i64::try_from(LINKS_PER_FIELD_MAX).unwrap_or(i64::MAX)));
+        form.add_error(field, w.t1("link-too-many", "max", i64::try_from(LINKS_PER_FIELD_MAX).unwrap_or(i64::MAX)));
         return Ok(None);
     }
     let parsed: Vec<Option<ParsedLink>> = lines.iter().map(|line| parse_link(line)).collect();
@@ -100,10 +100,10 @@ pub async fn parse_links_field(
     for (line, link) in lines.iter().zip(links) {
         match link {
             Some(link) => good.push(link),
-            None => f.add_error(field, w.t1("link-unknown", "line", line.chars().take(40).collect::<String>())),
+            None => form.add_error(field, w.t1("link-unknown", "line", line.chars().take(40).collect::<String>())),
         }
     }
-    Ok(f.error_for(field).is_none().then_some(good))
+    Ok(form.error_for(field).is_none().then_some(good))
 }
 
 pub struct EvidenceLinkView {

@@ -22,7 +22,7 @@ pub fn find_reply_phone_number(tx: &mut Tx<'_>, subject: TicketId) -> Result<Opt
 #[template(path = "intake/follow_up/slip.html")]
 struct FollowUpPartial {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     digits: String,
     asks: bool,
     said: Option<String>,
@@ -36,7 +36,7 @@ struct FollowUpPartial {
     unfolded: bool,
 }
 
-pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f: FormState) -> Result<String> {
+pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, form: FormState) -> Result<String> {
     let (report, one, known) = ctx
         .read_transaction(move |tx| {
             Ok((
@@ -61,9 +61,9 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
         },
         agreed: one.is_some_and(|one| one.phone.is_some()),
         offer: (state == FollowUpState::Waiting && report.can_still_ask(today)).then(|| w.t(offer)),
-        known: known && f.is_valid(),
-        unfolded: known || !f.is_valid(),
-        f,
+        known: known && form.is_valid(),
+        unfolded: known || !form.is_valid(),
+        form,
         layout: PageLayout::new(ctx),
     };
     part.render().map_err(|error| Error::Internal(error.to_string()))

@@ -42,8 +42,8 @@ impl RowQuestion {
         Self { field: format!("row-{row}"), label, options }
     }
 
-    pub fn read_answer(f: &FormState, row: usize) -> &str {
-        f.value(&format!("row-{row}"))
+    pub fn read_answer(form: &FormState, row: usize) -> &str {
+        form.value(&format!("row-{row}"))
     }
 }
 
@@ -51,7 +51,7 @@ impl RowQuestion {
 #[template(path = "build/import/upload.html")]
 struct ImportUploadPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     heading: String,
     about: String,
     columns: String,
@@ -69,7 +69,7 @@ pub type ReportSection = (String, Vec<(String, String)>);
 #[template(path = "build/import/report.html")]
 struct ImportReportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     heading: String,
     back: (String, String),
     action: String,
@@ -117,12 +117,12 @@ impl<'a> ImportPageConfig<'a> {
         )
     }
 
-    fn build_upload_page(self, ctx: &RequestContext, f: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
+    fn build_upload_page(self, ctx: &RequestContext, form: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
         let Self { words, back, line, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
             layout: PageLayout::for_place(ctx, line),
-            f,
+            form,
             heading,
             about,
             columns,
@@ -134,20 +134,20 @@ impl<'a> ImportPageConfig<'a> {
         })
     }
 
-    pub fn show_form(self, ctx: &RequestContext, f: FormState) -> Result<Response> {
-        self.build_upload_page(ctx, f, Vec::new()).render_ok()
+    pub fn show_form(self, ctx: &RequestContext, form: FormState) -> Result<Response> {
+        self.build_upload_page(ctx, form, Vec::new()).render_ok()
     }
 
     /// Shows the upload form again with the spreadsheet's errors.
-    pub fn show_errors(self, ctx: &RequestContext, f: FormState, faults: Vec<String>) -> Result<Response> {
-        self.build_upload_page(ctx, f, faults).render_unprocessable()
+    pub fn show_errors(self, ctx: &RequestContext, form: FormState, faults: Vec<String>) -> Result<Response> {
+        self.build_upload_page(ctx, form, faults).render_unprocessable()
     }
 
     /// Shows the report on an upload. Empty sections are omitted.
     pub fn show_report(
         self,
         ctx: &RequestContext,
-        f: FormState,
+        form: FormState,
         summary: Vec<String>,
         mut sections: Vec<ReportSection>,
         confirm: Vec<(String, String)>,
@@ -161,7 +161,7 @@ impl<'a> ImportPageConfig<'a> {
         let (layout, action) = (PageLayout::for_place(ctx, self.line), ctx.path.clone());
         Page(ImportReportPage {
             layout,
-            f: f.with_new_idempotency_key(&ctx.app),
+            form: form.with_new_idempotency_key(&ctx.app),
             heading: w.t(heading),
             back: self.back,
             questions: self.questions,

@@ -38,11 +38,11 @@ pub async fn load_authorised_matter(
 
 /// Parses date fields of a form. Returns `None` and attaches an error to the field if one is invalid.
 pub fn parse_date_fields<const N: usize>(
-    f: &mut crate::FormState,
+    form: &mut crate::FormState,
     names: [&'static str; N],
     w: &app::Locale,
 ) -> Option<[Day; N]> {
-    let days = names.map(|name| f.parse_day(name, w));
+    let days = names.map(|name| form.parse_day(name, w));
     let found: Vec<Day> = days.into_iter().flatten().collect();
     found.try_into().ok()
 }

@@ -53,22 +53,22 @@ impl StaffNames {
 /// the office above. Returns whether the author's name must be dropped, because the sender cannot be asked.
 pub async fn ask_about_named_staff(
     ctx: &RequestContext,
-    f: &mut FormState,
+    form: &mut FormState,
     field: &str,
     line: &[Place],
 ) -> Result<bool> {
-    let Some(village) = find_village(line).filter(|_| !f.has_value("asked", "staff")) else { return Ok(false) };
+    let Some(village) = find_village(line).filter(|_| !form.has_value("asked", "staff")) else { return Ok(false) };
     let (line, today) = (line.to_vec(), ctx.today);
     let staff = ctx.read_transaction(move |tx| StaffNames::load(tx, &line, today)).await?;
-    let Some((post, desk)) = staff.find_named_post(f.value(field)) else { return Ok(false) };
-    if !f.has_value("asks", "prompts") || ctx.is_sent_by_outbox() {
+    let Some((post, desk)) = staff.find_named_post(form.value(field)) else { return Ok(false) };
+    if !form.has_value("asks", "prompts") || ctx.is_sent_by_outbox() {
         return Ok(true);
     }
-    f.push_value("asked", "staff");
-    f.push_value("desk", desk.as_str());
-    f.push_value("at", &village.code.to_string());
-    f.push_value("for", &ctx.require_acting_resident_id().map(|id| id.to_string()).unwrap_or_default());
+    form.push_value("asked", "staff");
+    form.push_value("desk", desk.as_str());
+    form.push_value("at", &village.code.to_string());
+    form.push_value("for", &ctx.require_acting_resident_id().map(|id| id.to_string()).unwrap_or_default());
     let key = if desk == GovernmentLevel::County { "need-names-township-post" } else { "need-names-post" };
-    f.add_error(field, ctx.locale().t1(key, "post", post));
+    form.add_error(field, ctx.locale().t1(key, "post", post));
     Ok(false)
 }

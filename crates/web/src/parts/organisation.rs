@@ -33,18 +33,18 @@ pub(crate) async fn load_register_names(ctx: &RequestContext) -> Result<Option<V
 
 /// Parses tick boxes of organisations. A value that comes twice or is not among `options` is an error.
 pub fn parse_ticked_organisations(
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     options: &[(String, String)],
     w: &Locale,
 ) -> Vec<OrganisationId> {
     let ticked: Vec<_> = options
         .iter()
-        .filter(|(id, _)| f.has_value(name, id))
+        .filter(|(id, _)| form.has_value(name, id))
         .filter_map(|(id, _)| OrganisationId::parse(id))
         .collect();
-    if ticked.len() != f.all_values(name).count() {
-        f.add_error(name, w.t("organisation-not-offered"));
+    if ticked.len() != form.all_values(name).count() {
+        form.add_error(name, w.t("organisation-not-offered"));
     }
     ticked
 }

@@ -9,10 +9,14 @@ pub const COMMITTEE_OFFICE_FORM_VALUE: &str = "committee";
 
 /// Parses the form field `office`: returns the selected office, or `None` for the committee. Any other value adds an
 /// error to the field.
-pub fn parse_office_field<'o>(f: &mut FormState, offices: &'o [Organisation], w: &Locale) -> Option<&'o Organisation> {
-    let office = offices.iter().find(|one| f.value("office") == one.id.to_string());
-    if office.is_none() && f.value("office") != COMMITTEE_OFFICE_FORM_VALUE {
-        f.add_error("office", w.t("field-choose"));
+pub fn parse_office_field<'o>(
+    form: &mut FormState,
+    offices: &'o [Organisation],
+    w: &Locale,
+) -> Option<&'o Organisation> {
+    let office = offices.iter().find(|one| form.value("office") == one.id.to_string());
+    if office.is_none() && form.value("office") != COMMITTEE_OFFICE_FORM_VALUE {
+        form.add_error("office", w.t("field-choose"));
     }
     office
 }

@@ -11,7 +11,7 @@ use store::UnitOfWork;
 #[template(path = "intake/transcript.html")]
 struct TranscriptPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     href: String,
 }
 
@@ -20,17 +20,17 @@ struct TranscriptPage {
 pub async fn save_transcript<F>(
     ctx: &RequestContext,
     post: Option<StaffRole>,
-    f: FormState,
+    form: FormState,
     href: String,
     write: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>, &str) -> Result<()> + Send + 'static,
 {
-    let (heard, to) = (f.value("heard").to_owned(), href.clone());
-    let written = idempotent_write(ctx, post, &f, move |uow| write(uow, &heard).map(|()| to.clone())).await;
-    f.respond_or_redisplay_form(written, "heard", ctx, async |f| {
-        Ok(Page(TranscriptPage { layout: PageLayout::new(ctx), f, href }))
+    let (heard, to) = (form.value("heard").to_owned(), href.clone());
+    let written = idempotent_write(ctx, post, &form, move |uow| write(uow, &heard).map(|()| to.clone())).await;
+    form.respond_or_redisplay_form(written, "heard", ctx, async |form| {
+        Ok(Page(TranscriptPage { layout: PageLayout::new(ctx), form, href }))
     })
     .await
 }

@@ -119,17 +119,17 @@ async fn sanitise_and_store_voice_note(
 
 /// Stores a form's voice note. Errors go on the field `say`. The field `kept` carries the note's digest if the form is
 /// shown again.
-pub async fn store_voice_note_from_form(ctx: &RequestContext, f: &mut FormState) -> Result<Option<StoredVoiceNote>> {
-    let taken = receive_voice_note_upload(ctx, f).await?;
-    f.remove_field("kept");
+pub async fn store_voice_note_from_form(ctx: &RequestContext, form: &mut FormState) -> Result<Option<StoredVoiceNote>> {
+    let taken = receive_voice_note_upload(ctx, form).await?;
+    form.remove_field("kept");
     Ok(match taken {
         VoiceUploadOutcome::None => None,
         VoiceUploadOutcome::Kept(kept) => {
-            f.push_value("kept", &kept.digest_hex());
+            form.push_value("kept", &kept.digest_hex());
             Some(kept)
         }
         VoiceUploadOutcome::Refused(key) => {
-            f.add_error("say", ctx.locale().t(key));
+            form.add_error("say", ctx.locale().t(key));
             None
         }
     })

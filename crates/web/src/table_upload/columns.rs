@@ -39,10 +39,10 @@ impl TableReader {
         let mut meanings = guess.meanings.clone();
         for (at, meaning) in meanings.iter_mut().enumerate().take(COLUMNS_MAX) {
             let field = format!("{COLUMN_PREFIX}{at}");
-            if let Some(name) = self.f.remove_field(&field).first() {
+            if let Some(name) = self.form.remove_field(&field).first() {
                 *meaning = self.columns.iter().position(|one| one.names.first() == Some(&name.as_str()));
             }
-            self.f.push_value(
+            self.form.push_value(
                 &field,
                 meaning.and_then(|at| self.columns.get(at)?.names.first()).copied().unwrap_or_default(),
             );
@@ -68,7 +68,7 @@ impl TableReader {
                 "name",
                 format!("{:.40}", mask_long_numbers(&table::visible(name))),
             ),
-            hint: if self.f.table_step.opens_columns {
+            hint: if self.form.table_step.opens_columns {
                 format_samples(guess, at).unwrap_or_else(|| self.w.t("table-column-private"))
             } else {
                 String::new()

@@ -47,9 +47,9 @@ fn hash_shown_text(text: &str) -> String {
     civic::hex::encode_hex(&Sha256::digest(text.trim().replace("\r\n", "\n").replace('\r', "\n")))
 }
 
-fn remove_fields(f: &mut FormState, is_removed: impl Fn(&str) -> bool) {
-    for name in f.pairs().iter().map(|(name, _)| name.clone()).filter(|name| is_removed(name)).collect::<Vec<_>>() {
-        f.remove_field(&name);
+fn remove_fields(form: &mut FormState, is_removed: impl Fn(&str) -> bool) {
+    for name in form.pairs().iter().map(|(name, _)| name.clone()).filter(|name| is_removed(name)).collect::<Vec<_>>() {
+        form.remove_field(&name);
     }
 }
 
@@ -71,29 +71,29 @@ pub async fn read_table_upload(
 }
 
 /// Returns the new file, or the held upload, or the pasted text, and whether it is to be read as a file.
-async fn take_source(ctx: &RequestContext, f: &mut FormState) -> Result<(Vec<u8>, bool)> {
-    let (pasted, shown) = (f.remove_field("table").concat(), f.remove_field(SHOWN_FIELD).concat());
+async fn take_source(ctx: &RequestContext, form: &mut FormState) -> Result<(Vec<u8>, bool)> {
+    let (pasted, shown) = (form.remove_field("table").concat(), form.remove_field(SHOWN_FIELD).concat());
     // Released forms sent the text of every sheet back with the choice.
-    let sheets = f.remove_field("sheet_text");
-    let pasted = f.value("sheet").parse().ok().and_then(|at| sheets.into_iter().nth(at)).unwrap_or(pasted);
-    let file = f.uploads("file").next().map(|upload| upload.bytes.to_vec());
+    let sheets = form.remove_field("sheet_text");
+    let pasted = form.value("sheet").parse().ok().and_then(|at| sheets.into_iter().nth(at)).unwrap_or(pasted);
+    let file = form.uploads("file").next().map(|upload| upload.bytes.to_vec());
     if file.is_none()
         && shown == hash_shown_text(&pasted)
-        && let Some(held) = open_upload(ctx, f).await
+        && let Some(held) = open_upload(ctx, form).await
     {
-        f.remove_field("table_note");
+        form.remove_field("table_note");
         return Ok((held, true));
     }
     let is_file = file.is_some();
     if is_file {
-        f.push_value("table", &mask_text_if_safe_to_echo(&pasted).unwrap_or_default());
+        form.push_value("table", &mask_text_if_safe_to_echo(&pasted).unwrap_or_default());
     }
-    remove_fields(f, |name| {
+    remove_fields(form, |name| {
         name.starts_with("ask-") || ["sheet", UPLOAD_FIELD].contains(&name) || (is_file && name == "table_note")
     });
     let bytes = file.unwrap_or_else(|| pasted.into_bytes());
     if !bytes.trim_ascii().is_empty() && bytes.len() <= table::Limits::OFFICE.bytes {
-        hold_upload(ctx, f, &bytes).await?;
+        hold_upload(ctx, form, &bytes).await?;
     }
     Ok((bytes, is_file))
 }
@@ -108,7 +108,7 @@ pub async fn read_reviewed_table_upload(
     review: impl FnOnce(&mut Table, &mut TableReview) + Send + 'static,
 ) -> Result<Option<String>> {
     let (bytes, is_file) = take_source(ctx, fields).await?;
-    let mut reader = TableReader { w: ctx.locale(), today: ctx.today, columns, f: std::mem::take(fields), is_file };
+    let mut reader = TableReader { w: ctx.locale(), today: ctx.today, columns, form: std::mem::take(fields), is_file };
     let (sheet, mut reader) = run_blocking(move || Ok::<_, Error>((reader.open_sheet(&bytes), reader))).await?;
     let mut text = None;
     if let Some(sheet) = sheet {
@@ -116,8 +116,8 @@ pub async fn read_reviewed_table_upload(
         let subject = serde_json::json!([owner.to_string(), names, sheet.guess.header.cells]).to_string();
         let known = load_choices(ctx, &subject).await?;
         for (name, value) in &known {
-            if reader.f.all_values(name).next().is_none() {
-                reader.f.push_value(name, value);
+            if reader.form.all_values(name).next().is_none() {
+                reader.form.push_value(name, value);
             }
         }
         let read;
@@ -129,7 +129,7 @@ pub async fn read_reviewed_table_upload(
             text = Some(read);
         }
     }
-    *fields = reader.f;
+    *fields = reader.form;
     fields.push_value(SHOWN_FIELD, &hash_shown_text(fields.value("table")));
     // Error pages echo the form stored in the request context, so replace that copy with the scrubbed one.
     ctx.remember_submitted_form(fields, true);

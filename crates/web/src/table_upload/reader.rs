@@ -23,7 +23,7 @@ pub(super) struct TableReader {
     pub w: Locale,
     pub today: Day,
     pub columns: &'static [Column<'static>],
-    pub f: FormState,
+    pub form: FormState,
     pub is_file: bool,
 }
 
@@ -56,12 +56,12 @@ fn is_cut_off(format: &str, bytes: &[u8]) -> bool {
 
 impl TableReader {
     fn add_note(&mut self, note: &str) {
-        let notes = self.f.remove_field("table_note").concat();
-        self.f.push_value("table_note", &if notes.contains(note) { notes } else { format!("{notes}\n{note}") });
+        let notes = self.form.remove_field("table_note").concat();
+        self.form.push_value("table_note", &if notes.contains(note) { notes } else { format!("{notes}\n{note}") });
     }
 
     fn add_error(&mut self, sentence: String) {
-        self.f.add_error(if self.is_file { "file" } else { "table" }, sentence);
+        self.form.add_error(if self.is_file { "file" } else { "table" }, sentence);
     }
 
     fn refuse(&mut self, mut error: Error, source: &str) {
@@ -73,7 +73,7 @@ impl TableReader {
         self.add_error(self.w.refusal_message(&RowError::from(error), &self.today));
         match mask_text_if_safe_to_echo(source) {
             _ if self.is_file => {}
-            Some(text) => self.f.push_value("table", &text),
+            Some(text) => self.form.push_value("table", &text),
             None => self.add_note(&self.w.t("table-not-shown")),
         }
     }
@@ -107,11 +107,11 @@ impl TableReader {
         if offered.len() > SHEETS_MAX {
             return Err(Error::TooLarge);
         }
-        let chosen = if offered.len() == 1 { Some(0) } else { self.f.value("sheet").parse().ok() };
+        let chosen = if offered.len() == 1 { Some(0) } else { self.form.value("sheet").parse().ok() };
         let Some(sheet) = chosen.and_then(|at: usize| offered.get(at)) else {
-            self.f.table_step.sheets =
+            self.form.table_step.sheets =
                 offered.iter().enumerate().map(|(at, one)| (at.to_string(), one.name.clone())).collect();
-            self.f.add_error("sheet", self.w.t("table-choose-sheet"));
+            self.form.add_error("sheet", self.w.t("table-choose-sheet"));
             return Ok(None);
         };
         describe_hidden_and_skipped_parts(&self.w, book, sheet).iter().for_each(|note| self.add_note(note));
@@ -161,47 +161,47 @@ impl TableReader {
         review_table: impl FnOnce(&mut Table, &mut TableReview),
     ) -> Option<(String, BTreeMap<String, String>)> {
         let (is_confirmed, errors) =
-            (self.f.all_values(&format!("{COLUMN_PREFIX}0")).next().is_some(), self.f.errors().len());
-        let (meanings, wants_review) = (self.read_meanings(&sheet.guess), !self.f.remove_field("review").is_empty());
+            (self.form.all_values(&format!("{COLUMN_PREFIX}0")).next().is_some(), self.form.errors().len());
+        let (meanings, wants_review) = (self.read_meanings(&sheet.guess), !self.form.remove_field("review").is_empty());
         let (whole, source) = match self.read_table(sheet, &meanings) {
             Ok(read) => read,
             Err(error) => {
-                self.f.table_step.opens_columns = matches!(error, Error::Missing { .. } | Error::Doubled { .. });
-                if self.f.table_step.opens_columns {
-                    self.f.table_step.columns = self.list_columns(&sheet.guess);
+                self.form.table_step.opens_columns = matches!(error, Error::Missing { .. } | Error::Doubled { .. });
+                if self.form.table_step.opens_columns {
+                    self.form.table_step.columns = self.list_columns(&sheet.guess);
                 }
                 self.refuse(error, &sheet.text);
                 return None;
             }
         };
-        let skipped_rows = parse_row_numbers(self.f.value(SKIPPED_FIELD), &sheet.guess.rows).unwrap_or_else(|| {
-            self.f.add_error(SKIPPED_FIELD, self.w.t("table-skip-hint"));
+        let skipped_rows = parse_row_numbers(self.form.value(SKIPPED_FIELD), &sheet.guess.rows).unwrap_or_else(|| {
+            self.form.add_error(SKIPPED_FIELD, self.w.t("table-skip-hint"));
             BTreeSet::new()
         });
         let mut review = TableReview {
-            answers: self.f.pairs().iter().cloned().collect(),
+            answers: self.form.pairs().iter().cloned().collect(),
             struck_rows: sheet.struck_rows.clone(),
             skipped_rows,
             ..TableReview::default()
         };
         let less = self.reduce_table(whole.clone(), &mut review, review_table);
         let text = if less == whole { source } else { format_as_tsv(&less) };
-        self.f.remove_field("table");
-        self.f.push_value("table", &text);
+        self.form.remove_field("table");
+        self.form.push_value("table", &text);
         let doubt = review.column_doubt.filter(|_| !is_confirmed).or(wants_review.then_some("table-doubt-asked"));
-        self.f.table_step.opens_columns = doubt.is_some();
-        self.f.table_step.columns = self.list_columns(&sheet.guess);
+        self.form.table_step.opens_columns = doubt.is_some();
+        self.form.table_step.columns = self.list_columns(&sheet.guess);
         if let Some(key) = doubt {
             self.add_error(self.w.t(key));
             // New questions wait until the columns are clear.
-            review.questions.retain(|field, _| !self.f.value(field).is_empty());
+            review.questions.retain(|field, _| !self.form.value(field).is_empty());
         }
         self.list_questions(&review);
         let is_chosen = review.column_doubt.is_some() || meanings != sheet.guess.meanings;
         review
             .answers
             .retain(|name, _| name.starts_with(WORD_PREFIX) || (is_chosen && name.starts_with(COLUMN_PREFIX)));
-        (self.f.errors().len() == errors).then_some((text, review.answers))
+        (self.form.errors().len() == errors).then_some((text, review.answers))
     }
 
     /// Leaves what may be shown and read, and notes everything that goes.
@@ -243,11 +243,11 @@ impl TableReader {
         let mut questions: Vec<_> = review.questions.values().collect();
         questions.sort_by_key(|one| one.about.row);
         for one in questions {
-            if !one.options.iter().any(|(value, ..)| self.f.value(&one.field) == value) {
-                self.f.add_error(&one.field, self.w.t1("table-answer-missing", "row", one.about.row));
+            if !one.options.iter().any(|(value, ..)| self.form.value(&one.field) == value) {
+                self.form.add_error(&one.field, self.w.t1("table-answer-missing", "row", one.about.row));
             }
             let options = one.options.iter().map(|(value, key, name)| (value.clone(), self.w.t1(key, "name", name)));
-            self.f.table_step.questions.push(SelectView {
+            self.form.table_step.questions.push(SelectView {
                 field: one.field.clone(),
                 label: self.w.refusal_message(&one.about, &self.today),
                 hint: if one.rows.len() > 1 {

@@ -208,7 +208,7 @@ fn a_form_that_asks_for_something_of_a_person_says_for_what_and_until_when() {
 
 #[test]
 fn a_form_that_says_nothing_is_found() {
-    let asks = r#"<form>{{ field::text(f, "chair", layout.t("room-chair"), need = true) }}"#;
+    let asks = r#"<form>{{ field::text(form, "chair", layout.t("room-chair"), need = true) }}"#;
     let says = format!("{asks}<p>{{{{ layout.t(\"room-names-kept\") }}}}</p>");
     finds(&silent_forms([("a.html", asks), ("b.html", says.as_str())].into_iter()), &["a.html: asks for room-chair"]);
 }

@@ -48,8 +48,8 @@ where
 }
 
 /// Returns whether coordinates were sent, and the map point if it lies inside the country.
-fn parse_coordinates(f: &FormState) -> Result<(bool, Option<GeoPoint>)> {
-    let (lat, long) = (f.value("lat").trim(), f.value("long").trim());
+fn parse_coordinates(form: &FormState) -> Result<(bool, Option<GeoPoint>)> {
+    let (lat, long) = (form.value("lat").trim(), form.value("long").trim());
     if lat.is_empty() && long.is_empty() {
         return Ok((false, None));
     }
@@ -60,21 +60,21 @@ fn parse_coordinates(f: &FormState) -> Result<(bool, Option<GeoPoint>)> {
 }
 
 pub(super) async fn create_request(call: &ApiCall) -> Result<Open311Document> {
-    let (partner, f, w) = (require_partner(call)?, &call.fields, call.ctx.locale());
-    let code = text::parse_line(f.value("service_code"), EXTERNAL_ID_CHARS_MAX)
+    let (partner, form, w) = (require_partner(call)?, &call.fields, call.ctx.locale());
+    let code = text::parse_line(form.value("service_code"), EXTERNAL_ID_CHARS_MAX)
         .map_err(TextFieldError::for_field("service_code"))
         .refuse()?;
-    let (category, (pointed, point)) = (parse_service_code(&code)?, parse_coordinates(f)?);
-    let given = |name: &str| Some(f.value(name).trim().to_owned()).filter(|value| !value.is_empty());
+    let (category, (pointed, point)) = (parse_service_code(&code)?, parse_coordinates(form)?);
+    let given = |name: &str| Some(form.value(name).trim().to_owned()).filter(|value| !value.is_empty());
     if !pointed && ["address_string", "address_id", "attribute[place]"].into_iter().all(|name| given(name).is_none()) {
         return Err(Error::refused(&Open311Refusal::NoLocation));
     }
     let ticket = TicketSubmission {
         category,
         description: given("description").unwrap_or_else(|| w.enum_label(category)),
-        address: f.value("address_string").to_owned(),
-        place: f.value("attribute[place]").to_owned(),
-        address_id: f.value("address_id").to_owned(),
+        address: form.value("address_string").to_owned(),
+        place: form.value("attribute[place]").to_owned(),
+        address_id: form.value("address_id").to_owned(),
         point,
         external_id: given("attribute[external_id]").or_else(|| given("attribute[fixmystreet_id]")),
     };
@@ -95,16 +95,16 @@ pub(super) async fn create_request(call: &ApiCall) -> Result<Open311Document> {
 /// Handles an update from a partner. Either the partner adds to a ticket that it sent us, or it closes a request that
 /// we sent it, identified by the external id.
 pub(super) async fn post_update(call: &ApiCall) -> Result<Open311Document> {
-    let (partner, f, app) = (require_partner(call)?, &call.fields, call.ctx.app.clone());
-    let id = text::parse_line(f.value("service_request_id"), EXTERNAL_ID_CHARS_MAX)
+    let (partner, form, app) = (require_partner(call)?, &call.fields, call.ctx.app.clone());
+    let id = text::parse_line(form.value("service_request_id"), EXTERNAL_ID_CHARS_MAX)
         .map_err(TextFieldError::for_field("service_request_id"))
         .refuse()?;
-    let status = RemoteStatus::parse(f.value("status")).ok_or_else(|| Error::refused(&Open311Refusal::Status))?;
-    let own_id = if f.value("update_id").is_empty() { f.value("update_id_ext") } else { f.value("update_id") };
+    let status = RemoteStatus::parse(form.value("status")).ok_or_else(|| Error::refused(&Open311Refusal::Status))?;
+    let own_id = if form.value("update_id").is_empty() { form.value("update_id_ext") } else { form.value("update_id") };
     let external = text::parse_optional_line(own_id, EXTERNAL_ID_CHARS_MAX)
         .map_err(TextFieldError::for_field("update_id"))
         .refuse()?;
-    let note = text::parse_optional_multiline_text(f.value("description"), REQUEST_DESCRIPTION_CHARS_MAX)
+    let note = text::parse_optional_multiline_text(form.value("description"), REQUEST_DESCRIPTION_CHARS_MAX)
         .map_err(TextFieldError::for_field("description"))
         .refuse()?;
     let (rules, office) = (app.rules(call.ctx.county.id).await?, partner.organisation);

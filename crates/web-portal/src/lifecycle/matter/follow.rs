@@ -18,7 +18,7 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 #[template(path = "lifecycle/matter/follow.html")]
 struct FollowPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     saved: bool,
     number: PublicNumber,
     title: String,
@@ -54,7 +54,12 @@ fn parse_authorised_number(ctx: &RequestContext, number: &str) -> Result<PublicN
     PublicNumber::parse(number).map_err(|_| Error::NotFound)
 }
 
-async fn build_page(ctx: &RequestContext, number: PublicNumber, f: FormState, saved: bool) -> Result<Page<FollowPage>> {
+async fn build_page(
+    ctx: &RequestContext,
+    number: PublicNumber,
+    form: FormState,
+    saved: bool,
+) -> Result<Page<FollowPage>> {
     let (account, wanted) = (ctx.account()?, number.clone());
     let read = ctx.read_transaction(move |tx| {
         let matter = matter::get_by_number(tx, &wanted)?;
@@ -63,7 +68,7 @@ async fn build_page(ctx: &RequestContext, number: PublicNumber, f: FormState, sa
     let (line, followed, matter) = read.await?;
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
     let (layout, finished) = (PageLayout::for_place(ctx, &line), is_finished(&matter));
-    Ok(Page(FollowPage { layout, f, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
+    Ok(Page(FollowPage { layout, form, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
 }
 
 pub(super) async fn show_follow_form(
@@ -72,18 +77,18 @@ pub(super) async fn show_follow_form(
     query: FormState,
 ) -> Result<Response> {
     let number = parse_authorised_number(&ctx, &number)?;
-    let f = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
-    build_page(&ctx, number, f, query.has_value("done", "1")).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("phone", ctx.own_phone().await?);
+    build_page(&ctx, number, form, query.has_value("done", "1")).await?.render_ok()
 }
 
 pub(super) async fn update_following(
     ctx: RequestContext,
     Path(number): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let number = parse_authorised_number(&ctx, &number)?;
-    let (user, account, typed, wanted) = (ctx.clone(), ctx.account()?, f.clone(), number.clone());
-    let written = idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {
+    let (user, account, typed, wanted) = (ctx.clone(), ctx.account()?, form.clone(), number.clone());
+    let written = idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Preference, move |tx| {
         let matter = matter::get_by_number(tx, &wanted)?;
         follower::delete(tx, account, matter.id)?;
         if !typed.has_value("stop", "1") {
@@ -100,5 +105,5 @@ pub(super) async fn update_following(
         Ok(format!("/m/{wanted}/follow?done=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "phone", &ctx, |f| build_page(&ctx, number, f, false)).await
+    form.respond_or_redisplay_form(written, "phone", &ctx, |form| build_page(&ctx, number, form, false)).await
 }

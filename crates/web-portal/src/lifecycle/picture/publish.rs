@@ -56,7 +56,7 @@ fn build_matter_href(matter: &Matter) -> String {
 #[template(path = "lifecycle/picture/publish.html")]
 struct PublishPhotoPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     about: String,
     possible: bool,
@@ -68,12 +68,12 @@ struct PublishPhotoPage {
     map: String,
 }
 
-fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, f: FormState) -> Page<PublishPhotoPage> {
+fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, form: FormState) -> Page<PublishPhotoPage> {
     let PublishPhotoContext { need, living, line, .. } = loaded;
     let (back, shown) = (format!("/needs/{}", need.id), find_published_picture(living, need).is_some());
     Page(PublishPhotoPage {
         layout: PageLayout::for_place(ctx, line),
-        f,
+        form,
         about: living.title.clone().unwrap_or_else(|| ctx.locale().t("needs-one")),
         possible: living.can_publish_media_of_need(need) && (need.photo.is_some() || need.point.is_some()),
         // Start from the already published photo, so that areas masked earlier stay masked.
@@ -90,31 +90,32 @@ fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, f: For
 
 pub(super) async fn show_publish_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load_publish_context(&ctx, &id).await?;
-    let mut f = FormState::empty(&ctx.app);
+    let mut form = FormState::empty(&ctx.app);
     if find_published_picture(&loaded.living, &loaded.need).is_some() {
-        f.push_value("show_photo", "1");
+        form.push_value("show_photo", "1");
     }
     if loaded.living.shows_point_of_need(&loaded.need) {
-        f.push_value("show_point", "1");
+        form.push_value("show_point", "1");
     }
-    build_publish_page(&ctx, &loaded, f).render_ok()
+    build_publish_page(&ctx, &loaded, form).render_ok()
 }
 
 pub(super) async fn publish_need_photo_and_location(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_publish_context(&ctx, &id).await?;
-    let covered = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.pop();
-    let (id, show_photo, show_point) = (loaded.need.id, f.has_value("show_photo", "1"), f.has_value("show_point", "1"));
+    let covered = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
+    let (id, show_photo, show_point) =
+        (loaded.need.id, form.has_value("show_photo", "1"), form.has_value("show_point", "1"));
     if covered.is_some() && !show_photo {
-        f.add_error("show_photo", ctx.locale().t("picture-unticked"));
+        form.add_error("show_photo", ctx.locale().t("picture-unticked"));
     }
-    if !f.is_valid() {
-        return build_publish_page(&ctx, &loaded, f).render_unprocessable();
+    if !form.is_valid() {
+        return build_publish_page(&ctx, &loaded, form).render_unprocessable();
     }
-    idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    idempotent_write(&ctx, loaded.post, &form, move |uow| {
         let need = uow.get(id)?;
         let old = matter::get_following_merge(uow.tx, need.matter)?;
         if !old.can_publish_media_of_need(&need) {

@@ -56,13 +56,17 @@ pub(super) async fn download_photo(
 #[template(path = "lifecycle/picture/add.html")]
 struct AddPicturePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     back: String,
     about: String,
     sides: Vec<(String, String)>,
 }
 
-fn build_add_picture_page(ctx: &RequestContext, loaded: &PictureUploadContext, f: FormState) -> Page<AddPicturePage> {
+fn build_add_picture_page(
+    ctx: &RequestContext,
+    loaded: &PictureUploadContext,
+    form: FormState,
+) -> Page<AddPicturePage> {
     let w = ctx.locale();
     let label = |side: BeforeOrAfter| match loaded.matter.picture(side) {
         Some(_) => w.t1("picture-replaces", "name", w.enum_label(side)),
@@ -70,7 +74,7 @@ fn build_add_picture_page(ctx: &RequestContext, loaded: &PictureUploadContext, f
     };
     Page(AddPicturePage {
         layout: PageLayout::for_place(ctx, &loaded.line),
-        f,
+        form,
         back: loaded.href.clone(),
         about: loaded.matter.title.clone().unwrap_or_default(),
         sides: BeforeOrAfter::ALL.iter().map(|side| (side.as_str().to_owned(), label(*side))).collect(),
@@ -86,19 +90,19 @@ pub(super) async fn show_picture_form(ctx: RequestContext, Path(number): Path<St
 pub(super) async fn upload_picture(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let loaded = load_picture_context(&ctx, &number).await?;
-    let photo = save_photos(&ctx, &mut f, "photo", (0, 1)).await?.pop();
-    if photo.is_none() && f.is_valid() {
-        f.add_error("photo", ctx.locale().t("picture-missing"));
+    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
+    if photo.is_none() && form.is_valid() {
+        form.add_error("photo", ctx.locale().t("picture-missing"));
     }
-    let side = f.parse_enum::<BeforeOrAfter>("side", &ctx.locale());
+    let side = form.parse_enum::<BeforeOrAfter>("side", &ctx.locale());
     let (Some(photo), Some(side)) = (photo, side) else {
-        return build_add_picture_page(&ctx, &loaded, f).render_unprocessable();
+        return build_add_picture_page(&ctx, &loaded, form).render_unprocessable();
     };
     let (id, to) = (loaded.matter.id, loaded.href.clone());
-    idempotent_write(&ctx, loaded.post, &f, move |uow| {
+    idempotent_write(&ctx, loaded.post, &form, move |uow| {
         let file = photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)?;
         picture::publish_before_or_after_photo(uow, id, side, file)?.refuse()?;
         Ok(to.clone())

@@ -13,7 +13,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_unaudited_writ
 #[template(path = "lifecycle/work/digest.html")]
 struct DigestSettingsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     /// The sentence that confirms a change.
     done: Option<String>,
 }
@@ -27,23 +27,23 @@ pub(super) async fn show_digest_form(ctx: RequestContext, asked: FormState) -> R
         .await?;
     let done =
         asked.has_value("done", "1").then(|| ctx.locale().t(if phone.is_some() { "digest-on" } else { "digest-off" }));
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("phone", phone.unwrap_or_default())
         .with_value("bills", if bills { "1" } else { "" });
-    Page(DigestSettingsPage { layout: PageLayout::new(&ctx), f, done }).render_ok()
+    Page(DigestSettingsPage { layout: PageLayout::new(&ctx), form, done }).render_ok()
 }
 
 /// Saves the phone number. An empty field deletes it.
-pub(super) async fn save_digest_settings(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn save_digest_settings(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let (account, today) = (ctx.account()?, ctx.today);
-    let phone = civic::text::parse_phone(f.value("phone"));
-    if phone.is_none() && !f.value("phone").trim().is_empty() {
-        f.add_error("phone", ctx.locale().t("digest-phone-wrong"));
-        return Page(DigestSettingsPage { layout: PageLayout::new(&ctx), f, done: None }).render_unprocessable();
+    let phone = civic::text::parse_phone(form.value("phone"));
+    if phone.is_none() && !form.value("phone").trim().is_empty() {
+        form.add_error("phone", ctx.locale().t("digest-phone-wrong"));
+        return Page(DigestSettingsPage { layout: PageLayout::new(&ctx), form, done: None }).render_unprocessable();
     }
-    let bills = f.has_value("bills", "1");
-    idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Preference, move |tx| {
+    let bills = form.has_value("bills", "1");
+    idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Preference, move |tx| {
         match &phone {
             Some(phone) => digest::upsert_phone(tx, account, phone, today)?,
             None => digest::delete_phone(tx, account)?,

@@ -17,17 +17,17 @@ use web::{FormState, Page, PageLayout, RequestContext, end_session, idempotent_w
 #[template(path = "people/mine/erase.html")]
 struct ErasePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     resident: bool,
     stays: Vec<PersonalDataKindView>,
     in_office: bool,
 }
 
-fn build_erase_page(ctx: &RequestContext, f: FormState) -> Result<ErasePage> {
+fn build_erase_page(ctx: &RequestContext, form: FormState) -> Result<ErasePage> {
     let resident = current_account_and_resident(ctx)?.1.is_some();
     Ok(ErasePage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         resident,
         stays: build_data_kind_views(ctx, |one| one.erasure == ErasurePolicy::Stays),
         in_office: has_staff_or_organisation_role(ctx),

@@ -41,7 +41,7 @@ fn has_staff_or_organisation_role(ctx: &RequestContext) -> bool {
 #[template(path = "people/mine/data.html")]
 struct MyDataPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     done: Option<String>,
     all: MyDataSections,
     name: Option<String>,
@@ -51,7 +51,7 @@ struct MyDataPage {
     in_office: bool,
 }
 
-async fn build_data_page(ctx: &RequestContext, f: FormState, done: Option<String>) -> Result<MyDataPage> {
+async fn build_data_page(ctx: &RequestContext, form: FormState, done: Option<String>) -> Result<MyDataPage> {
     let kept = load::load_own_data(ctx).await?;
     let mut all = MyDataSections::build(ctx, &kept);
     for one in all.listed.iter_mut().filter(|one| one.lines.len() > LINES_PER_DATA_KIND_MAX) {
@@ -65,7 +65,7 @@ async fn build_data_page(ctx: &RequestContext, f: FormState, done: Option<String
         consents: build_consent_views(ctx, &kept),
         in_office: has_staff_or_organisation_role(ctx),
         layout: PageLayout::new(ctx),
-        f,
+        form,
         done,
     })
 }

@@ -45,7 +45,7 @@ struct DossierRow {
 #[template(path = "record/dossier/dossier.html")]
 struct DossierPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     place: String,
@@ -78,11 +78,11 @@ async fn load_authorised_matter(ctx: &RequestContext, number: &str) -> Result<(M
 }
 
 async fn show_dossiers(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
-    let f = FormState::empty(&ctx.app);
-    render_dossier_page(&ctx, &number, f).await
+    let form = FormState::empty(&ctx.app);
+    render_dossier_page(&ctx, &number, form).await
 }
 
-async fn render_dossier_page(ctx: &RequestContext, number: &str, f: FormState) -> Result<Response> {
+async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState) -> Result<Response> {
     let (own, line, _) = load_authorised_matter(ctx, number).await?;
     if let Some(survivor) = own.merged_into {
         let survivor = ctx.read_transaction(move |tx| Ok(tx.get(survivor)?));
@@ -95,7 +95,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, f: FormState) -
     let w = ctx.locale();
     let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
     let papers = !list_visible_attachment_kinds(ctx, &path).is_empty();
-    let again = !f.errors().is_empty();
+    let again = !form.errors().is_empty();
     let page = DossierPage {
         title: own.title.clone().unwrap_or_default(),
         place: format_full_place_name(&line),
@@ -122,7 +122,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, f: FormState) -
             })
             .collect(),
         papers,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }

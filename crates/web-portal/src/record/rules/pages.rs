@@ -87,7 +87,7 @@ pub(super) struct RulePackPage {
     rules: Vec<RuleView>,
     calendars: Vec<(String, String, CalendarDateRangesView)>,
     /// State of the form that activates the rule pack. The form is hidden if `places` is empty.
-    f: FormState,
+    form: FormState,
     action: String,
     version: u32,
     places: Vec<(String, String)>,
@@ -292,13 +292,13 @@ pub(super) async fn build_pack_page(
         })
         .collect();
     let fresh = |name: &str| FormState::empty(&ctx.app).with_value(name, today.to_string());
-    let (f, e, done) = match came {
+    let (form, e, done) = match came {
         RulePackPageState::Done(what) => {
             let known = [("1", "rules-activated"), ("end", "rules-ended")];
             let done = known.into_iter().find(|(word, _)| *word == what).map(|(_, key)| w.t(key));
             (fresh("from"), fresh("until"), done)
         }
-        RulePackPageState::Activate(f) => (f, fresh("until"), None),
+        RulePackPageState::Activate(form) => (form, fresh("until"), None),
         RulePackPageState::End(e) => (fresh("from"), e, None),
     };
     let change = overlay::build_edit_href(pack).filter(|_| !places.is_empty());
@@ -306,7 +306,7 @@ pub(super) async fn build_pack_page(
     let places = if is_own_calendar { Vec::new() } else { places };
     Ok(Page(RulePackPage {
         change,
-        f,
+        form,
         e,
         open,
         action: format!("/rules/{}", pack.name),

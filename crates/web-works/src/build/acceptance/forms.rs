@@ -46,7 +46,7 @@ struct DefectRow {
 #[template(path = "build/acceptance/new.html")]
 pub(super) struct NewAcceptancePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -62,7 +62,7 @@ pub(super) struct NewAcceptancePage {
 pub(super) async fn build_form_page(
     ctx: &RequestContext,
     loaded: &ProjectData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewAcceptancePage>> {
     let (w, about, words) = (ctx.locale(), loaded.matter.id, ctx.locale());
     let counted = ctx.read_transaction(move |tx| list_counted_opinions(tx, about, &words)).await?;
@@ -100,7 +100,7 @@ pub(super) async fn build_form_page(
         verdicts: w.enum_select_options(AcceptanceVerdict::ALL),
         lines,
         defects,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -126,22 +126,22 @@ pub(super) fn default_form_state(ctx: &RequestContext, post: Option<StaffRole>) 
 
 /// Converts the submitted fields to the domain's `AcceptanceForm`.
 fn read_acceptance_form<'a>(
-    f: &'a FormState,
+    form: &'a FormState,
     lines: usize,
     level: AcceptanceLevel,
     verdict: AcceptanceVerdict,
     papers: usize,
 ) -> AcceptanceForm<'a> {
-    let at = |name: String| f.value(&name);
+    let at = |name: String| form.value(&name);
     AcceptanceForm {
         level,
-        held_on: Day::parse(f.value("day")),
+        held_on: Day::parse(form.value("day")),
         lines: (1..=lines)
             .map(|n| AcceptanceLineForm { quantity: at(format!("quantity-{n}")), amount: at(format!("amount-{n}")) })
             .collect(),
-        quality: f.value("quality"),
-        members: f.value("members"),
-        opinion: (f.value("content"), f.value("asked")),
+        quality: form.value("quality"),
+        members: form.value("members"),
+        opinion: (form.value("content"), form.value("asked")),
         verdict,
         defects: (1..=DEFECT_FORM_ROWS)
             .map(|n| DefectForm {

@@ -58,7 +58,7 @@ struct AcceptanceView {
 #[template(path = "build/acceptance/show.html")]
 struct AcceptancesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     project: String,
@@ -138,7 +138,7 @@ fn describe_residents_opinion(one: &Acceptance, w: &Locale) -> String {
     }
 }
 
-pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, f: FormState) -> Result<Response> {
+pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form: FormState) -> Result<Response> {
     let (loaded, list, defects) = ctx
         .read_transaction(move |tx| {
             Ok((load_project_data(tx, id)?, acceptance::list_by_project(tx, id)?, acceptance::list_defects(tx, id)?))
@@ -182,7 +182,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, f: F
         }
     };
     let ready = matches!(loaded.project.state, ProjectState::Built | ProjectState::Accepted);
-    let again = !f.errors().is_empty();
+    let again = !form.errors().is_empty();
     let page = AcceptancesPage {
         number: loaded.matter_number(),
         title: loaded.project.plan.title.clone(),
@@ -195,7 +195,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, f: F
             .map(view)
             .collect(),
         enter: (ready && ctx.is_allowed(Action::AcceptWorks, &path)).then(|| format!("/projects/{id}/acceptance/new")),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
@@ -205,8 +205,8 @@ pub(super) async fn list_acceptances(ctx: RequestContext, Path(id): Path<String>
     let id = parse_project_id(&id)?;
     let loaded = ctx.read_transaction(move |tx| load_project_data(tx, id)).await?;
     ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    let f = FormState::empty(&ctx.app);
-    render_acceptances(&ctx, id, f).await
+    let form = FormState::empty(&ctx.app);
+    render_acceptances(&ctx, id, form).await
 }
 
 /// Loads the acceptance with the id from the URL, and its project. The caller must authorise the request.

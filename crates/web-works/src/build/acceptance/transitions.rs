@@ -29,7 +29,7 @@ fn advance_project_after_acceptance(uow: &mut UnitOfWork<'_, '_>, one: &Acceptan
 async fn transition_acceptance<F>(
     ctx: &RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     verb: AuditVerb,
     step: F,
 ) -> Result<Response>
@@ -39,33 +39,41 @@ where
     let (one, loaded) = load_acceptance_with_project(ctx, id).await?;
     let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     let (id, of) = (one.id, one.project);
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let after = step(&uow.get(id)?).refuse()?;
         uow.update(&after, verb)?;
         advance_project_after_acceptance(uow, &after)?;
         Ok(format!("/projects/{of}/acceptance#a-{id}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "reason", ctx)? {
+    match form.catch_refusal_as_field_error(written, "reason", ctx)? {
         Some(done) => Ok(done),
-        None => render_acceptances(ctx, of, f).await,
+        None => render_acceptances(ctx, of, form).await,
     }
 }
 
-pub(super) async fn confirm_acceptance(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn confirm_acceptance(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (by, today) = (ctx.account().ok(), ctx.today);
-    transition_acceptance(&ctx, &id, f, AuditVerb::Certify, move |one| one.confirm(by, today)).await
+    transition_acceptance(&ctx, &id, form, AuditVerb::Certify, move |one| one.confirm(by, today)).await
 }
 
-pub(super) async fn reject_acceptance(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let (by, reason) = (ctx.account().ok(), f.value("reason").to_owned());
-    transition_acceptance(&ctx, &id, f, AuditVerb::End, move |one| one.reject(by, &reason)).await
+pub(super) async fn reject_acceptance(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let (by, reason) = (ctx.account().ok(), form.value("reason").to_owned());
+    transition_acceptance(&ctx, &id, form, AuditVerb::End, move |one| one.reject(by, &reason)).await
 }
 
 async fn transition_defect<F>(
     ctx: &RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     verb: AuditVerb,
     step: F,
 ) -> Result<Response>
@@ -82,7 +90,7 @@ where
     let post =
         matrix_permissions::authorise_by_responsibility_role(ctx, of.uuid(), &loaded.place_path(), loaded.visibility())
             .await?;
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         let judged = uow.get(before.acceptance)?;
         // A defect can change state only once its acceptance is confirmed.
@@ -100,31 +108,31 @@ where
         Ok(format!("/projects/{of}/acceptance#defect-{id}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "reason", ctx)? {
+    match form.catch_refusal_as_field_error(written, "reason", ctx)? {
         Some(done) => Ok(done),
-        None => render_acceptances(ctx, of, f).await,
+        None => render_acceptances(ctx, of, form).await,
     }
 }
 
 pub(super) async fn report_defect_repaired(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (by, today) = (ctx.account().ok(), ctx.today);
-    transition_defect(&ctx, &id, f, AuditVerb::Change, move |one| one.mark_repaired(by, today)).await
+    transition_defect(&ctx, &id, form, AuditVerb::Change, move |one| one.mark_repaired(by, today)).await
 }
 
 pub(super) async fn confirm_defect_repair(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (by, today) = (ctx.account().ok(), ctx.today);
-    transition_defect(&ctx, &id, f, AuditVerb::Certify, move |one| one.confirm_repair(by, today)).await
+    transition_defect(&ctx, &id, form, AuditVerb::Certify, move |one| one.confirm_repair(by, today)).await
 }
 
 /// Reopens a defect whose recheck failed.
-pub(super) async fn reopen_defect(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    transition_defect(&ctx, &id, f, AuditVerb::Open, Defect::reopen).await
+pub(super) async fn reopen_defect(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    transition_defect(&ctx, &id, form, AuditVerb::Open, Defect::reopen).await
 }

@@ -25,7 +25,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "build/award/claim.html")]
 struct NewClaimPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -48,9 +48,9 @@ struct ClaimFormContext {
 
 /// Loads the project and the requested scheme, and authorises the request. `None` if no scheme of that name applies to
 /// the project.
-async fn load_form_context(ctx: &RequestContext, id: &str, f: &FormState) -> Result<Option<ClaimFormContext>> {
+async fn load_form_context(ctx: &RequestContext, id: &str, form: &FormState) -> Result<Option<ClaimFormContext>> {
     let id = parse_project_id(id)?;
-    let (rules, today, name) = (ctx.app.rules(ctx.county.id).await?, ctx.today, f.value("scheme").to_owned());
+    let (rules, today, name) = (ctx.app.rules(ctx.county.id).await?, ctx.today, form.value("scheme").to_owned());
     let force = rules.clone();
     let (loaded, found) = ctx
         .read_transaction(move |tx| {
@@ -72,7 +72,7 @@ async fn load_form_context(ctx: &RequestContext, id: &str, f: &FormState) -> Res
     Ok(found.map(|(ruled, known)| ClaimFormContext { loaded, post, ruled, known, rules }))
 }
 
-fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, f: FormState) -> Page<NewClaimPage> {
+fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, form: FormState) -> Page<NewClaimPage> {
     let w = ctx.locale();
     let (loaded, brand) = (&asked.loaded, build_place_header(&asked.loaded.line));
     let shown = build_scheme_view(&w, &asked.rules, &asked.ruled, &asked.known);
@@ -88,14 +88,14 @@ fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, f: Form
         gaps: shown.gaps,
         later: shown.later,
         accounts: ReceivingAccountKind::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        f,
+        form,
         layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
     })
 }
 
 /// Shows the claim form, prefilled with figures from the project's books.
-pub(super) async fn show_claim_form(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let Some(asked) = load_form_context(&ctx, &id, &f).await? else {
+pub(super) async fn show_claim_form(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let Some(asked) = load_form_context(&ctx, &id, &form).await? else {
         return Ok(redirect_see_other(&format!("/projects/{}/award", parse_project_id(&id)?)));
     };
     let (mut known, project) = (FormState::empty(&ctx.app), parse_project_id(&id)?);

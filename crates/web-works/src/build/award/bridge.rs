@@ -106,7 +106,7 @@ impl BridgeLoanStatus {
 struct BridgeLoanPage {
     is_cause_overturned: bool,
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     project: String,
@@ -144,7 +144,11 @@ async fn load_form_context(ctx: &RequestContext, id: &str) -> Result<BridgeLoanF
     Ok(BridgeLoanFormContext { loaded, post, bridged, resolutions, rules })
 }
 
-fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f: FormState) -> Page<BridgeLoanPage> {
+fn build_bridge_loan_page(
+    ctx: &RequestContext,
+    asked: &BridgeLoanFormContext,
+    form: FormState,
+) -> Page<BridgeLoanPage> {
     let (w, loaded, bridged) = (ctx.locale(), &asked.loaded, asked.bridged.as_ref());
     let limits = |one: &BridgeLoanStatus| {
         w.t2(
@@ -168,7 +172,7 @@ fn build_bridge_loan_page(ctx: &RequestContext, asked: &BridgeLoanFormContext, f
             .filter(|one| one.repayable > Fen::default())
             .map(|one| w.t1("bridge-repay", "money", w.format_money(&one.repayable))),
         resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())).collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -181,12 +185,16 @@ pub(super) async fn show_bridge_loan_form(ctx: RequestContext, Path(id): Path<St
     build_bridge_loan_page(&ctx, &load_form_context(&ctx, &id).await?, FormState::empty(&ctx.app)).render_ok()
 }
 
-pub(super) async fn create_bridge_loan(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn create_bridge_loan(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let asked = load_form_context(&ctx, &id).await?;
     let chosen =
-        ResolutionId::parse(f.value("resolution")).filter(|id| asked.resolutions.iter().any(|one| one.id == *id));
-    let (of, rules, amount) = (asked.loaded.project.id, asked.rules.clone(), f.value("amount").to_owned());
-    let written = idempotent_write(&ctx, asked.post, &f, move |uow| {
+        ResolutionId::parse(form.value("resolution")).filter(|id| asked.resolutions.iter().any(|one| one.id == *id));
+    let (of, rules, amount) = (asked.loaded.project.id, asked.rules.clone(), form.value("amount").to_owned());
+    let written = idempotent_write(&ctx, asked.post, &form, move |uow| {
         let loaded = load_project_data(uow.tx, of)?;
         if loaded.is_cause_overturned {
             return Err(Error::invalid("project-overturned", Some("resolution")));
@@ -204,14 +212,19 @@ pub(super) async fn create_bridge_loan(ctx: RequestContext, Path(id): Path<Strin
         Ok(bridge_loan_section_url(of))
     })
     .await;
-    f.respond_or_redisplay_form(written, "amount", &ctx, async |f| Ok(build_bridge_loan_page(&ctx, &asked, f))).await
+    form.respond_or_redisplay_form(written, "amount", &ctx, async |form| Ok(build_bridge_loan_page(&ctx, &asked, form)))
+        .await
 }
 
 /// Returns unspent bridge financing to the organisation's own fund (purse).
-pub(super) async fn repay_bridge_loan(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn repay_bridge_loan(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let asked = load_form_context(&ctx, &id).await?;
     let of = asked.loaded.project.id;
-    let written = idempotent_write(&ctx, asked.post, &f, move |uow| {
+    let written = idempotent_write(&ctx, asked.post, &form, move |uow| {
         if bridge::repay_bridge_financing(uow, of)?.refuse()? {
             Ok(bridge_loan_section_url(of))
         } else {
@@ -219,5 +232,6 @@ pub(super) async fn repay_bridge_loan(ctx: RequestContext, Path(id): Path<String
         }
     })
     .await;
-    f.respond_or_redisplay_form(written, "amount", &ctx, async |f| Ok(build_bridge_loan_page(&ctx, &asked, f))).await
+    form.respond_or_redisplay_form(written, "amount", &ctx, async |form| Ok(build_bridge_loan_page(&ctx, &asked, form)))
+        .await
 }

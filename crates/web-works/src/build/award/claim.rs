@@ -101,7 +101,7 @@ struct PaymentView {
 #[template(path = "build/award/one.html")]
 struct ClaimPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     id: String,
     number: String,
     title: String,
@@ -167,7 +167,7 @@ fn build_claim_detail_rows(found: &ClaimData, w: &Locale, today: Day) -> Vec<(St
     facts
 }
 
-pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, f: FormState) -> Result<Response> {
+pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: FormState) -> Result<Response> {
     let (w, today, path) = (ctx.locale(), ctx.today, found.loaded.place_path());
     let one = &found.claim;
     let could = |action: Action| ctx.is_allowed(action, &path);
@@ -272,25 +272,28 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, f: Form
             .filter(waits)
             .map(|payment| (payment.position.to_string(), w.t1("payment-n", "n", payment.position)))
             .collect(),
-        open: (f.error_for("reason").is_some(), f.error_for("because").is_some() || f.error_for("position").is_some()),
+        open: (
+            form.error_for("reason").is_some(),
+            form.error_for("because").is_some() || form.error_for("position").is_some(),
+        ),
         layout: PageLayout::for_place(ctx, &found.loaded.line),
-        f,
+        form,
     };
-    if page.f.errors().is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
+    if page.form.errors().is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }
 }
 
 /// Shows a claim: its inputs, the offices' decisions, and its payments.
 pub(super) async fn show_claim(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let found = load_claim_data(&ctx, &id).await?;
     ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
-    let f = FormState::empty(&ctx.app);
-    render_claim_page(&ctx, &found, f)
+    let form = FormState::empty(&ctx.app);
+    render_claim_page(&ctx, &found, form)
 }
 
 async fn transition_claim<F>(
     ctx: &RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     verb: AuditVerb,
     step: F,
 ) -> Result<Response>
@@ -301,7 +304,7 @@ where
     let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
     let (id, rules) = (found.claim.id, found.rules.clone());
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let after = step(&uow.get(id)?, by, uow.today).refuse()?;
         uow.update(&after, verb)?;
         recalculate_project_claims(uow, &rules, after.project)?;
@@ -309,9 +312,9 @@ where
         Ok(format!("/claims/{id}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "reason", ctx)? {
+    match form.catch_refusal_as_field_error(written, "reason", ctx)? {
         Some(done) => Ok(done),
-        None => render_claim_page(ctx, &found, f),
+        None => render_claim_page(ctx, &found, form),
     }
 }
 
@@ -319,28 +322,32 @@ where
 pub(super) async fn endorse_claim_as_township(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    let note = f.value("note").to_owned();
-    transition_claim(&ctx, &id, f, AuditVerb::Confirm, move |one, (by, _), today| {
+    let note = form.value("note").to_owned();
+    transition_claim(&ctx, &id, form, AuditVerb::Confirm, move |one, (by, _), today| {
         one.record_township_review(by, &note, today)
     })
     .await
 }
 
-pub(super) async fn approve_claim(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn approve_claim(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     // Validate the note here. The claim stores it in `reason`, so an error would otherwise appear on the `reason`
     // field of the refusal form.
-    if f.parse_optional_multiline_text("note", law::CLAIM_TEXT_CHARS_MAX, &ctx.locale()).is_none() {
+    if form.parse_optional_multiline_text("note", law::CLAIM_TEXT_CHARS_MAX, &ctx.locale()).is_none() {
         let found = load_claim_data(&ctx, &id).await?;
         ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
-        return render_claim_page(&ctx, &found, f);
+        return render_claim_page(&ctx, &found, form);
     }
-    let note = f.value("note").to_owned();
-    transition_claim(&ctx, &id, f, AuditVerb::Certify, move |one, by, today| one.approve(by, &note, today)).await
+    let note = form.value("note").to_owned();
+    transition_claim(&ctx, &id, form, AuditVerb::Certify, move |one, by, today| one.approve(by, &note, today)).await
 }
 
-pub(super) async fn refuse_claim(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let reason = f.value("reason").to_owned();
-    transition_claim(&ctx, &id, f, AuditVerb::End, move |one, by, today| one.reject(by, &reason, today)).await
+pub(super) async fn refuse_claim(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let reason = form.value("reason").to_owned();
+    transition_claim(&ctx, &id, form, AuditVerb::End, move |one, by, today| one.reject(by, &reason, today)).await
 }

@@ -214,7 +214,7 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
 #[template(path = "build/award/schemes.html")]
 struct SchemesPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     schemes: Vec<SchemeView>,
     reckoned: bool,
     raise: Option<(String, String)>,
@@ -282,18 +282,18 @@ pub(super) async fn list_award_schemes(ctx: RequestContext, mut asked: FormState
         }),
         schemes: schemes.iter().map(|one| build_scheme_view(&w, &rules, one, &known)).collect(),
         reckoned,
-        f: asked,
+        form: asked,
         layout: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
     };
     Page(page).render_ok()
 }
 
 /// Reads "so many of so many". Both fields are filled, or neither.
-fn parse_part_of_whole(f: &mut FormState, names: [&str; 2], w: &Locale) -> Option<(u32, u32)> {
-    let [part, whole] = names.map(|name| f.parse_optional_count(name, CALCULATOR_HEAD_COUNT_MAX, w));
+fn parse_part_of_whole(form: &mut FormState, names: [&str; 2], w: &Locale) -> Option<(u32, u32)> {
+    let [part, whole] = names.map(|name| form.parse_optional_count(name, CALCULATOR_HEAD_COUNT_MAX, w));
     let pair = part?.zip(whole?).filter(|(part, whole)| part <= whole && *whole > 0);
     if pair.is_none() && part?.or(whole?).is_some() {
-        f.add_error(names[0], w.t("award-no-share"));
+        form.add_error(names[0], w.t("award-no-share"));
     }
     pair
 }

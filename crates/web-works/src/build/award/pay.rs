@@ -22,7 +22,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "build/award/pay.html")]
 struct PaymentPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -32,7 +32,7 @@ struct PaymentPage {
     entries: Vec<(String, String)>,
 }
 
-fn build_payment_page(ctx: &RequestContext, found: &ClaimData, f: FormState) -> Page<PaymentPage> {
+fn build_payment_page(ctx: &RequestContext, found: &ClaimData, form: FormState) -> Page<PaymentPage> {
     let w = ctx.locale();
     let id = found.claim.id;
     let rest = remaining_amount(
@@ -62,7 +62,7 @@ fn build_payment_page(ctx: &RequestContext, found: &ClaimData, f: FormState) -> 
                 (one.position.to_string(), words)
             })
             .collect(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
@@ -71,12 +71,12 @@ pub(super) async fn show_payment_form(ctx: RequestContext, Path(id): Path<String
     let found = load_claim_data(&ctx, &id).await?;
     ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let over = remaining_amount(law::undisputed_payments_total(&found.payments), found.recalculated_award_amount());
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
-    let f = match over.as_i64() {
-        0 => f.with_value("kind", PaymentKind::Paid.as_str()),
-        _ => f.with_value("kind", PaymentKind::Back.as_str()).with_value("amount", over.to_string()),
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    let form = match over.as_i64() {
+        0 => form.with_value("kind", PaymentKind::Paid.as_str()),
+        _ => form.with_value("kind", PaymentKind::Back.as_str()).with_value("amount", over.to_string()),
     };
-    build_payment_page(&ctx, &found, f).render_ok()
+    build_payment_page(&ctx, &found, form).render_ok()
 }
 
 pub(super) async fn record_payment(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
@@ -121,7 +121,7 @@ pub(super) async fn record_payment(ctx: RequestContext, Path(id): Path<String>, 
 async fn transition_payment<F>(
     ctx: &RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     verb: AuditVerb,
     step: F,
 ) -> Result<Response>
@@ -131,10 +131,10 @@ where
     let found = load_claim_data(ctx, id).await?;
     let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
-    let position: Option<i64> = f.value("position").parse().ok();
+    let position: Option<i64> = form.value("position").parse().ok();
     let entry = found.payments.iter().find(|one| Some(one.position) == position).map(|one| one.id);
     let of = found.claim.id;
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let before = uow.get(entry.ok_or(ClaimRefusal::NoEntry).refuse()?)?;
         let after = step(&before, by, uow.today).refuse()?;
         store::cash::follow::book_award_payment(uow, &after)?.refuse()?;
@@ -143,18 +143,18 @@ where
         Ok(format!("/claims/{of}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "because", ctx)? {
+    match form.catch_refusal_as_field_error(written, "because", ctx)? {
         Some(done) => Ok(done),
-        None => render_claim_page(ctx, &found, f),
+        None => render_claim_page(ctx, &found, form),
     }
 }
 
 /// Handles the village's confirmation that the payment arrived in its account.
-pub(super) async fn confirm_payment(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    transition_payment(&ctx, &id, f, AuditVerb::Certify, Payment::confirm).await
+pub(super) async fn confirm_payment(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    transition_payment(&ctx, &id, form, AuditVerb::Certify, Payment::confirm).await
 }
 
-pub(super) async fn dispute_payment(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let reason = f.value("because").to_owned();
-    transition_payment(&ctx, &id, f, AuditVerb::End, move |one, by, today| one.dispute(by, &reason, today)).await
+pub(super) async fn dispute_payment(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let reason = form.value("because").to_owned();
+    transition_payment(&ctx, &id, form, AuditVerb::End, move |one, by, today| one.dispute(by, &reason, today)).await
 }

@@ -41,12 +41,12 @@ pub fn recalculate_project_claims(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, p
 pub(super) async fn recalculate_award_claim(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let found = load_claim_data(&ctx, &id).await?;
     let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let (rules, one) = (found.rules.clone(), found.claim.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         if !recalculate_project_claims(uow, &rules, one.project)? {
             return Err(Error::from_refusals(&[ClaimRefusal::Settled]));
         }
@@ -54,9 +54,9 @@ pub(super) async fn recalculate_award_claim(
         Ok(format!("/claims/{}", one.id))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "settle", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "settle", &ctx)? {
         Some(done) => Ok(done),
-        None => render_claim_page(&ctx, &found, f),
+        None => render_claim_page(&ctx, &found, form),
     }
 }
 

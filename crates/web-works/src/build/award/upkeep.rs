@@ -101,7 +101,7 @@ fn recalculate_award(tx: &mut store::Tx<'_>, rules: &Rules, id: UpkeepAwardId) -
 #[template(path = "build/award/upkeep.html")]
 struct UpkeepAwardPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     href: String,
     about: String,
     /// Each with its heading, its formula, and its key if the user can claim it.
@@ -112,7 +112,7 @@ struct UpkeepAwardPage {
 }
 
 /// The forms are for the oldest award that waits.
-async fn build_page(ctx: &RequestContext, data: &FacilityData, f: FormState) -> Result<Page<UpkeepAwardPage>> {
+async fn build_page(ctx: &RequestContext, data: &FacilityData, form: FormState) -> Result<Page<UpkeepAwardPage>> {
     let (w, id, today, rules) = (ctx.locale(), data.facility.id, ctx.today, ctx.app.rules(ctx.county.id).await?);
     let (offers, awards, stored) = ctx
         .read_transaction(move |tx| {
@@ -159,7 +159,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, f: FormState) -> 
     };
     Ok(Page(UpkeepAwardPage {
         layout: data.page_layout(ctx),
-        f,
+        form,
         href: data.href(),
         about: data.caption(&w),
         offers: offers.iter().map(offer).collect(),
@@ -192,11 +192,11 @@ pub(super) async fn show_award(ctx: RequestContext, Path(id): Path<String>) -> R
     build_page(&ctx, &load_by_award(&ctx, &id).await?.1, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
     let ((data, post), rules) = (load_authorised_facility(&ctx, &number).await?, ctx.app.rules(ctx.county.id).await?);
-    let (facility, key) = (data.facility.id, f.value("scheme").to_owned());
+    let (facility, key) = (data.facility.id, form.value("scheme").to_owned());
     let village = civic::people::place::find_village(&data.line).ok_or(Error::NotFound)?.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let offer = list_offers(uow.tx, &rules, facility, uow.today, None)?
             .into_iter()
             .find(|(ruled, _)| scheme_url_key(&ruled.rule) == key);
@@ -226,40 +226,40 @@ pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>,
         Ok(format!("/upkeep-awards/{}", one.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "scheme", &ctx, |f| build_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "scheme", &ctx, |form| build_page(&ctx, &data, form)).await
 }
 
-pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (id, data, post) = load_by_award(&ctx, &id).await?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let office = post.filter(|_| !ctx.is_allowed(Action::ClaimAward, &data.place_path())).ok_or(Error::Forbidden)?;
-    let reason = if f.has_value("step", "approve") {
+    let reason = if form.has_value("step", "approve") {
         None
     } else {
-        f.parse_multiline_text("reason", CLAIM_TEXT_CHARS_MAX, &ctx.locale())
+        form.parse_multiline_text("reason", CLAIM_TEXT_CHARS_MAX, &ctx.locale())
     };
-    if !f.is_valid() {
-        return build_page(&ctx, &data, f).await?.render_unprocessable();
+    if !form.is_valid() {
+        return build_page(&ctx, &data, form).await?.render_unprocessable();
     }
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let decided = recalculate_award(uow.tx, &rules, id)?.decide(office, reason.clone(), uow.today).refuse()?;
         uow.update(&decided, AuditVerb::Answer)?;
         Ok(format!("/upkeep-awards/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "reason", &ctx, |f| build_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "reason", &ctx, |form| build_page(&ctx, &data, form)).await
 }
 
-pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((id, data, post), w) = (load_by_award(&ctx, &id).await?, ctx.locale());
     let Some((day, reference)) =
-        f.parse_day("day", &w).zip(f.parse_single_line_text("reference", CLAIM_LINE_CHARS_MAX, &w))
+        form.parse_day("day", &w).zip(form.parse_single_line_text("reference", CLAIM_LINE_CHARS_MAX, &w))
     else {
-        return build_page(&ctx, &data, f).await?.render_unprocessable();
+        return build_page(&ctx, &data, form).await?.render_unprocessable();
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let (amount, facility) = (Fen::parse_positive_yuan(f.value("amount")), data.facility.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (amount, facility) = (Fen::parse_positive_yuan(form.value("amount")), data.facility.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let now = recalculate_award(uow.tx, &rules, id)?;
         // An award that fell to nothing is settled by receiving nothing.
         if amount.is_none() && now.outstanding() == Fen::default() && now != uow.get(id)? {
@@ -294,5 +294,5 @@ pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mu
         Ok(format!("/upkeep-awards/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "amount", &ctx, |f| build_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "amount", &ctx, |form| build_page(&ctx, &data, form)).await
 }

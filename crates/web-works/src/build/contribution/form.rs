@@ -44,22 +44,22 @@ impl ContributionFormOptions {
 }
 
 /// Converts the submitted fields to the domain's `ContributionForm`.
-pub(super) fn read_contribution_form(f: &FormState, kind: ContributionKind) -> ContributionForm<'_> {
-    let line = f.value("line").trim();
+pub(super) fn read_contribution_form(form: &FormState, kind: ContributionKind) -> ContributionForm<'_> {
+    let line = form.value("line").trim();
     ContributionForm {
         kind,
-        amount: f.value("amount"),
-        task: f.value("task"),
-        people: f.value("people"),
-        days: f.value("days"),
-        item: f.value("item"),
-        quantity: f.value("quantity"),
-        sort: InKindGiftKind::parse(f.value("sort")),
-        tenure: GivenOrLent::parse(f.value("tenure")),
-        worth: f.value("worth"),
-        paper: f.value("paper"),
+        amount: form.value("amount"),
+        task: form.value("task"),
+        people: form.value("people"),
+        days: form.value("days"),
+        item: form.value("item"),
+        quantity: form.value("quantity"),
+        sort: InKindGiftKind::parse(form.value("sort")),
+        tenure: GivenOrLent::parse(form.value("tenure")),
+        worth: form.value("worth"),
+        paper: form.value("paper"),
         // Map a non-numeric value to budget line 0, so that validation reports an unknown line.
         line: (!line.is_empty()).then(|| line.parse().unwrap_or(0)),
-        conditions: f.value("conditions"),
+        conditions: form.value("conditions"),
     }
 }

@@ -64,8 +64,8 @@ fn build_upload_form<'a>(loaded: &'a ProjectData, w: &Locale) -> ImportPageConfi
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     ctx.set_access_log_subjects([]);
-    let f = default_form_state(&ctx, loaded.project.id).await?;
-    build_upload_form(&loaded, &ctx.locale()).show_form(&ctx, f)
+    let form = default_form_state(&ctx, loaded.project.id).await?;
+    build_upload_form(&loaded, &ctx.locale()).show_form(&ctx, form)
 }
 
 /// A parsed spreadsheet, with the other fields of its form.
@@ -75,19 +75,19 @@ struct ContributionImport {
     rows: Vec<GiftRow>,
     /// The imported texts that will be public, as (row number, form field, text).
     texts: Vec<(usize, String, String)>,
-    f: FormState,
+    form: FormState,
     with: ContributionEntryMetadata,
 }
 
 /// Gives each distinct public text a form field, such as `task-7`. Moderation reads these fields and lets the author
 /// rewrite them, so a submitted field replaces the spreadsheet's text.
-fn assign_fields_to_public_texts(rows: &mut [GiftRow], f: &FormState) -> Vec<(usize, String, String)> {
+fn assign_fields_to_public_texts(rows: &mut [GiftRow], form: &FormState) -> Vec<(usize, String, String)> {
     let (mut first, mut all) = (BTreeMap::new(), Vec::new());
     for row in rows {
         let number = row.row;
         for (name, text) in row.public_texts() {
             let field = format!("{name}-{}", first.entry((name, text.clone())).or_insert(number));
-            if let Some(sent) = f.all_values(&field).next() {
+            if let Some(sent) = form.all_values(&field).next() {
                 *text = sent.to_owned();
             }
             all.push((number, field, text.clone()));
@@ -107,7 +107,7 @@ impl ContributionImport {
             .map(|village| givers::load_village_donor_index(tx, village, since))
             .transpose()?
             .unwrap_or_default();
-        let account = (ReceivingAccountKind::parse(self.f.value("account")), self.f.value("account_name"));
+        let account = (ReceivingAccountKind::parse(self.form.value("account")), self.form.value("account_name"));
         let plan = plan_import(
             &self.rows,
             &ExistingContributions { project: &project, entries: &entries, givers: &givers, account },
@@ -133,14 +133,14 @@ impl ContributionImport {
             .iter()
             .filter(|(row, ..)| new.contains(row))
             .map(|(_, field, text)| (field.clone(), text.clone()));
-        let kept = ["kind", "account", "account_name"].map(|name| (name.to_owned(), self.f.value(name).to_owned()));
+        let kept = ["kind", "account", "account_name"].map(|name| (name.to_owned(), self.form.value(name).to_owned()));
         texts.chain(kept).chain([("take".to_owned(), format!("{}+{}", new.len(), plan.fulfilled.len()))]).collect()
     }
 
     fn apply_import(&self, uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext) -> Result<String> {
         let plan = self.build_import_plan(uow.tx)?;
         let previewed =
-            self.confirmation_fields(&plan).iter().all(|(name, value)| self.f.value(name) == value.as_str());
+            self.confirmation_fields(&plan).iter().all(|(name, value)| self.form.value(name) == value.as_str());
         let matter = plan
             .entries_to_write()
             .next()
@@ -181,7 +181,7 @@ impl ContributionImport {
 }
 
 /// The error messages of a plan. An error about the receiving account is shown once, at its field.
-fn describe_plan_errors(plan: &GiftImportPlan, f: &mut FormState, ctx: &RequestContext) -> Vec<String> {
+fn describe_plan_errors(plan: &GiftImportPlan, form: &mut FormState, ctx: &RequestContext) -> Vec<String> {
     let w = ctx.locale();
     let mut sentences = describe_row_errors(&w, &plan.faults, &ctx.today);
     let said = plan
@@ -192,7 +192,7 @@ fn describe_plan_errors(plan: &GiftImportPlan, f: &mut FormState, ctx: &RequestC
         let rows = table::row_ranges(group.iter().map(|(row, ..)| *row));
         let Some((_, field, text)) = group.into_iter().next() else { continue };
         if field.starts_with("account") {
-            f.add_error(field, text);
+            form.add_error(field, text);
         } else {
             let column = if field == "people" { None } else { w.try_translate(&format!("gift-{field}")) };
             sentences.push(w.t2(
@@ -231,7 +231,7 @@ fn render_preview(
     loaded: &ProjectData,
     import: &ContributionImport,
     plan: &GiftImportPlan,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     // Record these givers in the access log, because the preview reveals whether they have already made a gift.
@@ -241,10 +241,10 @@ fn render_preview(
         .filter_map(|(_, giver)| giver.as_ref())
         .chain(plan.entries_to_write().map(|(_, one)| &one.giver));
     ctx.set_access_log_subjects(givers.filter_map(Giver::resident_or_household_id).collect::<BTreeSet<_>>());
-    let (mut faults, confirm) = (describe_plan_errors(plan, &mut f, ctx), import.confirmation_fields(plan));
+    let (mut faults, confirm) = (describe_plan_errors(plan, &mut form, ctx), import.confirmation_fields(plan));
     faults.extend((confirm.len() > PUBLIC_TEXTS_PER_IMPORT_MAX).then(|| w.t("ledger-import-texts")));
-    if !faults.is_empty() || !f.is_valid() {
-        return build_upload_form(loaded, &w).show_errors(ctx, f, faults);
+    if !faults.is_empty() || !form.is_valid() {
+        return build_upload_form(loaded, &w).show_errors(ctx, form, faults);
     }
     let lines = |all: &[(usize, Contribution)]| {
         all.iter().map(|(row, one)| import.preview_row(*row, one, &w)).collect::<Vec<_>>()
@@ -256,26 +256,30 @@ fn render_preview(
         (w.t("ledger-import-fulfilled"), lines(&plan.fulfilled)),
         (w.t("ledger-import-new"), lines(&plan.new)),
     ];
-    let summary = summarise_import_plan(plan, ContributionKind::parse(f.value("kind")), &w);
+    let summary = summarise_import_plan(plan, ContributionKind::parse(form.value("kind")), &w);
     let confirm = if plan.entries_to_write().next().is_some() { confirm.into_iter().collect() } else { Vec::new() };
-    build_upload_form(loaded, &w).show_report(ctx, f, summary, sections, confirm)
+    build_upload_form(loaded, &w).show_report(ctx, form, summary, sections, confirm)
 }
 
 /// Responds with the preview, or imports if the form confirms a preview.
-pub(super) async fn submit_import(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_import(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_authorised_project(&ctx, &id).await?;
-    let (w, only) = (ctx.locale(), ContributionKind::parse(f.value("kind")));
-    let text = read_table_upload(&ctx, &mut f, law::GIFT_COLUMNS).await?;
+    let (w, only) = (ctx.locale(), ContributionKind::parse(form.value("kind")));
+    let text = read_table_upload(&ctx, &mut form, law::GIFT_COLUMNS).await?;
     let mut rows = match web::parts::import_upload::parse_upload(&ctx, text, law::GIFT_COLUMNS, move |table, words| {
         law::read_rows(table, only, words)
     })
     .await?
     {
-        Ok(_) if f.has_value("back", "1") => return build_upload_form(&loaded, &w).show_form(&ctx, f),
+        Ok(_) if form.has_value("back", "1") => return build_upload_form(&loaded, &w).show_form(&ctx, form),
         Ok(rows) => rows,
-        Err(faults) => return build_upload_form(&loaded, &w).show_errors(&ctx, f, faults),
+        Err(faults) => return build_upload_form(&loaded, &w).show_errors(&ctx, form, faults),
     };
-    let texts = assign_fields_to_public_texts(&mut rows, &f);
+    let texts = assign_fields_to_public_texts(&mut rows, &form);
     let id = ContributionId::from(uuid::Uuid::nil());
     let with = ContributionEntryMetadata {
         id,
@@ -285,18 +289,19 @@ pub(super) async fn submit_import(ctx: RequestContext, Path(id): Path<String>, m
         now: ctx.now,
     };
     let village = find_village(&loaded.line).map(|place| place.id);
-    let import = Arc::new(ContributionImport { project: loaded.project.id, village, rows, texts, f: f.clone(), with });
+    let import =
+        Arc::new(ContributionImport { project: loaded.project.id, village, rows, texts, form: form.clone(), with });
     let (own, sender) = (Arc::clone(&import), ctx.clone());
-    let answer = if f.value("take").is_empty() {
+    let answer = if form.value("take").is_empty() {
         let plan = ctx.read_transaction(move |tx| own.build_import_plan(tx)).await;
-        plan.and_then(|plan| render_preview(&ctx, &loaded, &import, &plan, f.clone()))
+        plan.and_then(|plan| render_preview(&ctx, &loaded, &import, &plan, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &f, move |uow| own.apply_import(uow, &sender)).await
+        idempotent_write(&ctx, post, &form, move |uow| own.apply_import(uow, &sender)).await
     };
-    if let Some(done) = f.catch_refusal_as_field_error(answer, "table", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(answer, "table", &ctx)? {
         return Ok(done);
     }
     // An error may name a field of the single-entry form, which this form lacks.
-    let said = f.errors().iter().map(|(_, sentence)| sentence.clone()).collect();
-    build_upload_form(&loaded, &w).show_errors(&ctx, import.f.clone(), said)
+    let said = form.errors().iter().map(|(_, sentence)| sentence.clone()).collect();
+    build_upload_form(&loaded, &w).show_errors(&ctx, import.form.clone(), said)
 }

@@ -106,7 +106,7 @@ pub(super) async fn list_pending_contributions(
 #[template(path = "build/contribution/enter.html")]
 struct EntryFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -125,7 +125,7 @@ fn build_entry_page(
     ctx: &RequestContext,
     loaded: &ProjectData,
     kind: ContributionKind,
-    f: FormState,
+    form: FormState,
 ) -> Page<EntryFormPage> {
     let w = ctx.locale();
     let id = loaded.project.id;
@@ -144,7 +144,7 @@ fn build_entry_page(
             ("arrived".to_owned(), w.t(&format!("gift-arrived-{}", kind.as_str()))),
             ("pledged".to_owned(), w.t("gift-only-pledged")),
         ],
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -163,11 +163,11 @@ pub(super) async fn default_form_state(ctx: &RequestContext, project: civic::id:
 pub(super) async fn show_entry_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let kind = ContributionKind::parse(asked.value("kind")).unwrap_or(ContributionKind::Cash);
-    let f = default_form_state(&ctx, loaded.project.id)
+    let form = default_form_state(&ctx, loaded.project.id)
         .await?
         .with_value("kind", kind.as_str())
         .with_value("stage", "arrived");
-    build_entry_page(&ctx, &loaded, kind, f).render_ok()
+    build_entry_page(&ctx, &loaded, kind, form).render_ok()
 }
 
 /// Finds the giver from the typed text: a resident of the village by full name, or a household by its label. Searches
@@ -200,13 +200,13 @@ fn resolve_giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, 
     Err(refused(ContributionRefusal::NoGiver))
 }
 
-fn read_pledge_delivery_form(f: &FormState, day: Option<Day>) -> ContributionReceivedForm<'_> {
+fn read_pledge_delivery_form(form: &FormState, day: Option<Day>) -> ContributionReceivedForm<'_> {
     ContributionReceivedForm {
         day,
-        receipt: f.value("receipt"),
-        account: ReceivingAccountKind::parse(f.value("account")),
-        account_name: f.value("account_name"),
-        paper: f.value("paper"),
+        receipt: form.value("receipt"),
+        account: ReceivingAccountKind::parse(form.value("account")),
+        account_name: form.value("account_name"),
+        paper: form.value("paper"),
     }
 }
 
@@ -299,7 +299,7 @@ async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<
 #[template(path = "build/contribution/gift.html")]
 struct ContributionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     project: String,
     back: String,
@@ -354,7 +354,7 @@ fn build_contribution_detail_rows(found: &ContributionData, w: &Locale, today: D
     facts
 }
 
-fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, f: FormState) -> Page<ContributionPage> {
+fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form: FormState) -> Page<ContributionPage> {
     let w = ctx.locale();
     let one = &found.shown.contribution;
     let at = |part: &str| format!("/gifts/{}/{part}", one.id);
@@ -378,7 +378,7 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, f: Fo
         give_back: (one.state == ContributionState::Confirmed && returnable).then(|| at("return")),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
@@ -386,15 +386,15 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, f: Fo
 /// Shows one contribution to the bookkeepers.
 pub(super) async fn show_contribution(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let found = load_authorised_contribution(&ctx, &id).await?;
-    let f = default_form_state(&ctx, found.shown.contribution.project).await?;
-    build_contribution_page(&ctx, &found, f).render_ok()
+    let form = default_form_state(&ctx, found.shown.contribution.project).await?;
+    build_contribution_page(&ctx, &found, form).render_ok()
 }
 
 /// Applies `f_step` to a contribution and redirects to its page, or shows the error there.
 async fn apply_transition<F>(
     ctx: &RequestContext,
     id: &str,
-    f: FormState,
+    form: FormState,
     verb: AuditVerb,
     fallback: &str,
     f_step: F,
@@ -404,7 +404,7 @@ where
 {
     let found = load_authorised_contribution(ctx, id).await?;
     let (id, post) = (found.shown.contribution.id, found.post);
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         let after = f_step(uow, &before)?;
         uow.update(&after, verb)?;
@@ -412,22 +412,23 @@ where
         Ok(format!("/gifts/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, fallback, ctx, async |f| Ok(build_contribution_page(ctx, &found, f))).await
+    form.respond_or_redisplay_form(written, fallback, ctx, async |form| Ok(build_contribution_page(ctx, &found, form)))
+        .await
 }
 
 /// Records the arrival of a pledged contribution.
 pub(super) async fn record_pledge_delivery(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let on = f.parse_optional_day("day", &ctx.locale()).flatten();
-    if !f.is_valid() {
-        return build_contribution_page(&ctx, &load_authorised_contribution(&ctx, &id).await?, f)
+    let on = form.parse_optional_day("day", &ctx.locale()).flatten();
+    if !form.is_valid() {
+        return build_contribution_page(&ctx, &load_authorised_contribution(&ctx, &id).await?, form)
             .render_unprocessable();
     }
-    let sent = f.clone();
-    apply_transition(&ctx, &id, f, AuditVerb::Change, "day", move |uow, before| {
+    let sent = form.clone();
+    apply_transition(&ctx, &id, form, AuditVerb::Change, "day", move |uow, before| {
         let received =
             before.record_pledge_received(&read_pledge_delivery_form(&sent, on), uow.actor.account, uow.today)?;
         follow::check_gift_account(uow.tx, &received)?.refuse()?;
@@ -463,9 +464,9 @@ fn load_user_residents_and_households(
 pub(super) async fn confirm_contribution(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    apply_transition(&ctx, &id, f, AuditVerb::Confirm, "confirm", move |uow, before| {
+    apply_transition(&ctx, &id, form, AuditVerb::Confirm, "confirm", move |uow, before| {
         let (account, post) = uow.actor.account.zip(uow.actor.post).ok_or(Error::Forbidden)?;
         let (residents, households) = load_user_residents_and_households(uow.tx, account, uow.today)?;
         let second = ContributionConfirmer { account, post, residents: &residents, households: &households };
@@ -477,9 +478,13 @@ pub(super) async fn confirm_contribution(
 }
 
 /// Cancels a wrong entry or a pledge that will not arrive.
-pub(super) async fn cancel_contribution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let reason = f.value("reason").to_owned();
-    apply_transition(&ctx, &id, f, AuditVerb::End, "reason", move |uow, before| {
+pub(super) async fn cancel_contribution(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let reason = form.value("reason").to_owned();
+    apply_transition(&ctx, &id, form, AuditVerb::End, "reason", move |uow, before| {
         before.cancel_with_reason(&reason, uow.today).refuse()
     })
     .await
@@ -489,15 +494,15 @@ pub(super) async fn cancel_contribution(ctx: RequestContext, Path(id): Path<Stri
 pub(super) async fn return_contribution(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let on = f.parse_optional_day("day", &ctx.locale()).flatten();
-    if !f.is_valid() {
-        return build_contribution_page(&ctx, &load_authorised_contribution(&ctx, &id).await?, f)
+    let on = form.parse_optional_day("day", &ctx.locale()).flatten();
+    if !form.is_valid() {
+        return build_contribution_page(&ctx, &load_authorised_contribution(&ctx, &id).await?, form)
             .render_unprocessable();
     }
-    let reason = f.value("reason").to_owned();
-    apply_transition(&ctx, &id, f, AuditVerb::End, "reason", move |uow, before| {
+    let reason = form.value("reason").to_owned();
+    apply_transition(&ctx, &id, form, AuditVerb::End, "reason", move |uow, before| {
         let returned = before.record_return(&reason, on, uow.today)?;
         follow::book_gift(uow, &returned)?.refuse()?;
         Ok(returned)
@@ -506,6 +511,7 @@ pub(super) async fn return_contribution(
 }
 
 /// Hides the giver's name at their request, for givers without a phone.
-pub(super) async fn hide_giver_name(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    apply_transition(&ctx, &id, f, AuditVerb::Change, "named", |_, before| before.with_name_shown(false).refuse()).await
+pub(super) async fn hide_giver_name(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    apply_transition(&ctx, &id, form, AuditVerb::Change, "named", |_, before| before.with_name_shown(false).refuse())
+        .await
 }

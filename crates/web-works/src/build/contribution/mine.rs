@@ -32,7 +32,7 @@ struct ContributionView {
 #[template(path = "build/contribution/mine.html")]
 struct OwnContributionsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     contributions: Vec<ContributionView>,
     full: bool,
 }
@@ -58,7 +58,7 @@ pub fn build_own_contribution_items(
     Ok(rows.into_iter().map(line).collect())
 }
 
-async fn build_list_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnContributionsPage>> {
+async fn build_list_page(ctx: &RequestContext, form: FormState) -> Result<Page<OwnContributionsPage>> {
     let who = ctx.signed_in_resident_id()?;
     let mut rows = match who {
         None => Vec::new(),
@@ -94,7 +94,7 @@ async fn build_list_page(ctx: &RequestContext, f: FormState) -> Result<Page<OwnC
             }
         })
         .collect();
-    Ok(Page(OwnContributionsPage { contributions, full, f, layout: PageLayout::new(ctx) }))
+    Ok(Page(OwnContributionsPage { contributions, full, form, layout: PageLayout::new(ctx) }))
 }
 
 pub(super) async fn list_own_contributions(ctx: RequestContext) -> Result<Response> {
@@ -105,7 +105,7 @@ pub(super) async fn list_own_contributions(ctx: RequestContext) -> Result<Respon
 async fn update_own_contribution<F>(
     ctx: &RequestContext,
     id: &str,
-    f: FormState,
+    form: FormState,
     verb: AuditVerb,
     move_on: F,
 ) -> Result<Response>
@@ -116,7 +116,7 @@ where
     let who = ctx.signed_in_resident_id()?.ok_or(Error::NotFound)?;
     let id = ContributionId::parse(id).ok_or(Error::NotFound)?;
     let writer = ctx.clone();
-    let written = idempotent_write(ctx, None, &f, move |uow| {
+    let written = idempotent_write(ctx, None, &form, move |uow| {
         let before = uow.get(id)?;
         // Return 404, so that the existence of another person's contribution is not revealed.
         if before.giver != Giver::Resident(who) {
@@ -133,15 +133,24 @@ where
         Ok("/mine/gifts".to_owned())
     })
     .await;
-    f.respond_or_redisplay_form(written, "gift", ctx, |f| build_list_page(ctx, f)).await
+    form.respond_or_redisplay_form(written, "gift", ctx, |form| build_list_page(ctx, form)).await
 }
 
-pub(super) async fn withdraw_own_pledge(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn withdraw_own_pledge(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let today = ctx.today;
-    update_own_contribution(&ctx, &id, f, AuditVerb::End, move |before| before.withdraw_pledge(today).refuse()).await
+    update_own_contribution(&ctx, &id, form, AuditVerb::End, move |before| before.withdraw_pledge(today).refuse()).await
 }
 
-pub(super) async fn set_name_visibility(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let named = f.has_value("named", "1");
-    update_own_contribution(&ctx, &id, f, AuditVerb::Change, move |before| before.with_name_shown(named).refuse()).await
+pub(super) async fn set_name_visibility(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let named = form.has_value("named", "1");
+    update_own_contribution(&ctx, &id, form, AuditVerb::Change, move |before| before.with_name_shown(named).refuse())
+        .await
 }

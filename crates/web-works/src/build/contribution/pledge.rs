@@ -27,7 +27,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[template(path = "build/contribution/pledge.html")]
 struct PledgePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -42,7 +42,7 @@ struct PledgePage {
     choices: Option<ContributionFormOptions>,
 }
 
-fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -> Page<PledgePage> {
+fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState) -> Page<PledgePage> {
     let w = ctx.locale();
     let id = loaded.project.id;
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.as_ref());
@@ -59,9 +59,9 @@ fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -
             .iter()
             .map(|kind| (format!("/projects/{id}/pledge?kind={}", kind.as_str()), w.enum_label(*kind)))
             .collect(),
-        choices: ContributionKind::parse(f.value("kind"))
+        choices: ContributionKind::parse(form.value("kind"))
             .map(|kind| ContributionFormOptions::new(&loaded.project, kind, &w)),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -73,16 +73,20 @@ pub(super) async fn show_pledge_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("kind", asked.value("kind"));
-    build_pledge_page(&ctx, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("kind", asked.value("kind"));
+    build_pledge_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Creates a pledge. A pledge made through a helper counts as the resident's own.
-pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_pledge(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let w = ctx.locale();
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.clone());
-    let kind = ContributionKind::parse(f.value("kind"));
+    let kind = ContributionKind::parse(form.value("kind"));
     let organisation = ctx.acting_organisation().filter(|own| own.is_at_work());
     let post = organisation.map(|_| StaffRole::Organisation);
     let giver = resident
@@ -90,16 +94,16 @@ pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, m
         .map(|one| Giver::Resident(one.id))
         .or(organisation.map(|own| Giver::Organisation(own.name.clone())));
     if giver.is_none() {
-        f.add_error("kind", w.t("pledge-no-resident"));
+        form.add_error("kind", w.t("pledge-no-resident"));
     } else if kind.is_none() {
-        f.add_error("kind", w.t("field-choose"));
+        form.add_error("kind", w.t("field-choose"));
     }
-    if let (Some(giver), Some(kind), true) = (giver, kind, f.is_valid()) {
-        let (id, sent) = (loaded.project.id, f.clone());
+    if let (Some(giver), Some(kind), true) = (giver, kind, form.is_valid()) {
+        let (id, sent) = (loaded.project.id, form.clone());
         let channel =
             if resident.is_none_or(|one| one.own) { ContributionChannel::Web } else { ContributionChannel::Helper };
         let limited = ctx.user_write_rate_limit_key("pledge");
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             if let Some(subject) = &limited
                 && !limit::try_consume_attempt(uow.tx, subject, uow.now, HOUR_MS, HOURLY_PLEDGES_MAX)?
             {
@@ -120,11 +124,11 @@ pub(super) async fn create_pledge(ctx: RequestContext, Path(id): Path<String>, m
             Ok(format!("/projects/{id}/book?pledged=1"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "kind", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "kind", &ctx)? {
             return Ok(done);
         }
     }
-    build_pledge_page(&ctx, &loaded, f).render_unprocessable()
+    build_pledge_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 #[derive(Template)]

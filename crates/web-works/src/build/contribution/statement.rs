@@ -79,18 +79,18 @@ fn build_reconciliation_sections(found: &Reconciliation, w: &Locale) -> Vec<Repo
 pub(super) async fn reconcile_bank_statement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let text =
-        read_reviewed_table_upload(&ctx, &mut f, law::STATEMENT_COLUMNS, loaded.project.id.uuid(), review_statement)
+        read_reviewed_table_upload(&ctx, &mut form, law::STATEMENT_COLUMNS, loaded.project.id.uuid(), review_statement)
             .await?;
     let statement =
         match web::parts::import_upload::parse_upload(&ctx, text, law::STATEMENT_COLUMNS, law::read_statement).await? {
             Ok(statement) => statement,
             Err(faults) => {
                 return ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts")
-                    .show_errors(&ctx, f, faults);
+                    .show_errors(&ctx, form, faults);
             }
         };
     let id = loaded.project.id;
@@ -104,7 +104,7 @@ pub(super) async fn reconcile_bank_statement(
     let (w, found) = (ctx.locale(), reconcile_with_bank_statement(&statement, book));
     ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts").show_report(
         &ctx,
-        f,
+        form,
         summarise_bank_statement(&statement, &w),
         build_reconciliation_sections(&found, &w),
         Vec::new(),

@@ -66,7 +66,7 @@ async fn load_new_household_works_context(
 #[template(path = "build/doorstep/new.html")]
 struct NewHouseholdWorksPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     talk: String,
     when: String,
     /// The reason why no job can be created from this meeting. If set, the form is hidden.
@@ -79,7 +79,7 @@ struct NewHouseholdWorksPage {
 fn build_form_page(
     ctx: &RequestContext,
     ground: &NewHouseholdWorksContext,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewHouseholdWorksPage> {
     let w = ctx.locale();
     let cap = law::require_cost_cap(ground.rule.as_ref());
@@ -95,18 +95,19 @@ fn build_form_page(
         cap: cap.map(|cap| w.format_money(&cap.value)).unwrap_or_default(),
         points: ground.points.clone(),
         matters,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &ground.line),
     })
 }
 
 pub(super) async fn show_household_works_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (ground, _) = load_new_household_works_context(&ctx, &id).await?;
-    let mut f = FormState::empty(&ctx.app).with_value("due", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
+    let mut form = FormState::empty(&ctx.app).with_value("due", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
     if let [only] = ground.matters.as_slice() {
-        f = f.with_value("matter", only.id.to_string()).with_value("title", only.title.clone().unwrap_or_default());
+        form =
+            form.with_value("matter", only.id.to_string()).with_value("title", only.title.clone().unwrap_or_default());
     }
-    build_form_page(&ctx, &ground, f).render_ok()
+    build_form_page(&ctx, &ground, form).render_ok()
 }
 
 pub(super) async fn create_household_works(

@@ -29,7 +29,7 @@ const SPLIT_CHECK_RECENT_WORKS_MAX: u32 = 200;
 #[template(path = "build/doorstep/job.html")]
 pub(super) struct HouseholdWorksPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     history: HistoryLink,
     here: String,
     title: String,
@@ -92,7 +92,7 @@ fn build_related_links(loaded: &HouseholdWorksData, w: &Locale, today: Day) -> V
 pub(super) async fn build_household_works_page(
     ctx: &RequestContext,
     loaded: &HouseholdWorksData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<HouseholdWorksPage>> {
     let (w, today, path, one) = (ctx.locale(), ctx.today, loaded.place_path(), &loaded.job);
     let (id, village) = (one.id, find_village(&loaded.line).map_or(one.place, |village| village.id));
@@ -155,7 +155,7 @@ pub(super) async fn build_household_works_page(
         drops: keeps && one.state == HouseholdWorksState::Agreed,
         looks: one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path),
         here,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -164,8 +164,8 @@ pub(super) async fn show_household_works(ctx: RequestContext, Path(id): Path<Str
     let loaded = ctx.read_transaction(move |tx| load_household_works(tx, &id)).await?;
     ctx.authorise(&loaded.place_path(), Visibility::Public)?;
     let cost = loaded.job.cost.unwrap_or(loaded.job.estimate);
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()).with_value("cost", cost.to_string());
-    build_household_works_page(&ctx, &loaded, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()).with_value("cost", cost.to_string());
+    build_household_works_page(&ctx, &loaded, form).await?.render_ok()
 }
 
 /// Serves a job's photo: number 1 is from before the work, and 2 from after. `size=small` requests a smaller copy.

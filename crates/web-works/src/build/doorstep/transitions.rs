@@ -27,16 +27,16 @@ async fn load_authorised_household_works(
 async fn apply_transition<F>(
     ctx: &RequestContext,
     (loaded, post): (HouseholdWorksData, Option<StaffRole>),
-    mut f: FormState,
+    mut form: FormState,
     (verb, fallback): (AuditVerb, &str),
     step: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>, &HouseholdWorksJob, &FormState) -> Result<HouseholdWorksJob> + Send + 'static,
 {
-    if f.is_valid() {
-        let (id, living, typed) = (loaded.job.id, loaded.matter.as_ref().map(|matter| matter.id), f.clone());
-        let written = idempotent_write(ctx, post, &f, move |uow| {
+    if form.is_valid() {
+        let (id, living, typed) = (loaded.job.id, loaded.matter.as_ref().map(|matter| matter.id), form.clone());
+        let written = idempotent_write(ctx, post, &form, move |uow| {
             let before = uow.get(id)?;
             let after = step(uow, &before, &typed)?;
             uow.update(&after, verb)?;
@@ -44,11 +44,11 @@ where
             Ok(format!("/doorstep/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, fallback, ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, fallback, ctx)? {
             return Ok(done);
         }
     }
-    build_household_works_page(ctx, &loaded, f).await?.render_unprocessable()
+    build_household_works_page(ctx, &loaded, form).await?.render_unprocessable()
 }
 
 /// Inserts the photo's file row, unless the job already has that photo (`has`).
@@ -93,13 +93,13 @@ pub(super) async fn report_household_works_done(
 pub(super) async fn inspect_household_works(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let entered = load_authorised_household_works(&ctx, id).await?;
-    if !f.has_value("verdict", "agree") && !f.has_value("verdict", "query") {
-        f.add_error("opinion", ctx.locale().t("field-choose"));
+    if !form.has_value("verdict", "agree") && !form.has_value("verdict", "query") {
+        form.add_error("opinion", ctx.locale().t("field-choose"));
     }
-    apply_transition(&ctx, entered, f, (AuditVerb::Confirm, "opinion"), |uow, job, typed| {
+    apply_transition(&ctx, entered, form, (AuditVerb::Confirm, "opinion"), |uow, job, typed| {
         job.record_inspection(typed.has_value("verdict", "agree"), typed.value("opinion"), uow.today).refuse()
     })
     .await
@@ -108,10 +108,10 @@ pub(super) async fn inspect_household_works(
 pub(super) async fn abandon_household_works(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let entered = load_authorised_household_works(&ctx, id).await?;
-    apply_transition(&ctx, entered, f, (AuditVerb::End, "reason"), |uow, job, typed| {
+    apply_transition(&ctx, entered, form, (AuditVerb::End, "reason"), |uow, job, typed| {
         job.abandon(typed.value("reason"), uow.today).refuse()
     })
     .await

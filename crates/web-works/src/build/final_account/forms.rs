@@ -48,7 +48,7 @@ struct IncomeFormRow {
 #[template(path = "build/final_account/new.html")]
 pub(super) struct NewFinalAccountPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -99,7 +99,7 @@ pub(super) async fn load_form_data(
 pub(super) fn build_form_page(
     ctx: &RequestContext,
     known: &FinalAccountFormData,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewFinalAccountPage> {
     let w = ctx.locale();
     let loaded = &known.loaded;
@@ -160,7 +160,7 @@ pub(super) fn build_form_page(
         lines,
         cash,
         resolutions,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -168,17 +168,17 @@ pub(super) fn build_form_page(
 /// Shows the form, prefilled with the figures of the acceptance.
 pub(super) async fn show_final_account_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (known, _) = load_form_data(&ctx, &id).await?;
-    let mut f = FormState::empty(&ctx.app);
+    let mut form = FormState::empty(&ctx.app);
     for (n, line) in (1_usize..).zip(known.passed.iter().flat_map(|one| &one.lines)) {
-        f = f.with_replaced_value(&format!("quantity-{n}"), line.quantity.clone().unwrap_or_default());
+        form = form.with_replaced_value(&format!("quantity-{n}"), line.quantity.clone().unwrap_or_default());
         let typed = line.amount.map(|n| n.to_string()).or(line.days.map(|n| n.to_string()));
-        f = f.with_replaced_value(&format!("amount-{n}"), typed.unwrap_or_default());
+        form = form.with_replaced_value(&format!("amount-{n}"), typed.unwrap_or_default());
     }
     if let Some(bridged) = known.books.cash.as_ref().map(|cash| cash.bridged).filter(|owed| owed.as_i64() > 0) {
         let w = ctx.locale();
-        f = f.with_replaced_value("rest_use", w.t1("bridge-owed", "money", w.format_money(&bridged)));
+        form = form.with_replaced_value("rest_use", w.t1("bridge-owed", "money", w.format_money(&bridged)));
     }
-    build_form_page(&ctx, &known, f).render_ok()
+    build_form_page(&ctx, &known, form).render_ok()
 }
 
 pub(super) async fn create_final_account(
@@ -223,19 +223,19 @@ pub(super) async fn create_final_account(
 pub(super) async fn approve_final_account(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (one, loaded) = load_final_account_with_project(&ctx, &id).await?;
     let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
     // Validate the note here. The account stores it in `opinion`, so an error would otherwise appear on the `opinion`
     // field of the rejection form.
-    if f.parse_optional_multiline_text("note", law::ACCOUNT_TEXT_CHARS_MAX, &ctx.locale()).is_none() {
-        return render_final_accounts(&ctx, one.project, f, &FormState::default()).await;
+    if form.parse_optional_multiline_text("note", law::ACCOUNT_TEXT_CHARS_MAX, &ctx.locale()).is_none() {
+        return render_final_accounts(&ctx, one.project, form, &FormState::default()).await;
     }
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let (id, of, path, opinion) = (one.id, one.project, loaded.place_path(), f.value("note").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, of, path, opinion) = (one.id, one.project, loaded.place_path(), form.value("note").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let force = rules.rules_in_force_at(&path, uow.today);
         let after = uow.get(id)?.approve_and_publish(by, &opinion, &force, uow.today).refuse()?;
         let built = uow.get(of)?;
@@ -255,30 +255,30 @@ pub(super) async fn approve_final_account(
         Ok(format!("/projects/{of}/account#a-{id}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "note", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "note", &ctx)? {
         Some(done) => Ok(done),
-        None => render_final_accounts(&ctx, of, f, &FormState::default()).await,
+        None => render_final_accounts(&ctx, of, form, &FormState::default()).await,
     }
 }
 
 pub(super) async fn reject_final_account(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (one, loaded) = load_final_account_with_project(&ctx, &id).await?;
     let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
-    let (id, of, reason) = (one.id, one.project, f.value("opinion").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, of, reason) = (one.id, one.project, form.value("opinion").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let after = uow.get(id)?.reject(by, &reason).refuse()?;
         uow.update(&after, AuditVerb::End)?;
         uow.touch_matter_last_activity(after.matter)?;
         Ok(format!("/projects/{of}/account#a-{id}"))
     })
     .await;
-    match f.catch_refusal_as_field_error(written, "opinion", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "opinion", &ctx)? {
         Some(done) => Ok(done),
-        None => render_final_accounts(&ctx, of, f, &FormState::default()).await,
+        None => render_final_accounts(&ctx, of, form, &FormState::default()).await,
     }
 }

@@ -111,7 +111,7 @@ fn describe_public_notice_period(one: &FinalAccount, w: &Locale, today: Day) -> 
 #[template(path = "build/final_account/show.html")]
 struct FinalAccountsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     here: String,
     number: String,
@@ -133,7 +133,7 @@ fn is_visible_to_current_user(ctx: &RequestContext, one: &FinalAccount, loaded: 
 pub(super) async fn render_final_accounts(
     ctx: &RequestContext,
     id: ProjectId,
-    f: FormState,
+    form: FormState,
     asked: &FormState,
 ) -> Result<Response> {
     let (loaded, list, objections, gaps) = ctx
@@ -193,7 +193,7 @@ pub(super) async fn render_final_accounts(
                 .any(|one| one.state == ObjectionState::Answered)
                 .then(|| format!("/final-accounts/{}/answers", one.id)),
         };
-    let again = !f.errors().is_empty();
+    let again = !form.errors().is_empty();
     let waits = list.iter().any(|one| one.state == FinalAccountState::Entered);
     let ready = loaded.project.state == ProjectState::Accepted && !waits;
     let counts =
@@ -217,8 +217,8 @@ pub(super) async fn render_final_accounts(
             .map(view)
             .collect(),
         enter: (ready && ctx.is_allowed(Action::KeepAccount, &path)).then(|| format!("/projects/{id}/account/new")),
-        open: f.error_for("opinion").is_some(),
-        f,
+        open: form.error_for("opinion").is_some(),
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
@@ -232,8 +232,8 @@ pub(super) async fn list_final_accounts(
     let id = parse_project_id(&id)?;
     let loaded = ctx.read_transaction(move |tx| load_project_data(tx, id)).await?;
     ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    let f = FormState::empty(&ctx.app);
-    render_final_accounts(&ctx, id, f, &asked).await
+    let form = FormState::empty(&ctx.app);
+    render_final_accounts(&ctx, id, form, &asked).await
 }
 
 /// Loads the final account with the id from the URL, and its project. The caller must authorise the request.

@@ -43,7 +43,7 @@ async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<Mil
 #[template(path = "build/milestone/milestone.html")]
 struct MilestonePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     project: String,
     id: MilestoneId,
@@ -54,7 +54,7 @@ struct MilestonePage {
     verdicts: Vec<(String, String)>,
 }
 
-fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, f: FormState) -> Page<MilestonePage> {
+fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormState) -> Page<MilestonePage> {
     let (w, one, checks) = (ctx.locale(), &found.row.milestone, ctx.route.ends_with("/check"));
     let verdicts =
         [("sound", "milestone-sound"), ("rework", "milestone-rework")].map(|(value, key)| (value.to_owned(), w.t(key)));
@@ -65,7 +65,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, f: FormStat
         one: build_milestone_view(&found.row, found.loaded.project.ended_on.is_none(), &w, ctx.today),
         open: !checks && one.state == MilestoneState::Planned,
         verdicts: if checks && one.state == MilestoneState::Reached { verdicts.into() } else { Vec::new() },
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &found.loaded.line),
     })
 }
@@ -74,7 +74,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, f: FormStat
 async fn apply_transition<F>(
     ctx: &RequestContext,
     found: &MilestoneData,
-    f: FormState,
+    form: FormState,
     (verb, fallback): (AuditVerb, &str),
     step: F,
 ) -> Result<Response>
@@ -82,14 +82,15 @@ where
     F: Fn(&Milestone, Day) -> std::result::Result<Milestone, MilestoneRefusal> + Send + 'static,
 {
     let id = found.row.milestone.id;
-    let written = idempotent_write(ctx, found.post, &f, move |uow| {
+    let written = idempotent_write(ctx, found.post, &form, move |uow| {
         let after = step(&uow.get(id)?, uow.today).refuse()?;
         uow.update(&after, verb)?;
         uow.touch_matter_last_activity(after.matter)?;
         Ok(format!("/projects/{}/milestones#milestone-{id}", after.project))
     })
     .await;
-    f.respond_or_redisplay_form(written, fallback, ctx, async |f| Ok(build_milestone_page(ctx, found, f))).await
+    form.respond_or_redisplay_form(written, fallback, ctx, async |form| Ok(build_milestone_page(ctx, found, form)))
+        .await
 }
 
 pub(super) async fn show_milestone(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -99,28 +100,28 @@ pub(super) async fn show_milestone(ctx: RequestContext, Path(id): Path<String>) 
 pub(super) async fn reschedule_milestone(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let found = load_authorised_milestone(&ctx, &id).await?;
-    let Some(day) = f.parse_day("day", &ctx.locale()) else {
-        return build_milestone_page(&ctx, &found, f).render_unprocessable();
+    let Some(day) = form.parse_day("day", &ctx.locale()) else {
+        return build_milestone_page(&ctx, &found, form).render_unprocessable();
     };
-    let reason = f.value("reason").to_owned();
-    apply_transition(&ctx, &found, f, (AuditVerb::Postpone, "reason"), move |one, today| {
+    let reason = form.value("reason").to_owned();
+    apply_transition(&ctx, &found, form, (AuditVerb::Postpone, "reason"), move |one, today| {
         one.reschedule(day, &reason, today)
     })
     .await
 }
 
-pub(super) async fn cancel_milestone(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let (found, reason) = (load_authorised_milestone(&ctx, &id).await?, f.value("why").to_owned());
-    apply_transition(&ctx, &found, f, (AuditVerb::Cancel, "why"), move |one, _| one.drop_from_plan(&reason)).await
+pub(super) async fn cancel_milestone(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let (found, reason) = (load_authorised_milestone(&ctx, &id).await?, form.value("why").to_owned());
+    apply_transition(&ctx, &found, form, (AuditVerb::Cancel, "why"), move |one, _| one.drop_from_plan(&reason)).await
 }
 
 pub(super) async fn inspect_milestone(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let found = load_authorised_milestone(&ctx, &id).await?;
     let builds = ctx.is_allowed(Action::KeepWorks, &found.loaded.place_path())
@@ -130,15 +131,19 @@ pub(super) async fn inspect_milestone(
             matrix_permissions::MAINTENANCE_RESPONSIBILITY_ROLES,
         )
         .await?;
-    let sound = f.has_value("verdict", "sound");
-    if !sound && !f.has_value("verdict", "rework") {
-        f.add_error("verdict", ctx.locale().t("field-choose"));
-        f.parse_optional_multiline_text("remark", civic::build::milestone::MILESTONE_REMARK_CHARS_MAX, &ctx.locale());
-        return build_milestone_page(&ctx, &found, f).render_unprocessable();
+    let sound = form.has_value("verdict", "sound");
+    if !sound && !form.has_value("verdict", "rework") {
+        form.add_error("verdict", ctx.locale().t("field-choose"));
+        form.parse_optional_multiline_text(
+            "remark",
+            civic::build::milestone::MILESTONE_REMARK_CHARS_MAX,
+            &ctx.locale(),
+        );
+        return build_milestone_page(&ctx, &found, form).render_unprocessable();
     }
     let checker = ctx.acting_organisation().map(|own| own.id).filter(|_| found.post == Some(StaffRole::Organisation));
-    let (remark, verb) = (f.value("remark").to_owned(), if sound { AuditVerb::Confirm } else { AuditVerb::Object });
-    apply_transition(&ctx, &found, f, (verb, "verdict"), move |one, today| {
+    let (remark, verb) = (form.value("remark").to_owned(), if sound { AuditVerb::Confirm } else { AuditVerb::Object });
+    apply_transition(&ctx, &found, form, (verb, "verdict"), move |one, today| {
         if builds { Err(MilestoneRefusal::Own) } else { one.record_inspection(sound, &remark, checker, today) }
     })
     .await

@@ -83,7 +83,7 @@ fn build_roster_item(
 #[template(path = "build/milestone/list.html")]
 struct MilestoneListPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     project: String,
@@ -97,7 +97,11 @@ struct MilestoneListPage {
     matrix: Option<String>,
 }
 
-async fn build_list_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -> Result<Page<MilestoneListPage>> {
+async fn build_list_page(
+    ctx: &RequestContext,
+    loaded: &ProjectData,
+    form: FormState,
+) -> Result<Page<MilestoneListPage>> {
     let (id, today, w, path) = (loaded.project.id, ctx.today, ctx.locale(), loaded.place_path());
     let read = ctx.read_transaction(move |tx| {
         Ok((
@@ -155,7 +159,7 @@ async fn build_list_page(ctx: &RequestContext, loaded: &ProjectData, f: FormStat
             web::parts::responsibility::subject::matrix_url(ResponsibilitySubjectKind::Project, &id.to_string())
         }),
         project,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -172,19 +176,19 @@ pub(super) async fn list_milestones(ctx: RequestContext, Path(id): Path<String>)
 pub(super) async fn create_milestone(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_project(&ctx, &id).await?;
-    let Some(day) = f.parse_day("day", &ctx.locale()) else {
-        return build_list_page(&ctx, &loaded, f).await?.render_unprocessable();
+    let Some(day) = form.parse_day("day", &ctx.locale()) else {
+        return build_list_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
-    let (id, what) = (loaded.project.id, f.value("what").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, what) = (loaded.project.id, form.value("what").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (project, others) = (uow.get(id)?, milestone::list_by_project(uow.tx, id)?);
         let one = law::plan_milestone(&project, &others, (&what, day), (uow.new_id(), uow.today))?;
         uow.insert(&one, AuditVerb::Create)?;
         Ok(format!("/projects/{id}/milestones#milestone-{}", one.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "what", &ctx, |f| build_list_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "what", &ctx, |form| build_list_page(&ctx, &loaded, form)).await
 }

@@ -26,7 +26,7 @@ struct ProcedureStepContext<'a> {
     project: &'a Project,
     procedure: &'a ProjectProcedureContext,
     rule: Option<&'a ValueWithRuleRef<ProjectCostThresholds>>,
-    f: &'a FormState,
+    form: &'a FormState,
     /// The dates submitted in the form, by field name.
     days: &'a [(&'static str, Day)],
 }
@@ -47,7 +47,7 @@ type ProcedureStepHandler = fn(&mut UnitOfWork<'_, '_>, &ProcedureStepContext<'_
 async fn run_procedure_step(
     ctx: &RequestContext,
     id: &str,
-    mut f: FormState,
+    mut form: FormState,
     [fallback, anchor]: [&'static str; 2],
     act: ProcedureStepHandler,
 ) -> Result<Response> {
@@ -56,11 +56,11 @@ async fn run_procedure_step(
         (loaded.project.id, loaded.matter.id, load_procurement_thresholds(ctx, &loaded.place_path()).await?);
     let days: Vec<(&'static str, Day)> = DATE_FIELD_NAMES
         .into_iter()
-        .filter_map(|name| Some((name, f.parse_optional_day(name, &ctx.locale())??)))
+        .filter_map(|name| Some((name, form.parse_optional_day(name, &ctx.locale())??)))
         .collect();
-    if f.is_valid() {
-        let typed = f.clone();
-        let written = idempotent_write(ctx, post, &f, move |uow| {
+    if form.is_valid() {
+        let typed = form.clone();
+        let written = idempotent_write(ctx, post, &form, move |uow| {
             let (project, procedure) = (uow.get(id)?, procedure::load_project_procedure(uow.tx, living, Some(id))?);
             act(
                 uow,
@@ -68,7 +68,7 @@ async fn run_procedure_step(
                     project: &project,
                     procedure: &procedure,
                     rule: rule.as_ref(),
-                    f: &typed,
+                    form: &typed,
                     days: &days,
                 },
             )?;
@@ -76,16 +76,20 @@ async fn run_procedure_step(
             Ok(format!("/projects/{id}/procedure#{anchor}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, fallback, ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, fallback, ctx)? {
             return Ok(done);
         }
     }
-    build_procedure_page(ctx, &load_procedure_data(ctx, id).await?, f).render_unprocessable()
+    build_procedure_page(ctx, &load_procedure_data(ctx, id).await?, form).render_unprocessable()
 }
 
-pub(super) async fn request_appraisal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    run_procedure_step(&ctx, &id, f, ["sum", "appraisals"], |uow, step| {
-        let typed = (step.f.value("sum"), step.f.value("reason"));
+pub(super) async fn request_appraisal(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    run_procedure_step(&ctx, &id, form, ["sum", "appraisals"], |uow, step| {
+        let typed = (step.form.value("sum"), step.form.value("reason"));
         let request = step.procedure.request_appraisal(step.project, typed, step.rule, uow.today).refuse()?;
         Ok(appraisal::insert_request(uow, step.project, request)?)
     })
@@ -97,15 +101,15 @@ pub(super) async fn request_appraisal(ctx: RequestContext, Path(id): Path<String
 pub(super) async fn answer_appraisal_request(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    if !f.has_value("verdict", "agree") && !f.has_value("verdict", "return") {
-        f.add_error("opinion", ctx.locale().t("field-choose"));
+    if !form.has_value("verdict", "agree") && !form.has_value("verdict", "return") {
+        form.add_error("opinion", ctx.locale().t("field-choose"));
     }
-    run_procedure_step(&ctx, &id, f, ["opinion", "appraisals"], |uow, step| {
-        let named = step.procedure.appraisals.iter().find(|one| step.f.has_value("appraisal", &one.id.to_string()));
+    run_procedure_step(&ctx, &id, form, ["opinion", "appraisals"], |uow, step| {
+        let named = step.procedure.appraisals.iter().find(|one| step.form.has_value("appraisal", &one.id.to_string()));
         let (one, by) = named.zip(uow.actor.post).ok_or(Error::NotFound)?;
-        let said = (step.f.has_value("verdict", "agree"), step.f.value("opinion"));
+        let said = (step.form.has_value("verdict", "agree"), step.form.value("opinion"));
         uow.update(&one.record_answer(step.project, by, said, uow.today).refuse()?, AuditVerb::Answer)?;
         Ok(())
     })
@@ -115,7 +119,7 @@ pub(super) async fn answer_appraisal_request(
 pub(super) async fn add_tender_bid(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     run_procedure_step(&ctx, &id, f, ["bidder", "tender"], |uow, step| {
         let [bidder, price, days, warranty, note] =
-            ["bidder", "price", "days", "warranty", "note"].map(|name| step.f.value(name));
+            ["bidder", "price", "days", "warranty", "note"].map(|name| step.form.value(name));
         let form = OfferForm { bidder, price, days, warranty, received_on: step.day("received_on"), note };
         uow.update(&step.tender()?.add_offer(step.project, &form, uow.today)?, AuditVerb::Change)?;
         Ok(())
@@ -123,19 +127,24 @@ pub(super) async fn add_tender_bid(ctx: RequestContext, Path(id): Path<String>, 
     .await
 }
 
-pub(super) async fn cancel_tender_bid(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    run_procedure_step(&ctx, &id, f, ["struck", "tender"], |uow, step| {
-        let struck = step.tender()?.cancel_offer(step.project, step.f.value("struck"), step.f.value("struck_because"));
+pub(super) async fn cancel_tender_bid(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    run_procedure_step(&ctx, &id, form, ["struck", "tender"], |uow, step| {
+        let struck =
+            step.tender()?.cancel_offer(step.project, step.form.value("struck"), step.form.value("struck_because"));
         uow.update(&struck.refuse()?, AuditVerb::Cancel)?;
         Ok(())
     })
     .await
 }
 
-pub(super) async fn allow_fewer_bids(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    run_procedure_step(&ctx, &id, f, ["fewer", "tender"], |uow, step| {
+pub(super) async fn allow_fewer_bids(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    run_procedure_step(&ctx, &id, form, ["fewer", "tender"], |uow, step| {
         uow.update(
-            &step.tender()?.allow_fewer_offers(step.project, step.f.value("fewer")).refuse()?,
+            &step.tender()?.allow_fewer_offers(step.project, step.form.value("fewer")).refuse()?,
             AuditVerb::Waive,
         )?;
         Ok(())
@@ -145,7 +154,7 @@ pub(super) async fn allow_fewer_bids(ctx: RequestContext, Path(id): Path<String>
 
 pub(super) async fn choose_winning_bid(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     run_procedure_step(&ctx, &id, f, ["offer", "choice"], |uow, step| {
-        let [offer, by, reason] = ["offer", "chosen_by", "why"].map(|name| step.f.value(name));
+        let [offer, by, reason] = ["offer", "chosen_by", "why"].map(|name| step.form.value(name));
         let form = ChooseOfferForm { offer, by, on: step.day("chosen_on"), reason };
         uow.update(&step.tender()?.choose_offer(step.project, &form, uow.today)?, AuditVerb::Resolve)?;
         Ok(())
@@ -155,7 +164,7 @@ pub(super) async fn choose_winning_bid(ctx: RequestContext, Path(id): Path<Strin
 
 pub(super) async fn record_contract(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     run_procedure_step(&ctx, &id, f, ["contract_sum", "contract"], |uow, step| {
-        let [sum, retention, months] = ["contract_sum", "retention", "months"].map(|name| step.f.value(name));
+        let [sum, retention, months] = ["contract_sum", "retention", "months"].map(|name| step.form.value(name));
         let [signed_on, from, until] = ["signed_on", "from", "until"].map(|name| step.day(name));
         let form = ContractForm { sum, signed_on, from, until, retention, months };
         let ground = (step.rule.map(|rule| &rule.value), step.procedure.require_approval(step.project).refuse()?);

@@ -53,7 +53,7 @@ struct TenderView {
 #[template(path = "build/procedure/procedure.html")]
 pub(super) struct ProcedurePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     project: String,
@@ -189,7 +189,7 @@ fn build_project_item(one: &Project, money: Fen, w: &Locale) -> ListItemLinkView
 }
 
 /// Sets defaults for the fields that were not submitted.
-fn fill_defaults(mut f: FormState, known: &ApprovalProcedureData, today: Day) -> FormState {
+fn fill_defaults(mut form: FormState, known: &ApprovalProcedureData, today: Day) -> FormState {
     let plan = &known.loaded.project.plan;
     let offered = known.procedure.tender.as_ref().and_then(Tender::chosen_offer).map(|offer| offer.price.to_string());
     let values = [
@@ -202,17 +202,17 @@ fn fill_defaults(mut f: FormState, known: &ApprovalProcedureData, today: Day) ->
         ("sum", known.loaded.project.budget.total_money().to_string()),
     ];
     for (name, value) in values {
-        if f.pairs().iter().all(|(sent, _)| sent != name) {
-            f = f.with_value(name, value);
+        if form.pairs().iter().all(|(sent, _)| sent != name) {
+            form = form.with_value(name, value);
         }
     }
-    f
+    form
 }
 
 pub(super) fn build_procedure_page(
     ctx: &RequestContext,
     known: &ApprovalProcedureData,
-    f: FormState,
+    form: FormState,
 ) -> Page<ProcedurePage> {
     let (w, today, path) = (ctx.locale(), ctx.today, known.loaded.place_path());
     let (one, procedure) = (&known.loaded.project, &known.procedure);
@@ -247,7 +247,7 @@ pub(super) fn build_procedure_page(
         asks: may_ask && ctx.is_allowed(Action::PlanProject, &path),
         tender: procedure.tender.as_ref().map(|tender| build_tender_view(ctx, known, tender)),
         project,
-        f: fill_defaults(f, known, today),
+        form: fill_defaults(form, known, today),
         layout: PageLayout::for_place(ctx, &known.loaded.line),
     })
 }

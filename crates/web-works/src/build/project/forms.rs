@@ -31,7 +31,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "build/project/form.html")]
 pub(super) struct ProjectFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     rows: BudgetRowsView,
     number: String,
     title: String,
@@ -93,18 +93,18 @@ pub(super) async fn load_matter_context(
 }
 
 /// The total money of the budget rows in the form; `None` if any row is invalid.
-fn entered_budget_total(ctx: &RequestContext, f: &FormState) -> Option<civic::money::Fen> {
-    parse_budget_rows(&mut f.clone(), &ctx.locale(), &ctx.today).map(|budget| budget.total_money())
+fn entered_budget_total(ctx: &RequestContext, form: &FormState) -> Option<civic::money::Fen> {
+    parse_budget_rows(&mut form.clone(), &ctx.locale(), &ctx.today).map(|budget| budget.total_money())
 }
 
 pub(super) async fn build_form_page(
     ctx: &RequestContext,
     about: &NewProjectContext,
-    f: FormState,
+    form: FormState,
     draft: Option<&law::Project>,
 ) -> Result<Page<ProjectFormPage>> {
     let outlook =
-        render_procedure_preview(ctx, (&about.matter, &about.line), draft, entered_budget_total(ctx, &f)).await?;
+        render_procedure_preview(ctx, (&about.matter, &about.line), draft, entered_budget_total(ctx, &form)).await?;
     let w = ctx.locale();
     let number = about.matter_number();
     let mut causes = list_resolution_options(ctx, &about.resolutions);
@@ -113,7 +113,7 @@ pub(super) async fn build_form_page(
     }
     Ok(Page(ProjectFormPage {
         outlook,
-        rows: BudgetRowsView::new(&f, &w),
+        rows: BudgetRowsView::new(&form, &w),
         title: about.matter.title.clone().unwrap_or_default(),
         action: draft.map_or_else(|| format!("/m/{number}/project"), |one| format!("/projects/{}/edit", one.id)),
         import: draft
@@ -123,13 +123,13 @@ pub(super) async fn build_form_page(
         purposes: w.enum_select_options(ProjectPurpose::ALL),
         // Hide the draft's publish button while the form shows imported rows, because it would publish the old, saved
         // budget.
-        draft: draft.filter(|_| f.value("table_note").is_empty()).map(|one| DraftPublishingView {
+        draft: draft.filter(|_| form.value("table_note").is_empty()).map(|one| DraftPublishingView {
             publish: format!("/projects/{}/publish", one.id),
             covered: one.budget.funding_status().is_fully_funded(),
             funding: super::pages::describe_funding(&one.budget.funding_status(), &w),
         }),
         number,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
@@ -186,32 +186,32 @@ pub(super) async fn show_new_project_form(ctx: RequestContext, Path(number): Pat
 
 pub(super) fn default_form_state(ctx: &RequestContext, about: &NewProjectContext) -> FormState {
     let last = about.resolutions.last();
-    let mut f = FormState::empty(&ctx.app).with_value("purpose", ProjectPurpose::Public.as_str());
+    let mut form = FormState::empty(&ctx.app).with_value("purpose", ProjectPurpose::Public.as_str());
     if let Some(last) = last {
-        f = f
+        form = form
             .with_value("resolution", last.id.to_string())
             .with_value("what", &last.text)
             .with_value("lead", &last.who_acts);
     }
-    f.with_value("title", about.matter.title.clone().unwrap_or_default())
+    form.with_value("title", about.matter.title.clone().unwrap_or_default())
 }
 
 pub(super) async fn create_project(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (about, post) = load_matter_context(&ctx, &number).await?;
-    if !f.value("more").is_empty() {
-        return build_form_page(&ctx, &about, f, None).await?.render_ok();
+    if !form.value("more").is_empty() {
+        return build_form_page(&ctx, &about, form, None).await?.render_ok();
     }
     let w = ctx.locale();
-    let plan = parse_plan_fields(&mut f, &w, &ctx.today);
-    let budget = parse_budget_rows(&mut f, &w, &ctx.today);
-    let cause = ResolutionId::parse(f.value("resolution"));
-    if let (Some(plan), Some(budget), true) = (plan, budget, f.is_valid()) {
+    let plan = parse_plan_fields(&mut form, &w, &ctx.today);
+    let budget = parse_budget_rows(&mut form, &w, &ctx.today);
+    let cause = ResolutionId::parse(form.value("resolution"));
+    if let (Some(plan), Some(budget), true) = (plan, budget, form.is_valid()) {
         let id = about.matter.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let own = uow.get(id)?;
             let made = list_valid_resolutions(uow.tx, id)?;
             // A resolution of another matter is treated as missing.
@@ -223,11 +223,11 @@ pub(super) async fn create_project(
             Ok(format!("/projects/{}/edit?kept=1", draft.id))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "title", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "title", &ctx)? {
             return Ok(done);
         }
     }
-    build_form_page(&ctx, &about, f, None).await?.render_unprocessable()
+    build_form_page(&ctx, &about, form, None).await?.render_unprocessable()
 }
 
 pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -235,8 +235,8 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
     if loaded.project.state != ProjectState::Draft {
         return Ok(redirect_see_other(&format!("/projects/{}", loaded.project.id)));
     }
-    let f = prefill_budget(edit_form_state(&ctx, &loaded), &loaded.project.budget);
-    build_edit_page(&ctx, &loaded, f).await?.render_ok()
+    let form = prefill_budget(edit_form_state(&ctx, &loaded), &loaded.project.budget);
+    build_edit_page(&ctx, &loaded, form).await?.render_ok()
 }
 
 /// The form values of a draft, without its budget.
@@ -263,7 +263,7 @@ pub(super) fn edit_form_state(ctx: &RequestContext, loaded: &ProjectData) -> For
 pub(super) async fn build_edit_page(
     ctx: &RequestContext,
     loaded: &ProjectData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ProjectFormPage>> {
     let matter = loaded.matter.id;
     let (resolutions, waivers) = ctx
@@ -272,26 +272,26 @@ pub(super) async fn build_edit_page(
         })
         .await?;
     let about = NewProjectContext { matter: loaded.matter.clone(), line: loaded.line.clone(), resolutions, waivers };
-    build_form_page(ctx, &about, f, Some(&loaded.project)).await
+    build_form_page(ctx, &about, form, Some(&loaded.project)).await
 }
 
 pub(super) async fn update_project_draft(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_project(&ctx, &id).await?;
-    if !f.value("more").is_empty() {
-        return build_edit_page(&ctx, &loaded, f).await?.render_ok();
+    if !form.value("more").is_empty() {
+        return build_edit_page(&ctx, &loaded, form).await?.render_ok();
     }
     let w = ctx.locale();
-    let plan = parse_plan_fields(&mut f, &w, &ctx.today);
-    let budget = parse_budget_rows(&mut f, &w, &ctx.today);
-    let cause = ResolutionId::parse(f.value("resolution"));
-    if let (Some(plan), Some(budget), true) = (plan, budget, f.is_valid()) {
+    let plan = parse_plan_fields(&mut form, &w, &ctx.today);
+    let budget = parse_budget_rows(&mut form, &w, &ctx.today);
+    let cause = ResolutionId::parse(form.value("resolution"));
+    if let (Some(plan), Some(budget), true) = (plan, budget, form.is_valid()) {
         let id = loaded.project.id;
         let living = loaded.matter.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let kept = uow.get(id)?;
             let made = list_valid_resolutions(uow.tx, living)?;
             let cause = made.iter().find(|one| Some(one.id) == cause);
@@ -301,18 +301,18 @@ pub(super) async fn update_project_draft(
             Ok(format!("/projects/{id}/edit?kept=1"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "title", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "title", &ctx)? {
             return Ok(done);
         }
     }
-    build_edit_page(&ctx, &loaded, f).await?.render_unprocessable()
+    build_edit_page(&ctx, &loaded, form).await?.render_unprocessable()
 }
 
 #[derive(Template)]
 #[template(path = "build/project/order.html")]
 pub(super) struct ChangeOrderPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     rows: BudgetRowsView,
     about: String,
     title: String,
@@ -326,24 +326,24 @@ pub(super) struct ChangeOrderPage {
 pub(super) async fn build_change_order_page(
     ctx: &RequestContext,
     loaded: &ProjectData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ChangeOrderPage>> {
     let outlook = render_procedure_preview(
         ctx,
         (&loaded.matter, &loaded.line),
         Some(&loaded.project),
-        entered_budget_total(ctx, &f),
+        entered_budget_total(ctx, &form),
     )
     .await?;
     Ok(Page(ChangeOrderPage {
         outlook,
-        rows: BudgetRowsView::new(&f, &ctx.locale()),
+        rows: BudgetRowsView::new(&form, &ctx.locale()),
         about: loaded.matter_caption(&ctx.locale()),
         title: loaded.project.plan.title.clone(),
         back: format!("/projects/{}", loaded.project.id),
         action: format!("/projects/{}/change", loaded.project.id),
         import: format!("/projects/{}/budget/import", loaded.project.id),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }

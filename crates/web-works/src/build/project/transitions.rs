@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "build/project/state.html")]
 struct ProjectStatePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -39,7 +39,11 @@ struct ProjectStatePage {
     replacements: Option<Vec<(String, String)>>,
 }
 
-async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormState) -> Result<Page<ProjectStatePage>> {
+async fn build_state_page(
+    ctx: &RequestContext,
+    loaded: &ProjectData,
+    form: FormState,
+) -> Result<Page<ProjectStatePage>> {
     let (one, id, living) = (&loaded.project, loaded.project.id, loaded.matter.id);
     let overturned = loaded.cause.clone().filter(|_| loaded.is_cause_overturned && one.is_public());
     let (steps, replacements) = ctx
@@ -70,7 +74,7 @@ async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormSta
             .then(|| at("stop")),
         edit: (one.state == ProjectState::Draft).then(|| at("edit")),
         replacements: replacements.map(|all| super::forms::list_resolution_options(ctx, &all)),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     }))
 }
@@ -78,19 +82,25 @@ async fn build_state_page(ctx: &RequestContext, loaded: &ProjectData, f: FormSta
 /// Shows the project's state and its possible next steps.
 pub(super) async fn show_state_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
-    build_state_page(&ctx, &loaded, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    build_state_page(&ctx, &loaded, form).await?.render_ok()
 }
 
 /// Applies `step` and redirects to the project's page, or shows the form again with the error.
-async fn apply_transition<F>(ctx: &RequestContext, id: &str, f: FormState, verb: AuditVerb, step: F) -> Result<Response>
+async fn apply_transition<F>(
+    ctx: &RequestContext,
+    id: &str,
+    form: FormState,
+    verb: AuditVerb,
+    step: F,
+) -> Result<Response>
 where
     F: Fn(&mut store::Tx<'_>, &Project, &Matter) -> Result<Project> + Send + 'static,
 {
     let (loaded, post) = load_authorised_project(ctx, id).await?;
     let id = loaded.project.id;
     let living = loaded.matter.id;
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         let own = uow.get(living)?;
         let after = step(uow.tx, &before, &own)?;
@@ -99,14 +109,14 @@ where
         Ok(format!("/projects/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "day", ctx, |f| build_state_page(ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "day", ctx, |form| build_state_page(ctx, &loaded, form)).await
 }
 
-pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_project(&ctx, &id).await?;
     let (id, living, rule) =
         (loaded.project.id, loaded.matter.id, load_procurement_thresholds(&ctx, &loaded.place_path()).await?);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         civic::build::project::check_matter_is_construction(&uow.get(living)?).refuse()?;
         let cause = list_valid_resolutions(uow.tx, living)?.into_iter().find(|one| Some(one.id) == before.resolution);
@@ -121,13 +131,13 @@ pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>,
         Ok(format!("/projects/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "day", &ctx, |f| build_state_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "day", &ctx, |form| build_state_page(&ctx, &loaded, form)).await
 }
 
-pub(super) async fn begin_works(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let Some(on) = f.parse_day("day", &ctx.locale()) else { return redisplay_state_form(&ctx, &id, f).await };
+pub(super) async fn begin_works(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
+    let Some(on) = form.parse_day("day", &ctx.locale()) else { return redisplay_state_form(&ctx, &id, form).await };
     let today = ctx.today;
-    apply_transition(&ctx, &id, f, AuditVerb::Open, move |tx, before, own| {
+    apply_transition(&ctx, &id, form, AuditVerb::Open, move |tx, before, own| {
         let after = before.begin_works(own, on, today).refuse()?;
         procedure::load_project_procedure(tx, own.id, Some(before.id))?.check_works_may_begin(before, on).refuse()?;
         Ok(after)
@@ -135,26 +145,31 @@ pub(super) async fn begin_works(ctx: RequestContext, Path(id): Path<String>, mut
     .await
 }
 
-pub(super) async fn finish_works(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let Some(on) = f.parse_day("day", &ctx.locale()) else { return redisplay_state_form(&ctx, &id, f).await };
+pub(super) async fn finish_works(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
+    let Some(on) = form.parse_day("day", &ctx.locale()) else { return redisplay_state_form(&ctx, &id, form).await };
     let today = ctx.today;
-    apply_transition(&ctx, &id, f, AuditVerb::Close, move |_, before, _| before.finish_works(on, today).refuse()).await
+    apply_transition(&ctx, &id, form, AuditVerb::Close, move |_, before, _| before.finish_works(on, today).refuse())
+        .await
 }
 
-pub(super) async fn stop_project(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn stop_project(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let today = ctx.today;
-    let reason = f.value("reason").to_owned();
-    apply_transition(&ctx, &id, f, AuditVerb::End, move |_, before, _| before.abandon(&reason, today).refuse()).await
+    let reason = form.value("reason").to_owned();
+    apply_transition(&ctx, &id, form, AuditVerb::End, move |_, before, _| before.abandon(&reason, today).refuse()).await
 }
 
-async fn redisplay_state_form(ctx: &RequestContext, id: &str, f: FormState) -> Result<Response> {
+async fn redisplay_state_form(ctx: &RequestContext, id: &str, form: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_project(ctx, id).await?;
-    build_state_page(ctx, &loaded, f).await?.render_unprocessable()
+    build_state_page(ctx, &loaded, form).await?.render_unprocessable()
 }
 
-pub(super) async fn replace_resolution(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let chosen = ResolutionId::parse(f.value("resolution"));
-    apply_transition(&ctx, &id, f, AuditVerb::Change, move |tx, before, own| {
+pub(super) async fn replace_resolution(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let chosen = ResolutionId::parse(form.value("resolution"));
+    apply_transition(&ctx, &id, form, AuditVerb::Change, move |tx, before, own| {
         let cited = before.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?;
         let Some((overturned, true)) = cited else { return Err(Error::invalid("project-replace-needless", None)) };
         let chosen = chosen.ok_or_else(|| Error::invalid("field-choose", Some("resolution")))?;

@@ -29,7 +29,7 @@ struct AgreementView {
 #[template(path = "build/resource/resource.html")]
 struct ResourcePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: Resource,
     title: String,
     party: String,
@@ -116,7 +116,7 @@ fn describe_proposal(one: &Resource, all: &[ListedResource], ctx: &RequestContex
     lines
 }
 
-fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, f: FormState) -> Result<Page<ResourcePage>> {
+fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormState) -> Result<Page<ResourcePage>> {
     let (loaded, w, today) = (load_resource(tx, id)?, ctx.locale(), ctx.today);
     let (one, path) = (&loaded.noun, loaded.place_path());
     // One that is withdrawn on its first day ends the day before.
@@ -140,7 +140,7 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, f: FormStat
     };
     Ok(Page(ResourcePage {
         layout: loaded.page_layout(ctx),
-        f,
+        form,
         title: w.t2(
             "resource-title",
             "side",
@@ -171,9 +171,9 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, f: FormStat
     }))
 }
 
-async fn load_page(ctx: &RequestContext, id: ResourceId, f: FormState) -> Result<Page<ResourcePage>> {
+async fn load_page(ctx: &RequestContext, id: ResourceId, form: FormState) -> Result<Page<ResourcePage>> {
     let reader = ctx.clone();
-    ctx.read_transaction(move |tx| build_page(tx, &reader, id, f.clone())).await
+    ctx.read_transaction(move |tx| build_page(tx, &reader, id, form.clone())).await
 }
 
 pub(super) async fn show_resource(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
@@ -205,16 +205,16 @@ fn queue_question_message(uow: &mut UnitOfWork<'_, '_>, app: &App, offer: &Resou
 }
 
 /// Introduces an offer. The want's owner can also confirm a delivery or withdraw the want.
-pub(super) async fn act_on_want(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn act_on_want(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = ResourceId::parse(&id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_resource(tx, id)).await?;
-    let (path, owns, typed, app) = (loaded.place_path(), owns_want(&ctx, &loaded), f.clone(), ctx.app.clone());
+    let (path, owns, typed, app) = (loaded.place_path(), owns_want(&ctx, &loaded), form.clone(), ctx.app.clone());
     let post = ctx.authorise_with_owning_organisation(
         find_organiser(&ctx, &path).map(|own| own.id).or(loaded.noun.organisation),
         &path,
         Visibility::Public,
     )?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (want, today) = (uow.get(id)?, uow.today);
         let offer = ResourceId::parse(typed.value("offer")).map(|offer| uow.get(offer)).transpose()?;
         match (typed.value("step"), offer) {
@@ -235,5 +235,5 @@ pub(super) async fn act_on_want(ctx: RequestContext, Path(id): Path<String>, f: 
         Ok(format!("/offers/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "offer", &ctx, |f| load_page(&ctx, id, f)).await
+    form.respond_or_redisplay_form(written, "offer", &ctx, |form| load_page(&ctx, id, form)).await
 }

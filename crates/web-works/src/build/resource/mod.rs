@@ -59,12 +59,12 @@ async fn load_offerer(ctx: &RequestContext) -> Result<(Vec<Place>, Option<Reside
 /// Writes in an organisation's name. A resident's entry has no account, because it would outlive the offer.
 async fn write_as_offerer(
     ctx: &RequestContext,
-    f: &FormState,
+    form: &FormState,
     write: impl Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 ) -> Result<Response> {
     match ctx.acting_organisation() {
-        Some(_) => idempotent_write(ctx, Some(StaffRole::Organisation), f, write).await,
-        None => idempotent_write(&ctx.to_anonymous(), None, f, write).await,
+        Some(_) => idempotent_write(ctx, Some(StaffRole::Organisation), form, write).await,
+        None => idempotent_write(&ctx.to_anonymous(), None, form, write).await,
     }
 }
 

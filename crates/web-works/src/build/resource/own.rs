@@ -58,7 +58,7 @@ struct QuestionView {
 #[template(path = "build/resource/own.html")]
 struct OwnOffersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     offers: Vec<(ResourceId, String, Vec<QuestionView>)>,
 }
 
@@ -134,15 +134,15 @@ pub(super) async fn list_own_offers(ctx: RequestContext) -> Result<Response> {
     Page(OwnOffersPage {
         offers: read.await?,
         layout: PageLayout::for_place(&ctx, &line),
-        f: FormState::empty(&ctx.app),
+        form: FormState::empty(&ctx.app),
     })
     .render_ok()
 }
 
-pub(super) async fn answer_or_withdraw(ctx: RequestContext, f: FormState) -> Result<Response> {
-    let ((line, resident), reader, typed) = (load_offerer(&ctx).await?, ctx.clone(), f.clone());
+pub(super) async fn answer_or_withdraw(ctx: RequestContext, form: FormState) -> Result<Response> {
+    let ((line, resident), reader, typed) = (load_offerer(&ctx).await?, ctx.clone(), form.clone());
     let area = find_area(&line)?.id;
-    write_as_offerer(&ctx, &f, move |uow| {
+    write_as_offerer(&ctx, &form, move |uow| {
         let (_, own) = load_own_offers(uow.tx, &reader, area, resident)?;
         let one = own
             .iter()

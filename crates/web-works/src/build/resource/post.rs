@@ -31,14 +31,14 @@ type Options = Vec<(String, String)>;
 #[template(path = "build/resource/post.html")]
 struct PostPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     is_offer: bool,
     trades: Options,
     /// The places of an offer, or what a want can be for.
     options: Options,
 }
 
-fn build_page(ctx: &RequestContext, is_offer: bool, options: Options, f: FormState) -> Page<PostPage> {
+fn build_page(ctx: &RequestContext, is_offer: bool, options: Options, form: FormState) -> Page<PostPage> {
     let w = ctx.locale();
     let with_blank = |options: Options| [vec![(String::new(), w.t("referral-choose"))], options].concat();
     let trades = Trade::ALL.iter().map(|one| {
@@ -49,7 +49,7 @@ fn build_page(ctx: &RequestContext, is_offer: bool, options: Options, f: FormSta
     });
     Page(PostPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         is_offer,
         trades: with_blank(trades.collect()),
         options: with_blank(options),
@@ -57,12 +57,13 @@ fn build_page(ctx: &RequestContext, is_offer: bool, options: Options, f: FormSta
 }
 
 /// Parses trade, units and last day, and checks that `choice` holds one of `options`.
-fn parse_terms(f: &mut FormState, choice: &str, options: &Options, w: &Locale) -> Option<(Trade, i64, Day)> {
-    if options.iter().all(|(value, _)| value != f.value(choice)) {
-        f.add_error(choice, w.t("field-choose"));
+fn parse_terms(form: &mut FormState, choice: &str, options: &Options, w: &Locale) -> Option<(Trade, i64, Day)> {
+    if options.iter().all(|(value, _)| value != form.value(choice)) {
+        form.add_error(choice, w.t("field-choose"));
     }
-    let (trade, units, until) = (f.parse_enum("trade", w), f.parse_count("units", 5000, w), f.parse_day("until", w));
-    Some((trade?, units?.into(), until?)).filter(|_| f.is_valid())
+    let (trade, units, until) =
+        (form.parse_enum("trade", w), form.parse_count("units", 5000, w), form.parse_day("until", w));
+    Some((trade?, units?.into(), until?)).filter(|_| form.is_valid())
 }
 
 fn insert_within_limit(uow: &mut UnitOfWork<'_, '_>, made: &Resource) -> Result<()> {
@@ -93,21 +94,21 @@ pub(super) async fn show_offer_form(ctx: RequestContext) -> Result<Response> {
     build_page(&ctx, true, list_place_options(&ctx, find_area(&line)?).await?, FormState::empty(&ctx.app)).render_ok()
 }
 
-pub(super) async fn post_offer(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn post_offer(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (line, resident) = load_offerer(&ctx).await?;
     let (area, options) = (find_area(&line)?.id, list_place_options(&ctx, find_area(&line)?).await?);
-    let Some(terms) = parse_terms(&mut f, "first", &options, &ctx.locale()) else {
-        return build_page(&ctx, true, options, f).render_unprocessable();
+    let Some(terms) = parse_terms(&mut form, "first", &options, &ctx.locale()) else {
+        return build_page(&ctx, true, options, form).render_unprocessable();
     };
     let places: Vec<_> = ["first", "second"]
         .iter()
-        .map(|name| f.value(name))
+        .map(|name| form.value(name))
         .filter(|id| options.iter().any(|(value, _)| value == id))
         .filter_map(PlaceId::parse)
         .collect();
     let (organisation, by_helper) = (ctx.acting_organisation().map(|own| own.id), ctx.signed_in_resident_id().is_err());
     let writer = ctx.clone();
-    let written = write_as_offerer(&ctx, &f, move |uow| {
+    let written = write_as_offerer(&ctx, &form, move |uow| {
         let made = Resource::new(uow.new_id(), ResourceSide::Offer, area, terms, uow.today).refuse()?;
         insert_within_limit(
             uow,
@@ -122,7 +123,7 @@ pub(super) async fn post_offer(ctx: RequestContext, mut f: FormState) -> Result<
         Ok(if by_helper { format!("/offers/{}?done=1", made.id) } else { "/offers/own".to_owned() })
     })
     .await;
-    f.respond_or_redisplay_form(written, "units", &ctx, async |f| Ok(build_page(&ctx, true, options, f))).await
+    form.respond_or_redisplay_form(written, "units", &ctx, async |form| Ok(build_page(&ctx, true, options, form))).await
 }
 
 pub(super) fn find_committee_place(ctx: &RequestContext) -> Option<PlaceId> {
@@ -131,11 +132,11 @@ pub(super) fn find_committee_place(ctx: &RequestContext) -> Option<PlaceId> {
 
 /// Lists what the user can want something for: a host's bases, or a committee's projects and matters. A value is `kind:id`, and
 /// for a budget line `project:id:line`.
-async fn list_targets(ctx: &RequestContext, f: &FormState) -> Result<(Options, Option<StaffRole>)> {
+async fn list_targets(ctx: &RequestContext, form: &FormState) -> Result<(Options, Option<StaffRole>)> {
     let (host, village, w) = (ctx.acting_organisation().map(|own| own.id), find_committee_place(ctx), ctx.locale());
     let (post, project) = (
         ctx.authorise_with_owning_organisation(host, village.as_slice(), Visibility::Public)?,
-        ProjectId::parse(f.value("project")),
+        ProjectId::parse(form.value("project")),
     );
     let read = ctx.read_transaction(move |tx| {
         let Some(village) = village else {
@@ -209,15 +210,16 @@ pub(super) async fn show_want_form(ctx: RequestContext, asked: FormState) -> Res
     .render_ok()
 }
 
-pub(super) async fn post_want(ctx: RequestContext, mut f: FormState) -> Result<Response> {
-    let ((options, post), target) = (list_targets(&ctx, &f).await?, f.value("target").to_owned());
-    let Some(terms) = parse_terms(&mut f, "target", &options, &ctx.locale()) else {
-        return build_page(&ctx, false, options, f).render_unprocessable();
+pub(super) async fn post_want(ctx: RequestContext, mut form: FormState) -> Result<Response> {
+    let ((options, post), target) = (list_targets(&ctx, &form).await?, form.value("target").to_owned());
+    let Some(terms) = parse_terms(&mut form, "target", &options, &ctx.locale()) else {
+        return build_page(&ctx, false, options, form).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let made = create_want(uow, &target, terms)?;
         insert_within_limit(uow, &made).map(|()| format!("/offers/{}", made.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "units", &ctx, async |f| Ok(build_page(&ctx, false, options, f))).await
+    form.respond_or_redisplay_form(written, "units", &ctx, async |form| Ok(build_page(&ctx, false, options, form)))
+        .await
 }

@@ -173,7 +173,7 @@ pub(super) async fn list_diary_notes(
 #[template(path = "build/works/new.html")]
 struct NewNotePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     title: String,
     back: String,
@@ -208,7 +208,7 @@ fn build_form_page(
     ctx: &RequestContext,
     loaded: &ProjectData,
     mut milestones: Vec<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewNotePage> {
     let w = ctx.locale();
     if !milestones.is_empty() {
@@ -223,17 +223,17 @@ fn build_form_page(
         action: format!("/projects/{}/works/new", loaded.project.id),
         lines,
         milestones,
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
 
 pub(super) async fn show_note_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("day", ctx.today.to_string())
         .with_value("milestone", asked.value("milestone"));
-    build_form_page(&ctx, &loaded, list_completable_milestones(&ctx, &loaded).await?, f).render_ok()
+    build_form_page(&ctx, &loaded, list_completable_milestones(&ctx, &loaded).await?, form).render_ok()
 }
 
 pub(super) async fn create_diary_note(

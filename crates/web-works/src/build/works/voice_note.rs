@@ -41,7 +41,7 @@ fn diary_url(note: &WorksDiaryNote) -> String {
 #[template(path = "build/works/spoken.html")]
 struct TranscribePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     href: String,
@@ -52,7 +52,7 @@ fn build_transcribe_page(
     ctx: &RequestContext,
     note: &WorksDiaryNote,
     loaded: &ProjectData,
-    f: FormState,
+    form: FormState,
 ) -> Page<TranscribePage> {
     let w = ctx.locale();
     Page(TranscribePage {
@@ -60,7 +60,7 @@ fn build_transcribe_page(
         back: diary_url(note),
         href: format!("/works/{}", note.id),
         progress: note.progress.clone(),
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &loaded.line),
     })
 }
@@ -82,10 +82,10 @@ pub(super) async fn download_voice_recording(
     voice_note::serve_voice_note(&ctx, note.audio, &headers).await
 }
 
-pub(super) async fn transcribe_note(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn transcribe_note(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (note, loaded, post) = load_authorised_note(&ctx, &id).await?;
-    let (id, heard) = (note.id, f.value("heard").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, heard) = (note.id, form.value("heard").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         uow.update(&before.with_transcript(&heard).refuse()?, AuditVerb::Change)?;
         if let Some(file) = before.audio {
@@ -94,6 +94,8 @@ pub(super) async fn transcribe_note(ctx: RequestContext, Path(id): Path<String>,
         Ok(diary_url(&before))
     })
     .await;
-    f.respond_or_redisplay_form(written, "heard", &ctx, async |f| Ok(build_transcribe_page(&ctx, &note, &loaded, f)))
-        .await
+    form.respond_or_redisplay_form(written, "heard", &ctx, async |form| {
+        Ok(build_transcribe_page(&ctx, &note, &loaded, form))
+    })
+    .await
 }

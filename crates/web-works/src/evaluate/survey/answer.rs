@@ -26,7 +26,7 @@ use web::{
 #[template(path = "evaluate/survey/answer.html")]
 struct AnswerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     questions: Vec<QuestionView>,
     /// The answers of the other pages.
@@ -36,14 +36,14 @@ struct AnswerPage {
     place_code: String,
 }
 
-fn clean_fields(one: &Survey, views: &[QuestionView], f: &FormState) -> Vec<Answer> {
-    one.questionnaire().clean_sheet(&views.iter().map(|view| view.read_answer(f)).collect::<Vec<_>>())
+fn clean_fields(one: &Survey, views: &[QuestionView], form: &FormState) -> Vec<Answer> {
+    one.questionnaire().clean_sheet(&views.iter().map(|view| view.read_answer(form)).collect::<Vec<_>>())
 }
 
-fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, f: FormState) -> Page<AnswerPage> {
+fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, form: FormState) -> Page<AnswerPage> {
     let (views, pages) =
         (QuestionView::list_for_screen(&data.survey, &ctx.locale()), data.survey.questionnaire().split_into_pages());
-    let (answers, mut questions, mut carried) = (clean_fields(&data.survey, &views, &f), Vec::new(), Vec::new());
+    let (answers, mut questions, mut carried) = (clean_fields(&data.survey, &views, &form), Vec::new(), Vec::new());
     for (mut view, answer) in views.into_iter().zip(answers).filter(|(_, answer)| answer.state != AnswerState::NotAsked)
     {
         if pages.get(page).is_some_and(|own| own.contains(&view.at)) {
@@ -51,14 +51,14 @@ fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, f: Fo
             questions.push(view);
         } else {
             carried.extend(
-                f.pairs().iter().filter(|(name, _)| [&view.pick_field, &view.text_field].contains(&name)).cloned(),
+                form.pairs().iter().filter(|(name, _)| [&view.pick_field, &view.text_field].contains(&name)).cloned(),
             );
         }
     }
     let place_code = data.line.first().map(|own| own.code.to_string()).unwrap_or_default();
     Page(AnswerPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         questions,
         carried,
@@ -79,27 +79,26 @@ pub(super) async fn show_answer_form(ctx: RequestContext, Path(id): Path<String>
 }
 
 /// Puts the faults of these questions beside their fields.
-fn add_faults(ctx: &RequestContext, one: &Survey, checked: &[(&QuestionView, &Answer)], f: &mut FormState) {
+fn add_faults(ctx: &RequestContext, one: &Survey, checked: &[(&QuestionView, &Answer)], form: &mut FormState) {
     let (w, all) = (ctx.locale(), localise_questionnaire(one, &ctx.locale()));
     for (view, answer) in checked {
         let Some(question) = all.questions.get(view.at) else { continue };
         let field = if view.options.is_empty() { &view.text_field } else { &view.pick_field };
         match answer.state {
-            AnswerState::NotAsked if !view.read_answer(f).is_empty() => {
-                f.add_error(field, w.t1("survey-answer-skipped", "n", &question.number))
+            AnswerState::NotAsked if !view.read_answer(form).is_empty() => {
+                form.add_error(field, w.t1("survey-answer-skipped", "n", &question.number))
             }
-            AnswerState::Invalid(AnswerFault::Option) => f.add_error(field, w.t("survey-answer-option")),
-            AnswerState::Invalid(AnswerFault::Number) => f.add_error(
+            AnswerState::Invalid(AnswerFault::Option) => form.add_error(field, w.t("survey-answer-option")),
+            AnswerState::Invalid(AnswerFault::Number) => form.add_error(
                 field,
                 w.t(if question.is_decimal { "survey-answer-decimal" } else { "survey-answer-integer" }),
             ),
             AnswerState::Invalid(AnswerFault::WordsWithoutTick) => {
-                f.add_error(&view.text_field, w.t("survey-answer-other"))
+                form.add_error(&view.text_field, w.t("survey-answer-other"))
             }
-            AnswerState::Invalid(AnswerFault::Text(error)) => {
-                f.add_error(&view.text_field, w.refusal_message(&TextFieldError { field: "words", error }, &ctx.today))
-            }
-            AnswerState::Invalid(AnswerFault::Constraint) => f.add_error(
+            AnswerState::Invalid(AnswerFault::Text(error)) => form
+                .add_error(&view.text_field, w.refusal_message(&TextFieldError { field: "words", error }, &ctx.today)),
+            AnswerState::Invalid(AnswerFault::Constraint) => form.add_error(
                 field,
                 w.t1("survey-answer-limits", "limits", describe_constraint(view.at, question, &all, &w)),
             ),
@@ -109,21 +108,25 @@ fn add_faults(ctx: &RequestContext, one: &Survey, checked: &[(&QuestionView, &An
 }
 
 /// Remarks are read only after the count, so whoever types a danger is told once to report it now.
-fn warn_of_danger(ctx: &RequestContext, views: &[QuestionView], f: &mut FormState) {
+fn warn_of_danger(ctx: &RequestContext, views: &[QuestionView], form: &mut FormState) {
     let found =
-        views.iter().find_map(|view| Some((view, app::intake::need::find_danger_words(f.value(&view.text_field))?)));
-    if let Some((view, words)) = found.filter(|_| f.has_value("warns", "1")) {
-        f.add_error(&view.text_field, ctx.locale().t1("survey-danger-now", "words", words));
-        *f = std::mem::take(f).with_replaced_value("warns", "0");
+        views.iter().find_map(|view| Some((view, app::intake::need::find_danger_words(form.value(&view.text_field))?)));
+    if let Some((view, words)) = found.filter(|_| form.has_value("warns", "1")) {
+        form.add_error(&view.text_field, ctx.locale().t1("survey-danger-now", "words", words));
+        *form = std::mem::take(form).with_replaced_value("warns", "0");
     }
 }
 
 /// No form key is stored, since it would link the answer to a session and a time. The list of who took part refuses a second try.
-pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_answer(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let data = load_public_survey(&ctx, &id).await?;
     let (views, pages) =
         (QuestionView::list_for_screen(&data.survey, &ctx.locale()), data.survey.questionnaire().split_into_pages());
-    let (answers, last) = (clean_fields(&data.survey, &views, &f), pages.len() - 1);
+    let (answers, last) = (clean_fields(&data.survey, &views, &form), pages.len() - 1);
     let list_page = |page: usize| -> Vec<_> {
         views
             .iter()
@@ -132,27 +135,27 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
             .collect()
     };
     let is_asked = |page: &usize| list_page(*page).iter().any(|(_, answer)| answer.state != AnswerState::NotAsked);
-    let turn_to = |page, f| {
-        let mut response = build_answer_page(&ctx, &data, page, f).render_ok()?;
+    let turn_to = |page, form| {
+        let mut response = build_answer_page(&ctx, &data, page, form).render_ok()?;
         response.extensions_mut().insert(DelegatedTaskContinuesMarker);
         Ok(response)
     };
-    let sent = f.value("page").parse().unwrap_or(last).min(last);
-    if f.has_value("back", "1") {
-        return turn_to((0..sent).rfind(is_asked).unwrap_or(0), f);
+    let sent = form.value("page").parse().unwrap_or(last).min(last);
+    if form.has_value("back", "1") {
+        return turn_to((0..sent).rfind(is_asked).unwrap_or(0), form);
     }
     for page in 0..=sent {
-        add_faults(&ctx, &data.survey, &list_page(page), &mut f);
-        if !f.is_valid() {
-            return build_answer_page(&ctx, &data, page, f).render_unprocessable();
+        add_faults(&ctx, &data.survey, &list_page(page), &mut form);
+        if !form.is_valid() {
+            return build_answer_page(&ctx, &data, page, form).render_unprocessable();
         }
     }
-    warn_of_danger(&ctx, &views, &mut f);
-    if !f.is_valid() {
-        return build_answer_page(&ctx, &data, sent, f).render_unprocessable();
+    warn_of_danger(&ctx, &views, &mut form);
+    if !form.is_valid() {
+        return build_answer_page(&ctx, &data, sent, form).render_unprocessable();
     }
     if sent < last {
-        return turn_to((sent + 1..last).find(is_asked).unwrap_or(last), f);
+        return turn_to((sent + 1..last).find(is_asked).unwrap_or(last), form);
     }
     let (who, id) = (ctx.require_acting_resident_id()?, data.survey.id);
     let written = ctx.write_transaction(None, UnauditedWriteReason::Secret, move |uow| {
@@ -161,22 +164,25 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
         record_online_answer(uow, &one, by, &answers)?;
         Ok(redirect_see_other(&format!("/surveys/{id}?answered=1")))
     });
-    f.respond_or_redisplay_form(written.await, "pick-1", &ctx, async |f| Ok(build_answer_page(&ctx, &data, 0, f))).await
+    form.respond_or_redisplay_form(written.await, "pick-1", &ctx, async |form| {
+        Ok(build_answer_page(&ctx, &data, 0, form))
+    })
+    .await
 }
 
 #[derive(Template)]
 #[template(path = "evaluate/survey/paper.html")]
 struct PaperPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     questions: Vec<QuestionView>,
 }
 
-fn build_paper_page(ctx: &RequestContext, data: &SurveyData, f: FormState) -> Page<PaperPage> {
+fn build_paper_page(ctx: &RequestContext, data: &SurveyData, form: FormState) -> Page<PaperPage> {
     Page(PaperPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         questions: QuestionView::list_as_printed(&data.survey, &ctx.locale()),
     })
@@ -195,31 +201,31 @@ pub(super) async fn enter_one_sheet(
     ctx: &RequestContext,
     data: &SurveyData,
     post: Option<StaffRole>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let views = QuestionView::list_as_printed(&data.survey, &ctx.locale());
-    let (answers, mut sums) = (clean_fields(&data.survey, &views, &f), AnswerSums::default());
+    let (answers, mut sums) = (clean_fields(&data.survey, &views, &form), AnswerSums::default());
     let lost = views.iter().zip(&answers).filter(|(_, one)| {
         matches!(one.state, AnswerState::Invalid(AnswerFault::Text(_) | AnswerFault::WordsWithoutTick))
     });
-    add_faults(ctx, &data.survey, &lost.collect::<Vec<_>>(), &mut f);
-    warn_of_danger(ctx, &views, &mut f);
-    if !f.is_valid() {
-        return build_paper_page(ctx, data, f).render_unprocessable();
+    add_faults(ctx, &data.survey, &lost.collect::<Vec<_>>(), &mut form);
+    warn_of_danger(ctx, &views, &mut form);
+    if !form.is_valid() {
+        return build_paper_page(ctx, data, form).render_unprocessable();
     }
     sums.add_sheet(&data.survey.questionnaire(), &answers);
-    let (id, area) = (data.survey.id, data.parse_area(&f));
-    let written = idempotent_write(ctx, post, &keep_only_form_key(&f), move |uow| {
+    let (id, area) = (data.survey.id, data.parse_area(&form));
+    let written = idempotent_write(ctx, post, &keep_only_form_key(&form), move |uow| {
         let area = area.ok_or_else(|| Error::invalid("field-choose", Some("area")))?;
         answers.iter().find(|one| one.is_valid()).ok_or(SurveyRefusal::Nothing).refuse()?;
         record_paper_sheets(uow, id, area, &sums)?;
         Ok(format!("/surveys/{id}/paper?area={area}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "area", ctx, async |f| Ok(build_paper_page(ctx, data, f))).await
+    form.respond_or_redisplay_form(written, "area", ctx, async |form| Ok(build_paper_page(ctx, data, form))).await
 }
 
 /// A form's digest is kept for 90 days, and a sheet has few enough answers to be guessed from it.
-pub(super) fn keep_only_form_key(f: &FormState) -> FormState {
-    FormState::default().with_value("form", f.value("form"))
+pub(super) fn keep_only_form_key(form: &FormState) -> FormState {
+    FormState::default().with_value("form", form.value("form"))
 }

@@ -31,7 +31,7 @@ pub(super) fn list_grade_labels(w: &Locale) -> [String; 4] {
 #[template(path = "evaluate/survey/appraisal_new.html")]
 pub(super) struct NewAppraisalPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     meetings: Vec<(String, String)>,
     holders: Vec<Subject>,
 }
@@ -75,7 +75,11 @@ fn load_choices(tx: &mut Tx<'_>, village: PlaceId, today: Day) -> Result<(Vec<Me
     ))
 }
 
-pub(super) async fn build_new_page(ctx: &RequestContext, host: &Host, f: FormState) -> Result<Page<NewAppraisalPage>> {
+pub(super) async fn build_new_page(
+    ctx: &RequestContext,
+    host: &Host,
+    form: FormState,
+) -> Result<Page<NewAppraisalPage>> {
     let (w, village, today) = (ctx.locale(), host.body.place, ctx.today);
     let (meetings, holders) = ctx.read_transaction(move |tx| load_choices(tx, village, today)).await?;
     let describe = |one: Meeting| {
@@ -90,14 +94,14 @@ pub(super) async fn build_new_page(ctx: &RequestContext, host: &Host, f: FormSta
     };
     Ok(Page(NewAppraisalPage {
         layout: PageLayout::for_place(ctx, &host.line),
-        f,
+        form,
         meetings: meetings.into_iter().filter_map(describe).collect(),
         holders,
     }))
 }
 
-pub(super) async fn create_appraisal(ctx: &RequestContext, host: &Host, f: FormState) -> Result<Response> {
-    let (body, chosen, zh) = (host.body.clone(), MeetingId::parse(f.value("meeting")), ctx.app.locale(Lang::Zh));
+pub(super) async fn create_appraisal(ctx: &RequestContext, host: &Host, form: FormState) -> Result<Response> {
+    let (body, chosen, zh) = (host.body.clone(), MeetingId::parse(form.value("meeting")), ctx.app.locale(Lang::Zh));
     let path: Vec<PlaceId> = host.line.iter().map(|one| one.id).collect();
     let threshold = ctx
         .app
@@ -106,7 +110,7 @@ pub(super) async fn create_appraisal(ctx: &RequestContext, host: &Host, f: FormS
         .rules_in_force_at(&path, ctx.today)
         .appraisal_threshold()
         .map(|it| (it.value, it.rule.id));
-    let written = idempotent_write(ctx, Some(body.role), &f, move |uow| {
+    let written = idempotent_write(ctx, Some(body.role), &form, move |uow| {
         let (meetings, subjects) = load_choices(uow.tx, body.place, uow.today)?;
         let found = meetings
             .iter()
@@ -128,7 +132,7 @@ pub(super) async fn create_appraisal(ctx: &RequestContext, host: &Host, f: FormS
         Ok(format!("/surveys/{}/keep", opened.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "meeting", ctx, |f| build_new_page(ctx, host, f)).await
+    form.respond_or_redisplay_form(written, "meeting", ctx, |form| build_new_page(ctx, host, form)).await
 }
 
 struct HolderFields {
@@ -141,7 +145,7 @@ struct HolderFields {
 #[template(path = "evaluate/survey/appraisal_count.html")]
 pub(super) struct AppraisalCountPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     note: String,
     holders: Vec<HolderFields>,
@@ -183,7 +187,7 @@ async fn count_present(ctx: &RequestContext, appraisal: &OfficeAppraisal) -> Res
 pub(super) async fn build_count_page(
     ctx: &RequestContext,
     data: &SurveyData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<AppraisalCountPage>> {
     let (w, appraisal) = (ctx.locale(), data.survey.details.appraisal.as_ref().ok_or(Error::NotFound)?);
     let present = count_present(ctx, appraisal).await?.filter(|_| data.survey.outcome.is_none());
@@ -195,7 +199,7 @@ pub(super) async fn build_count_page(
     };
     Ok(Page(AppraisalCountPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         note,
         has_failed: present == Some(0),
@@ -208,7 +212,7 @@ pub(super) async fn build_count_page(
     }))
 }
 
-pub(super) async fn record_votes(ctx: &RequestContext, data: &SurveyData, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_votes(ctx: &RequestContext, data: &SurveyData, mut form: FormState) -> Result<Response> {
     let (w, appraisal) = (ctx.locale(), data.survey.details.appraisal.as_ref().ok_or(Error::NotFound)?);
     if data.survey.subjects.iter().any(|one| one.account == ctx.account().ok()) {
         return Err(Error::Forbidden);
@@ -217,11 +221,11 @@ pub(super) async fn record_votes(ctx: &RequestContext, data: &SurveyData, mut f:
         count_present(ctx, appraisal).await?.ok_or_else(|| Error::invalid("survey-appraisal-after-meeting", None))?;
     let mut rows: Vec<(AppraisalVotes, Option<bool>)> = Vec::new();
     for fields in list_holder_fields(&data.survey, &w).into_iter().filter(|_| present > 0) {
-        let votes = fields.votes.each_ref().map(|(name, _)| f.parse_count(name, 99_999, &w).unwrap_or(0));
+        let votes = fields.votes.each_ref().map(|(name, _)| form.parse_count(name, 99_999, &w).unwrap_or(0));
         let (stated, [(first, _), ..]) =
-            (SubjectState::parse(f.value(&fields.outcome)).map(|it| it == SubjectState::Incompetent), &fields.votes);
+            (SubjectState::parse(form.value(&fields.outcome)).map(|it| it == SubjectState::Incompetent), &fields.votes);
         if let Err(why) = appraisal.decide_outcome(votes, stated, present) {
-            f.add_refusal_error(
+            form.add_refusal_error(
                 &why,
                 if matches!(why, SurveyRefusal::Votes { .. }) { first } else { &fields.outcome },
                 &w,
@@ -230,11 +234,11 @@ pub(super) async fn record_votes(ctx: &RequestContext, data: &SurveyData, mut f:
         }
         rows.push((votes, stated));
     }
-    if !f.is_valid() {
-        return build_count_page(ctx, data, f).await?.render_unprocessable();
+    if !form.is_valid() {
+        return build_count_page(ctx, data, form).await?.render_unprocessable();
     }
     let id = data.survey.id;
-    idempotent_write(ctx, Some(data.survey.host), &f, move |uow| {
+    idempotent_write(ctx, Some(data.survey.host), &form, move |uow| {
         let one = uow.get(id)?;
         let is_counted_before =
             |it: &Survey| it.until < one.until && it.details.appraisal.as_ref().is_some_and(|own| own.present > 0);

@@ -78,9 +78,9 @@ fn authorise_host<'h>(
     ctx: &RequestContext,
     hosts: &'h [Host],
     template: SurveyTemplate,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<&'h Host> {
-    let host = hosts.get(f.value("host").parse::<usize>().unwrap_or(0)).filter(|one| one.may_use(template));
+    let host = hosts.get(form.value("host").parse::<usize>().unwrap_or(0)).filter(|one| one.may_use(template));
     ctx.authorise_with_owning_organisation(
         host.and_then(|one| one.body.organisation),
         host.map(|one| one.body.place).as_slice(),
@@ -99,7 +99,12 @@ pub(super) struct ChoicePage {
 }
 
 /// Lists the matters that have reached the evaluation, and those with finished works.
-async fn show_matters(ctx: &RequestContext, host: &Host, template: SurveyTemplate, f: &FormState) -> Result<Response> {
+async fn show_matters(
+    ctx: &RequestContext,
+    host: &Host,
+    template: SurveyTemplate,
+    form: &FormState,
+) -> Result<Response> {
     let (w, scope) = (ctx.locale(), host.list_scope());
     let stage = if template == SurveyTemplate::Satisfaction { Stage::Evaluate } else { Stage::Build };
     let found = ctx
@@ -112,7 +117,7 @@ async fn show_matters(ctx: &RequestContext, host: &Host, template: SurveyTemplat
             _ => format!(
                 "/surveys/new?template={}&host={}&matter={number}",
                 template.as_str(),
-                f.value("host").parse::<usize>().unwrap_or(0)
+                form.value("host").parse::<usize>().unwrap_or(0)
             ),
         };
         Some(ListItemLinkView { href, name: one.matter.title?, text: w.join_list(&[&number, &one.place_name]) })
@@ -126,19 +131,19 @@ async fn show_matters(ctx: &RequestContext, host: &Host, template: SurveyTemplat
 pub(super) async fn show_templates(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let (w, hosts, template) = (ctx.locale(), list_hosts(&ctx).await?, SurveyTemplate::parse(asked.value("template")));
     let host = authorise_host(&ctx, &hosts, template.unwrap_or(SurveyTemplate::Field), &asked)?;
-    let f = ["template", "host", "matter", "copy"]
+    let form = ["template", "host", "matter", "copy"]
         .iter()
-        .fold(FormState::empty(&ctx.app), |f, name| f.with_value(name, asked.value(name)));
+        .fold(FormState::empty(&ctx.app), |form, name| form.with_value(name, asked.value(name)));
     match template {
-        Some(SurveyTemplate::Field) => return draft::build_paste_page(&ctx, host, f).await?.render_ok(),
-        Some(SurveyTemplate::Appraisal) => return appraisal::build_new_page(&ctx, host, f).await?.render_ok(),
+        Some(SurveyTemplate::Field) => return draft::build_paste_page(&ctx, host, form).await?.render_ok(),
+        Some(SurveyTemplate::Appraisal) => return appraisal::build_new_page(&ctx, host, form).await?.render_ok(),
         Some(one)
             if one == SurveyTemplate::Selection
-                || (one != SurveyTemplate::Satisfaction && !f.value("matter").is_empty()) =>
+                || (one != SurveyTemplate::Satisfaction && !form.value("matter").is_empty()) =>
         {
-            return jury_setup::build_page(&ctx, host, one, f).await?.render_ok();
+            return jury_setup::build_page(&ctx, host, one, form).await?.render_ok();
         }
-        Some(one) => return show_matters(&ctx, host, one, &f).await,
+        Some(one) => return show_matters(&ctx, host, one, &form).await,
         None => {}
     }
     let mut links = Vec::new();
@@ -176,15 +181,15 @@ pub(super) fn describe_template(template: SurveyTemplate, w: &Locale) -> String 
     })
 }
 
-pub(super) async fn create_survey(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn create_survey(ctx: RequestContext, form: FormState) -> Result<Response> {
     let (hosts, template) =
-        (list_hosts(&ctx).await?, SurveyTemplate::parse(f.value("template")).unwrap_or(SurveyTemplate::Field));
-    let host = authorise_host(&ctx, &hosts, template, &f)?;
+        (list_hosts(&ctx).await?, SurveyTemplate::parse(form.value("template")).unwrap_or(SurveyTemplate::Field));
+    let host = authorise_host(&ctx, &hosts, template, &form)?;
     match template {
         SurveyTemplate::Satisfaction => Err(Error::Malformed),
-        SurveyTemplate::Field => draft::create_draft(&ctx, host, f).await,
-        SurveyTemplate::Appraisal => appraisal::create_appraisal(&ctx, host, f).await,
-        _ => jury_setup::create_jury(&ctx, host, template, f).await,
+        SurveyTemplate::Field => draft::create_draft(&ctx, host, form).await,
+        SurveyTemplate::Appraisal => appraisal::create_appraisal(&ctx, host, form).await,
+        _ => jury_setup::create_jury(&ctx, host, template, form).await,
     }
 }
 

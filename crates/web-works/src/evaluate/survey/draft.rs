@@ -30,7 +30,7 @@ pub(super) const SAMPLE_SIZE_MAX: u32 = 9_999_999;
 #[template(path = "evaluate/survey/paste.html")]
 pub(super) struct PastePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
 }
 
@@ -41,19 +41,19 @@ async fn list_place_options(ctx: &RequestContext, host: &Host) -> Result<Vec<(St
     Ok(host.line.first().into_iter().chain(&below).map(|one| (one.id.to_string(), one.name.clone())).collect())
 }
 
-pub(super) async fn build_paste_page(ctx: &RequestContext, host: &Host, f: FormState) -> Result<Page<PastePage>> {
+pub(super) async fn build_paste_page(ctx: &RequestContext, host: &Host, form: FormState) -> Result<Page<PastePage>> {
     Ok(Page(PastePage {
         layout: PageLayout::for_place(ctx, &host.line),
-        f,
+        form,
         places: list_place_options(ctx, host).await?,
     }))
 }
 
 /// Reads the file or the pasted text, and returns that text. Without both, the questions of `kept` stay.
-async fn read_questions(f: &FormState, kept: Option<&Survey>) -> Result<(Imported, String)> {
-    let file = f.uploads("file").map(|one| one.bytes.clone()).find(|bytes| !bytes.is_empty());
+async fn read_questions(form: &FormState, kept: Option<&Survey>) -> Result<(Imported, String)> {
+    let file = form.uploads("file").map(|one| one.bytes.clone()).find(|bytes| !bytes.is_empty());
     // Word ends lines with vertical tabs and pages with form feeds. Leading lines stay, so that line numbers match the field.
-    let source = f.value("text").replace("\r\n", "\n").replace(['\r', '\u{b}', '\u{c}', '\u{2028}'], "\n");
+    let source = form.value("text").replace("\r\n", "\n").replace(['\r', '\u{b}', '\u{c}', '\u{2028}'], "\n");
     let pasted = civic::text::parse_optional_multiline_text(&source, PASTED_CHARS_MAX)
         .map_err(TextFieldError::for_field("text"))
         .refuse()?;
@@ -84,30 +84,30 @@ async fn read_questions(f: &FormState, kept: Option<&Survey>) -> Result<(Importe
     if imported.findings.iter().any(|one| one.kind == FindingKind::MissingSheet) {
         return Err(Error::invalid("survey-finding-missing_sheet", Some("file")));
     }
-    if !f.value("title").trim().is_empty() {
-        f.value("title").clone_into(&mut imported.title);
+    if !form.value("title").trim().is_empty() {
+        form.value("title").clone_into(&mut imported.title);
     } else if imported.title.is_empty() {
         // A browser forgets the chosen file, so a missing title must not send the form back.
         imported.title = imported.questionnaire.questions.first().map_or("?", |one| one.label.as_str()).to_owned();
     }
-    if f.value("title").trim().is_empty() {
+    if form.value("title").trim().is_empty() {
         imported.title = civic::text::truncate(&imported.title, TITLE_CHARS_MAX - 1);
     }
     Ok((imported, source))
 }
 
-pub(super) async fn create_draft(ctx: &RequestContext, host: &Host, f: FormState) -> Result<Response> {
+pub(super) async fn create_draft(ctx: &RequestContext, host: &Host, form: FormState) -> Result<Response> {
     let written = async {
-        let chosen = list_place_options(ctx, host).await?.into_iter().find(|(id, _)| f.has_value("place", id));
+        let chosen = list_place_options(ctx, host).await?.into_iter().find(|(id, _)| form.has_value("place", id));
         let place = chosen
             .and_then(|(id, _)| PlaceId::parse(&id))
             .ok_or_else(|| Error::invalid("field-choose", Some("place")))?;
         let earlier =
-            if f.value("copy").is_empty() { None } else { Some(load_survey(ctx, f.value("copy")).await?.survey) };
+            if form.value("copy").is_empty() { None } else { Some(load_survey(ctx, form.value("copy")).await?.survey) };
         let earlier = earlier.filter(|one| one.template == SurveyTemplate::Field && one.state != SurveyState::Draft);
         let ((imported, source), body, number) =
-            (read_questions(&f, earlier.as_ref()).await?, host.body.clone(), f.value("matter").trim().to_owned());
-        idempotent_write(ctx, Some(body.role), &f, move |uow| {
+            (read_questions(&form, earlier.as_ref()).await?, host.body.clone(), form.value("matter").trim().to_owned());
+        idempotent_write(ctx, Some(body.role), &form, move |uow| {
             let matter = if number.is_empty() { None } else { Some(find_matter_within(uow.tx, &number, place)?.id) };
             let empty = Survey::new_draft(SurveyTemplate::Field, &body, (uow.new_id(), uow.now, uow.today));
             let draft = Survey { place, matter, ..empty }.with_questions(&imported, &source).refuse()?;
@@ -117,14 +117,14 @@ pub(super) async fn create_draft(ctx: &RequestContext, host: &Host, f: FormState
         .await
     }
     .await;
-    f.respond_or_redisplay_form(written, "text", ctx, |f| build_paste_page(ctx, host, f)).await
+    form.respond_or_redisplay_form(written, "text", ctx, |form| build_paste_page(ctx, host, form)).await
 }
 
 #[derive(Template)]
 #[template(path = "evaluate/survey/draft.html")]
 pub(super) struct DraftPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     /// What keeps the survey from opening, and what was left out or guessed.
     faults: Vec<String>,
@@ -139,7 +139,11 @@ async fn load_survey_limit(ctx: &RequestContext, data: &SurveyData) -> Result<Op
     Ok(ctx.app.rules(ctx.county.id).await?.rules_in_force_at(&data.place_path(), ctx.today).max_surveys_per_quarter())
 }
 
-pub(super) async fn build_draft_page(ctx: &RequestContext, data: &SurveyData, f: FormState) -> Result<Page<DraftPage>> {
+pub(super) async fn build_draft_page(
+    ctx: &RequestContext,
+    data: &SurveyData,
+    form: FormState,
+) -> Result<Page<DraftPage>> {
     let (w, details, place, today) = (ctx.locale(), &data.survey.details, data.survey.place, ctx.today);
     let describe = |one: &Finding| match one.row {
         0 => w.enum_label(one.kind),
@@ -176,10 +180,9 @@ pub(super) async fn build_draft_page(ctx: &RequestContext, data: &SurveyData, f:
     ];
     Ok(Page(DraftPage {
         layout: data.layout(ctx),
-        f: presets.into_iter().fold(
-            f,
-            |f, (name, value)| if f.all_values(name).next().is_some() { f } else { f.with_value(name, value) },
-        ),
+        form: presets.into_iter().fold(form, |form, (name, value)| {
+            if form.all_values(name).next().is_some() { form } else { form.with_value(name, value) }
+        }),
         data: data.clone(),
         faults,
         warnings,
@@ -205,11 +208,15 @@ pub(super) async fn build_draft_page(ctx: &RequestContext, data: &SurveyData, f:
     }))
 }
 
-pub(super) async fn replace_questions(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn replace_questions(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (data, post) = load_for_host(&ctx, &id).await?;
     let written = async {
-        let (id, (imported, source)) = (data.survey.id, read_questions(&f, Some(&data.survey)).await?);
-        idempotent_write(&ctx, post, &f, move |uow| {
+        let (id, (imported, source)) = (data.survey.id, read_questions(&form, Some(&data.survey)).await?);
+        idempotent_write(&ctx, post, &form, move |uow| {
             let draft = uow.get(id)?.with_questions(&imported, &source).refuse()?;
             uow.update(&draft, AuditVerb::Change)?;
             Ok(format!("/surveys/{id}/keep"))
@@ -217,24 +224,25 @@ pub(super) async fn replace_questions(ctx: RequestContext, Path(id): Path<String
         .await
     }
     .await;
-    f.respond_or_redisplay_form(written, "text", &ctx, |f| build_draft_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "text", &ctx, |form| build_draft_page(&ctx, &data, form)).await
 }
 
-pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((data, post), w) = (load_for_host(&ctx, &id).await?, ctx.locale());
-    let size = if f.has_value("coverage", "sample") { f.parse_count("size", SAMPLE_SIZE_MAX, &w) } else { None };
-    if !matches!(f.value("coverage"), "all" | "sample") {
-        f.add_error("coverage", w.t("field-choose"));
+    let size = if form.has_value("coverage", "sample") { form.parse_count("size", SAMPLE_SIZE_MAX, &w) } else { None };
+    if !matches!(form.value("coverage"), "all" | "sample") {
+        form.add_error("coverage", w.t("field-choose"));
     }
-    let Some([from, until]) = parse_date_fields(&mut f, ["from", "until"], &w).filter(|_| f.is_valid()) else {
-        return build_draft_page(&ctx, &data, f).await?.render_unprocessable();
+    let Some([from, until]) = parse_date_fields(&mut form, ["from", "until"], &w).filter(|_| form.is_valid()) else {
+        return build_draft_page(&ctx, &data, form).await?.render_unprocessable();
     };
-    let (id, limit, method) = (data.survey.id, load_survey_limit(&ctx, &data).await?, f.value("lot_method").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, limit, method) =
+        (data.survey.id, load_survey_limit(&ctx, &data).await?, form.value("lot_method").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let draft = uow.get(id)?.with_days(from, until, uow.today).refuse()?;
         open_questionnaire(uow, draft, size.map(|n| (n, method.as_str())), limit.as_ref())?;
         Ok(format!("/surveys/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "coverage", &ctx, |f| build_draft_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "coverage", &ctx, |form| build_draft_page(&ctx, &data, form)).await
 }

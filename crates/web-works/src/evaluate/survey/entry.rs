@@ -25,7 +25,7 @@ const EVIDENCE_MAX: usize = 6;
 #[template(path = "evaluate/survey/entry.html")]
 struct EntryPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     is_open: bool,
     matters: Vec<(String, String)>,
@@ -88,19 +88,18 @@ fn build_page(
     data: &SurveyData,
     entrant: &Host,
     matters: &[Matter],
-    mut f: FormState,
+    mut form: FormState,
 ) -> Page<EntryPage> {
     let (w, mut lines, mut cases) = (ctx.locale(), Vec::new(), Vec::new());
     if let Some((at, own)) = data.survey.subjects.iter().enumerate().find(|(_, it)| it.place == entrant.body.place) {
         lines.push(w.t2("survey-entry-own", "name", &own.name, "letters", &own.letters));
         lines.extend(describe_site_visit(own, &w).into_iter().chain(describe_marks(&data.survey, at, &w)));
-        if f.is_valid() {
-            f = own
-                .evidence
-                .iter()
-                .fold(f.with_value("name", &own.name).with_value("description", &own.description), |f, id| {
-                    f.with_value("evidence", id.to_string())
-                });
+        if form.is_valid() {
+            form =
+                own.evidence.iter().fold(
+                    form.with_value("name", &own.name).with_value("description", &own.description),
+                    |form, id| form.with_value("evidence", id.to_string()),
+                );
         }
         let shown = matters.iter().filter(|one| own.state == SubjectState::Brand && own.evidence.contains(&one.id));
         cases.extend(shown.filter_map(|one| {
@@ -120,7 +119,7 @@ fn build_page(
         .collect();
     Page(EntryPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         is_open: data.survey.check_accepts_entries(ctx.today).is_ok(),
         matters,
@@ -134,24 +133,25 @@ pub(super) async fn show_entry(ctx: RequestContext, Path(id): Path<String>) -> R
     build_page(&ctx, &data, &entrant, &matters, FormState::empty(&ctx.app)).render_ok()
 }
 
-pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((data, entrant, matters), w) = (load_for_entrant(&ctx, &id).await?, ctx.locale());
     let ticked: Vec<Matter> =
-        matters.iter().filter(|one| f.has_value("evidence", &one.id.to_string())).cloned().collect();
+        matters.iter().filter(|one| form.has_value("evidence", &one.id.to_string())).cloned().collect();
     if !(1..=EVIDENCE_MAX).contains(&ticked.len()) {
-        f.add_error("evidence", w.t1("survey-evidence-count", "max", EVIDENCE_MAX));
+        form.add_error("evidence", w.t1("survey-evidence-count", "max", EVIDENCE_MAX));
     }
     for field in ["name", "description"] {
-        if surveys::jury::names_score_or_place(f.value(field)) {
-            f.add_error(field, w.t("survey-entry-no-score"));
+        if surveys::jury::names_score_or_place(form.value(field)) {
+            form.add_error(field, w.t("survey-entry-no-score"));
         }
     }
-    let texts = f.parse_single_line_text("name", 30, &w).zip(f.parse_multiline_text("description", TEXT_CHARS_MAX, &w));
-    let Some((name, description)) = texts.filter(|_| f.is_valid()) else {
-        return build_page(&ctx, &data, &entrant, &matters, f).render_unprocessable();
+    let texts =
+        form.parse_single_line_text("name", 30, &w).zip(form.parse_multiline_text("description", TEXT_CHARS_MAX, &w));
+    let Some((name, description)) = texts.filter(|_| form.is_valid()) else {
+        return build_page(&ctx, &data, &entrant, &matters, form).render_unprocessable();
     };
     let (id, entry) = (data.survey.id, Subject { description, ..Subject::new(entrant.body.place, name) });
-    let written = idempotent_write(&ctx, Some(entrant.body.role), &f, move |uow| {
+    let written = idempotent_write(&ctx, Some(entrant.body.role), &form, move |uow| {
         // The first matter gives the picture.
         let (pairs, mut evidence) =
             (load_photo_pairs(uow.tx, &ticked)?, ticked.iter().map(|one| one.id).collect::<Vec<_>>());
@@ -162,6 +162,8 @@ pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut 
         Ok(format!("/surveys/{id}/entry"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "name", &ctx, async |f| Ok(build_page(&ctx, &data, &entrant, &matters, f)))
-        .await
+    form.respond_or_redisplay_form(written, "name", &ctx, async |form| {
+        Ok(build_page(&ctx, &data, &entrant, &matters, form))
+    })
+    .await
 }

@@ -112,10 +112,10 @@ async fn load_setting(
     ctx: &RequestContext,
     host: &Host,
     template: SurveyTemplate,
-    f: &FormState,
+    form: &FormState,
 ) -> Result<JurySetting> {
     let (within, number, zh, today) =
-        (host.body.place, f.value("matter").to_owned(), ctx.app.locale(Lang::Zh), ctx.today);
+        (host.body.place, form.value("matter").to_owned(), ctx.app.locale(Lang::Zh), ctx.today);
     ctx.read_transaction(move |tx| {
         if template != SurveyTemplate::Selection {
             let about = find_matter_within(tx, &number, within)?;
@@ -141,7 +141,7 @@ async fn load_setting(
 #[template(path = "evaluate/survey/jury_setup.html")]
 pub(super) struct JurySetupPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     about: String,
     matter_title: Option<String>,
@@ -155,15 +155,15 @@ pub(super) async fn build_page(
     ctx: &RequestContext,
     host: &Host,
     template: SurveyTemplate,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<JurySetupPage>> {
-    let (w, setting) = (ctx.locale(), load_setting(ctx, host, template, &f).await?);
+    let (w, setting) = (ctx.locale(), load_setting(ctx, host, template, &form).await?);
     let levels = [("township", "brands-townships"), ("village", "brands-villages")]
         .into_iter()
         .skip(usize::from(host.body.role != StaffRole::County));
     Ok(Page(JurySetupPage {
         layout: PageLayout::for_place(ctx, &host.line),
-        f,
+        form,
         title: w.enum_label(template),
         about: describe_template(template, &w),
         matter_title: setting.matter.and_then(|one| one.title),
@@ -175,18 +175,23 @@ pub(super) async fn build_page(
 }
 
 /// Reads the fields that only a selection has, and returns its judges on paper.
-fn parse_selection_fields(f: &mut FormState, host: &Host, jury: &mut Jury, w: &Locale) -> Vec<(JudgeIdentity, String)> {
-    f.parse_single_line_text("title", TITLE_CHARS_MAX, w);
-    jury.entries_until = f.parse_day("entries_until", w);
-    jury.places = f.parse_optional_count("places", 400, w).flatten().and_then(|n| n.try_into().ok());
-    jury.is_for_villages = f.has_value("level", "village");
+fn parse_selection_fields(
+    form: &mut FormState,
+    host: &Host,
+    jury: &mut Jury,
+    w: &Locale,
+) -> Vec<(JudgeIdentity, String)> {
+    form.parse_single_line_text("title", TITLE_CHARS_MAX, w);
+    jury.entries_until = form.parse_day("entries_until", w);
+    jury.places = form.parse_optional_count("places", 400, w).flatten().and_then(|n| n.try_into().ok());
+    jury.is_for_villages = form.has_value("level", "village");
     if jury.places == Some(0) {
-        f.add_error("places", w.t("survey-places-hint"));
+        form.add_error("places", w.t("survey-places-hint"));
     }
-    if !(jury.is_for_villages || (f.has_value("level", "township") && host.body.role == StaffRole::County)) {
-        f.add_error("level", w.t("field-choose"));
+    if !(jury.is_for_villages || (form.has_value("level", "township") && host.body.role == StaffRole::County)) {
+        form.add_error("level", w.t("field-choose"));
     }
-    let names = f.parse_optional_multiline_text("paper_judges", TEXT_CHARS_MAX, w).flatten().unwrap_or_default();
+    let names = form.parse_optional_multiline_text("paper_judges", TEXT_CHARS_MAX, w).flatten().unwrap_or_default();
     names
         .split(['\n', '、', '；'])
         .map(str::trim)
@@ -199,29 +204,29 @@ pub(super) async fn create_jury(
     ctx: &RequestContext,
     host: &Host,
     template: SurveyTemplate,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let (w, setting) = (ctx.locale(), load_setting(ctx, host, template, &f).await?);
+    let (w, setting) = (ctx.locale(), load_setting(ctx, host, template, &form).await?);
     let ticked: Vec<&JudgeOption> =
-        setting.options.iter().filter(|one| f.has_value("judges", &one.id.to_string())).collect();
+        setting.options.iter().filter(|one| form.has_value("judges", &one.id.to_string())).collect();
     let mut judges: Vec<_> = ticked.iter().flat_map(|one| one.judges.clone()).collect();
     let mut jury = Jury {
         builder: setting.builder,
         panel: ticked.first().filter(|_| template == SurveyTemplate::Works).map(|one| one.id.into()),
         ..Jury::default()
     };
-    jury.criteria = parse_criteria(f.value("criteria"))
-        .map_err(|why| f.add_refusal_error(&why, "criteria", &w, &ctx.today))
+    jury.criteria = parse_criteria(form.value("criteria"))
+        .map_err(|why| form.add_refusal_error(&why, "criteria", &w, &ctx.today))
         .unwrap_or_default();
     if template != SurveyTemplate::ThirdParty {
-        jury.bar = f.parse_count("bar", 100, &w).unwrap_or(0);
+        jury.bar = form.parse_count("bar", 100, &w).unwrap_or(0);
     }
     if template == SurveyTemplate::Selection {
-        judges.extend(parse_selection_fields(&mut f, host, &mut jury, &w));
+        judges.extend(parse_selection_fields(&mut form, host, &mut jury, &w));
     }
-    let is_unoffered = ticked.len() < f.all_values("judges").count();
+    let is_unoffered = ticked.len() < form.all_values("judges").count();
     if is_unoffered || (setting.matter.is_some() && ticked.len() != 1) {
-        f.add_error(
+        form.add_error(
             "judges",
             w.t(if is_unoffered && template == SurveyTemplate::ThirdParty {
                 "survey-third-party-interested"
@@ -230,11 +235,11 @@ pub(super) async fn create_jury(
             }),
         );
     }
-    let Some(until) = f.parse_day("until", &w).filter(|_| f.is_valid()) else {
-        return build_page(ctx, host, template, f).await?.render_unprocessable();
+    let Some(until) = form.parse_day("until", &w).filter(|_| form.is_valid()) else {
+        return build_page(ctx, host, template, form).await?.render_unprocessable();
     };
-    let (body, typed, zh) = (host.body.clone(), f.clone(), ctx.app.locale(Lang::Zh));
-    let written = idempotent_write(ctx, Some(body.role), &f, move |uow| {
+    let (body, typed, zh) = (host.body.clone(), form.clone(), ctx.app.locale(Lang::Zh));
+    let written = idempotent_write(ctx, Some(body.role), &form, move |uow| {
         setting.obstacle.map_or(Ok(()), |key| Err(Error::invalid(key, None)))?;
         let draft = Survey::new_draft(template, &body, (uow.new_id(), uow.now, uow.today))
             .with_days(uow.today, until, uow.today);
@@ -259,5 +264,5 @@ pub(super) async fn create_jury(
         Ok(format!("/surveys/{}", opened.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "judges", ctx, |f| build_page(ctx, host, template, f)).await
+    form.respond_or_redisplay_form(written, "judges", ctx, |form| build_page(ctx, host, template, form)).await
 }

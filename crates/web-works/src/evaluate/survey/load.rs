@@ -69,9 +69,9 @@ impl SurveyData {
     }
 
     /// The field `area`, which a survey with one area does not need.
-    pub fn parse_area(&self, f: &FormState) -> Option<usize> {
+    pub fn parse_area(&self, form: &FormState) -> Option<usize> {
         let areas = self.survey.list_areas().len();
-        if areas == 1 { Some(0) } else { f.value("area").parse().ok().filter(|at| *at < areas) }
+        if areas == 1 { Some(0) } else { form.value("area").parse().ok().filter(|at| *at < areas) }
     }
 
     pub fn is_held_by(&self, ctx: &RequestContext, role: StaffRole) -> bool {

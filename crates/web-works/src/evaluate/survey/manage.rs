@@ -26,7 +26,7 @@ use web::{
 #[template(path = "evaluate/survey/keep.html")]
 struct ManageSurveyPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     can_draw: bool,
     can_count: bool,
@@ -44,14 +44,14 @@ struct ManageSurveyPage {
     people: Vec<ResidentMatchView>,
 }
 
-async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, f: FormState) -> Result<Page<ManageSurveyPage>> {
+async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormState) -> Result<Page<ManageSurveyPage>> {
     let (w, one, id, place, today) = (ctx.locale(), &data.survey, data.survey.id, data.survey.place, ctx.today);
     // Only a committee searches the roll by name. Other hosts get the labels of the asked households.
     let is_frozen = one.details.sampling.is_some();
     let text = resident_search::parse_search_text(if is_frozen || one.host != StaffRole::Committee {
         ""
     } else {
-        f.value("q")
+        form.value("q")
     });
     let searched = !text.is_empty();
     let (parts, tally, unheard, found) = ctx
@@ -77,7 +77,7 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, f: FormState
         if is_frozen { tally.areas.values().map(|own| i64::from(own.fieldwork.handed_out)).sum() } else { parts.paper };
     Ok(Page(ManageSurveyPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         can_draw: one.check_accepts_answers(today) == Err(SurveyRefusal::NotDrawn),
         can_count: one.check_can_count(today).is_ok(),
@@ -106,22 +106,23 @@ pub(super) async fn show_manage_page(
     asked: FormState,
 ) -> Result<Response> {
     let (data, _) = load_for_host(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("q", asked.value("q")).with_value("done", asked.value("done"));
+    let form = FormState::empty(&ctx.app).with_value("q", asked.value("q")).with_value("done", asked.value("done"));
     match data.survey.template {
-        _ if data.survey.state == SurveyState::Draft => draft::build_draft_page(&ctx, &data, f).await?.render_ok(),
-        SurveyTemplate::Satisfaction | SurveyTemplate::Field => build_manage_page(&ctx, &data, f).await?.render_ok(),
-        SurveyTemplate::Appraisal => appraisal::build_count_page(&ctx, &data, f).await?.render_ok(),
-        _ => selection::build_host_page(&ctx, &data, f).await?.render_ok(),
+        _ if data.survey.state == SurveyState::Draft => draft::build_draft_page(&ctx, &data, form).await?.render_ok(),
+        SurveyTemplate::Satisfaction | SurveyTemplate::Field => build_manage_page(&ctx, &data, form).await?.render_ok(),
+        SurveyTemplate::Appraisal => appraisal::build_count_page(&ctx, &data, form).await?.render_ok(),
+        _ => selection::build_host_page(&ctx, &data, form).await?.render_ok(),
     }
 }
 
-pub(super) async fn draw_sample(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn draw_sample(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (data, post) = load_for_host(&ctx, &id).await?;
-    let (id, text) = (data.survey.id, f.value("lot_text").to_owned());
-    let written =
-        idempotent_write(&ctx, post, &f, move |uow| draw_households(uow, id, &text).map(|()| format!("/surveys/{id}")))
-            .await;
-    f.respond_or_redisplay_form(written, "lot_text", &ctx, |f| build_manage_page(&ctx, &data, f)).await
+    let (id, text) = (data.survey.id, form.value("lot_text").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
+        draw_households(uow, id, &text).map(|()| format!("/surveys/{id}"))
+    })
+    .await;
+    form.respond_or_redisplay_form(written, "lot_text", &ctx, |form| build_manage_page(&ctx, &data, form)).await
 }
 
 /// Records that a household or person got a paper sheet, unless it already took part. The resident is notified of every
@@ -130,12 +131,12 @@ pub(super) async fn draw_sample(ctx: RequestContext, Path(id): Path<String>, f: 
 pub(super) async fn record_questionnaire_handout(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (data, _) = load_for_host(&ctx, &id).await?;
     let (own, id) = (ctx.clone(), data.survey.id);
-    let who = ResidentId::parse(f.value("resident")).ok_or(Error::Malformed)?;
-    let written = idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Secret, move |tx: &mut Tx<'_>| {
+    let who = ResidentId::parse(form.value("resident")).ok_or(Error::Malformed)?;
+    let written = idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Secret, move |tx: &mut Tx<'_>| {
         let one =
             Some(tx.get(id)?).filter(|one| one.details.sampling.is_none()).ok_or(SurveyRefusal::WrongStep).refuse()?;
         one.check_accepts_paper_sheets(own.today).refuse()?;
@@ -152,21 +153,21 @@ pub(super) async fn record_questionnaire_handout(
         Ok(format!("/surveys/{id}/keep?done={done}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "resident", &ctx, |f| build_manage_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "resident", &ctx, |form| build_manage_page(&ctx, &data, form)).await
 }
 
 /// Saves what staff typed from paper: one whole sheet, or lines of ratings and of remarks.
 pub(super) async fn enter_paper_questionnaires(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (data, post) = load_for_host(&ctx, &id).await?;
-    if f.has_value("single", "1") {
-        return answer::enter_one_sheet(&ctx, &data, post, f).await;
+    if form.has_value("single", "1") {
+        return answer::enter_one_sheet(&ctx, &data, post, form).await;
     }
-    let (id, area, typed) = (data.survey.id, data.parse_area(&f), f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, area, typed) = (data.survey.id, data.parse_area(&form), form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let one = uow.get(id)?;
         one.check_accepts_paper_sheets(uow.today).refuse()?;
         let sums = one.parse_typed_sheets(typed.value("sheets"), typed.value("words")).refuse()?;
@@ -177,21 +178,21 @@ pub(super) async fn enter_paper_questionnaires(
         Ok(format!("/surveys/{id}/keep"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "sheets", &ctx, |f| build_manage_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "sheets", &ctx, |form| build_manage_page(&ctx, &data, form)).await
 }
 
-pub(super) async fn close_survey(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn close_survey(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (data, post) = load_for_host(&ctx, &id).await?;
     let id = match data.survey.template {
         SurveyTemplate::Satisfaction | SurveyTemplate::Field => data.survey.id,
-        SurveyTemplate::Appraisal => return appraisal::record_votes(&ctx, &data, f).await,
-        _ => return selection::count_sheets(&ctx, &data, f).await,
+        SurveyTemplate::Appraisal => return appraisal::record_votes(&ctx, &data, form).await,
+        _ => return selection::count_sheets(&ctx, &data, form).await,
     };
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         web::parts::pile::check_no_pending_scans(uow.tx, id.uuid())?;
         count_and_close_survey(uow, id)?;
         Ok(format!("/surveys/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "sheets", &ctx, |f| build_manage_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "sheets", &ctx, |form| build_manage_page(&ctx, &data, form)).await
 }

@@ -20,7 +20,7 @@ use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, redirect_se
 #[template(path = "evaluate/survey/survey.html")]
 pub(super) struct SurveyPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     place: String,
     status: Vec<String>,
@@ -141,7 +141,7 @@ fn describe_status(one: &Survey, w: &Locale, today: Day) -> String {
 pub(super) async fn build_survey_page(
     ctx: &RequestContext,
     data: &SurveyData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<SurveyPage>> {
     let (w, one, here) = (ctx.locale(), &data.survey, data.url());
     let (own, has_questions, is_open) =
@@ -169,7 +169,7 @@ pub(super) async fn build_survey_page(
     let vanished = one.details.published.as_ref().map(|it| it.fieldwork.vanished).filter(|n| *n > 0);
     status.extend(vanished.map(|n| w.t2("survey-vanished", "all", one.invited, "n", n)));
     let can_answer = !is_left_out
-        && !f.has_value("answered", "1")
+        && !form.has_value("answered", "1")
         && one.check_accepts_answers(ctx.today).is_ok()
         && ctx.should_show_button(Action::AnswerSurvey, &data.place_path());
     let has_host_step = has_questions || is_open || one.awaits_confirmation() || !one.list_entries_to_post().is_empty();
@@ -215,10 +215,10 @@ pub(super) async fn build_survey_page(
         result: if has_questions {
             results::render_results(ctx, data).await?
         } else {
-            verdicts::render_verdicts(ctx, data, &f).await?
+            verdicts::render_verdicts(ctx, data, &form).await?
         },
         facts: list_facts(data, &w),
-        f,
+        form,
     }))
 }
 
@@ -229,10 +229,10 @@ pub(super) async fn show_survey(ctx: RequestContext, Path(id): Path<String>, ask
             Ok(redirect_see_other(&format!("{}/keep", data.url())))
         }
         (None, "") => {
-            let f = ["answered", "objected", "entry"]
+            let form = ["answered", "objected", "entry"]
                 .iter()
-                .fold(FormState::empty(&ctx.app), |f, name| f.with_value(name, asked.value(name)));
-            build_survey_page(&ctx, &data, f).await?.render_ok()
+                .fold(FormState::empty(&ctx.app), |form, name| form.with_value(name, asked.value(name)));
+            build_survey_page(&ctx, &data, form).await?.render_ok()
         }
         (_, "input" | "result") if withholds_marks(&ctx, &data) => Err(app::Error::NotFound),
         (format, name) => export::download_file(&data, format, name, &ctx.locale()).await,

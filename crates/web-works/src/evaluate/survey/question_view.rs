@@ -198,11 +198,11 @@ impl QuestionView {
     }
 
     /// `0` means no tick. Anything else that is no box number makes the answer invalid.
-    pub fn read_answer(&self, f: &FormState) -> RawAnswer {
-        let picks = f.all_values(&self.pick_field).filter(|value| !matches!(*value, "" | "0"));
+    pub fn read_answer(&self, form: &FormState) -> RawAnswer {
+        let picks = form.all_values(&self.pick_field).filter(|value| !matches!(*value, "" | "0"));
         RawAnswer {
             ticks: picks.map(|value| value.parse::<usize>().unwrap_or(0).wrapping_sub(1)).collect(),
-            text: f.value(&self.text_field).to_owned(),
+            text: form.value(&self.text_field).to_owned(),
         }
     }
 }

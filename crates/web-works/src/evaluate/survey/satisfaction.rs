@@ -23,7 +23,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 struct NewSurveyPage {
     circle: PolledAudienceNotice,
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     number: String,
     title: String,
     frames: Vec<(String, String)>,
@@ -33,7 +33,7 @@ struct NewSurveyPage {
 async fn build_new_survey_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewSurveyPage>> {
     let w = ctx.locale();
     Ok(Page(NewSurveyPage {
@@ -42,7 +42,7 @@ async fn build_new_survey_page(
         title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         standard: vec![w.t("survey-gain"), w.t("survey-happiness"), w.t("survey-security")],
-        f,
+        form,
         layout: PageLayout::for_place(ctx, &about.line),
     }))
 }
@@ -53,11 +53,11 @@ pub(super) async fn show_new_form(
     asked: FormState,
 ) -> Result<Response> {
     let (about, _) = load_matter_with_audience(&ctx, &number, &asked).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("frame", SamplingFrame::Household.as_str())
         .with_value("from", ctx.today.to_string())
         .with_value("until", ctx.today.plus_days(10).to_string());
-    build_new_survey_page(&ctx, &about, f).await?.render_ok()
+    build_new_survey_page(&ctx, &about, form).await?.render_ok()
 }
 
 pub(super) async fn create_survey(

@@ -100,7 +100,7 @@ async fn belongs_to_place(ctx: &RequestContext, seat: &Seat, entry: &Subject) ->
 #[template(path = "evaluate/survey/score.html")]
 struct ScorePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     name: String,
     lines: Vec<String>,
@@ -117,21 +117,26 @@ struct ScorePage {
 fn find_sheet<'d>(
     data: &'d SurveyData,
     seats: &'d [Seat],
-    f: &FormState,
+    form: &FormState,
     w: &Locale,
 ) -> Option<(&'d Seat, (usize, &'d Subject, String))> {
-    let seat = seats.iter().find(|it| f.has_value("judge", &it.at.to_string()));
-    seat.zip(data.list_subjects(w).into_iter().find(|(at, ..)| f.has_value("subject", &at.to_string())))
+    let seat = seats.iter().find(|it| form.has_value("judge", &it.at.to_string()));
+    seat.zip(data.list_subjects(w).into_iter().find(|(at, ..)| form.has_value("subject", &at.to_string())))
 }
 
-async fn build_page(ctx: &RequestContext, data: &SurveyData, seats: &[Seat], f: FormState) -> Result<Page<ScorePage>> {
+async fn build_page(
+    ctx: &RequestContext,
+    data: &SurveyData,
+    seats: &[Seat],
+    form: FormState,
+) -> Result<Page<ScorePage>> {
     let w = ctx.locale();
-    let (seat, (_, subject, name)) = find_sheet(data, seats, &f, &w).ok_or(Error::NotFound)?;
+    let (seat, (_, subject, name)) = find_sheet(data, seats, &form, &w).ok_or(Error::NotFound)?;
     let (id, ids, words) = (data.survey.id, subject.evidence.clone(), w.clone());
     let typed = seat.is_typed.then(|| w.t1("survey-score-typed", "name", &seat.judge.name));
     Ok(Page(ScorePage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         name,
         lines: [typed, Some(subject.description.clone()), describe_site_visit(subject, &w)]
@@ -189,53 +194,53 @@ pub(super) async fn show_sheet(ctx: RequestContext, Path(id): Path<String>, aske
     else {
         return show_subjects(&ctx, &data, &seats);
     };
-    let mut f =
+    let mut form =
         FormState::empty(&ctx.app).with_value("judge", seat.at.to_string()).with_value("subject", at.to_string());
     // A typist's colleague must not read the paper either, so only a judge's own marks come back.
     if let Some(ScoreSheet::Marks(marks)) = seat.judge.sheets.get(&at).filter(|_| !seat.is_typed) {
         (1..).zip(marks).for_each(|(n, mark)| {
-            f.push_value(&format!("mark-{n}"), &mark.map(|it| it.to_string()).unwrap_or_default())
+            form.push_value(&format!("mark-{n}"), &mark.map(|it| it.to_string()).unwrap_or_default())
         });
     }
-    build_page(&ctx, &data, &seats, f).await?.render_ok()
+    build_page(&ctx, &data, &seats, form).await?.render_ok()
 }
 
 /// Paper may lack a mark, and then does not count. On a screen the judge is asked for it.
-fn parse_marks(f: &mut FormState, criteria: usize, is_typed: bool, w: &Locale) -> ScoreSheet {
+fn parse_marks(form: &mut FormState, criteria: usize, is_typed: bool, w: &Locale) -> ScoreSheet {
     let parse = |field: String| {
-        let mark = civic::text::parse_count(f.value(&field), MARK_MAX.into()).and_then(|n| n.try_into().ok());
-        if mark.is_none() && !(is_typed && f.value(&field).trim().is_empty()) {
-            f.add_error(&field, w.t("survey-mark-range"));
+        let mark = civic::text::parse_count(form.value(&field), MARK_MAX.into()).and_then(|n| n.try_into().ok());
+        if mark.is_none() && !(is_typed && form.value(&field).trim().is_empty()) {
+            form.add_error(&field, w.t("survey-mark-range"));
         }
         mark
     };
     ScoreSheet::Marks((1..=criteria).map(|n| format!("mark-{n}")).map(parse).collect())
 }
 
-pub(super) async fn save_sheet(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn save_sheet(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((data, seats, post), w) = (load_for_judge(&ctx, &id).await?, ctx.locale());
-    let (seat, (at, subject, _)) = find_sheet(&data, &seats, &f, &w).ok_or(Error::Malformed)?;
+    let (seat, (at, subject, _)) = find_sheet(&data, &seats, &form, &w).ok_or(Error::Malformed)?;
     let (one, is_report) = (&data.survey, data.survey.template == SurveyTemplate::ThirdParty);
     let (mut sheet, mut visit) = (ScoreSheet::StandsBack, None);
-    if is_report || !(f.has_value("interest", "yes") || belongs_to_place(&ctx, seat, subject).await?) {
-        if !f.has_value("interest", "no") {
-            f.add_error("interest", w.t(if is_report { "survey-independence-missing" } else { "field-choose" }));
+    if is_report || !(form.has_value("interest", "yes") || belongs_to_place(&ctx, seat, subject).await?) {
+        if !form.has_value("interest", "no") {
+            form.add_error("interest", w.t(if is_report { "survey-independence-missing" } else { "field-choose" }));
         }
-        sheet = parse_marks(&mut f, one.jury().refuse()?.criteria.len(), seat.is_typed, &w);
+        sheet = parse_marks(&mut form, one.jury().refuse()?.criteria.len(), seat.is_typed, &w);
         if is_report || (subject.visit.is_none() && one.template == SurveyTemplate::Selection) {
-            visit = f.parse_day("visited_on", &w).zip(f.parse_multiline_text("visit", TEXT_CHARS_MAX, &w));
+            visit = form.parse_day("visited_on", &w).zip(form.parse_multiline_text("visit", TEXT_CHARS_MAX, &w));
         }
     }
     if visit.as_ref().is_some_and(|(day, _)| !(one.from..=ctx.today).contains(day)) {
-        f.add_error("visited_on", w.t1("survey-visit-day", "day", w.format_day(&one.from, &ctx.today)));
+        form.add_error("visited_on", w.t1("survey-visit-day", "day", w.format_day(&one.from, &ctx.today)));
     }
-    let finding = if is_report { f.parse_multiline_text("finding", TEXT_CHARS_MAX, &w) } else { None };
-    if !f.is_valid() {
-        return build_page(&ctx, &data, &seats, f).await?.render_unprocessable();
+    let finding = if is_report { form.parse_multiline_text("finding", TEXT_CHARS_MAX, &w) } else { None };
+    if !form.is_valid() {
+        return build_page(&ctx, &data, &seats, form).await?.render_unprocessable();
     }
     // The record names no resident.
     let (id, seat, writer) = (one.id, seat.clone(), if post.is_some() { ctx.clone() } else { ctx.to_anonymous() });
-    let written = idempotent_write(&writer, post, &f, move |uow| {
+    let written = idempotent_write(&writer, post, &form, move |uow| {
         let (one, today) = (uow.get(id)?, uow.today);
         let changed = match (visit.clone(), &finding) {
             (Some(visit), Some(finding)) => one.sign_report(sheet.clone(), visit, finding, today),
@@ -248,5 +253,5 @@ pub(super) async fn save_sheet(ctx: RequestContext, Path(id): Path<String>, mut 
         Ok(if is_report { format!("/surveys/{id}") } else { format!("/surveys/{id}/score") })
     })
     .await;
-    f.respond_or_redisplay_form(written, "interest", &ctx, |f| build_page(&ctx, &data, &seats, f)).await
+    form.respond_or_redisplay_form(written, "interest", &ctx, |form| build_page(&ctx, &data, &seats, form)).await
 }

@@ -17,7 +17,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "evaluate/survey/jury_host.html")]
 pub(super) struct JuryHostPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     lines: Vec<String>,
     can_count: bool,
@@ -31,7 +31,7 @@ pub(super) struct JuryHostPage {
 pub(super) async fn build_host_page(
     ctx: &RequestContext,
     data: &SurveyData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<JuryHostPage>> {
     let (w, one, id) = (ctx.locale(), &data.survey, data.survey.id);
     let (jury, subjects, to_post) = (one.jury().refuse()?, data.list_subjects(&w), one.list_entries_to_post());
@@ -55,7 +55,7 @@ pub(super) async fn build_host_page(
     let progress = progress.chain(untyped.map(|it| w.t1("survey-paper-missing", "name", &it.name)));
     Ok(Page(JuryHostPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         can_count: one.check_can_count(ctx.today).is_ok() && one.template != SurveyTemplate::ThirdParty,
         can_confirm: one.awaits_confirmation() && obstacle.is_none(),
@@ -77,47 +77,47 @@ pub(super) async fn build_host_page(
 async fn run_step(
     ctx: &RequestContext,
     data: &SurveyData,
-    f: FormState,
+    form: FormState,
     verb: AuditVerb,
     step: impl Fn(&mut UnitOfWork<'_, '_>, Survey) -> Result<Survey> + Send + 'static,
 ) -> Result<Response> {
     let id = data.survey.id;
-    let written = idempotent_write(ctx, Some(data.survey.host), &f, move |uow| {
+    let written = idempotent_write(ctx, Some(data.survey.host), &form, move |uow| {
         let changed = uow.get(id).map_err(Error::from).and_then(|one| step(uow, one))?;
         uow.update(&changed, verb)?;
         Ok(format!("/surveys/{id}{}", if changed.list_entries_to_post().is_empty() { "" } else { "/keep" }))
     })
     .await;
-    f.respond_or_redisplay_form(written, "struck", ctx, |f| build_host_page(ctx, data, f)).await
+    form.respond_or_redisplay_form(written, "struck", ctx, |form| build_host_page(ctx, data, form)).await
 }
 
-pub(super) async fn count_sheets(ctx: &RequestContext, data: &SurveyData, f: FormState) -> Result<Response> {
-    let text = f.value("lot_text").to_owned();
-    run_step(ctx, data, f, AuditVerb::Close, move |uow, one| one.count_sheets(&text, uow.today).refuse()).await
+pub(super) async fn count_sheets(ctx: &RequestContext, data: &SurveyData, form: FormState) -> Result<Response> {
+    let text = form.value("lot_text").to_owned();
+    run_step(ctx, data, form, AuditVerb::Close, move |uow, one| one.count_sheets(&text, uow.today).refuse()).await
 }
 
-pub(super) async fn post_chosen(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn post_chosen(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((data, _), w) = (load_for_host(&ctx, &id).await?, ctx.locale());
-    let parse = |at| Some((at, f.parse_multiline_text(&format!("reason-{at}"), TEXT_CHARS_MAX, &w)?));
+    let parse = |at| Some((at, form.parse_multiline_text(&format!("reason-{at}"), TEXT_CHARS_MAX, &w)?));
     let reasons: BTreeMap<usize, String> = data.survey.list_entries_to_post().into_iter().filter_map(parse).collect();
     for (at, _) in reasons.iter().filter(|(_, text)| surveys::jury::names_score_or_place(text)) {
-        f.add_error(&format!("reason-{at}"), w.t("survey-reason-no-score"));
+        form.add_error(&format!("reason-{at}"), w.t("survey-reason-no-score"));
     }
-    if !f.is_valid() {
-        return build_host_page(&ctx, &data, f).await?.render_unprocessable();
+    if !form.is_valid() {
+        return build_host_page(&ctx, &data, form).await?.render_unprocessable();
     }
-    run_step(&ctx, &data, f, AuditVerb::Post, move |uow, one| one.post_chosen(&reasons, uow.today).refuse()).await
+    run_step(&ctx, &data, form, AuditVerb::Post, move |uow, one| one.post_chosen(&reasons, uow.today).refuse()).await
 }
 
 /// On an association's survey, an office confirms instead that it may see the asked households.
-pub(super) async fn confirm_brands(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn confirm_brands(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let data = super::load::load_survey(&ctx, &id).await?;
     if super::visit::can_release_roll(&ctx, &data) {
-        return super::visit::release_roll(&ctx, &data, &f).await;
+        return super::visit::release_roll(&ctx, &data, &form).await;
     }
     let (data, _) = load_for_host(&ctx, &id).await?;
-    let struck: Vec<usize> = f.all_values("struck").filter_map(|at| at.parse().ok()).collect();
-    run_step(&ctx, &data, f, AuditVerb::Confirm, move |uow, one| {
+    let struck: Vec<usize> = form.all_values("struck").filter_map(|at| at.parse().ok()).collect();
+    run_step(&ctx, &data, form, AuditVerb::Confirm, move |uow, one| {
         let objections = objection::list_by_target(uow.tx, ObjectionTarget::Selection(one.id))?;
         one.confirm_brands(&struck, &objections, uow.today).refuse()
     })

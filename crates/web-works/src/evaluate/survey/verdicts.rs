@@ -130,7 +130,7 @@ struct VerdictView {
 #[template(path = "evaluate/survey/verdicts.html")]
 struct VerdictsSection<'f> {
     layout: PageLayout,
-    f: &'f FormState,
+    form: &'f FormState,
     here: String,
     lines: Vec<String>,
     links: Vec<(String, String)>,
@@ -221,7 +221,7 @@ fn describe_grounds(one: &Survey, w: &Locale) -> Vec<String> {
 }
 
 /// A selection shows the evidence of one entry at a time, by the query `entry`, so that the page's cost does not grow with them.
-pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: &FormState) -> Result<String> {
+pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, form: &FormState) -> Result<String> {
     let (w, one, id, today, here) = (ctx.locale(), &data.survey, data.survey.id, ctx.today, data.url());
     let ((role, organisation), mut verdicts) = (find_replier(one), Vec::new());
     let replies = organisation.map_or_else(|| data.is_held_by(ctx, role), |own| ctx.is_acting_for_organisation(own));
@@ -230,7 +230,7 @@ pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: 
         let code =
             data.places.iter().find(|it| it.id == subject.place).map(|it| it.code.to_string()).unwrap_or_default();
         let (ids, words, is_entry) = (subject.evidence.clone(), w.clone(), one.template == SurveyTemplate::Selection);
-        let (links, photos) = match f.value("entry") {
+        let (links, photos) = match form.value("entry") {
             _ if ids.is_empty() => Default::default(),
             "" if is_entry => (
                 vec![ListItemLinkView {
@@ -264,7 +264,7 @@ pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: 
     }
     let objections =
         ctx.read_transaction(move |tx| Ok(objection::list_by_target(tx, ObjectionTarget::Selection(id))?)).await?;
-    let mut lines = Vec::from_iter(format_objection_confirmation(f, &objections, &w, today));
+    let mut lines = Vec::from_iter(format_objection_confirmation(form, &objections, &w, today));
     lines.extend(one.outcome.iter().flat_map(|_| describe_grounds(one, &w)));
     let links = [
         one.objection_period()
@@ -273,13 +273,13 @@ pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: 
         (one.awaits_confirmation() && data.is_hosted_by(ctx))
             .then(|| (format!("{here}/object-for"), "survey-object-for")),
         objections.first().map(|_| (format!("{here}/answers"), "objection-list")),
-        (!f.value("entry").is_empty()).then(|| (here.clone(), "survey-all-chosen")),
+        (!form.value("entry").is_empty()).then(|| (here.clone(), "survey-all-chosen")),
         one.details.appraisal.as_ref().map(|it| (format!("/meetings/{}", it.meeting), "survey-appraisal-meeting")),
         one.jury().ok().and_then(|it| it.panel).map(|panel| (format!("/panels/{panel}"), "survey-panel-link")),
     ];
     Ok(VerdictsSection {
         layout: data.layout(ctx),
-        f,
+        form,
         here,
         lines,
         verdicts,
@@ -289,12 +289,12 @@ pub(super) async fn render_verdicts(ctx: &RequestContext, data: &SurveyData, f: 
     .render()?)
 }
 
-pub(super) async fn save_reply(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn save_reply(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let data = load_survey(&ctx, &id).await?;
-    let ((role, organisation), id, typed) = (find_replier(&data.survey), data.survey.id, f.clone());
+    let ((role, organisation), id, typed) = (find_replier(&data.survey), data.survey.id, form.clone());
     let post = data.authorise_only(&ctx, role, organisation)?;
     data.survey.outcome.as_ref().ok_or(SurveyRefusal::WrongStep).refuse()?;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let reply = civic::text::parse_multiline_text(typed.value("reply"), TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("reply"))
             .refuse()?;
@@ -303,5 +303,5 @@ pub(super) async fn save_reply(ctx: RequestContext, Path(id): Path<String>, f: F
         Ok(format!("/surveys/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "reply", &ctx, |f| build_survey_page(&ctx, &data, f)).await
+    form.respond_or_redisplay_form(written, "reply", &ctx, |form| build_survey_page(&ctx, &data, form)).await
 }

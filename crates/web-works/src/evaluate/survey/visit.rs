@@ -30,7 +30,7 @@ const HOUSEHOLDS_PER_PAGE: u32 = 300;
 #[template(path = "evaluate/survey/visit.html")]
 struct VisitPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     area: usize,
     area_name: String,
@@ -49,9 +49,9 @@ struct VisitBatch {
     sums: AnswerSums,
 }
 
-async fn build_page(ctx: &RequestContext, data: &SurveyData, area: usize, f: FormState) -> Result<Page<VisitPage>> {
+async fn build_page(ctx: &RequestContext, data: &SurveyData, area: usize, form: FormState) -> Result<Page<VisitPage>> {
     let (w, id, from) =
-        (ctx.locale(), data.survey.id, (area.try_into().unwrap_or(0), f.value("after").parse().unwrap_or(0)));
+        (ctx.locale(), data.survey.id, (area.try_into().unwrap_or(0), form.value("after").parse().unwrap_or(0)));
     let mut open = ctx
         .read_transaction(move |tx| Ok(survey::list_open_households(tx, id, from, HOUSEHOLDS_PER_PAGE + 1)?))
         .await?;
@@ -67,7 +67,7 @@ async fn build_page(ctx: &RequestContext, data: &SurveyData, area: usize, f: For
     ];
     Ok(Page(VisitPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         area,
         next,
@@ -106,14 +106,14 @@ pub(super) async fn show_households(ctx: RequestContext, Path(id): Path<String>,
 }
 
 /// `ticked` households were sent, and `fresh` of them were still open.
-fn parse_batch(one: &Survey, f: &FormState, ticked: u32, fresh: u32) -> Result<VisitBatch> {
+fn parse_batch(one: &Survey, form: &FormState, ticked: u32, fresh: u32) -> Result<VisitBatch> {
     let mut batch = VisitBatch::default();
-    match f.value("outcome") {
+    match form.value("outcome") {
         "handed_out" => batch.fieldwork.handed_out = fresh,
         "refused" => batch.fieldwork.refused = fresh,
         "absent" => batch.fieldwork.absent = fresh,
         "vanished" => batch.fieldwork.vanished = fresh,
-        _ if f.value("batch").is_empty() => return Err(Error::invalid("field-choose", Some("outcome"))),
+        _ if form.value("batch").is_empty() => return Err(Error::invalid("field-choose", Some("outcome"))),
         _ => {
             let fits = |VisitBatch { fieldwork: it, sums }: &VisitBatch| {
                 let ended = [it.handed_out, it.refused, it.absent, it.vanished, sums.sheets]
@@ -121,7 +121,7 @@ fn parse_batch(one: &Survey, f: &FormState, ticked: u32, fresh: u32) -> Result<V
                     .fold(0, u32::saturating_add);
                 ended == ticked && sums.is_possible(&one.questionnaire())
             };
-            batch = serde_json::from_str(f.value("batch"))
+            batch = serde_json::from_str(form.value("batch"))
                 .ok()
                 .filter(fits)
                 .ok_or(SurveyRefusal::ImpossibleSums)
@@ -135,38 +135,39 @@ fn parse_batch(one: &Survey, f: &FormState, ticked: u32, fresh: u32) -> Result<V
 }
 
 /// Writes no audit entry, because no page may count visits by visitor. Each household with a phone is told.
-pub(super) async fn record_visits(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn record_visits(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (data, _) = load_for_host(&ctx, &id).await?;
     if awaits_roll(&data.survey) {
         return Ok(redirect_see_other(&format!("{}/keep", data.url())));
     }
     data.survey.check_accepts_paper_sheets(ctx.today).refuse()?;
     let (id, area, typed, visitor) =
-        (data.survey.id, data.parse_area(&f).ok_or(Error::Malformed)?, f.clone(), ctx.clone());
-    let written = idempotent_unaudited_write(&ctx, &keep_only_form_key(&f), UnauditedWriteReason::Secret, move |tx| {
-        let (one, mut ticked, mut fresh) = (tx.get(id)?, 0, 0);
-        one.check_accepts_paper_sheets(visitor.today).refuse()?;
-        for home in typed.all_values("household").filter_map(HouseholdId::parse).collect::<BTreeSet<_>>() {
-            let own = Respondent::find(tx, &one, home.uuid())?
-                .filter(|it| it.is_asked && it.area == area && one.details.sampling.is_some());
-            ticked += 1;
-            if survey::find_participation(tx, id, own.ok_or(SurveyRefusal::NotAsked).refuse()?.id)?.is_none() {
-                survey::insert_participation(tx, id, home.uuid(), ResponseChannel::Paper)?;
-                notify_household_phones(tx, &visitor, home, ActionOnBehalfKind::SurveyVisit)?;
-                fresh += 1;
+        (data.survey.id, data.parse_area(&form).ok_or(Error::Malformed)?, form.clone(), ctx.clone());
+    let written =
+        idempotent_unaudited_write(&ctx, &keep_only_form_key(&form), UnauditedWriteReason::Secret, move |tx| {
+            let (one, mut ticked, mut fresh) = (tx.get(id)?, 0, 0);
+            one.check_accepts_paper_sheets(visitor.today).refuse()?;
+            for home in typed.all_values("household").filter_map(HouseholdId::parse).collect::<BTreeSet<_>>() {
+                let own = Respondent::find(tx, &one, home.uuid())?
+                    .filter(|it| it.is_asked && it.area == area && one.details.sampling.is_some());
+                ticked += 1;
+                if survey::find_participation(tx, id, own.ok_or(SurveyRefusal::NotAsked).refuse()?.id)?.is_none() {
+                    survey::insert_participation(tx, id, home.uuid(), ResponseChannel::Paper)?;
+                    notify_household_phones(tx, &visitor, home, ActionOnBehalfKind::SurveyVisit)?;
+                    fresh += 1;
+                }
             }
-        }
-        if ticked == 0 {
-            return Err(Error::invalid("survey-visit-choose", Some("household")));
-        }
-        let batch = parse_batch(&one, &typed, ticked, fresh)?;
-        if fresh > 0 {
-            survey::add_to_tally(tx, (id, area), &batch.sums, &batch.fieldwork, &mut visitor.app.entropy())?;
-        }
-        Ok(format!("/surveys/{id}/visit?area={area}&done={}", if fresh == ticked { "all" } else { "some" }))
-    })
-    .await;
-    f.respond_or_redisplay_form(written, "household", &ctx, |f| build_page(&ctx, &data, area, f)).await
+            if ticked == 0 {
+                return Err(Error::invalid("survey-visit-choose", Some("household")));
+            }
+            let batch = parse_batch(&one, &typed, ticked, fresh)?;
+            if fresh > 0 {
+                survey::add_to_tally(tx, (id, area), &batch.sums, &batch.fieldwork, &mut visitor.app.entropy())?;
+            }
+            Ok(format!("/surveys/{id}/visit?area={area}&done={}", if fresh == ticked { "all" } else { "some" }))
+        })
+        .await;
+    form.respond_or_redisplay_form(written, "household", &ctx, |form| build_page(&ctx, &data, area, form)).await
 }
 
 /// An association has no right to the roll, and could open a survey only to read it.
@@ -181,9 +182,9 @@ pub(super) fn can_release_roll(ctx: &RequestContext, data: &SurveyData) -> bool 
     is_office && awaits_roll(&data.survey) && data.survey.state == surveys::survey::SurveyState::Open
 }
 
-pub(super) async fn release_roll(ctx: &RequestContext, data: &SurveyData, f: &FormState) -> Result<Response> {
+pub(super) async fn release_roll(ctx: &RequestContext, data: &SurveyData, form: &FormState) -> Result<Response> {
     let id = data.survey.id;
-    web::idempotent_write(ctx, ctx.authorise(&data.place_path(), Visibility::Public)?, f, move |uow| {
+    web::idempotent_write(ctx, ctx.authorise(&data.place_path(), Visibility::Public)?, form, move |uow| {
         let mut one = uow.get(id)?;
         one.details.is_roll_released = true;
         uow.update(&one, civic::record::AuditVerb::Confirm)?;

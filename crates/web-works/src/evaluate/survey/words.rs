@@ -28,7 +28,7 @@ const SUMMARY_CHARS_MAX: usize = 200;
 #[template(path = "evaluate/survey/words.html")]
 struct RemarksPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     data: SurveyData,
     /// The group at hand, and the other open remarks by group.
     group: Vec<(String, String)>,
@@ -79,7 +79,7 @@ async fn build_page(
     ctx: &RequestContext,
     data: &SurveyData,
     remarks: &[RemarkRow],
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Page<RemarksPage>> {
     let (w, all) = (ctx.locale(), localise_questionnaire(&data.survey, &ctx.locale()));
     let is_about_staff = remarks.iter().any(|one| one.theme.is_none() && one.about_staff);
@@ -106,12 +106,12 @@ async fn build_page(
     let mut groups =
         groups.iter().map(|members| members.iter().filter_map(|at| open.get(*at)).map(describe).collect::<Vec<_>>());
     let group = groups.next().unwrap_or_default();
-    if f.is_valid() {
-        group.iter().for_each(|(id, _)| f.push_value("remark", id));
+    if form.is_valid() {
+        group.iter().for_each(|(id, _)| form.push_value("remark", id));
     }
     Ok(Page(RemarksPage {
         layout: data.layout(ctx),
-        f,
+        form,
         data: data.clone(),
         group,
         others: groups
@@ -139,36 +139,40 @@ pub(super) async fn show_remarks(ctx: RequestContext, Path(id): Path<String>) ->
     build_page(&ctx, &data, &remarks, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((data, post, remarks), w) = (load_for_reader(&ctx, &id).await?, ctx.locale());
     let mut ticked: Vec<RemarkRow> =
-        remarks.iter().filter(|one| f.has_value("remark", &one.id.to_string())).cloned().collect();
+        remarks.iter().filter(|one| form.has_value("remark", &one.id.to_string())).cloned().collect();
     let is_settled = ticked.iter().any(|one| one.theme.is_some() && !can_take_up_again(&ctx, &data, one));
     ticked.iter_mut().for_each(|one| one.about_staff |= one.theme.is_some());
     // Only the summary reaches the desk, so it must carry the danger.
     if let Some(words) = ticked.iter().find_map(|one| find_danger_words(&one.words)) {
-        if !f.has_value("outcome", "need") {
-            f.add_error("outcome", w.t1("survey-remark-danger", "words", words));
-        } else if find_danger_words(f.value("summary")).is_none() {
-            f.add_error("summary", w.t1("survey-summary-danger", "words", words));
+        if !form.has_value("outcome", "need") {
+            form.add_error("outcome", w.t1("survey-remark-danger", "words", words));
+        } else if find_danger_words(form.value("summary")).is_none() {
+            form.add_error("summary", w.t1("survey-summary-danger", "words", words));
         }
     }
     let at = list_need_places(&ctx, &data)
         .await?
         .iter()
-        .find(|(id, _)| f.has_value("place", id))
+        .find(|(id, _)| form.has_value("place", id))
         .and_then(|(id, _)| PlaceId::parse(id));
-    let reason =
-        if f.has_value("outcome", "reason") { f.parse_single_line_text("reason", SUMMARY_CHARS_MAX, &w) } else { None };
-    let Some(summary) = f.parse_single_line_text("summary", SUMMARY_CHARS_MAX, &w).filter(|_| f.is_valid()) else {
-        return build_page(&ctx, &data, &remarks, f).await?.render_unprocessable();
+    let reason = if form.has_value("outcome", "reason") {
+        form.parse_single_line_text("reason", SUMMARY_CHARS_MAX, &w)
+    } else {
+        None
     };
-    let category = Category::parse(f.value("category"))
+    let Some(summary) = form.parse_single_line_text("summary", SUMMARY_CHARS_MAX, &w).filter(|_| form.is_valid())
+    else {
+        return build_page(&ctx, &data, &remarks, form).await?.render_unprocessable();
+    };
+    let category = Category::parse(form.value("category"))
         .or_else(|| civic::synonyms::guess_category(&summary))
         .unwrap_or(Category::Other);
     let mut theme = Theme { summary, category, remarks: 0, matter: None, reason };
     // A complaint is private, so the result says only that there was one.
-    let is_complaint = f.has_value("outcome", "need") && ticked.iter().any(|one| one.about_staff);
+    let is_complaint = form.has_value("outcome", "need") && ticked.iter().any(|one| one.about_staff);
     let public = if is_complaint {
         theme.summary = ctx.app.locale(Lang::Zh).t1("survey-complaint-text", "text", &theme.summary);
         Theme {
@@ -183,10 +187,10 @@ pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mu
         data.survey.id,
         find_village(&data.line).map_or(data.survey.place, |own| own.id),
         ctx.app.rules(ctx.county.id).await?,
-        f.clone(),
+        form.clone(),
     );
     let written =
-        idempotent_write(&ctx, post, &f.clone().with_replaced_value("summary", &public.summary), move |uow| {
+        idempotent_write(&ctx, post, &form.clone().with_replaced_value("summary", &public.summary), move |uow| {
             if ticked.is_empty() || is_settled {
                 return Err(Error::invalid("survey-remarks-choose", Some("remark")));
             }
@@ -206,5 +210,5 @@ pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mu
             Ok(format!("/surveys/{id}/words"))
         })
         .await;
-    f.respond_or_redisplay_form(written, "summary", &ctx, |f| build_page(&ctx, &data, &remarks, f)).await
+    form.respond_or_redisplay_form(written, "summary", &ctx, |form| build_page(&ctx, &data, &remarks, form)).await
 }

@@ -47,10 +47,10 @@ pub(super) fn list_upcoming_bookings(tx: &mut Tx<'_>, id: BookableId, after: Tim
 }
 
 /// Parses a time field as a minute of the day. Attaches an error to the field if it is invalid.
-pub(super) fn parse_time_field(f: &mut FormState, name: &str, ctx: &RequestContext) -> Option<u16> {
-    let read = parse_time_of_day(f.value(name));
+pub(super) fn parse_time_field(form: &mut FormState, name: &str, ctx: &RequestContext) -> Option<u16> {
+    let read = parse_time_of_day(form.value(name));
     if read.is_none() {
-        f.add_error(name, ctx.locale().t("booking-no-time"));
+        form.add_error(name, ctx.locale().t("booking-no-time"));
     }
     read
 }
@@ -102,7 +102,7 @@ struct OwnBookingView {
 #[template(path = "manage/booking/calendar.html")]
 struct CalendarPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     about: String,
     href: String,
@@ -124,7 +124,7 @@ async fn build_calendar_page(
     ctx: &RequestContext,
     one: &BookableResource,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
     asked: &FormState,
 ) -> Result<Page<CalendarPage>> {
     let (w, today, id, me) = (ctx.locale(), ctx.today, one.id, current_resident_id(ctx));
@@ -139,7 +139,7 @@ async fn build_calendar_page(
     });
     let (all, mine) = read.await?;
     // Show the two weeks that contain the chosen day, so that a refused form shows the conflicting booking.
-    let ahead = Day::parse(f.value("day")).map_or(0, |day| today.days_until(day)).clamp(0, ADVANCE_BOOKING_DAYS_MAX)
+    let ahead = Day::parse(form.value("day")).map_or(0, |day| today.days_until(day)).clamp(0, ADVANCE_BOOKING_DAYS_MAX)
         / DAYS_PER_PAGE
         * DAYS_PER_PAGE;
     let here = format!("/bookables/{id}");
@@ -189,7 +189,7 @@ async fn build_calendar_page(
         sign_in: (open && ctx.signed.is_none()).then(|| format!("/sign-in?back=%2Fbookables%2F{id}")),
         kept: w.t1("booking-kept", "days", BOOKING_RETENTION_DAYS),
         here,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -245,13 +245,13 @@ pub(super) async fn create_booking(ctx: RequestContext, Path(id): Path<String>, 
 }
 
 /// Deletes the user's own booking, at any time and without a reason.
-pub(super) async fn withdraw_booking(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn withdraw_booking(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = load_authorised_bookable_resource(&ctx, &id).await?.0.id;
     let me = current_resident_id(&ctx).ok_or(BookingRefusal::NoResident).refuse()?;
     let (own, after) =
-        (BookingId::parse(f.value("booking")).ok_or(Error::Malformed)?, ctx.zone.start_of_day(ctx.today));
+        (BookingId::parse(form.value("booking")).ok_or(Error::Malformed)?, ctx.zone.start_of_day(ctx.today));
     let writer = ctx.clone();
-    idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Booking, move |tx| {
+    idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Booking, move |tx| {
         let one =
             list_upcoming_bookings(tx, id, after)?.into_iter().find(|one| one.id == own && one.resident == Some(me));
         let one = one.ok_or(Error::NotFound)?;

@@ -33,7 +33,7 @@ struct BookingView {
 #[template(path = "manage/booking/keep.html")]
 struct ManageBookingsPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     bookings: Vec<BookingView>,
@@ -47,7 +47,7 @@ async fn build_manage_page(
     ctx: &RequestContext,
     one: &BookableResource,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ManageBookingsPage>> {
     let (w, id, after, path) = (ctx.locale(), one.id, ctx.zone.start_of_day(ctx.today), loaded.place_path());
     let mut rows =
@@ -87,7 +87,7 @@ async fn build_manage_page(
         about: one.offer.name.clone(),
         href: format!("/bookables/{id}"),
         bookings: rows.iter().map(view).collect(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -100,11 +100,11 @@ pub(super) async fn list_bookings(ctx: RequestContext, Path(id): Path<String>) -
 pub(super) async fn update_booking_state(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (one, loaded, _) = load_authorised_bookable_resource(&ctx, &id).await?;
-    let (id, now, after, typed) = (one.id, ctx.now, ctx.zone.start_of_day(ctx.today), f.clone());
-    let written = idempotent_unaudited_write(&ctx, &f, UnauditedWriteReason::Booking, move |tx| {
+    let (id, now, after, typed) = (one.id, ctx.now, ctx.zone.start_of_day(ctx.today), form.clone());
+    let written = idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Booking, move |tx| {
         let all = list_upcoming_bookings(tx, id, after)?;
         let before =
             all.iter().find(|one| public_booking_id(one.id) == typed.value("booking")).ok_or(Error::Malformed)?;
@@ -118,5 +118,5 @@ pub(super) async fn update_booking_state(
         Ok(format!("/bookables/{id}/keep"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "bookings", &ctx, |f| build_manage_page(&ctx, &one, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "bookings", &ctx, |form| build_manage_page(&ctx, &one, &loaded, form)).await
 }

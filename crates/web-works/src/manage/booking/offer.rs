@@ -19,7 +19,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "manage/booking/offer.html")]
 struct BookableFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     action: String,
@@ -31,7 +31,7 @@ fn build_bookable_form_page(
     ctx: &RequestContext,
     loaded: &FacilityData,
     own: Option<BookableId>,
-    f: FormState,
+    form: FormState,
 ) -> Page<BookableFormPage> {
     let w = ctx.locale();
     Page(BookableFormPage {
@@ -40,7 +40,7 @@ fn build_bookable_form_page(
         action: own.map_or_else(|| format!("{}/bookable", loaded.href()), |id| format!("/bookables/{id}/edit")),
         title: w.t(if own.is_some() { "bookable-edit" } else { "bookable-offer" }),
         fresh: own.is_none(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -49,11 +49,11 @@ pub(super) async fn show_new_form(ctx: RequestContext, Path(number): Path<String
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let sheet = &loaded.facility.sheet;
     let name = if sheet.kind == FacilityKind::Venue { sheet.name.as_str() } else { "" };
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("name", name)
         .with_value("keeper", &sheet.manager)
         .with_value("contact", &sheet.contact);
-    build_bookable_form_page(&ctx, &loaded, None, f.with_value("opens", "08:00").with_value("closes", "21:00"))
+    build_bookable_form_page(&ctx, &loaded, None, form.with_value("opens", "08:00").with_value("closes", "21:00"))
         .render_ok()
 }
 
@@ -61,7 +61,7 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
     let (one, loaded, _) = load_authorised_bookable_resource(&ctx, &id).await?;
     // A browser's time field takes two digits for the hour.
     let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("name", one.offer.name)
         .with_value("keeper", one.offer.keeper)
         .with_value("contact", one.offer.contact)
@@ -69,21 +69,22 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
         .with_value("opens", time(one.offer.opens))
         .with_value("closes", time(one.offer.closes))
         .with_value("shut", if one.open { "" } else { "1" });
-    build_bookable_form_page(&ctx, &loaded, Some(one.id), f).render_ok()
+    build_bookable_form_page(&ctx, &loaded, Some(one.id), form).render_ok()
 }
 
 async fn save_bookable(
     ctx: &RequestContext,
     (loaded, post): (FacilityData, Option<StaffRole>),
     own: Option<BookableId>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
-    let (Some(opens), Some(closes)) = (parse_time_field(&mut f, "opens", ctx), parse_time_field(&mut f, "closes", ctx))
+    let (Some(opens), Some(closes)) =
+        (parse_time_field(&mut form, "opens", ctx), parse_time_field(&mut form, "closes", ctx))
     else {
-        return build_bookable_form_page(ctx, &loaded, own, f).render_unprocessable();
+        return build_bookable_form_page(ctx, &loaded, own, form).render_unprocessable();
     };
-    let (facility, typed) = (loaded.facility.id, f.clone());
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let (facility, typed) = (loaded.facility.id, form.clone());
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let [name, keeper, contact, rules] = ["name", "keeper", "contact", "rules"].map(|field| typed.value(field));
         let mut others = bookable::list_by_facility(uow.tx, facility)?;
         others.retain(|one| Some(one.id) != own);
@@ -100,15 +101,21 @@ async fn save_bookable(
         Ok(format!("/bookables/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "name", ctx, async |f| Ok(build_bookable_form_page(ctx, &loaded, own, f)))
-        .await
+    form.respond_or_redisplay_form(written, "name", ctx, async |form| {
+        Ok(build_bookable_form_page(ctx, &loaded, own, form))
+    })
+    .await
 }
 
-pub(super) async fn create_bookable(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
-    save_bookable(&ctx, load_authorised_facility(&ctx, &number).await?, None, f).await
+pub(super) async fn create_bookable(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    save_bookable(&ctx, load_authorised_facility(&ctx, &number).await?, None, form).await
 }
 
-pub(super) async fn update_bookable(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn update_bookable(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (one, loaded, post) = load_authorised_bookable_resource(&ctx, &id).await?;
-    save_bookable(&ctx, (loaded, post), Some(one.id), f).await
+    save_bookable(&ctx, (loaded, post), Some(one.id), form).await
 }

@@ -22,7 +22,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "manage/convention/form.html")]
 struct ConventionFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     action: String,
@@ -43,7 +43,7 @@ async fn load_closed_meetings(ctx: &RequestContext, loaded: &FacilityData) -> Re
 async fn build_form_page(
     ctx: &RequestContext,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
     draft: Option<&UpkeepAgreement>,
 ) -> Result<Page<ConventionFormPage>> {
     let meetings = load_closed_meetings(ctx, loaded).await?;
@@ -58,15 +58,15 @@ async fn build_form_page(
             None => format!("{}/convention", loaded.href()),
         },
         meetings: choices,
-        replaces: draft.is_none() && !f.value("replaces").is_empty(),
+        replaces: draft.is_none() && !form.value("replaces").is_empty(),
         force: draft.map(|one| format!("/conventions/{}/force", one.id)),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
 
-fn prefill_from_convention_terms(f: FormState, terms: &UpkeepAgreementTerms) -> FormState {
-    f.with_value("parties", &terms.parties)
+fn prefill_from_convention_terms(form: FormState, terms: &UpkeepAgreementTerms) -> FormState {
+    form.with_value("parties", &terms.parties)
         .with_value("area", &terms.area)
         .with_value("what", &terms.what)
         .with_value("how_often", &terms.how_often)
@@ -135,22 +135,22 @@ pub(super) async fn show_new_form(
     if loaded.facility.state == FacilityState::Removed {
         return Ok(redirect_see_other(&loaded.href()));
     }
-    let mut f = FormState::empty(&ctx.app);
+    let mut form = FormState::empty(&ctx.app);
     match ConventionId::parse(asked.value("replaces")) {
         Some(id) => {
             let before = ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?;
             if before.facility != loaded.facility.id {
                 return Err(Error::NotFound);
             }
-            f = prefill_from_convention_terms(f.with_value("replaces", id.to_string()), &before.terms);
+            form = prefill_from_convention_terms(form.with_value("replaces", id.to_string()), &before.terms);
         }
         None => {
             let sheet = &loaded.facility.sheet;
-            f = f
+            form = form
                 .with_value("parties", &sheet.user)
                 .with_value("area", &sheet.spot)
                 .with_value("what", &sheet.standard);
-            f = f.with_value("from", ctx.today.to_string()).with_value("meeting", "none");
+            form = form.with_value("from", ctx.today.to_string()).with_value("meeting", "none");
         }
     }
     // Parties, money and the meeting that agreed are the other village's own.
@@ -159,28 +159,28 @@ pub(super) async fn show_new_form(
             .filter(|one| one.in_force_on.is_some())
             .ok_or(Error::NotFound)?
             .terms;
-        f = f
+        form = form
             .with_replaced_value("what", model.what)
             .with_replaced_value("how_often", model.how_often)
             .with_replaced_value("trouble", model.trouble);
     }
-    build_form_page(&ctx, &loaded, f, None).await?.render_ok()
+    build_form_page(&ctx, &loaded, form, None).await?.render_ok()
 }
 
 pub(super) async fn create_convention(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_facility(&ctx, &number).await?;
-    let again = |f| build_form_page(&ctx, &loaded, f, None);
-    let Some(terms) = parse_terms_form(&ctx, &loaded, &mut f).await? else {
-        return again(f).await?.render_unprocessable();
+    let again = |form| build_form_page(&ctx, &loaded, form, None);
+    let Some(terms) = parse_terms_form(&ctx, &loaded, &mut form).await? else {
+        return again(form).await?.render_unprocessable();
     };
     let id = loaded.facility.id;
-    let replaces = ConventionId::parse(f.value("replaces"));
-    let reason = f.value("reason").to_owned();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let replaces = ConventionId::parse(form.value("replaces"));
+    let reason = form.value("reason").to_owned();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let about = uow.get(id)?;
         let before = replaces.map(|id| uow.get(id)).transpose()?;
         let before = before.as_ref().map(|one| (one, reason.as_str()));
@@ -189,7 +189,7 @@ pub(super) async fn create_convention(
         Ok(format!("/conventions/{}/edit?kept=1", made.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "what", &ctx, again).await
+    form.respond_or_redisplay_form(written, "what", &ctx, again).await
 }
 
 pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -197,35 +197,35 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
     if found.one.state != UpkeepAgreementState::Draft {
         return Ok(redirect_see_other(&format!("/conventions/{}", found.one.id)));
     }
-    let f = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
-    build_form_page(&ctx, &found.loaded, f, Some(&found.one)).await?.render_ok()
+    let form = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
+    build_form_page(&ctx, &found.loaded, form, Some(&found.one)).await?.render_ok()
 }
 
-pub(super) async fn update_draft(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn update_draft(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_convention(&ctx, &id).await?;
-    let again = |f| build_form_page(&ctx, &found.loaded, f, Some(&found.one));
-    let Some(terms) = parse_terms_form(&ctx, &found.loaded, &mut f).await? else {
-        return again(f).await?.render_unprocessable();
+    let again = |form| build_form_page(&ctx, &found.loaded, form, Some(&found.one));
+    let Some(terms) = parse_terms_form(&ctx, &found.loaded, &mut form).await? else {
+        return again(form).await?.render_unprocessable();
     };
     let id = found.one.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let edited = uow.get(id)?.edit_terms(terms.clone()).refuse()?;
         uow.update(&edited, AuditVerb::Change)?;
         Ok(format!("/conventions/{id}/edit?kept=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "what", &ctx, again).await
+    form.respond_or_redisplay_form(written, "what", &ctx, again).await
 }
 
 /// Puts a draft in force, and ends the convention that it replaces.
 pub(super) async fn activate_convention(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_convention(&ctx, &id).await?;
     let id = found.one.id;
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let draft = uow.get(id)?;
         let adopted = draft.terms.meeting.map(|id| uow.get(id)).transpose()?;
         let standing = convention::list_by_facility(uow.tx, draft.facility)?;
@@ -240,11 +240,11 @@ pub(super) async fn activate_convention(
         Ok(format!("/conventions/{id}"))
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "meeting", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "meeting", &ctx)? {
         return Ok(done);
     }
     let mut shown = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
-    for (name, text) in f.errors() {
+    for (name, text) in form.errors() {
         shown.add_error(name, text.clone());
     }
     build_form_page(&ctx, &found.loaded, shown, Some(&found.one)).await?.render_unprocessable()
@@ -254,21 +254,21 @@ pub(super) async fn activate_convention(
 #[template(path = "manage/convention/end.html")]
 struct EndConventionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     action: String,
     area: String,
 }
 
-fn build_end_convention_page(ctx: &RequestContext, found: &ConventionData, f: FormState) -> Page<EndConventionPage> {
+fn build_end_convention_page(ctx: &RequestContext, found: &ConventionData, form: FormState) -> Page<EndConventionPage> {
     let id = found.one.id;
     Page(EndConventionPage {
         about: found.loaded.caption(&ctx.locale()),
         back: format!("/conventions/{id}"),
         action: format!("/conventions/{id}/end"),
         area: found.one.terms.area.clone(),
-        f,
+        form,
         layout: found.loaded.page_layout(ctx),
     })
 }
@@ -282,15 +282,18 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>) -
 }
 
 /// Ends a convention with a reason.
-pub(super) async fn end_convention(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn end_convention(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_convention(&ctx, &id).await?;
     let id = found.one.id;
-    let reason = f.value("reason").to_owned();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let reason = form.value("reason").to_owned();
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let ended = uow.get(id)?.end(&reason, uow.today).refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("/conventions/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "reason", &ctx, async |f| Ok(build_end_convention_page(&ctx, &found, f))).await
+    form.respond_or_redisplay_form(written, "reason", &ctx, async |form| {
+        Ok(build_end_convention_page(&ctx, &found, form))
+    })
+    .await
 }

@@ -37,7 +37,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "manage/facility/form.html")]
 struct FacilityFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     action: String,
@@ -71,10 +71,10 @@ fn list_geodetic_datum_options(w: &Locale) -> Vec<(String, String)> {
 }
 
 /// Converts the entered position to WGS 84. Invalid input is returned unchanged, for validation to refuse.
-fn convert_entered_position_to_wgs84(f: &mut FormState, w: &Locale) -> String {
-    let typed = f.value("at").to_owned();
+fn convert_entered_position_to_wgs84(form: &mut FormState, w: &Locale) -> String {
+    let typed = form.value("at").to_owned();
     let Some(point) = GeoPoint::parse(&typed) else { return typed };
-    let Some(from) = f.parse_enum::<GeodeticDatum>("datum", w) else { return typed };
+    let Some(from) = form.parse_enum::<GeodeticDatum>("datum", w) else { return typed };
     convert_to_wgs84(point, from).map_or(typed, |point| point.to_string())
 }
 
@@ -127,7 +127,7 @@ async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFaci
     Ok((ground, post))
 }
 
-fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, f: FormState) -> Page<FacilityFormPage> {
+fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: FormState) -> Page<FacilityFormPage> {
     let w = ctx.locale();
     let brand = build_place_header(&ground.line);
     let number = ground.number();
@@ -158,7 +158,7 @@ fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, f: FormSta
         datums: list_geodetic_datum_options(&w),
         own: None,
         gate: shut.then(|| format!("/m/{number}/stages/manage")),
-        f,
+        form,
         layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
     })
 }
@@ -200,17 +200,17 @@ pub(super) async fn show_new_facility_form_for_matter(
     Path(number): Path<String>,
 ) -> Result<Response> {
     let (ground, _) = load_matter_context(&ctx, &number).await?;
-    let mut f = FormState::empty(&ctx.app).with_value("mode", UpkeepMode::SelfManaged.as_str());
+    let mut form = FormState::empty(&ctx.app).with_value("mode", UpkeepMode::SelfManaged.as_str());
     if ground.is_service_matter() {
-        f = f.with_value("kind", FacilityKind::Venue.as_str());
+        form = form.with_value("kind", FacilityKind::Venue.as_str());
     } else if let Some(last) = ground.projects.iter().rev().find(|one| one.is_public()) {
-        f = f
+        form = form
             .with_value("project", last.id.to_string())
             .with_value("name", &last.plan.title)
             .with_value("spot", &last.plan.spot);
-        f = f.with_value("standard", last.plan.upkeep.clone().unwrap_or_default());
+        form = form.with_value("standard", last.plan.upkeep.clone().unwrap_or_default());
     }
-    build_form_page(&ctx, &ground, f).render_ok()
+    build_form_page(&ctx, &ground, form).render_ok()
 }
 
 /// Shows the form for a pre-existing facility.
@@ -219,47 +219,47 @@ pub(super) async fn show_new_facility_form_for_place(
     Path(code): Path<String>,
 ) -> Result<Response> {
     let (ground, _) = load_place_context(&ctx, &code).await?;
-    let f = FormState::empty(&ctx.app).with_value("mode", UpkeepMode::SelfManaged.as_str());
-    build_form_page(&ctx, &ground, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("mode", UpkeepMode::SelfManaged.as_str());
+    build_form_page(&ctx, &ground, form).render_ok()
 }
 
 /// Registers a facility that a matter's project built.
 pub(super) async fn create_facility_for_matter(
     ctx: RequestContext,
     Path(number): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (ground, post) = load_matter_context(&ctx, &number).await?;
-    save_new_facility(&ctx, &ground, post, f).await
+    save_new_facility(&ctx, &ground, post, form).await
 }
 
 /// Registers a pre-existing facility.
 pub(super) async fn create_facility_for_place(
     ctx: RequestContext,
     Path(code): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (ground, post) = load_place_context(&ctx, &code).await?;
-    save_new_facility(&ctx, &ground, post, f).await
+    save_new_facility(&ctx, &ground, post, form).await
 }
 
 async fn save_new_facility(
     ctx: &RequestContext,
     ground: &NewFacilityContext,
     post: Option<StaffRole>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (w, today) = (ctx.locale(), ctx.today);
-    let sheet = parse_details_form(&mut f, &w, &today);
-    let chosen = ProjectId::parse(f.value("project"));
+    let sheet = parse_details_form(&mut form, &w, &today);
+    let chosen = ProjectId::parse(form.value("project"));
     if ground.matter.is_some() && !ground.is_service_matter() && chosen.is_none() {
-        f.add_error("project", w.t("field-choose"));
+        form.add_error("project", w.t("field-choose"));
     }
-    if let (Some(sheet), true) = (sheet, f.is_valid()) {
+    if let (Some(sheet), true) = (sheet, form.is_valid()) {
         let own = ground.matter.as_ref().map(|one| one.id);
         let line = ground.line.clone();
-        let reason = f.value("without").to_owned();
-        let written = idempotent_write(ctx, post, &f, move |uow| {
+        let reason = form.value("without").to_owned();
+        let written = idempotent_write(ctx, post, &form, move |uow| {
             let living = own.map(|id| uow.get(id)).transpose()?;
             // Only projects of this matter are accepted.
             let projects = own.map(|id| project::list_by_matter(uow.tx, id)).transpose()?.unwrap_or_default();
@@ -281,14 +281,14 @@ async fn save_new_facility(
             Ok(format!("/f/{}?entered=1", made.number))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "name", ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "name", ctx)? {
             return Ok(done);
         }
     }
-    build_form_page(ctx, ground, f).render_unprocessable()
+    build_form_page(ctx, ground, form).render_unprocessable()
 }
 
-fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) -> Page<FacilityFormPage> {
+fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState) -> Page<FacilityFormPage> {
     let w = ctx.locale();
     let href = loaded.href();
     let state = loaded.facility.state;
@@ -312,7 +312,7 @@ fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) ->
             remove: (!gone && ctx.acting_organisation().is_none()).then(|| at("remove")),
         }),
         gate: None,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -340,15 +340,15 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(number): Path<Strin
     if loaded.facility.state == FacilityState::Removed {
         return Ok(redirect_see_other(&loaded.href()));
     }
-    let f = prefill_from_details(&ctx, &loaded.facility.sheet);
-    build_edit_page(&ctx, &loaded, f).render_ok()
+    let form = prefill_from_details(&ctx, &loaded.facility.sheet);
+    build_edit_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Applies `step` to a facility and redirects to its page, or shows the edit form with the error.
 async fn apply_facility_change<F>(
     ctx: &RequestContext,
     number: &str,
-    mut f: FormState,
+    mut form: FormState,
     verb: AuditVerb,
     field: &str,
     step: F,
@@ -358,7 +358,7 @@ where
 {
     let (loaded, post) = load_authorised_facility(ctx, number).await?;
     let id = loaded.facility.id;
-    let written = idempotent_write(ctx, post, &f, move |uow| {
+    let written = idempotent_write(ctx, post, &form, move |uow| {
         let before = uow.get(id)?;
         let after = step(uow, &before)?;
         facility::replace_photos(uow.tx, id, &after.photos)?;
@@ -376,13 +376,13 @@ where
         Ok(format!("/f/{}", after.number))
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, field, ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, field, ctx)? {
         return Ok(done);
     }
     // Fill the fields that this form did not send with their stored values.
-    let mut shown = f.clone();
+    let mut shown = form.clone();
     for (name, value) in prefill_from_details(ctx, &loaded.facility.sheet).pairs() {
-        if name != "form" && !f.pairs().iter().any(|(typed, _)| typed == name) {
+        if name != "form" && !form.pairs().iter().any(|(typed, _)| typed == name) {
             shown = shown.with_value(name, value);
         }
     }
@@ -392,26 +392,30 @@ where
 pub(super) async fn update_facility(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     // Only the committee may edit the facility's details, although its maintainer may use this page's other forms.
     ctx.authorise(&loaded.place_path(), civic::people::standing::Visibility::Public)?;
-    let sheet = parse_details_form(&mut f, &ctx.locale(), &ctx.today);
-    let (Some(sheet), true) = (sheet, f.is_valid()) else {
-        return build_edit_page(&ctx, &loaded, f).render_unprocessable();
+    let sheet = parse_details_form(&mut form, &ctx.locale(), &ctx.today);
+    let (Some(sheet), true) = (sheet, form.is_valid()) else {
+        return build_edit_page(&ctx, &loaded, form).render_unprocessable();
     };
-    apply_facility_change(&ctx, &number, f, AuditVerb::Change, "name", move |_, before| {
+    apply_facility_change(&ctx, &number, form, AuditVerb::Change, "name", move |_, before| {
         before.edit(sheet.clone()).refuse()
     })
     .await
 }
 
-pub(super) async fn add_photos(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn add_photos(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    let photos = save_photos(&ctx, &mut f, "photo", (1, FACILITY_PHOTOS_MAX)).await?;
-    if !f.is_valid() {
-        let mut shown = f.clone();
+    let photos = save_photos(&ctx, &mut form, "photo", (1, FACILITY_PHOTOS_MAX)).await?;
+    if !form.is_valid() {
+        let mut shown = form.clone();
         for (name, value) in prefill_from_details(&ctx, &loaded.facility.sheet).pairs() {
             if name != "form" {
                 shown = shown.with_value(name, value);
@@ -419,7 +423,7 @@ pub(super) async fn add_photos(ctx: RequestContext, Path(number): Path<String>, 
         }
         return build_edit_page(&ctx, &loaded, shown).render_unprocessable();
     }
-    apply_facility_change(&ctx, &number, f, AuditVerb::Change, "photo", move |uow, before| {
+    apply_facility_change(&ctx, &number, form, AuditVerb::Change, "photo", move |uow, before| {
         let mut ids = Vec::new();
         for photo in &photos {
             ids.push(photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)?);
@@ -430,16 +434,24 @@ pub(super) async fn add_photos(ctx: RequestContext, Path(number): Path<String>, 
 }
 
 /// Closes the facility temporarily.
-pub(super) async fn close_facility(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
-    let reason = f.value("reason").to_owned();
-    apply_facility_change(&ctx, &number, f, AuditVerb::Close, "reason", move |_, before| {
+pub(super) async fn close_facility(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let reason = form.value("reason").to_owned();
+    apply_facility_change(&ctx, &number, form, AuditVerb::Close, "reason", move |_, before| {
         before.close_temporarily(&reason).refuse()
     })
     .await
 }
 
-pub(super) async fn reopen_facility(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
-    apply_facility_change(&ctx, &number, f, AuditVerb::Open, "reason", move |uow, before| {
+pub(super) async fn reopen_facility(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    apply_facility_change(&ctx, &number, form, AuditVerb::Open, "reason", move |uow, before| {
         let faults = inspection::count_open_defects(uow.tx, before.id)?;
         before.reopen(faults).refuse()
     })
@@ -447,9 +459,13 @@ pub(super) async fn reopen_facility(ctx: RequestContext, Path(number): Path<Stri
 }
 
 /// Marks the facility as removed.
-pub(super) async fn remove_facility(ctx: RequestContext, Path(number): Path<String>, f: FormState) -> Result<Response> {
-    let reason = f.value("reason").to_owned();
-    apply_facility_change(&ctx, &number, f, AuditVerb::End, "reason", move |_, before| {
+pub(super) async fn remove_facility(
+    ctx: RequestContext,
+    Path(number): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let reason = form.value("reason").to_owned();
+    apply_facility_change(&ctx, &number, form, AuditVerb::End, "reason", move |_, before| {
         before.mark_removed(&reason).refuse()
     })
     .await

@@ -58,7 +58,7 @@ async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultDa
 #[template(path = "manage/inspection/handle.html")]
 struct HandleFaultPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     href: String,
@@ -80,7 +80,7 @@ struct HandleFaultPage {
     max: usize,
 }
 
-fn build_fault_page(ctx: &RequestContext, found: &FaultData, f: FormState) -> Page<HandleFaultPage> {
+fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) -> Page<HandleFaultPage> {
     let (w, today) = (ctx.locale(), ctx.today);
     let note = &found.note;
     let href = format!("/faults/{}", note.id);
@@ -109,7 +109,7 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, f: FormState) -> Pa
         order: format!("{}/work-order?fault={}", found.loaded.href(), note.id.public_alias()),
         max: REPORT_TEXT_CHARS_MAX,
         href,
-        f,
+        form,
         layout: found.loaded.page_layout(ctx),
     })
 }
@@ -120,8 +120,8 @@ pub(super) async fn show_fault(ctx: RequestContext, Path(id): Path<String>) -> R
         Ok(found) => found,
         Err(refused) => return referral::redirect_office_user_to_referral(&ctx, &id, refused).await,
     };
-    let f = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
-    build_fault_page(&ctx, &found, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("day", ctx.today.to_string());
+    build_fault_page(&ctx, &found, form).render_ok()
 }
 
 pub(super) async fn show_fault_photo(
@@ -143,10 +143,10 @@ pub(super) async fn play_voice_note(
 }
 
 /// Saves a transcript of the report's voice note.
-pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_fault(&ctx, &id).await?;
     let id = found.note.id;
-    web::parts::transcript::save_transcript(&ctx, found.post, f, format!("/faults/{id}"), move |uow, heard| {
+    web::parts::transcript::save_transcript(&ctx, found.post, form, format!("/faults/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let said = one.words.as_deref().unwrap_or_default();
         let words = civic::transcript::append_transcript(said, one.audio, heard, REPORT_TEXT_CHARS_MAX).refuse()?;
@@ -160,31 +160,35 @@ pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>,
 async fn apply_transition<F>(
     ctx: &RequestContext,
     found: FaultData,
-    f: FormState,
+    form: FormState,
     verb: AuditVerb,
     step: F,
 ) -> Result<Response>
 where
     F: Fn(&Inspection, &str, Day) -> Result<Inspection> + Send + 'static,
 {
-    let (id, answer) = (found.note.id, f.value("answer").to_owned());
+    let (id, answer) = (found.note.id, form.value("answer").to_owned());
     let by = ctx.acting_organisation().map_or(HandlingParty::COMMITTEE, |own| HandlingParty::Organisation(own.id));
-    let written = idempotent_write(ctx, found.post, &f, move |uow| {
+    let written = idempotent_write(ctx, found.post, &form, move |uow| {
         let after = step(&uow.get(id)?, &answer, uow.today)?;
         app::intake::referral::answer::save_fault_report_answer(uow, by, &after, verb)?;
         Ok(format!("/faults/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "answer", ctx, async |f| Ok(build_fault_page(ctx, &found, f))).await
+    form.respond_or_redisplay_form(written, "answer", ctx, async |form| Ok(build_fault_page(ctx, &found, form))).await
 }
 
 /// Saves an answer, with the promised repair day.
-pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn submit_answer(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let found = load_authorised_fault(&ctx, &id).await?;
-    let Some(promised) = f.parse_optional_day("promised", &ctx.locale()) else {
-        return build_fault_page(&ctx, &found, f).render_unprocessable();
+    let Some(promised) = form.parse_optional_day("promised", &ctx.locale()) else {
+        return build_fault_page(&ctx, &found, form).render_unprocessable();
     };
-    apply_transition(&ctx, found, f, AuditVerb::Answer, move |note, text, today| {
+    apply_transition(&ctx, found, form, AuditVerb::Answer, move |note, text, today| {
         note.record_answer(text, promised, today).refuse()
     })
     .await
@@ -193,21 +197,21 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, m
 pub(super) async fn mark_fault_repaired(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let found = load_authorised_fault(&ctx, &id).await?;
-    let Some(on) = f.parse_day("day", &ctx.locale()) else {
-        return build_fault_page(&ctx, &found, f).render_unprocessable();
+    let Some(on) = form.parse_day("day", &ctx.locale()) else {
+        return build_fault_page(&ctx, &found, form).render_unprocessable();
     };
-    apply_transition(&ctx, found, f, AuditVerb::Close, move |note, text, today| {
+    apply_transition(&ctx, found, form, AuditVerb::Close, move |note, text, today| {
         note.mark_repaired(text, on, today).refuse()
     })
     .await
 }
 
 /// Dismisses a fault report with a reason.
-pub(super) async fn dismiss_fault(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn dismiss_fault(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_fault(&ctx, &id).await?;
-    apply_transition(&ctx, found, f, AuditVerb::Close, move |note, text, today| note.dismiss(text, today).refuse())
+    apply_transition(&ctx, found, form, AuditVerb::Close, move |note, text, today| note.dismiss(text, today).refuse())
         .await
 }

@@ -34,7 +34,7 @@ const HOUR_MS: i64 = 3_600_000;
 #[template(path = "manage/inspection/report.html")]
 struct FacilityReportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     action: String,
@@ -47,7 +47,7 @@ struct FacilityReportPage {
     max: usize,
 }
 
-fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) -> Page<FacilityReportPage> {
+fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState) -> Page<FacilityReportPage> {
     let w = ctx.locale();
     let resident = ctx.signed.as_ref().and_then(|signed| signed.resident.as_ref());
     Page(FacilityReportPage {
@@ -60,7 +60,7 @@ fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) 
         helped: resident.filter(|one| !one.own).and_then(|one| one.name.clone()),
         gone: loaded.facility.state == FacilityState::Removed,
         max: REPORT_TEXT_CHARS_MAX,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -68,8 +68,8 @@ fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, f: FormState) 
 /// Shows the report form. It needs neither a sign-in nor a name.
 pub(super) async fn show_report_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    let f = FormState::empty(&ctx.app);
-    build_report_page(&ctx, &loaded, web::map::picker::open_picker_near(f, loaded.facility.sheet.at)).render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_report_page(&ctx, &loaded, web::map::picker::open_picker_near(form, loaded.facility.sheet.at)).render_ok()
 }
 
 pub(super) async fn submit_report(

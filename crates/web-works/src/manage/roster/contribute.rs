@@ -48,7 +48,7 @@ fn list_shifts_without_contribution(
 #[template(path = "manage/roster/worked.html")]
 struct ShiftContributionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     /// URL of the project's list of contributions; set after a workday was recorded.
@@ -60,7 +60,7 @@ struct ShiftContributionPage {
 async fn build_shift_contribution_page(
     ctx: &RequestContext,
     id: RosterId,
-    f: FormState,
+    form: FormState,
     saved: bool,
 ) -> Result<Page<ShiftContributionPage>> {
     let (who, today) = (super::pages::current_resident_id(ctx), ctx.today);
@@ -81,7 +81,7 @@ async fn build_shift_contribution_page(
             .map(|slot| (slot.id.to_string(), w.join_list(&[&format_shift_days(slot, &w, today), &slot.task])))
             .collect(),
         lengths: vec![("1".to_owned(), w.t("roster-worked-whole")), ("0.5".to_owned(), w.t("roster-worked-half"))],
-        f,
+        form,
         layout: ground.page_layout(ctx),
     }))
 }
@@ -104,7 +104,7 @@ pub(super) async fn show_shift_contribution_form(
 pub(super) async fn record_shift_as_contribution(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let id = parse_roster_id(&id)?;
     let path = ctx
@@ -112,12 +112,12 @@ pub(super) async fn record_shift_as_contribution(
         .await?;
     ctx.authorise(&path, Visibility::Public)?;
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.clone());
-    let (Some(resident), Some(slot)) = (resident, SlotId::parse(f.value("slot"))) else {
-        f.add_error("slot", ctx.locale().t("field-choose"));
-        return build_shift_contribution_page(&ctx, id, f, false).await?.render_unprocessable();
+    let (Some(resident), Some(slot)) = (resident, SlotId::parse(form.value("slot"))) else {
+        form.add_error("slot", ctx.locale().t("field-choose"));
+        return build_shift_contribution_page(&ctx, id, form, false).await?.render_unprocessable();
     };
-    let (length, named) = (f.value("days").to_owned(), f.has_value("named", "1"));
-    let written = idempotent_write(&ctx, None, &f, move |uow| {
+    let (length, named) = (form.value("days").to_owned(), form.has_value("named", "1"));
+    let written = idempotent_write(&ctx, None, &form, move |uow| {
         let (one, slot) = (uow.get(id)?, uow.tx.find(slot)?.ok_or(Error::Malformed)?);
         let taken = roster::list_sign_ups(uow.tx, slot.id)?;
         let own = law::find_own_sign_up(&taken, resident.id).refuse()?;
@@ -142,5 +142,6 @@ pub(super) async fn record_shift_as_contribution(
         Ok(format!("/rosters/{id}/worked?saved=1"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "slot", &ctx, |f| build_shift_contribution_page(&ctx, id, f, false)).await
+    form.respond_or_redisplay_form(written, "slot", &ctx, |form| build_shift_contribution_page(&ctx, id, form, false))
+        .await
 }

@@ -24,7 +24,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "manage/roster/form.html")]
 struct RosterFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     back: String,
     action: String,
@@ -40,7 +40,7 @@ fn build_form_page(
     ctx: &RequestContext,
     loaded: &RosterContext,
     of: Option<&RosterData>,
-    f: FormState,
+    form: FormState,
 ) -> Page<RosterFormPage> {
     let w = ctx.locale();
     Page(RosterFormPage {
@@ -60,7 +60,7 @@ fn build_form_page(
         fresh: of.is_none(),
         title: of.map(|found| found.roster.title.clone()).unwrap_or_default(),
         every: ShiftLength::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -98,15 +98,15 @@ struct ShiftSeriesInput {
 }
 
 impl ShiftSeriesInput {
-    fn parse(f: &mut FormState, w: &Locale) -> Option<Self> {
-        let from = f.parse_day("from", w);
-        let every = f.parse_enum::<ShiftLength>("every", w);
+    fn parse(form: &mut FormState, w: &Locale) -> Option<Self> {
+        let from = form.parse_day("from", w);
+        let every = form.parse_enum::<ShiftLength>("every", w);
         Some(Self {
             from: Some(from?),
             every: every?,
-            times: f.value("times").to_owned(),
-            task: f.value("task").to_owned(),
-            people: f.value("people").to_owned(),
+            times: form.value("times").to_owned(),
+            task: form.value("task").to_owned(),
+            people: form.value("people").to_owned(),
         })
     }
     fn as_form(&self) -> ShiftSeriesForm<'_> {
@@ -130,57 +130,57 @@ pub(super) async fn show_facility_roster_form(
     if loaded.facility.state == FacilityState::Removed {
         return Ok(redirect_see_other(&loaded.href()));
     }
-    let mut f = default_form_state(&ctx, false);
+    let mut form = default_form_state(&ctx, false);
     if let Some(id) = RosterId::parse(asked.value("copy")) {
         let (model, shift) = ctx
             .read_transaction(move |tx| {
                 Ok((tx.get(id)?, store::manage::roster::list_shifts(tx, id, id.creation_day(), 1)?.pop()))
             })
             .await?;
-        f = f.with_value("title", model.title).with_value("care", model.care.unwrap_or_default());
+        form = form.with_value("title", model.title).with_value("care", model.care.unwrap_or_default());
         if let Some(shift) = shift {
-            f = f.with_value("task", shift.task).with_replaced_value("people", shift.people.to_string());
+            form = form.with_value("task", shift.task).with_replaced_value("people", shift.people.to_string());
         }
     }
-    build_form_page(&ctx, &RosterContext::from_facility(loaded), None, f).render_ok()
+    build_form_page(&ctx, &RosterContext::from_facility(loaded), None, form).render_ok()
 }
 
 /// Shows the form for a project's new roster, prefilled with the risks from its plan.
 pub(super) async fn show_project_roster_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = project::load_authorised_project(&ctx, &id).await?;
     let plan = &loaded.project.plan;
-    let f = default_form_state(&ctx, true)
+    let form = default_form_state(&ctx, true)
         .with_value("title", &plan.title)
         .with_value("care", plan.safety.clone().unwrap_or_default());
-    build_form_page(&ctx, &RosterContext::from_project(loaded), None, f).render_ok()
+    build_form_page(&ctx, &RosterContext::from_project(loaded), None, form).render_ok()
 }
 
 pub(super) async fn create_for_facility(
     ctx: RequestContext,
     Path(number): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_facility(&ctx, &number).await?;
-    save_new_roster(ctx, RosterContext::from_facility(loaded), post, f).await
+    save_new_roster(ctx, RosterContext::from_facility(loaded), post, form).await
 }
 
 /// Opens a roster for the works of a project.
-pub(super) async fn create_for_works(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn create_for_works(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, post) = project::load_authorised_project(&ctx, &id).await?;
-    save_new_roster(ctx, RosterContext::from_project(loaded), post, f).await
+    save_new_roster(ctx, RosterContext::from_project(loaded), post, form).await
 }
 
 async fn save_new_roster(
     ctx: RequestContext,
     loaded: RosterContext,
     post: Option<StaffRole>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
-    if let Some(asked) = ShiftSeriesInput::parse(&mut f, &w) {
+    if let Some(asked) = ShiftSeriesInput::parse(&mut form, &w) {
         let site = loaded.site;
-        let (title, care) = (f.value("title").to_owned(), f.value("care").to_owned());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (title, care) = (form.value("title").to_owned(), form.value("care").to_owned());
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let made = match site {
                 RosterSite::Facility(id) => law::create_facility_roster(&uow.get(id)?, &title, &care, uow.new_id())?,
                 RosterSite::Project(id) => law::create_project_roster(&uow.get(id)?, &title, &care, uow.new_id())?,
@@ -196,11 +196,11 @@ async fn save_new_roster(
             Ok(format!("/rosters/{}", made.id))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "title", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "title", &ctx)? {
             return Ok(done);
         }
     }
-    build_form_page(&ctx, &loaded, None, f).render_unprocessable()
+    build_form_page(&ctx, &loaded, None, form).render_unprocessable()
 }
 
 pub(super) async fn show_add_shifts_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -208,20 +208,20 @@ pub(super) async fn show_add_shifts_form(ctx: RequestContext, Path(id): Path<Str
     if found.roster.state == RosterState::Closed {
         return Ok(redirect_see_other(&format!("/rosters/{id}")));
     }
-    let mut f = default_form_state(&ctx, found.loaded.is_for_project());
+    let mut form = default_form_state(&ctx, found.loaded.is_for_project());
     if let Some(last) = found.slots.last() {
-        f = f.with_replaced_value("from", last.until.plus_days(1).to_string()).with_value("task", &last.task);
-        f = f.with_replaced_value("people", last.people.to_string());
+        form = form.with_replaced_value("from", last.until.plus_days(1).to_string()).with_value("task", &last.task);
+        form = form.with_replaced_value("people", last.people.to_string());
     }
-    build_form_page(&ctx, &found.loaded, Some(&found), f).render_ok()
+    build_form_page(&ctx, &found.loaded, Some(&found), form).render_ok()
 }
 
-pub(super) async fn add_shifts(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn add_shifts(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_roster(&ctx, &id).await?;
     let w = ctx.locale();
-    if let Some(asked) = ShiftSeriesInput::parse(&mut f, &w) {
+    if let Some(asked) = ShiftSeriesInput::parse(&mut form, &w) {
         let id = found.roster.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let own = uow.get(id)?;
             let ahead = roster::list_shifts(uow.tx, id, uow.today, 500)?.len();
             let slots = law::create_shifts(&own, &asked.as_form(), ahead, uow.today, &mut || uow.new_id())?;
@@ -231,17 +231,17 @@ pub(super) async fn add_shifts(ctx: RequestContext, Path(id): Path<String>, mut 
             Ok(format!("/rosters/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "times", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "times", &ctx)? {
             return Ok(done);
         }
     }
-    build_form_page(&ctx, &found.loaded, Some(&found), f).render_unprocessable()
+    build_form_page(&ctx, &found.loaded, Some(&found), form).render_unprocessable()
 }
 
-pub(super) async fn close_roster(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn close_roster(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (found, post) = load_authorised_roster(&ctx, &id).await?;
     let id = found.roster.id;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let closed = uow.get(id)?.close().refuse()?;
         uow.update(&closed, AuditVerb::Close)?;
         Ok(format!("/rosters/{id}"))
@@ -253,12 +253,12 @@ pub(super) async fn close_roster(ctx: RequestContext, Path(id): Path<String>, f:
 pub(super) async fn cancel_shift(
     ctx: RequestContext,
     Path((id, slot)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (found, post) = load_authorised_roster(&ctx, &id).await?;
     let slot = SlotId::parse(slot.as_str()).ok_or(Error::NotFound)?;
     let id = found.roster.id;
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let own: RosterShift = uow.get(slot)?;
         if own.roster != id {
             return Err(Error::NotFound);

@@ -68,7 +68,7 @@ struct ShiftView {
 #[template(path = "manage/roster/roster.html")]
 struct RosterPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     facility: (String, String),
     title: String,
@@ -145,7 +145,7 @@ fn build_shift_view(
 fn build_roster_page(
     ctx: &RequestContext,
     found: &RosterData,
-    f: FormState,
+    form: FormState,
     note: Option<String>,
     organises: bool,
 ) -> Page<RosterPage> {
@@ -177,7 +177,7 @@ fn build_roster_page(
         works: found.loaded.is_for_project(),
         worked: (found.loaded.is_for_project() && me.is_some()).then(|| format!("/rosters/{id}/worked")),
         note,
-        f,
+        form,
         layout: found.loaded.page_layout(ctx),
     })
 }
@@ -218,12 +218,12 @@ pub(super) async fn show_roster(ctx: RequestContext, Path(id): Path<String>, ask
 pub(super) async fn render_roster_with_error(
     ctx: &RequestContext,
     id: RosterId,
-    f: FormState,
+    form: FormState,
     status: StatusCode,
 ) -> Result<Response> {
     let today = ctx.today;
     let found = ctx.read_transaction(move |tx| load_roster_data(tx, id, today)).await?;
-    build_roster_page(ctx, &found, f, None, false).render_with_status(status)
+    build_roster_page(ctx, &found, form, None, false).render_with_status(status)
 }
 
 struct SheetRowView {

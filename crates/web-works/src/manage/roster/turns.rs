@@ -32,7 +32,7 @@ struct VolunteerInput {
 }
 
 impl VolunteerInput {
-    fn from_request(ctx: &RequestContext, f: &FormState) -> Result<Self> {
+    fn from_request(ctx: &RequestContext, form: &FormState) -> Result<Self> {
         let signed = ctx.signed.as_ref().ok_or(Error::SignIn)?;
         // Staff who act for no resident can neither sign up nor sign anybody else up.
         let resident = signed.resident.as_ref().ok_or(law::RosterRefusal::NoResident).refuse()?;
@@ -40,8 +40,8 @@ impl VolunteerInput {
             resident: resident.id,
             home: resident.home.clone(),
             helper: (!resident.own).then_some(signed.account),
-            show_name: f.has_value("show_name", "1"),
-            remind: f.has_value("remind", "1"),
+            show_name: form.has_value("show_name", "1"),
+            remind: form.has_value("remind", "1"),
         })
     }
     fn as_volunteer(&self) -> RosterVolunteer<'_> {
@@ -60,7 +60,7 @@ fn reminder_time(slot: &RosterShift, zone: &CountyTimeZone, now: Timestamp) -> O
 async fn apply_shift_change<F>(
     ctx: &RequestContext,
     (id, slot): (&str, &str),
-    mut f: FormState,
+    mut form: FormState,
     done: &'static str,
     step: F,
 ) -> Result<Response>
@@ -76,7 +76,7 @@ where
     let near = find_village(&found.loaded.line).or(found.loaded.line.first());
     let village = near.map(|place| place.id).ok_or(Error::NotFound)?;
     let subject = ctx.account().map(|account| ctx.hashed_rate_limit_key("turn", &account.to_string()))?;
-    let written = idempotent_unaudited_write(ctx, &f, UnauditedWriteReason::Turn, move |tx| {
+    let written = idempotent_unaudited_write(ctx, &form, UnauditedWriteReason::Turn, move |tx| {
         if !limit::try_consume_attempt(tx, &subject, now, DAY_MS, ROSTER_CHANGES_PER_DAY_MAX)? {
             return Err(Error::TooMany);
         }
@@ -93,8 +93,8 @@ where
     match written {
         Err(error) => {
             let status = error.status();
-            f.attach_refusal_or_propagate(error, "slots", &ctx.locale(), &ctx.today)?;
-            render_roster_with_error(ctx, id, f, status).await
+            form.attach_refusal_or_propagate(error, "slots", &ctx.locale(), &ctx.today)?;
+            render_roster_with_error(ctx, id, form, status).await
         }
         done => done,
     }
@@ -103,12 +103,12 @@ where
 pub(super) async fn sign_up_for_turn(
     ctx: RequestContext,
     Path((id, slot)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let who = VolunteerInput::from_request(&ctx, &f)?;
+    let who = VolunteerInput::from_request(&ctx, &form)?;
     let (app, now, today, zone) = (ctx.app.clone(), ctx.now, ctx.today, ctx.zone.clone());
-    apply_shift_change(&ctx, (&id, &slot), f, "taken", move |tx, roster, slot, taken, village| {
+    apply_shift_change(&ctx, (&id, &slot), form, "taken", move |tx, roster, slot, taken, village| {
         let mut chance = app.entropy();
         let with = (SignUpId::generate(now, &mut chance), today);
         let one = law::sign_up_for_shift((roster, slot), taken, &who.as_volunteer(), village, with).refuse()?;
@@ -125,12 +125,12 @@ pub(super) async fn sign_up_for_turn(
 pub(super) async fn take_over_turn(
     ctx: RequestContext,
     Path((id, slot)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let who = VolunteerInput::from_request(&ctx, &f)?;
+    let who = VolunteerInput::from_request(&ctx, &form)?;
     let (app, now, today, zone) = (ctx.app.clone(), ctx.now, ctx.today, ctx.zone.clone());
-    apply_shift_change(&ctx, (&id, &slot), f, "taken", move |tx, roster, slot, taken, village| {
+    apply_shift_change(&ctx, (&id, &slot), form, "taken", move |tx, roster, slot, taken, village| {
         let mut chance = app.entropy();
         let with = (SignUpId::generate(now, &mut chance), today);
         let (off, on) = law::take_over_shift((roster, slot), taken, &who.as_volunteer(), village, with).refuse()?;
@@ -157,13 +157,13 @@ pub(super) async fn take_over_turn(
 pub(super) async fn set_shift_offered_to_others(
     ctx: RequestContext,
     Path((id, slot)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let me = current_resident_id(&ctx).ok_or(law::RosterRefusal::NoResident).refuse()?;
-    let offered = !f.has_value("keep", "1");
+    let offered = !form.has_value("keep", "1");
     let writer = ctx.clone();
-    apply_shift_change(&ctx, (&id, &slot), f, if offered { "offered" } else { "kept" }, move |tx, _, _, taken, _| {
+    apply_shift_change(&ctx, (&id, &slot), form, if offered { "offered" } else { "kept" }, move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
         if own.helper.is_none() {
             check_sign_in_may_change(tx, &writer, own.id.uuid())?;
@@ -178,12 +178,12 @@ pub(super) async fn set_shift_offered_to_others(
 pub(super) async fn withdraw_from_shift(
     ctx: RequestContext,
     Path((id, slot)): Path<(String, String)>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let me = current_resident_id(&ctx).ok_or(law::RosterRefusal::NoResident).refuse()?;
     let writer = ctx.clone();
-    apply_shift_change(&ctx, (&id, &slot), f, "left", move |tx, _, _, taken, _| {
+    apply_shift_change(&ctx, (&id, &slot), form, "left", move |tx, _, _, taken, _| {
         let own = law::find_own_sign_up(taken, me).refuse()?;
         // Any sign-in may leave a turn that a helper entered (limit E13).
         if own.helper.is_none() {

@@ -26,7 +26,7 @@ const TRANSACTION_KIND_OPTIONS: [(&str, &str); 4] = [
 #[template(path = "manage/upkeep/money.html")]
 struct UpkeepTransactionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     ways: Vec<(String, String)>,
@@ -35,7 +35,7 @@ struct UpkeepTransactionPage {
 fn build_upkeep_transaction_page(
     ctx: &RequestContext,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Page<UpkeepTransactionPage> {
     let w = ctx.locale();
     let ways = TRANSACTION_KIND_OPTIONS.iter().map(|(value, key)| ((*value).to_owned(), w.t(key))).collect();
@@ -43,7 +43,7 @@ fn build_upkeep_transaction_page(
         about: loaded.caption(&w),
         href: loaded.href(),
         ways,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -61,22 +61,22 @@ pub(super) async fn show_upkeep_transaction_form(ctx: RequestContext, Path(numbe
 pub(super) async fn record_upkeep_transaction(
     ctx: RequestContext,
     Path(number): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let ((loaded, post), w) = (load_authorised_facility(&ctx, &number).await?, ctx.locale());
-    let way = TRANSACTION_KIND_OPTIONS.iter().map(|(value, _)| *value).find(|value| f.has_value("way", value));
-    let amount = Fen::parse_yuan(f.value("amount")).filter(|amount| *amount > Fen::default());
+    let way = TRANSACTION_KIND_OPTIONS.iter().map(|(value, _)| *value).find(|value| form.has_value("way", value));
+    let amount = Fen::parse_yuan(form.value("amount")).filter(|amount| *amount > Fen::default());
     if way.is_none() {
-        f.add_error("way", w.t("field-choose"));
+        form.add_error("way", w.t("field-choose"));
     }
     if amount.is_none() {
-        f.add_error("amount", w.t("upkeep-money-no-amount"));
+        form.add_error("amount", w.t("upkeep-money-no-amount"));
     }
-    let (Some(way), Some(amount), Some(day)) = (way, amount, f.parse_day("day", &w)) else {
-        return build_upkeep_transaction_page(&ctx, &loaded, f).render_unprocessable();
+    let (Some(way), Some(amount), Some(day)) = (way, amount, form.parse_day("day", &w)) else {
+        return build_upkeep_transaction_page(&ctx, &loaded, form).render_unprocessable();
     };
     let (id, href) = (loaded.facility.id, loaded.href());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let facility = uow.get(id)?;
         let book = cashbook::find_by_facility(uow.tx, &facility)?.ok_or(CashRefusal::NoBook).refuse()?.id;
         let till = till::main(uow.tx, book)?.id;
@@ -102,6 +102,8 @@ pub(super) async fn record_upkeep_transaction(
         Ok(format!("{href}/upkeep?year={}#account", day.year()))
     })
     .await;
-    f.respond_or_redisplay_form(written, "amount", &ctx, async |f| Ok(build_upkeep_transaction_page(&ctx, &loaded, f)))
-        .await
+    form.respond_or_redisplay_form(written, "amount", &ctx, async |form| {
+        Ok(build_upkeep_transaction_page(&ctx, &loaded, form))
+    })
+    .await
 }

@@ -31,7 +31,7 @@ fn current_answering_body(ctx: &RequestContext) -> HandlingParty {
 #[template(path = "manage/upkeep/order_new.html")]
 struct NewWorkOrderPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     faults: Vec<(String, String)>,
@@ -42,7 +42,7 @@ struct NewWorkOrderPage {
 async fn build_new_work_order_page(
     ctx: &RequestContext,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<NewWorkOrderPage>> {
     let (w, today, id) = (ctx.locale(), ctx.today, loaded.facility.id);
     let waiting = ctx.read_transaction(move |tx| Ok(inspection::list_open_defects(tx, id)?)).await?;
@@ -63,7 +63,7 @@ async fn build_new_work_order_page(
         href: loaded.href(),
         faults,
         warranty,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -125,7 +125,7 @@ async fn load_authorised_order(ctx: &RequestContext, id: &str) -> Result<(WorkOr
 #[template(path = "manage/upkeep/order.html")]
 struct WorkOrderPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     id: WorkOrderId,
@@ -143,7 +143,7 @@ async fn build_order_page(
     ctx: &RequestContext,
     one: &WorkOrder,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<WorkOrderPage>> {
     let (w, path, id, facility) = (ctx.locale(), loaded.place_path(), one.id.uuid(), loaded.facility.clone());
     let read = ctx.read_transaction(move |tx| {
@@ -177,7 +177,7 @@ async fn build_order_page(
         one: build_work_order_view(one, &w, ctx.today),
         mends: one.fault.is_some(),
         fault: one.fault.filter(|_| ctx.is_allowed(Action::KeepFacility, &path)),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -192,19 +192,19 @@ pub(super) async fn show_work_order(ctx: RequestContext, Path(id): Path<String>)
 pub(super) async fn finish_work_order(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (one, loaded, post) = load_authorised_order(&ctx, &id).await?;
-    let Some(on) = f.parse_day("day", &ctx.locale()) else {
-        return build_order_page(&ctx, &one, &loaded, f).await?.render_unprocessable();
+    let Some(on) = form.parse_day("day", &ctx.locale()) else {
+        return build_order_page(&ctx, &one, &loaded, form).await?.render_unprocessable();
     };
-    let (id, typed, by) = (one.id, f.clone(), current_answering_body(&ctx));
+    let (id, typed, by) = (one.id, form.clone(), current_answering_body(&ctx));
     // Check the cost thresholds: work expensive enough to need an office's approval or a tender must be a project, not
     // a repair.
     let rule = crate::build::procedure::load_procurement_thresholds(&ctx, &loaded.place_path()).await?;
     let from =
         rule.and_then(|one| [one.value.township, one.value.county, one.value.tender].into_iter().flatten().min());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let done = uow.get(id)?.finish(on, typed.value("cost"), typed.value("result"), uow.today)?;
         if let Some(from) = from.filter(|from| done.cost.is_some_and(|cost| cost >= *from)) {
             return Err(Error::refused(&WorkOrderRefusal::Cost { max: Fen::new(from.as_i64() - 1) }));
@@ -217,17 +217,21 @@ pub(super) async fn finish_work_order(
         Ok(format!("/work-orders/{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "result", &ctx, |f| build_order_page(&ctx, &one, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "result", &ctx, |form| build_order_page(&ctx, &one, &loaded, form)).await
 }
 
-pub(super) async fn cancel_work_order(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn cancel_work_order(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (one, loaded, post) = load_authorised_order(&ctx, &id).await?;
-    let (id, href, reason) = (one.id, loaded.href(), f.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, href, reason) = (one.id, loaded.href(), form.value("reason").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let cancelled = uow.get(id)?.cancel(&reason, uow.today).refuse()?;
         uow.update(&cancelled, AuditVerb::Cancel)?;
         Ok(format!("{href}/upkeep#order-{id}"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "reason", &ctx, |f| build_order_page(&ctx, &one, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "reason", &ctx, |form| build_order_page(&ctx, &one, &loaded, form)).await
 }

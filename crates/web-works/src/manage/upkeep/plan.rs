@@ -24,7 +24,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 #[template(path = "manage/upkeep/plan_new.html")]
 struct NewInspectionPlanPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     intervals: Vec<(String, String)>,
@@ -33,7 +33,7 @@ struct NewInspectionPlanPage {
 fn build_new_inspection_plan_page(
     ctx: &RequestContext,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Page<NewInspectionPlanPage> {
     let w = ctx.locale();
     let intervals = InspectionInterval::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect();
@@ -41,7 +41,7 @@ fn build_new_inspection_plan_page(
         about: loaded.caption(&w),
         href: loaded.href(),
         intervals,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -52,14 +52,14 @@ pub(super) async fn show_new_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    let mut f = FormState::empty(&ctx.app)
+    let mut form = FormState::empty(&ctx.app)
         .with_value("doer", &loaded.facility.sheet.manager)
         .with_value("interval", InspectionInterval::Month.as_str());
     if let Some(id) = InspectionPlanId::parse(asked.value("copy")) {
         let model = ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?;
-        f = f.with_value("what", model.what).with_replaced_value("interval", model.interval.as_str());
+        form = form.with_value("what", model.what).with_replaced_value("interval", model.interval.as_str());
     }
-    build_new_inspection_plan_page(&ctx, &loaded, f.with_value("day", ctx.today.to_string())).render_ok()
+    build_new_inspection_plan_page(&ctx, &loaded, form.with_value("day", ctx.today.to_string())).render_ok()
 }
 
 pub(super) async fn create_plan_line(
@@ -99,7 +99,7 @@ async fn load_authorised_plan(
 #[template(path = "manage/upkeep/plan.html")]
 struct InspectionPlanPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     href: String,
     id: InspectionPlanId,
@@ -111,7 +111,7 @@ fn build_plan_page(
     ctx: &RequestContext,
     one: &InspectionPlan,
     loaded: &FacilityData,
-    f: FormState,
+    form: FormState,
 ) -> Page<InspectionPlanPage> {
     let w = ctx.locale();
     Page(InspectionPlanPage {
@@ -120,7 +120,7 @@ fn build_plan_page(
         id: one.id,
         one: build_inspection_plan_view(one, &w, ctx.today),
         findings: InspectionFinding::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -169,10 +169,14 @@ pub(super) async fn record_inspection(
     f.respond_or_redisplay_form(written, "words", &ctx, async |f| Ok(build_plan_page(&ctx, &one, &loaded, f))).await
 }
 
-pub(super) async fn end_inspection_plan(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn end_inspection_plan(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
     let (one, loaded, post) = load_authorised_plan(&ctx, &id).await?;
     let (id, href) = (one.id, loaded.href());
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let ended = uow.get(id)?.end().refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("{href}/upkeep#plan"))

@@ -24,12 +24,12 @@ const QUESTION_DEADLINE_UPDATES_MAX: u32 = 1000;
 #[template(path = "programme/announcement/new.html")]
 struct NewAnnouncementPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
     plain_max: usize,
 }
 
-async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Page<NewAnnouncementPage>> {
+async fn build_create_form_page(ctx: &RequestContext, form: FormState) -> Result<Page<NewAnnouncementPage>> {
     // The places in whose name the user may issue announcements.
     let mut places =
         list_own_appointment_places(ctx, |place, post| role_representing_place_level(place.kind.level()) == Some(post))
@@ -43,19 +43,19 @@ async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Pa
             .await?;
     }
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
-    Ok(Page(NewAnnouncementPage { layout: PageLayout::new(ctx), f, places, plain_max: PLAIN_TEXT_CHARS_MAX }))
+    Ok(Page(NewAnnouncementPage { layout: PageLayout::new(ctx), form, places, plain_max: PLAIN_TEXT_CHARS_MAX }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
     authorise_author(&ctx)?;
-    let f = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
-    build_create_form_page(&ctx, f).await?.render_ok()
+    let form = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
+    build_create_form_page(&ctx, form).await?.render_ok()
 }
 
-pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(super) async fn new(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     authorise_author(&ctx)?;
     let w = ctx.locale();
-    let chosen = match PlaceCode::parse(f.value("at")) {
+    let chosen = match PlaceCode::parse(form.value("at")) {
         Some(code) => {
             let today = ctx.today;
             let found = ctx
@@ -73,11 +73,11 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             Some(found.0)
         }
         None => {
-            f.add_error("at", w.t("field-choose"));
+            form.add_error("at", w.t("field-choose"));
             None
         }
     };
-    let (happens, until) = (f.parse_optional_day("happens", &w), f.parse_day("until", &w));
+    let (happens, until) = (form.parse_optional_day("happens", &w), form.parse_day("until", &w));
     // All errors are reported together, even if no place was chosen.
     if let (Some(place), Some(happens), Some(until)) = (chosen, happens, until) {
         let level = place.kind.level();
@@ -95,14 +95,14 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             place: place.id,
             level,
             post,
-            title: f.value("title").to_owned(),
-            plain: f.value("plain").to_owned(),
-            original: f.value("original").to_owned(),
-            document: f.value("document").to_owned(),
+            title: form.value("title").to_owned(),
+            plain: form.value("plain").to_owned(),
+            original: form.value("original").to_owned(),
+            document: form.value("document").to_owned(),
             until,
             happens,
         };
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let id = uow.new_id();
             let made = law::create_announcement(id, &said, uow.today, uow.now)?;
             let made = author.iter().fold(made, law::Announcement::attribute_to);
@@ -110,18 +110,18 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             Ok(format!("/announcements/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "plain", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "plain", &ctx)? {
             return Ok(done);
         }
     }
-    build_create_form_page(&ctx, f).await?.render_unprocessable()
+    build_create_form_page(&ctx, form).await?.render_unprocessable()
 }
 
 #[derive(Template)]
 #[template(path = "programme/announcement/correct.html")]
 struct CorrectionFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     action: String,
     back: String,
@@ -131,7 +131,7 @@ struct CorrectionFormPage {
 fn build_correction_page(
     ctx: &RequestContext,
     loaded: &AnnouncementWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Page<CorrectionFormPage> {
     let id = loaded.noun.id;
     Page(CorrectionFormPage {
@@ -139,7 +139,7 @@ fn build_correction_page(
         action: format!("/announcements/{id}/correct"),
         back: format!("/announcements/{id}"),
         plain_max: PLAIN_TEXT_CHARS_MAX,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -151,32 +151,32 @@ pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<Str
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
     let one = &loaded.noun;
-    let f =
+    let form =
         FormState::empty(&ctx.app).with_value("plain", one.plain.as_str()).with_value("until", one.until.to_string());
-    let f = f.with_value("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
-    build_correction_page(&ctx, &loaded, f).render_ok()
+    let form = form.with_value("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
+    build_correction_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Corrects an announcement. The previous text stays visible.
 pub(super) async fn correct_announcement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_for_author(&ctx, &id).await?;
     let w = ctx.locale();
     // A form without this field leaves the event day unchanged.
-    let sent = f.all_values("happens").next().is_some();
-    let happens = if sent { f.parse_optional_day("happens", &w) } else { Some(loaded.noun.happens) };
-    if let (Some(happens), Some(until)) = (happens, f.parse_day("until", &w)) {
+    let sent = form.all_values("happens").next().is_some();
+    let happens = if sent { form.parse_optional_day("happens", &w) } else { Some(loaded.noun.happens) };
+    if let (Some(happens), Some(until)) = (happens, form.parse_day("until", &w)) {
         let typed = CorrectionInput {
-            plain: f.value("plain").to_owned(),
+            plain: form.value("plain").to_owned(),
             until,
             happens,
-            reason: f.value("reason").to_owned(),
+            reason: form.value("reason").to_owned(),
         };
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let old = uow.get(id)?;
             let (next, correction) = old.apply_correction(&typed, uow.new_id(), uow.today, uow.now)?;
             if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
@@ -192,18 +192,18 @@ pub(super) async fn correct_announcement(
             Ok(format!("/announcements/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "plain", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "plain", &ctx)? {
             return Ok(done);
         }
     }
-    build_correction_page(&ctx, &loaded, f).render_unprocessable()
+    build_correction_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 #[derive(Template)]
 #[template(path = "programme/announcement/end.html")]
 struct EndAnnouncementPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     action: String,
     back: String,
@@ -212,14 +212,14 @@ struct EndAnnouncementPage {
 fn build_end_announcement_page(
     ctx: &RequestContext,
     loaded: &AnnouncementWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Page<EndAnnouncementPage> {
     let id = loaded.noun.id;
     Page(EndAnnouncementPage {
         about: loaded.noun.title.clone(),
         action: format!("/announcements/{id}/end"),
         back: format!("/announcements/{id}"),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -229,19 +229,19 @@ pub(super) async fn show_end_announcement_form(ctx: RequestContext, Path(id): Pa
     if !loaded.noun.is_valid_on(ctx.today) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
-    let f = FormState::empty(&ctx.app);
-    build_end_announcement_page(&ctx, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app);
+    build_end_announcement_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Ends an announcement early.
 pub(super) async fn end_announcement(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_for_author(&ctx, &id).await?;
-    let (id, reason) = (loaded.noun.id, f.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (id, reason) = (loaded.noun.id, form.value("reason").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let ended = uow.get(id)?.end_early(&reason, uow.today).refuse()?;
         if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
             // Today does not count as a full day of posting, so the last full day is yesterday.
@@ -251,10 +251,10 @@ pub(super) async fn end_announcement(
         Ok(format!("/announcements/{id}"))
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "reason", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "reason", &ctx)? {
         return Ok(done);
     }
-    build_end_announcement_page(&ctx, &loaded, f).render_unprocessable()
+    build_end_announcement_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 /// Admits the organisation that wrote the announcement beside the staff of the place.

@@ -44,7 +44,7 @@ async fn load_authorised_subject(ctx: &RequestContext, id: &str) -> Result<Quest
 #[template(path = "programme/announcement/ask.html")]
 struct QuestionFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     plain: String,
     action: String,
@@ -61,7 +61,7 @@ fn is_helper_mode(ctx: &RequestContext) -> bool {
 async fn build_question_page(
     ctx: &RequestContext,
     loaded: &QuestionSubjectWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<QuestionFormPage>> {
     let rules = ctx.app.rules(ctx.county.id).await?;
     let w = ctx.locale();
@@ -75,7 +75,7 @@ async fn build_question_page(
         due: owed.map(|due| w.t1("question-due", "day", w.format_day(&due, &ctx.today))),
         helped: is_helper_mode(ctx),
         max: QUESTION_CHARS_MAX,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -127,12 +127,16 @@ fn insert_question(
 
 /// Creates a question asked on the site. The asker is stored nowhere: not in the row, the audit log or the idempotency
 /// key.
-pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn create_question(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let loaded = load_authorised_subject(&ctx, &id).await?;
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let drops_phone = ask_about_named_staff(&ctx, &mut f, "text", &loaded.line).await?;
-    if !f.is_valid() {
-        return build_question_page(&ctx, &loaded, f).await?.render_unprocessable();
+    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
+    let drops_phone = ask_about_named_staff(&ctx, &mut form, "text", &loaded.line).await?;
+    if !form.is_valid() {
+        return build_question_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let (channel, actor) = if is_helper_mode(&ctx) {
         // A helper's action is logged under the helper.
@@ -140,11 +144,11 @@ pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>,
     } else {
         (QuestionChannel::Web, Actor::ANONYMOUS_OR_SYSTEM)
     };
-    let (text, phone) = (f.value("text").to_owned(), if drops_phone { "" } else { f.value("phone") }.to_owned());
+    let (text, phone) = (form.value("text").to_owned(), if drops_phone { "" } else { form.value("phone") }.to_owned());
     let asked = QuestionInput { channel, received: ctx.today, text, audio: None, phone };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (own, id) = (ctx.clone(), loaded.noun.about);
-    let written = idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         if let Some(subject) = own.user_write_rate_limit_key("ask")
             && !limit::try_consume_attempt(uow.tx, &subject, uow.now, HOUR_MS, QUESTIONS_PER_HOUR_MAX)?
         {
@@ -156,14 +160,14 @@ pub(super) async fn create_question(ctx: RequestContext, Path(id): Path<String>,
         Ok(format!("/q/{}?sent=1", code.to_digit_string()))
     })
     .await;
-    f.respond_or_redisplay_form(written, "text", &ctx, |f| build_question_page(&ctx, &loaded, f)).await
+    form.respond_or_redisplay_form(written, "text", &ctx, |form| build_question_page(&ctx, &loaded, form)).await
 }
 
 #[derive(Template)]
 #[template(path = "programme/announcement/ask-for.html")]
 struct RecordQuestionPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     action: String,
     back: String,
@@ -184,7 +188,7 @@ async fn load_subject_for_staff(
 fn build_record_question_page(
     ctx: &RequestContext,
     loaded: &QuestionSubjectWithPlace,
-    f: FormState,
+    form: FormState,
 ) -> Page<RecordQuestionPage> {
     let w = ctx.locale();
     let channels = [QuestionChannel::Said, QuestionChannel::Phone, QuestionChannel::Paper];
@@ -195,7 +199,7 @@ fn build_record_question_page(
         back: one.href.clone(),
         channels: channels.iter().map(|c| (c.as_str().to_owned(), w.enum_label(*c))).collect(),
         max: QUESTION_CHARS_MAX,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -203,41 +207,45 @@ fn build_record_question_page(
 /// The form for a question that came by telephone, on paper or by word of mouth.
 pub(super) async fn show_record_question_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_subject_for_staff(&ctx, &id).await?;
-    let f = FormState::empty(&ctx.app).with_value("received", ctx.today.to_string());
-    build_record_question_page(&ctx, &loaded, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("received", ctx.today.to_string());
+    build_record_question_page(&ctx, &loaded, form).render_ok()
 }
 
 /// Records a question from another channel, with its actual date of receipt.
-pub(super) async fn record_question(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn record_question(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let (loaded, post) = load_subject_for_staff(&ctx, &id).await?;
     let w = ctx.locale();
-    let received = f.parse_day("received", &w);
-    let channel = f.parse_enum::<QuestionChannel>("channel", &w);
+    let received = form.parse_day("received", &w);
+    let channel = form.parse_enum::<QuestionChannel>("channel", &w);
     if channel.is_some_and(|c| matches!(c, QuestionChannel::Web | QuestionChannel::Helper)) {
-        f.add_error("channel", w.t("field-choose"));
+        form.add_error("channel", w.t("field-choose"));
     }
-    if let (Some(received), Some(channel), true) = (received, channel, f.is_valid()) {
-        let (text, phone) = (f.value("text").to_owned(), f.value("phone").to_owned());
+    if let (Some(received), Some(channel), true) = (received, channel, form.is_valid()) {
+        let (text, phone) = (form.value("text").to_owned(), form.value("phone").to_owned());
         let asked = QuestionInput { channel, received, text, audio: None, phone };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let id = loaded.noun.about;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let code = insert_question(uow, &rules, id, &asked)?;
             Ok(format!("/q/{}?sent=1", code.to_digit_string()))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "text", &ctx)? {
             return Ok(done);
         }
     }
-    build_record_question_page(&ctx, &loaded, f).render_unprocessable()
+    build_record_question_page(&ctx, &loaded, form).render_unprocessable()
 }
 
 #[derive(Template)]
 #[template(path = "programme/announcement/answer.html")]
 struct AnswerPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     about: String,
     action: String,
     back: String,
@@ -279,7 +287,7 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<AnswerCon
     Ok(AnswerContext { question, loaded, names_user, post })
 }
 
-fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormState) -> Page<AnswerPage> {
+fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, form: FormState) -> Page<AnswerPage> {
     let (w, today) = (ctx.locale(), ctx.today);
     let one = &answering.question;
     let over = one.is_overdue(today);
@@ -306,7 +314,7 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, f: FormSta
         answer: one.answer.clone(),
         question_max: QUESTION_CHARS_MAX,
         answer_max: ANSWER_CHARS_MAX,
-        f,
+        form,
         layout: answering.loaded.page_layout(ctx),
     })
 }
@@ -317,8 +325,8 @@ pub(super) async fn show_answer_form(ctx: RequestContext, Path(id): Path<String>
     // Log the access under the question's id. The asker is anonymous, so it is counted but appears in no resident's
     // access log.
     ctx.set_access_log_subjects([answering.question.id.uuid()]);
-    let f = FormState::empty(&ctx.app).with_value("public_text", answering.question.text.as_str());
-    build_answer_page(&ctx, &answering, f).render_ok()
+    let form = FormState::empty(&ctx.app).with_value("public_text", answering.question.text.as_str());
+    build_answer_page(&ctx, &answering, form).render_ok()
 }
 
 /// Serves the question's voice note to answering staff.
@@ -333,10 +341,10 @@ pub(super) async fn download_voice_note(
 }
 
 /// Saves the transcript of the question's voice note.
-pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let id = answering.question.id;
-    transcript::save_transcript(&ctx, answering.post, f, format!("/questions/{id}"), move |uow, heard| {
+    transcript::save_transcript(&ctx, answering.post, form, format!("/questions/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let text = civic::transcript::append_transcript(&one.text, one.audio, heard, QUESTION_CHARS_MAX).refuse()?;
         uow.update(&Question { text, ..one }, AuditVerb::Change)?;
@@ -345,12 +353,16 @@ pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>,
     .await
 }
 
-pub(super) async fn publish_answer(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
+pub(super) async fn publish_answer(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let (id, about) = (answering.question.id, answering.loaded.noun.href.clone());
-    let (public_text, answer) = (f.value("public_text").to_owned(), f.value("answer").to_owned());
+    let (public_text, answer) = (form.value("public_text").to_owned(), form.value("answer").to_owned());
     let (calls_back, names_user) = (answering.question.phone.is_some(), answering.names_user);
-    let written = idempotent_write(&ctx, answering.post, &f, move |uow| {
+    let written = idempotent_write(&ctx, answering.post, &form, move |uow| {
         let waiting = uow.get(id)?;
         if names_user {
             return Err(Error::invalid("named-staff-handler", None));
@@ -361,21 +373,21 @@ pub(super) async fn publish_answer(ctx: RequestContext, Path(id): Path<String>, 
         Ok(to)
     })
     .await;
-    if let Some(done) = f.catch_refusal_as_field_error(written, "answer", &ctx)? {
+    if let Some(done) = form.catch_refusal_as_field_error(written, "answer", &ctx)? {
         return Ok(done);
     }
-    build_answer_page(&ctx, &answering, f).render_unprocessable()
+    build_answer_page(&ctx, &answering, form).render_unprocessable()
 }
 
 /// Records that the answer was given by phone, and erases the number.
 pub(super) async fn record_answer_given_by_phone(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let (id, about) = (answering.question.id, answering.loaded.noun.href.clone());
-    idempotent_write(&ctx, answering.post, &f, move |uow| {
+    idempotent_write(&ctx, answering.post, &form, move |uow| {
         let told = uow.get(id)?.record_answered_by_phone(uow.today).refuse()?;
         uow.update(&told, AuditVerb::Deliver)?;
         Ok(format!("{about}#q-{}", id.public_alias()))
@@ -406,7 +418,7 @@ async fn load_question_by_receipt_code(
 #[template(path = "programme/announcement/slip.html")]
 struct QuestionReceiptPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     sent: bool,
     code: String,
     digits: String,
@@ -428,7 +440,7 @@ fn build_question_receipt_page(
     question: &Question,
     loaded: &QuestionSubjectWithPlace,
     sent: bool,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<QuestionReceiptPage>> {
     let (w, today) = (ctx.locale(), ctx.today);
     let to = ctx.absolute_url_for(&format!("/q/{}", question.code.to_digit_string()));
@@ -453,7 +465,7 @@ fn build_question_receipt_page(
         answer: question.answer.clone(),
         answered: question.answered.map(|on| w.t1("question-answer-on", "day", w.format_day(&on, &today))),
         waits,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -472,16 +484,16 @@ pub(super) async fn show_question_receipt(
 pub(super) async fn withdraw_question(
     ctx: RequestContext,
     Path(code): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (question, loaded) = load_question_by_receipt_code(&ctx, &code).await?;
     let w = ctx.locale();
-    if !f.has_value("sure", "1") {
-        f.add_error("sure", w.t("question-withdraw-unsure"));
-        return build_question_receipt_page(&ctx, &question, &loaded, false, f)?.render_unprocessable();
+    if !form.has_value("sure", "1") {
+        form.add_error("sure", w.t("question-withdraw-unsure"));
+        return build_question_receipt_page(&ctx, &question, &loaded, false, form)?.render_unprocessable();
     }
     let (id, digits) = (question.id, question.code.to_digit_string());
-    idempotent_write(&ctx.to_anonymous(), None, &f, move |uow| {
+    idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let old = uow.get(id)?;
         old.withdraw().refuse()?;
         // Holding the receipt is enough to withdraw, and the audit log names nobody.

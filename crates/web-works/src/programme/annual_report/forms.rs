@@ -17,7 +17,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[template(path = "programme/annual_report/form.html")]
 struct ReportFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     subjects: Vec<(String, String)>,
     months: Vec<(String, String)>,
 }
@@ -26,14 +26,14 @@ fn format_month(day: Day) -> String {
     format!("{}-{:02}", day.year(), day.month())
 }
 
-fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], f: FormState) -> Page<ReportFormPage> {
+fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], form: FormState) -> Page<ReportFormPage> {
     let w = ctx.locale();
     let months = (1..=36).rev().map(|n| first_day_of_month(ctx.today).plus_years(-3).plus_months(n)).map(|day| {
         (format_month(day), w.t2("annual-months", "year", day.year().to_string(), "month", i64::from(day.month())))
     });
     Page(ReportFormPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         subjects: subjects.iter().map(|one| (one.form_value(), one.name.clone())).collect(),
         months: months.collect(),
     })
@@ -59,12 +59,12 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
             .await
             .and_then(|(loaded, own)| Ok((own.ok_or(Error::Forbidden)?.key, loaded.noun.until.year())))?,
     };
-    let mut f = FormState::empty(&ctx.app).with_value("month", format_month(until));
+    let mut form = FormState::empty(&ctx.app).with_value("month", format_month(until));
     if let Some(one) = ctx.read_transaction(move |tx| Ok(annual_report::list_editions(tx, key, year)?.pop())).await? {
         // A new edition of the running year reaches up to today.
         let last = if one.is_public() && year == until.year() { until } else { one.until };
         let reason = one.reason.clone().filter(|_| !one.is_public()).unwrap_or_default();
-        f = f
+        form = form
             .with_value("subject", one.subject_id().to_string())
             .with_replaced_value("month", format_month(last))
             .with_value("reason", reason)
@@ -72,15 +72,15 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
             .with_value("problems", one.problems)
             .with_value("next_steps", one.next_steps);
     }
-    build_page(&ctx, &subjects, f).render_ok()
+    build_page(&ctx, &subjects, form).render_ok()
 }
 
-pub(super) async fn save_draft(ctx: RequestContext, f: FormState) -> Result<Response> {
+pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<Response> {
     let subjects = list_own_subjects(&ctx).await?;
-    let chosen = subjects.iter().find(|one| f.has_value("subject", &one.form_value()));
+    let chosen = subjects.iter().find(|one| form.has_value("subject", &one.form_value()));
     let (post, key, typed) =
-        (authorise_author(&ctx, chosen.or(subjects.first()))?, chosen.map(|one| one.key), f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        (authorise_author(&ctx, chosen.or(subjects.first()))?, chosen.map(|one| one.key), form.clone());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (key, until) = (
             key.ok_or_else(|| Error::invalid("field-choose", None))?,
             parse_period_end(typed.value("month"), uow.today).refuse()?,
@@ -99,13 +99,13 @@ pub(super) async fn save_draft(ctx: RequestContext, f: FormState) -> Result<Resp
         Ok(format!("/annual-reports/{}", annual_report::count_and_save(uow, draft, AuditVerb::Change)?.id))
     })
     .await;
-    f.respond_or_redisplay_form(written, "subject", &ctx, async |f| Ok(build_page(&ctx, &subjects, f))).await
+    form.respond_or_redisplay_form(written, "subject", &ctx, async |form| Ok(build_page(&ctx, &subjects, form))).await
 }
 
-pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
+pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, own) = load_report(&ctx, &id).await?;
     let (id, post) = (loaded.noun.id, authorise_author(&ctx, own.as_ref().filter(|own| own.may_publish))?);
-    idempotent_write(&ctx, post, &f, move |uow| {
+    idempotent_write(&ctx, post, &form, move |uow| {
         let public = uow.get(id)?.publish().refuse()?;
         let earlier = annual_report::list_editions(uow.tx, (public.place, public.organisation), public.until.year())?;
         annual_report::count_and_save(uow, public, AuditVerb::Post)?;

@@ -69,7 +69,7 @@ pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Resul
 #[template(path = "programme/annual_report/report.html")]
 struct ReportPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: AnnualReport,
     document: ReportDocument,
     other_editions: Vec<AnnualReport>,
@@ -101,10 +101,10 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
         .await;
     }
     other_editions.retain(|other| other.is_public() && other.id != loaded.noun.id);
-    let (layout, f, may_edit) = (loaded.page_layout(&ctx), FormState::empty(&ctx.app), own.is_some());
+    let (layout, form, may_edit) = (loaded.page_layout(&ctx), FormState::empty(&ctx.app), own.is_some());
     Page(ReportPage {
         layout,
-        f,
+        form,
         one: loaded.noun,
         document,
         other_editions,

@@ -24,7 +24,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 #[template(path = "programme/disclosure/hang-out.html")]
 struct PublishDisclosurePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     due: String,
     over: bool,
@@ -56,7 +56,7 @@ fn build_publish_disclosure_page(
     loaded: &EntityWithPlace<Disclosure>,
     made: &DisclosureDraft,
     days: u16,
-    f: FormState,
+    form: FormState,
 ) -> Page<PublishDisclosurePage> {
     let (w, one, today) = (ctx.locale(), &loaded.noun, ctx.today);
     let booked = made.from_book.then(|| made.details.clone());
@@ -78,7 +78,7 @@ fn build_publish_disclosure_page(
         plain_max: PLAIN_TEXT_CHARS_MAX,
         details_max: ORIGINAL_TEXT_CHARS_MAX.saturating_sub(booked.as_ref().map_or(0, |text| text.chars().count() + 2)),
         booked,
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     })
 }
@@ -93,18 +93,18 @@ pub(super) async fn show_publish_disclosure_form(ctx: RequestContext, Path(id): 
     let rules = ctx.app.rules(ctx.county.id).await?;
     let days = rules.rules_in_force_at(&loaded.place_path(), ctx.today).decision_posting_days().refuse()?.value;
     let made = load_draft(&ctx, one).await?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("plain", made.plain.as_str())
         .with_value("original", if made.from_book { "" } else { made.details.as_str() })
         .with_value("until", ctx.today.period_end(days).to_string());
-    build_publish_disclosure_page(&ctx, &loaded, &made, days, f).render_ok()
+    build_publish_disclosure_page(&ctx, &loaded, &made, days, form).render_ok()
 }
 
 fn build_announcement_input(
     w: &Locale,
     one: &Disclosure,
     post: Option<StaffRole>,
-    f: &FormState,
+    form: &FormState,
     until: civic::time::Day,
 ) -> NewAnnouncementInput {
     NewAnnouncementInput {
@@ -112,8 +112,8 @@ fn build_announcement_input(
         level: PlaceLevel::Village,
         post,
         title: format_disclosure_title(w, one.kind, one.period),
-        plain: f.value("plain").to_owned(),
-        original: f.value("original").to_owned(),
+        plain: form.value("plain").to_owned(),
+        original: form.value("original").to_owned(),
         document: String::new(),
         until,
         happens: None,
@@ -124,19 +124,19 @@ fn build_announcement_input(
 pub(super) async fn publish_disclosure(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_entity(&ctx, parse_disclosure_id(&id)?, load_disclosure).await?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let days = rules.rules_in_force_at(&loaded.place_path(), ctx.today).decision_posting_days().refuse()?;
     let (w, made) = (ctx.locale(), load_draft(&ctx, &loaded.noun).await?);
-    if let Some(until) = f.parse_day("until", &w).filter(|_| made.waiting.is_none()) {
-        let mut said = build_announcement_input(&w, &loaded.noun, post, &f, until);
+    if let Some(until) = form.parse_day("until", &w).filter(|_| made.waiting.is_none()) {
+        let mut said = build_announcement_input(&w, &loaded.noun, post, &form, until);
         if made.from_book {
             said.original = format!("{}\n\n{}", made.details, said.original);
         }
         let (id, asked) = (loaded.noun.id, days.clone());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let new = uow.new_id();
             let made = law::create_announcement(new, &said, uow.today, uow.now)?;
             let disclosed = uow.get(id)?.publish_as_announcement(&made, asked.clone()).refuse()?;
@@ -145,9 +145,9 @@ pub(super) async fn publish_disclosure(
             Ok(format!("/announcements/{new}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "plain", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "plain", &ctx)? {
             return Ok(done);
         }
     }
-    build_publish_disclosure_page(&ctx, &loaded, &made, days.value, f).render_unprocessable()
+    build_publish_disclosure_page(&ctx, &loaded, &made, days.value, form).render_unprocessable()
 }

@@ -26,7 +26,7 @@ const SELECT_OPTIONS_MAX: u32 = 300;
 #[template(path = "programme/programme/new.html")]
 struct NewProgrammePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     places: Vec<(String, String)>,
 }
 
@@ -35,18 +35,18 @@ fn can_organise_programme(place: &Place, _: StaffRole) -> bool {
     matches!(place.kind.level(), PlaceLevel::County | PlaceLevel::Township)
 }
 
-async fn build_create_form_page(ctx: &RequestContext, f: FormState) -> Result<Page<NewProgrammePage>> {
+async fn build_create_form_page(ctx: &RequestContext, form: FormState) -> Result<Page<NewProgrammePage>> {
     let places = list_own_appointment_places(ctx, can_organise_programme).await?;
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
-    Ok(Page(NewProgrammePage { layout: PageLayout::new(ctx), f, places }))
+    Ok(Page(NewProgrammePage { layout: PageLayout::new(ctx), form, places }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let f = FormState::empty(&ctx.app)
+    let form = FormState::empty(&ctx.app)
         .with_value("from", ctx.today.to_string())
         .with_value("until", ctx.today.plus_years(1).to_string());
-    build_create_form_page(&ctx, f).await?.render_ok()
+    build_create_form_page(&ctx, form).await?.render_ok()
 }
 
 pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Response> {
@@ -87,7 +87,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[template(path = "programme/programme/keep.html")]
 struct ManageProgrammePage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     g: FormState,
     id: String,
     name: String,
@@ -111,7 +111,7 @@ async fn list_eligible_places(ctx: &RequestContext, root: PlaceId) -> Result<Vec
 async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &ProgrammeWithPlace,
-    f: FormState,
+    form: FormState,
     g: FormState,
 ) -> Result<Page<ManageProgrammePage>> {
     let one = &loaded.noun;
@@ -120,7 +120,7 @@ async fn build_manage_page(
         id: one.id.to_string(),
         name: one.name.clone(),
         places: places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
-        f,
+        form,
         g,
         layout: loaded.page_layout(ctx),
     }))
@@ -129,26 +129,26 @@ async fn build_manage_page(
 /// Shows the forms for adding a place and for closing the programme.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_programme(&ctx, &id).await?;
-    let (f, g) = (FormState::empty(&ctx.app), FormState::empty(&ctx.app));
-    build_manage_page(&ctx, &loaded, f, g).await?.render_ok()
+    let (form, g) = (FormState::empty(&ctx.app), FormState::empty(&ctx.app));
+    build_manage_page(&ctx, &loaded, form, g).await?.render_ok()
 }
 
 /// Adds a participating place to the programme, with the text of its local brand.
 pub(super) async fn add_participating_place(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
     let w = ctx.locale();
     let places = list_eligible_places(&ctx, loaded.noun.place).await?;
-    let at = PlaceCode::parse(f.value("at")).and_then(|code| places.iter().find(|p| p.code == code)).map(|p| p.id);
+    let at = PlaceCode::parse(form.value("at")).and_then(|code| places.iter().find(|p| p.code == code)).map(|p| p.id);
     if at.is_none() {
-        f.add_error("at", w.t("field-choose"));
+        form.add_error("at", w.t("field-choose"));
     }
     if let Some(at) = at {
-        let (id, text) = (loaded.noun.id, f.value("text").to_owned());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let (id, text) = (loaded.noun.id, form.value("text").to_owned());
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let others: Vec<ParticipatingPlace> =
                 programme::list_brands(uow.tx, id)?.into_iter().map(|line| line.brand).collect();
             let joined = uow.get(id)?.add_participating_place(uow.new_id(), at, &text, &others, uow.today).refuse()?;
@@ -156,12 +156,12 @@ pub(super) async fn add_participating_place(
             Ok(format!("/programmes/{id}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "text", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "text", &ctx)? {
             return Ok(done);
         }
     }
     let g = FormState::empty(&ctx.app);
-    build_manage_page(&ctx, &loaded, f, g).await?.render_unprocessable()
+    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
 }
 
 /// Closes the programme with its outcome.
@@ -180,22 +180,26 @@ pub(super) async fn close_programme(ctx: RequestContext, Path(id): Path<String>,
     if let Some(done) = g.catch_refusal_as_field_error(written, "outcome", &ctx)? {
         return Ok(done);
     }
-    let f = FormState::empty(&ctx.app);
-    build_manage_page(&ctx, &loaded, f, g).await?.render_unprocessable()
+    let form = FormState::empty(&ctx.app);
+    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
 }
 
 #[derive(Template)]
 #[template(path = "programme/programme/task.html")]
 struct NewTaskPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     name: String,
     action: String,
     back: String,
     organisations: Vec<(String, String)>,
 }
 
-async fn build_task_page(ctx: &RequestContext, loaded: &ProgrammeWithPlace, f: FormState) -> Result<Page<NewTaskPage>> {
+async fn build_task_page(
+    ctx: &RequestContext,
+    loaded: &ProgrammeWithPlace,
+    form: FormState,
+) -> Result<Page<NewTaskPage>> {
     let root = loaded.noun.place;
     let lines = ctx
         .read_transaction(move |tx| {
@@ -211,7 +215,7 @@ async fn build_task_page(ctx: &RequestContext, loaded: &ProgrammeWithPlace, f: F
             .into_iter()
             .chain(lines.iter().map(|l| (l.organisation.id.to_string(), l.organisation.name.clone())))
             .collect(),
-        f,
+        form,
         layout: loaded.page_layout(ctx),
     }))
 }
@@ -262,7 +266,7 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
 #[template(path = "programme/programme/task-keep.html")]
 struct ManageTaskPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     g: FormState,
     id: String,
     goal: String,
@@ -299,7 +303,7 @@ async fn build_manage_task_page(
     ctx: &RequestContext,
     task: &Task,
     loaded: &ProgrammeWithPlace,
-    f: FormState,
+    form: FormState,
     g: FormState,
 ) -> Result<Page<ManageTaskPage>> {
     let w = ctx.locale();
@@ -319,7 +323,7 @@ async fn build_manage_task_page(
         goal: task.goal.clone(),
         back: format!("/programmes/{}", task.programme),
         ways: ["part", "whole"].map(|way| (way.to_owned(), w.t(&format!("task-show-{way}")))).to_vec(),
-        f,
+        form,
         g,
         layout: loaded.page_layout(ctx),
     }))
@@ -334,29 +338,29 @@ async fn default_task_evidence_form(ctx: &RequestContext, task: &Task) -> Result
 /// Shows the forms for recording a task's evidence and for dropping it.
 pub(super) async fn show_manage_task_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (task, loaded, _) = load_authorised_task(&ctx, &id).await?;
-    let (f, g) = (default_task_evidence_form(&ctx, &task).await?, FormState::empty(&ctx.app));
-    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_ok()
+    let (form, g) = (default_task_evidence_form(&ctx, &task).await?, FormState::empty(&ctx.app));
+    build_manage_task_page(&ctx, &task, &loaded, form, g).await?.render_ok()
 }
 
 pub(super) async fn record_task_evidence(
     ctx: RequestContext,
     Path(id): Path<String>,
-    mut f: FormState,
+    mut form: FormState,
 ) -> Result<Response> {
     let (task, loaded, post) = load_authorised_task(&ctx, &id).await?;
     let w = ctx.locale();
-    let done = match f.value("way") {
+    let done = match form.value("way") {
         "part" => Some(false),
         "whole" => Some(true),
         _ => {
-            f.add_error("way", w.t("field-choose"));
+            form.add_error("way", w.t("field-choose"));
             None
         }
     };
-    let links = evidence_link::parse_links_field(&ctx, &mut f, "evidence").await?;
+    let links = evidence_link::parse_links_field(&ctx, &mut form, "evidence").await?;
     if let (Some(done), Some(links)) = (done, links) {
         let (id, back) = (task.id, task.programme);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, post, &form, move |uow| {
             let before = uow.get(id)?;
             for link in links.iter().filter(|link| done || !before.evidence.contains(link)) {
                 if !store::programme::involvement::involves_task_organisations(uow.tx, *link, &before)? {
@@ -371,12 +375,12 @@ pub(super) async fn record_task_evidence(
             Ok(format!("/programmes/{back}"))
         })
         .await;
-        if let Some(done) = f.catch_refusal_as_field_error(written, "evidence", &ctx)? {
+        if let Some(done) = form.catch_refusal_as_field_error(written, "evidence", &ctx)? {
             return Ok(done);
         }
     }
     let g = FormState::empty(&ctx.app);
-    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_unprocessable()
+    build_manage_task_page(&ctx, &task, &loaded, form, g).await?.render_unprocessable()
 }
 
 pub(super) async fn cancel_programme_task(
@@ -395,6 +399,6 @@ pub(super) async fn cancel_programme_task(
     if let Some(done) = g.catch_refusal_as_field_error(written, "reason", &ctx)? {
         return Ok(done);
     }
-    let f = default_task_evidence_form(&ctx, &task).await?;
-    build_manage_task_page(&ctx, &task, &loaded, f, g).await?.render_unprocessable()
+    let form = default_task_evidence_form(&ctx, &task).await?;
+    build_manage_task_page(&ctx, &task, &loaded, form, g).await?.render_unprocessable()
 }

@@ -23,7 +23,7 @@ const MATTERS_PER_PAGE: u32 = 20;
 #[template(path = "programme/programme/matters.html")]
 struct ProgrammeMattersPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     one: Programme,
     items: Vec<ListItemLinkView>,
     next: Option<MatterId>,
@@ -34,7 +34,7 @@ async fn build_page(
     ctx: &RequestContext,
     loaded: &ProgrammeWithPlace,
     before: Option<MatterId>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Page<ProgrammeMattersPage>> {
     let (one, id, w) = (loaded.noun.clone(), loaded.noun.id, ctx.locale());
     let mut matters = ctx
@@ -54,7 +54,7 @@ async fn build_page(
             || has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?);
     Ok(Page(ProgrammeMattersPage {
         layout: loaded.page_layout(ctx),
-        f,
+        form,
         one,
         items: matters.into_iter().filter_map(to_item).collect(),
         next,
@@ -70,12 +70,12 @@ pub(super) async fn list_matters(ctx: RequestContext, Path(id): Path<String>, as
 pub(super) async fn add_or_remove_matter(
     ctx: RequestContext,
     Path(id): Path<String>,
-    f: FormState,
+    form: FormState,
 ) -> Result<Response> {
     let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
     let (id, number, removes) =
-        (loaded.noun.id, PublicNumber::parse(f.value("number").trim()).ok(), f.has_value("remove", "1"));
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+        (loaded.noun.id, PublicNumber::parse(form.value("number").trim()).ok(), form.has_value("remove", "1"));
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         let programme = uow.get(id)?;
         programme.check_open().refuse()?;
         let one = match number.as_ref().map(|number| matter::get_by_number(uow.tx, number)) {
@@ -91,5 +91,5 @@ pub(super) async fn add_or_remove_matter(
         Ok(format!("/programmes/{id}/matters"))
     })
     .await;
-    f.respond_or_redisplay_form(written, "number", &ctx, |f| build_page(&ctx, &loaded, None, f)).await
+    form.respond_or_redisplay_form(written, "number", &ctx, |form| build_page(&ctx, &loaded, None, form)).await
 }

@@ -136,56 +136,61 @@ pub(super) fn to_form_fields(one: &AwardScheme) -> Vec<(String, String)> {
     pairs
 }
 
-/// Parses the scheme. The result is valid only if `f` has no validation errors afterwards.
-pub(super) fn parse_form(f: &mut FormState, w: &Locale, document: &str, rules: &Rules) -> Option<EditableRuleSetting> {
-    let base = f.parse_enum::<AwardCalculationBase>("base", w)?;
+/// Parses the scheme. The result is valid only if `form` has no validation errors afterwards.
+pub(super) fn parse_form(
+    form: &mut FormState,
+    w: &Locale,
+    document: &str,
+    rules: &Rules,
+) -> Option<EditableRuleSetting> {
+    let base = form.parse_enum::<AwardCalculationBase>("base", w)?;
     let fixed = base.has_amount();
     let scheme = AwardScheme {
         base,
-        amount: parse_money(f, w, "amount"),
-        labour_day: parse_money(f, w, "labour"),
-        tiers: parse_award_rate_tiers(f, w),
-        min_base: parse_money(f, w, "least"),
-        cap_project: parse_money(f, w, "cap-project"),
-        cap_village_year: parse_money(f, w, "cap-village"),
-        budget_year: parse_money(f, w, "budget"),
-        min_self_raised: parse_share(f, w, "own"),
-        min_participation: parse_share(f, w, "came"),
-        min_satisfaction: parse_share_and_number(f, w, "content", "asked", 10_000)
+        amount: parse_money(form, w, "amount"),
+        labour_day: parse_money(form, w, "labour"),
+        tiers: parse_award_rate_tiers(form, w),
+        min_base: parse_money(form, w, "least"),
+        cap_project: parse_money(form, w, "cap-project"),
+        cap_village_year: parse_money(form, w, "cap-village"),
+        budget_year: parse_money(form, w, "budget"),
+        min_self_raised: parse_share(form, w, "own"),
+        min_participation: parse_share(form, w, "came"),
+        min_satisfaction: parse_share_and_number(form, w, "content", "asked", 10_000)
             .map(|(share, asked)| SatisfactionThreshold { share, asked: asked.into() }),
         requires: AwardRequirement::ALL
             .iter()
             .copied()
-            .filter(|one| f.has_value(&requirement_field_name(*one), "1"))
+            .filter(|one| form.has_value(&requirement_field_name(*one), "1"))
             .collect(),
-        township_first: !f.has_value("approval", "either"),
+        township_first: !form.has_value("approval", "either"),
         instalments: InstalmentPaymentTrigger::ALL
             .iter()
             .filter_map(|one| {
-                Some(AwardInstalment { trigger: *one, share: parse_share(f, w, &instalment_field_name(*one))? })
+                Some(AwardInstalment { trigger: *one, share: parse_share(form, w, &instalment_field_name(*one))? })
             })
             .collect(),
-        retention: parse_share_and_number(f, w, "retention", "months", 120)
+        retention: parse_share_and_number(form, w, "retention", "months", 120)
             .map(|(share, months)| AwardRetention { share, months }),
         combines_with: list_combinable_scheme_checkboxes(rules)
             .into_iter()
-            .filter(|(name, _)| f.has_value(name, "1"))
+            .filter(|(name, _)| form.has_value(name, "1"))
             .map(|(_, one)| one)
             .collect(),
         document: document.to_owned(),
     };
     match (fixed, scheme.amount) {
-        (true, None) => add_field_error_if_none(f, w, "amount", "field-empty"),
-        (false, Some(_)) => add_field_error_if_none(f, w, "amount", "overlay-amount-unused"),
-        (false, None) if scheme.tiers.is_empty() => add_field_error_if_none(f, w, "rate", "field-empty"),
+        (true, None) => add_field_error_if_none(form, w, "amount", "field-empty"),
+        (false, Some(_)) => add_field_error_if_none(form, w, "amount", "overlay-amount-unused"),
+        (false, None) if scheme.tiers.is_empty() => add_field_error_if_none(form, w, "rate", "field-empty"),
         _ => {}
     }
     if scheme.combines_with.len() > civic::rules::award::COMBINABLE_SCHEMES_MAX {
-        add_field_error_if_none(f, w, "scheme", "award-form-combines-many");
+        add_field_error_if_none(form, w, "scheme", "award-form-combines-many");
     }
     if !scheme.do_shares_sum_to_whole_award() {
         add_field_error_if_none(
-            f,
+            form,
             w,
             &instalment_field_name(InstalmentPaymentTrigger::Acceptance),
             "overlay-not-whole",
@@ -195,18 +200,20 @@ pub(super) fn parse_form(f: &mut FormState, w: &Locale, document: &str, rules: &
 }
 
 /// Parses the single rate or the filled-in tiers. Each tier begins where the previous tier ends.
-fn parse_award_rate_tiers(f: &mut FormState, w: &Locale) -> Vec<AwardRateTier> {
-    let mut tiers: Vec<AwardRateTier> = parse_rate(f, w, "rate")
+fn parse_award_rate_tiers(form: &mut FormState, w: &Locale) -> Vec<AwardRateTier> {
+    let mut tiers: Vec<AwardRateTier> = parse_rate(form, w, "rate")
         .map(|rate| AwardRateTier { from: Fen::default(), to: None, rate })
         .into_iter()
         .collect();
     for [to_field, rate_field] in (1..=TIERS_OR_INSTALMENTS_MAX).map(tier_field_names) {
         let from = tiers.last().map_or(Some(Fen::default()), |below| below.to);
-        match (from, parse_money(f, w, &to_field), parse_rate(f, w, &rate_field)) {
+        match (from, parse_money(form, w, &to_field), parse_rate(form, w, &rate_field)) {
             (_, None, None) => {}
-            (_, Some(_), None) => add_field_error_if_none(f, w, &rate_field, "field-empty"),
-            (None, ..) => add_field_error_if_none(f, w, &rate_field, "overlay-tier-open"),
-            (Some(from), Some(to), _) if to <= from => add_field_error_if_none(f, w, &to_field, "overlay-tier-order"),
+            (_, Some(_), None) => add_field_error_if_none(form, w, &rate_field, "field-empty"),
+            (None, ..) => add_field_error_if_none(form, w, &rate_field, "overlay-tier-open"),
+            (Some(from), Some(to), _) if to <= from => {
+                add_field_error_if_none(form, w, &to_field, "overlay-tier-order")
+            }
             (Some(from), to, Some(rate)) => tiers.push(AwardRateTier { from, to, rate }),
         }
     }
@@ -215,34 +222,36 @@ fn parse_award_rate_tiers(f: &mut FormState, w: &Locale) -> Vec<AwardRateTier> {
 
 /// Parses a share and a number up to `max`. Both or neither must be filled in.
 fn parse_share_and_number(
-    f: &mut FormState,
+    form: &mut FormState,
     w: &Locale,
     first: &str,
     second: &str,
     max: u16,
 ) -> Option<(ThresholdFraction, u16)> {
-    let (part, n) = (parse_share(f, w, first), parse_number(f, w, second, max));
+    let (part, n) = (parse_share(form, w, first), parse_number(form, w, second, max));
     if part.is_some() != n.is_some() {
-        add_field_error_if_none(f, w, if part.is_none() { first } else { second }, "field-empty");
+        add_field_error_if_none(form, w, if part.is_none() { first } else { second }, "field-empty");
     }
     part.zip(n)
 }
 
-fn parse_money(f: &mut FormState, w: &Locale, name: &str) -> Option<Fen> {
-    parse_optional_field(f, name, w.t("overlay-money"), |typed| Fen::parse_yuan(typed).filter(|fen| fen.as_i64() > 0))
+fn parse_money(form: &mut FormState, w: &Locale, name: &str) -> Option<Fen> {
+    parse_optional_field(form, name, w.t("overlay-money"), |typed| {
+        Fen::parse_yuan(typed).filter(|fen| fen.as_i64() > 0)
+    })
 }
 
-fn parse_share(f: &mut FormState, w: &Locale, name: &str) -> Option<ThresholdFraction> {
-    parse_optional_field(f, name, w.t("overlay-share"), law::parse_share)
+fn parse_share(form: &mut FormState, w: &Locale, name: &str) -> Option<ThresholdFraction> {
+    parse_optional_field(form, name, w.t("overlay-share"), law::parse_share)
 }
 
-fn parse_rate(f: &mut FormState, w: &Locale, name: &str) -> Option<ThresholdFraction> {
-    parse_optional_field(f, name, w.t("award-form-rate"), law::parse_rate)
+fn parse_rate(form: &mut FormState, w: &Locale, name: &str) -> Option<ThresholdFraction> {
+    parse_optional_field(form, name, w.t("award-form-rate"), law::parse_rate)
 }
 
 /// Adds a validation error to a field unless it already has one.
-fn add_field_error_if_none(f: &mut FormState, w: &Locale, name: &str, key: &str) {
-    if f.error_for(name).is_none() {
-        f.add_error(name, w.t(key));
+fn add_field_error_if_none(form: &mut FormState, w: &Locale, name: &str, key: &str) {
+    if form.error_for(name).is_none() {
+        form.add_error(name, w.t(key));
     }
 }

@@ -44,7 +44,7 @@ civic::refusals! {
 #[template(path = "record/overlay/calendar.html")]
 struct CalendarFormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     years: Vec<(String, String)>,
     evidence_choices: Vec<(String, String)>,
 }
@@ -53,7 +53,7 @@ struct CalendarFormPage {
 #[template(path = "record/overlay/calendar_preview.html")]
 struct CalendarPreviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     summary: String,
     source: String,
@@ -226,11 +226,11 @@ fn format_dates_for_input(w: &Locale, days: &BTreeSet<Day>) -> String {
     group_into_ranges(days).into_iter().map(format_range).collect::<Vec<_>>().join("\n")
 }
 
-fn build_form_page(ctx: &RequestContext, f: FormState) -> Page<CalendarFormPage> {
+fn build_form_page(ctx: &RequestContext, form: FormState) -> Page<CalendarFormPage> {
     let w = ctx.locale();
     Page(CalendarFormPage {
         layout: PageLayout::new(ctx),
-        f,
+        form,
         years: list_editable_years(ctx.today).map(|year| (year.to_string(), year.to_string())).into(),
         evidence_choices: SOURCE_RELIABILITY_CHOICES
             .map(|(evidence, key)| (evidence.as_str().to_owned(), w.t(key)))
@@ -243,31 +243,31 @@ fn build_form_page(ctx: &RequestContext, f: FormState) -> Page<CalendarFormPage>
 /// each time whether the calendar is provisional.
 pub(crate) async fn show_calendar_form(ctx: RequestContext, query: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let mut f = FormState::empty(&ctx.app).with_value("year", query.value("year"));
+    let mut form = FormState::empty(&ctx.app).with_value("year", query.value("year"));
     if !query.value("pack").is_empty() {
         let (rules, w) = (ctx.app.refresh_rules(ctx.county.id).await?, ctx.locale());
         let pack = get_rule_pack_version(&rules, query.value("pack"), query.value("v").parse().ok())?;
         let calendar =
             pack.calendars.iter().find(|one| query.has_value("year", &one.year.to_string())).ok_or(Error::NotFound)?;
-        f = f
+        form = form
             .with_value("days_off", format_dates_for_input(&w, &calendar.holidays))
             .with_value("workdays", format_dates_for_input(&w, &calendar.workdays))
             .with_value("source", w.bilingual_label_text(&calendar.source));
     }
-    build_form_page(&ctx, f).render_ok()
+    build_form_page(&ctx, form).render_ok()
 }
 
 /// Handles the calendar form: shows the preview by default, or goes back or adopts the calendar as the `step` button
 /// says.
-pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) -> Result<Response> {
+pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let root = ctx.read_transaction(|tx| Ok(place::get_root(tx)?.id)).await?;
     let post = ctx.authorise(&[root], Visibility::Public)?;
-    if f.has_value("step", "back") {
-        return build_form_page(&ctx, f).render_ok();
+    if form.has_value("step", "back") {
+        return build_form_page(&ctx, form).render_ok();
     }
-    let Some(calendar) = parse_form(&mut f, &ctx.locale(), ctx.today) else {
-        return build_form_page(&ctx, f).render_unprocessable();
+    let Some(calendar) = parse_form(&mut form, &ctx.locale(), ctx.today) else {
+        return build_form_page(&ctx, form).render_unprocessable();
     };
     let rules = ctx.app.refresh_rules(ctx.county.id).await?;
     let force = rules.rules_in_force_at(&[root], ctx.today);
@@ -281,15 +281,15 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
         .flat_map(|pack| &pack.calendars)
         .any(|other| other.year == calendar.year && other.evidence != SourceReliability::Memory);
     if announced && calendar.evidence == SourceReliability::Memory {
-        f.add_error("evidence", translate_with_year(&w, "days-off-announced-already", calendar.year));
-        return build_form_page(&ctx, f).render_unprocessable();
+        form.add_error("evidence", translate_with_year(&w, "days-off-announced-already", calendar.year));
+        return build_form_page(&ctx, form).render_unprocessable();
     }
     let title_in = |lang| translate_with_year(&ctx.app.locale(lang), "days-off-pack-title", calendar.year);
     let title = BilingualText { zh: title_in(Lang::Zh), en: title_in(Lang::En) };
-    if !f.has_value("step", "adopt") {
+    if !form.has_value("step", "adopt") {
         let page = CalendarPreviewPage {
             layout: PageLayout::new(&ctx),
-            f,
+            form,
             title: w.bilingual_label_text(&title).to_owned(),
             summary: format_calendar_summary(&w, &calendar),
             source: format_calendar_source(&w, &calendar),
@@ -299,8 +299,8 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
         };
         return Page(page).render_ok();
     }
-    let (app, county_name, previewed) = (ctx.app.clone(), ctx.county.name.clone(), f.value("replaces").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let (app, county_name, previewed) = (ctx.app.clone(), ctx.county.name.clone(), form.value("replaces").to_owned());
+    let written = idempotent_write(&ctx, post, &form, move |uow| {
         // Reload the rules inside the transaction, so that two officers who adopt at the same time get different
         // version numbers.
         let rules = app.load_rules_uncached(uow.tx)?;
@@ -320,39 +320,39 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut f: FormState) 
     })
     .await;
     ctx.app.invalidate_rules(ctx.county.id);
-    match f.catch_refusal_as_field_error(written, "days_off", &ctx)? {
+    match form.catch_refusal_as_field_error(written, "days_off", &ctx)? {
         Some(response) => Ok(response),
-        None => build_form_page(&ctx, f).render_unprocessable(),
+        None => build_form_page(&ctx, form).render_unprocessable(),
     }
 }
 
-/// Parses the calendar form. Returns `None` if validation fails; the errors are stored in `f`.
-fn parse_form(f: &mut FormState, w: &Locale, today: Day) -> Option<HolidayCalendar> {
-    let year = list_editable_years(today).into_iter().find(|year| f.value("year") == year.to_string());
+/// Parses the calendar form. Returns `None` if validation fails; the errors are stored in `form`.
+fn parse_form(form: &mut FormState, w: &Locale, today: Day) -> Option<HolidayCalendar> {
+    let year = list_editable_years(today).into_iter().find(|year| form.value("year") == year.to_string());
     if year.is_none() {
-        f.add_error("year", w.t("field-choose"));
+        form.add_error("year", w.t("field-choose"));
     }
     // The dates cannot be validated without a year, because weekends differ between years.
-    let days = f.parse_multiline_text("days_off", DATE_LIST_CHARS_MAX, w).zip(year).and_then(|(typed, year)| {
-        parse_days_off(&typed, year).inspect_err(|faults| f.add_refusal_errors(faults, "days_off", w, &today)).ok()
+    let days = form.parse_multiline_text("days_off", DATE_LIST_CHARS_MAX, w).zip(year).and_then(|(typed, year)| {
+        parse_days_off(&typed, year).inspect_err(|faults| form.add_refusal_errors(faults, "days_off", w, &today)).ok()
     });
     let workdays =
-        f.parse_optional_multiline_text("workdays", DATE_LIST_CHARS_MAX, w).zip(year).and_then(|(typed, year)| {
+        form.parse_optional_multiline_text("workdays", DATE_LIST_CHARS_MAX, w).zip(year).and_then(|(typed, year)| {
             parse_makeup_workdays(
                 &typed.unwrap_or_default(),
                 year,
                 &days.as_ref().map(|days| days.days_off.clone()).unwrap_or_default(),
             )
-            .inspect_err(|faults| f.add_refusal_errors(faults, "workdays", w, &today))
+            .inspect_err(|faults| form.add_refusal_errors(faults, "workdays", w, &today))
             .ok()
         });
-    let source = f
+    let source = form
         .parse_single_line_text("source", SOURCE_OR_TITLE_CHARS_MAX, w)
         .map(|text| BilingualText { zh: text.clone(), en: text });
     let evidence =
-        SOURCE_RELIABILITY_CHOICES.into_iter().map(|(one, _)| one).find(|one| f.value("evidence") == one.as_str());
+        SOURCE_RELIABILITY_CHOICES.into_iter().map(|(one, _)| one).find(|one| form.value("evidence") == one.as_str());
     if evidence.is_none() {
-        f.add_error("evidence", w.t("field-choose"));
+        form.add_error("evidence", w.t("field-choose"));
     }
     let days = days?;
     Some(HolidayCalendar {

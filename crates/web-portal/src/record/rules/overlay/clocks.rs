@@ -98,27 +98,32 @@ pub(super) fn to_form_fields(setting: &EditableRuleSetting) -> Vec<(String, Stri
 /// Parses the filled fields into settings. `here` holds the rules in force at the chosen place: a notice rule keeps its
 /// conditions and changes only its days.
 pub(super) fn parse_form(
-    f: &mut FormState,
+    form: &mut FormState,
     w: &Locale,
     national: &RulesInForce<'_>,
     here: &RulesInForce<'_>,
 ) -> Vec<EditableRuleSetting> {
     let mut settings = Vec::new();
-    settings.extend(parse_period(f, w, "reply").map(EditableRuleSetting::Reply));
-    settings.extend(parse_period(f, w, "objection-answer").map(EditableRuleSetting::ObjectionAnswer));
-    settings.extend(parse_period(f, w, "escalation").map(EditableRuleSetting::Escalation));
-    settings.extend(parse_number(f, w, "danger", DANGER_DEADLINE_HOURS_MAX).map(EditableRuleSetting::Danger));
+    settings.extend(parse_period(form, w, "reply").map(EditableRuleSetting::Reply));
+    settings.extend(parse_period(form, w, "objection-answer").map(EditableRuleSetting::ObjectionAnswer));
+    settings.extend(parse_period(form, w, "escalation").map(EditableRuleSetting::Escalation));
+    settings.extend(parse_number(form, w, "danger", DANGER_DEADLINE_HOURS_MAX).map(EditableRuleSetting::Danger));
     settings.extend(
-        parse_days_with_national_minimum(f, w, "posting", national.decision_posting_days().ok().map(|law| law.value))
-            .map(EditableRuleSetting::Posting),
+        parse_days_with_national_minimum(
+            form,
+            w,
+            "posting",
+            national.decision_posting_days().ok().map(|law| law.value),
+        )
+        .map(EditableRuleSetting::Posting),
     );
     settings.extend(
-        parse_number(f, w, "objection-window", DEADLINE_DAYS_MAX)
+        parse_number(form, w, "objection-window", DEADLINE_DAYS_MAX)
             .map(|days| EditableRuleSetting::ObjectionWindow(ObjectionPeriod::Days(days))),
     );
     for body in DecisionBody::ALL.iter().copied() {
         if let Some(days) = parse_days_with_national_minimum(
-            f,
+            form,
             w,
             &EditableRuleSetting::notice_period_rule_id(body),
             national.notice_period(body).map(|law| law.value.days),
@@ -129,25 +134,30 @@ pub(super) fn parse_form(
             settings.push(EditableRuleSetting::Notice(body, notice));
         }
     }
-    if settings.is_empty() && f.is_valid() {
-        f.add_error("reply", w.t("overlay-nothing"));
+    if settings.is_empty() && form.is_valid() {
+        form.add_error("reply", w.t("overlay-nothing"));
     }
     settings
 }
 
-fn parse_period(f: &mut FormState, w: &Locale, name: &str) -> Option<DeadlinePeriod> {
-    let (days, unit) = (parse_number(f, w, name, DEADLINE_DAYS_MAX)?, format!("{name}-unit"));
-    let (working, forward) = (f.has_value(&unit, "working"), f.has_value(&unit, "forward"));
-    if !(working || forward || f.has_value(&unit, "plain")) {
-        f.add_error(&unit, w.t("field-choose"));
+fn parse_period(form: &mut FormState, w: &Locale, name: &str) -> Option<DeadlinePeriod> {
+    let (days, unit) = (parse_number(form, w, name, DEADLINE_DAYS_MAX)?, format!("{name}-unit"));
+    let (working, forward) = (form.has_value(&unit, "working"), form.has_value(&unit, "forward"));
+    if !(working || forward || form.has_value(&unit, "plain")) {
+        form.add_error(&unit, w.t("field-choose"));
     }
     Some(DeadlinePeriod { days, working, forward })
 }
 
-fn parse_days_with_national_minimum(f: &mut FormState, w: &Locale, name: &str, national: Option<u16>) -> Option<u16> {
-    let days = parse_number(f, w, name, DEADLINE_DAYS_MAX)?;
+fn parse_days_with_national_minimum(
+    form: &mut FormState,
+    w: &Locale,
+    name: &str,
+    national: Option<u16>,
+) -> Option<u16> {
+    let days = parse_number(form, w, name, DEADLINE_DAYS_MAX)?;
     if let Some(least) = national.filter(|least| days < *least) {
-        f.add_error(name, w.t1("overlay-weaker", "n", least));
+        form.add_error(name, w.t1("overlay-weaker", "n", least));
     }
     Some(days)
 }

@@ -22,17 +22,17 @@ pub(super) fn to_form_fields(rule: ActiveAssociationCriteria) -> Vec<(String, St
         .collect()
 }
 
-pub(super) fn parse_form(f: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
+pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
     let [months, activities, handled] = FIELDS.map(|(name, least, most)| {
-        let n = f.parse_count(name, most, w)?;
+        let n = form.parse_count(name, most, w)?;
         if n < least {
-            f.add_error(name, w.t("overlay-coverage-zero"));
+            form.add_error(name, w.t("overlay-coverage-zero"));
         }
         u16::try_from(n).ok()
     });
     let rule = ActiveAssociationCriteria { months: months?, activities: activities?, handled: handled? };
     if rule.handled > rule.activities {
-        f.add_error("handled", w.t("overlay-coverage-more"));
+        form.add_error("handled", w.t("overlay-coverage-more"));
     }
-    f.is_valid().then_some(EditableRuleSetting::Coverage(rule))
+    form.is_valid().then_some(EditableRuleSetting::Coverage(rule))
 }

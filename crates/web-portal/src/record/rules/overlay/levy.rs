@@ -15,8 +15,8 @@ pub(crate) async fn show_levy_form(ctx: RequestContext, asked: FormState) -> Res
     super::show_local_rules_form(&ctx, LocalRulesForm::Levy, &asked).await
 }
 
-pub(crate) async fn submit_levy_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    super::submit_local_rules_form(&ctx, LocalRulesForm::Levy, f).await
+pub(crate) async fn submit_levy_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    super::submit_local_rules_form(&ctx, LocalRulesForm::Levy, form).await
 }
 
 pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
@@ -75,54 +75,54 @@ pub(super) fn to_form_fields(terms: &LevyTerms) -> Vec<(String, String)> {
 /// Parses the county's levy terms. The upper limits must come from an official document, so the source `trial` (the
 /// application's own suggested values) is rejected.
 pub(super) fn parse_form(
-    f: &mut FormState,
+    form: &mut FormState,
     w: &Locale,
     source: &str,
     trial: BilingualText,
 ) -> Option<EditableRuleSetting> {
     let usual = LevyTerms::default();
-    let fen = |f: &mut FormState, name: &str| {
+    let fen = |form: &mut FormState, name: &str| {
         let fault = w.t1("overlay-levy-money", "max", w.format_money(&Fen::new(MONEY_CAP_FEN_MAX.into())));
-        parse_optional_field(f, name, fault, |typed| {
+        parse_optional_field(form, name, fault, |typed| {
             u32::try_from(Fen::parse_yuan(typed)?.as_i64()).ok().filter(|fen| *fen <= MONEY_CAP_FEN_MAX)
         })
     };
-    let between = |f: &mut FormState, name: &str, least: u16, most: u16| {
+    let between = |form: &mut FormState, name: &str, least: u16, most: u16| {
         let fault = w.t2("overlay-levy-between", "least", least.to_string(), "most", most.to_string());
-        parse_optional_field(f, name, fault, |typed| {
+        parse_optional_field(form, name, fault, |typed| {
             u16::try_from(civic::text::parse_count(typed, most.into())?).ok().filter(|n| *n >= least)
         })
     };
-    let part = |f: &mut FormState, name: &str| {
+    let part = |form: &mut FormState, name: &str| {
         let read = |typed: &str| law::parse_share(typed).filter(|one| name != "agree" || one.num < one.den);
-        parse_optional_field(f, name, w.t("overlay-levy-share"), read).map(|one| [one.num, one.den])
+        parse_optional_field(form, name, w.t("overlay-levy-share"), read).map(|one| [one.num, one.den])
     };
     let terms = LevyTerms {
-        cap_fen: fen(f, "cap").unwrap_or_default(),
-        cap_days: between(f, "cap-days", 0, LABOUR_CAP_DAYS_MAX).unwrap_or_default(),
-        both: f.has_value("both", "1"),
-        exempts_poor: f.has_value("poor", "1"),
-        men_until: between(f, "men", 19, LABOUR_EXEMPTION_AGE).unwrap_or(usual.men_until),
-        women_until: between(f, "women", 19, LABOUR_EXEMPTION_AGE).unwrap_or(usual.women_until),
-        day_hours: parse_number(f, w, "hours", 8).unwrap_or(usual.day_hours),
-        day_fen: fen(f, "price").unwrap_or_default(),
-        day_year: between(f, "price-year", 2000, 2200).unwrap_or_default(),
-        busy_months: (1..=12).filter(|n| f.has_value(&format!("busy-{n}"), "1")).collect(),
-        posting_days: between(f, "posting", LEVY_POSTING_DAYS, 366).unwrap_or(usual.posting_days),
-        answer_working_days: parse_number(f, w, "answer", 366).unwrap_or(usual.answer_working_days),
-        agree: part(f, "agree").unwrap_or(usual.agree),
-        represented: part(f, "represented").unwrap_or(usual.represented),
-        villagers: part(f, "villagers").unwrap_or(usual.villagers),
-        representatives: part(f, "representatives").unwrap_or(usual.representatives),
+        cap_fen: fen(form, "cap").unwrap_or_default(),
+        cap_days: between(form, "cap-days", 0, LABOUR_CAP_DAYS_MAX).unwrap_or_default(),
+        both: form.has_value("both", "1"),
+        exempts_poor: form.has_value("poor", "1"),
+        men_until: between(form, "men", 19, LABOUR_EXEMPTION_AGE).unwrap_or(usual.men_until),
+        women_until: between(form, "women", 19, LABOUR_EXEMPTION_AGE).unwrap_or(usual.women_until),
+        day_hours: parse_number(form, w, "hours", 8).unwrap_or(usual.day_hours),
+        day_fen: fen(form, "price").unwrap_or_default(),
+        day_year: between(form, "price-year", 2000, 2200).unwrap_or_default(),
+        busy_months: (1..=12).filter(|n| form.has_value(&format!("busy-{n}"), "1")).collect(),
+        posting_days: between(form, "posting", LEVY_POSTING_DAYS, 366).unwrap_or(usual.posting_days),
+        answer_working_days: parse_number(form, w, "answer", 366).unwrap_or(usual.answer_working_days),
+        agree: part(form, "agree").unwrap_or(usual.agree),
+        represented: part(form, "represented").unwrap_or(usual.represented),
+        villagers: part(form, "villagers").unwrap_or(usual.villagers),
+        representatives: part(form, "representatives").unwrap_or(usual.representatives),
     };
     if source == trial.zh || source == trial.en {
-        f.add_error("source", w.t("overlay-levy-source"));
+        form.add_error("source", w.t("overlay-levy-source"));
     }
-    if f.is_valid() && terms.cap_fen == 0 && terms.cap_days == 0 {
-        f.add_error("cap", w.t("overlay-levy-no-cap"));
+    if form.is_valid() && terms.cap_fen == 0 && terms.cap_days == 0 {
+        form.add_error("cap", w.t("overlay-levy-no-cap"));
     }
-    if f.is_valid() && terms.day_fen > 0 && terms.day_year == 0 {
-        f.add_error("price-year", w.t("overlay-levy-no-year"));
+    if form.is_valid() && terms.day_fen > 0 && terms.day_year == 0 {
+        form.add_error("price-year", w.t("overlay-levy-no-year"));
     }
-    f.is_valid().then(|| EditableRuleSetting::Levy(Box::new(terms)))
+    form.is_valid().then(|| EditableRuleSetting::Levy(Box::new(terms)))
 }

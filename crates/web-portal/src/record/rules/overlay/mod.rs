@@ -112,7 +112,7 @@ impl FormSection {
 #[template(path = "record/overlay/form.html")]
 struct FormPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     action: &'static str,
     award: bool,
@@ -126,7 +126,7 @@ struct FormPage {
 #[template(path = "record/overlay/preview.html")]
 struct PreviewPage {
     layout: PageLayout,
-    f: FormState,
+    form: FormState,
     title: String,
     action: &'static str,
     /// Sentence stating where and from when the rules apply.
@@ -162,7 +162,7 @@ async fn build_form_page(
     }
     Ok(Page(FormPage {
         layout: PageLayout::new(ctx),
-        f,
+        form: f,
         title,
         action: form.url_path(),
         award: form == LocalRulesForm::Award,
@@ -180,36 +180,36 @@ pub(super) async fn show_spending_form(ctx: RequestContext, asked: FormState) ->
     show_local_rules_form(&ctx, LocalRulesForm::Spending, &asked).await
 }
 
-pub(super) async fn submit_spending_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    submit_local_rules_form(&ctx, LocalRulesForm::Spending, f).await
+pub(super) async fn submit_spending_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Spending, form).await
 }
 
 pub(super) async fn show_award_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     show_local_rules_form(&ctx, LocalRulesForm::Award, &asked).await
 }
 
-pub(super) async fn submit_deadlines_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    submit_local_rules_form(&ctx, LocalRulesForm::Clocks, f).await
+pub(super) async fn submit_deadlines_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Clocks, form).await
 }
 
-pub(super) async fn submit_award_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    submit_local_rules_form(&ctx, LocalRulesForm::Award, f).await
+pub(super) async fn submit_award_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Award, form).await
 }
 
 pub(super) async fn show_thresholds_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     show_local_rules_form(&ctx, LocalRulesForm::Thresholds, &asked).await
 }
 
-pub(super) async fn submit_thresholds_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    submit_local_rules_form(&ctx, LocalRulesForm::Thresholds, f).await
+pub(super) async fn submit_thresholds_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Thresholds, form).await
 }
 
 pub(super) async fn show_coverage_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     show_local_rules_form(&ctx, LocalRulesForm::Coverage, &asked).await
 }
 
-pub(super) async fn submit_coverage_form(ctx: RequestContext, f: FormState) -> Result<Response> {
-    submit_local_rules_form(&ctx, LocalRulesForm::Coverage, f).await
+pub(super) async fn submit_coverage_form(ctx: RequestContext, form: FormState) -> Result<Response> {
+    submit_local_rules_form(&ctx, LocalRulesForm::Coverage, form).await
 }
 
 /// The pack version named by the fields `pack` and `v`, if any.
@@ -427,7 +427,7 @@ fn render_preview(
         .collect();
     let page = PreviewPage {
         layout: PageLayout::new(ctx),
-        f: f.clone(),
+        form: f.clone(),
         title: w.bilingual_label_text(&pack.title).to_owned(),
         action: form.url_path(),
         lead: w.t2("rules-in-force-at", "place", place, "day", w.format_full_day(&from)),
@@ -445,21 +445,21 @@ fn render_preview(
 
 /// Parses an optional field. Adds `fault` as the field's error if `parse` rejects the text.
 fn parse_optional_field<T>(
-    f: &mut FormState,
+    form: &mut FormState,
     name: &str,
     fault: String,
     parse: impl Fn(&str) -> Option<T>,
 ) -> Option<T> {
-    let value = parse(Some(f.value(name).trim()).filter(|typed| !typed.is_empty())?);
+    let value = parse(Some(form.value(name).trim()).filter(|typed| !typed.is_empty())?);
     if value.is_none() {
-        f.add_error(name, fault);
+        form.add_error(name, fault);
     }
     value
 }
 
 /// Parses an optional whole number from 1 to `max`.
-fn parse_number(f: &mut FormState, w: &Locale, name: &str, max: u16) -> Option<u16> {
-    parse_optional_field(f, name, w.t1("overlay-number", "max", max), |typed| {
+fn parse_number(form: &mut FormState, w: &Locale, name: &str, max: u16) -> Option<u16> {
+    parse_optional_field(form, name, w.t1("overlay-number", "max", max), |typed| {
         u16::try_from(civic::text::parse_count(typed, max.into())?).ok().filter(|n| *n > 0)
     })
 }

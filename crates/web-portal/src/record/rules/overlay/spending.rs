@@ -62,34 +62,34 @@ pub(super) fn to_form_fields(rule: &SpendingRule) -> Vec<(String, String)> {
     fields
 }
 
-/// Parses the spending rule. Validation errors are stored in `f`.
-pub(super) fn parse_form(f: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
-    let money = |f: &mut FormState, name: &str| {
-        parse_optional_field(f, name, w.t("overlay-money"), |typed| {
+/// Parses the spending rule. Validation errors are stored in `form`.
+pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
+    let money = |form: &mut FormState, name: &str| {
+        parse_optional_field(form, name, w.t("overlay-money"), |typed| {
             Fen::parse_yuan(typed).filter(|sum| *sum > Fen::default())
         })
     };
-    let order = f.parse_enum::<BillSigningOrder>("order", w);
-    let transfer_from = money(f, "transfer");
-    let together_days = parse_number(f, w, "together", 366).unwrap_or(DEFAULT_BILL_SUMMING_WINDOW_DAYS);
-    let reserve_percent = parse_number(f, w, "reserve", 100);
+    let order = form.parse_enum::<BillSigningOrder>("order", w);
+    let transfer_from = money(form, "transfer");
+    let together_days = parse_number(form, w, "together", 366).unwrap_or(DEFAULT_BILL_SUMMING_WINDOW_DAYS);
+    let reserve_percent = parse_number(form, w, "reserve", 100);
     let mut bands: Vec<ApprovalAmountBracket> = Vec::new();
     for n in 1..=APPROVAL_BRACKETS_MAX {
         let field = spending_band_field_name(n, "from");
         let bodies: Vec<ReviewingBody> = ReviewingBody::ALL
             .iter()
             .copied()
-            .filter(|body| f.has_value(&spending_band_field_name(n, body.as_str()), "1"))
+            .filter(|body| form.has_value(&spending_band_field_name(n, body.as_str()), "1"))
             .collect();
-        let resolution = f.has_value(&spending_band_field_name(n, "resolution"), "1");
-        let from = if n == 1 { Some(Fen::default()) } else { money(f, &field) };
+        let resolution = form.has_value(&spending_band_field_name(n, "resolution"), "1");
+        let from = if n == 1 { Some(Fen::default()) } else { money(form, &field) };
         match (from, bands.last().map(|below| below.from)) {
             (Some(from), Some(below)) if from <= below => {
-                f.add_error(&field, w.t1("overlay-band-low", "money", w.format_money(&below)))
+                form.add_error(&field, w.t1("overlay-band-low", "money", w.format_money(&below)))
             }
             (Some(from), _) => bands.push(ApprovalAmountBracket { from, bodies, resolution }),
-            (None, _) if (resolution || !bodies.is_empty()) && f.error_for(&field).is_none() => {
-                f.add_error(&field, w.t("overlay-money"))
+            (None, _) if (resolution || !bodies.is_empty()) && form.error_for(&field).is_none() => {
+                form.add_error(&field, w.t("overlay-money"))
             }
             (None, _) => {}
         }

@@ -50,13 +50,13 @@ pub(super) fn to_form_fields(rule: &ProjectCostThresholds) -> Vec<(String, Strin
     fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect()
 }
 
-/// Parses the thresholds. Returns `None` if validation fails; the errors are stored in `f`.
-pub(super) fn parse_form(f: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
+/// Parses the thresholds. Returns `None` if validation fails; the errors are stored in `form`.
+pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
     let above_zero = |typed: &str| Fen::parse_yuan(typed).filter(|sum| *sum > Fen::default());
     let [doorstep, township, county, tender] = ["doorstep", "township", "county", "tender"]
-        .map(|name| parse_optional_field(f, name, w.t("thresholds-amount"), above_zero));
+        .map(|name| parse_optional_field(form, name, w.t("thresholds-amount"), above_zero));
     let offers = parse_optional_field(
-        f,
+        form,
         "offers",
         w.t2("refusal-tender-number", "least", 2_u16, "max", OFFERS_REQUIRED_MAX),
         |typed| u16::try_from(civic::text::parse_count(typed, OFFERS_REQUIRED_MAX.into())?).ok().filter(|n| *n >= 2),
@@ -67,15 +67,15 @@ pub(super) fn parse_form(f: &mut FormState, w: &Locale) -> Option<EditableRuleSe
         county,
         tender,
         offers: offers.unwrap_or(DEFAULT_MIN_TENDER_OFFERS),
-        retention: parse_optional_field(f, "retention", w.t("overlay-share"), law::parse_share),
-        together_days: parse_number(f, w, "together", COST_SUMMING_WINDOW_DAYS_MAX)
+        retention: parse_optional_field(form, "retention", w.t("overlay-share"), law::parse_share),
+        together_days: parse_number(form, w, "together", COST_SUMMING_WINDOW_DAYS_MAX)
             .unwrap_or(DEFAULT_COST_SUMMING_WINDOW_DAYS),
     };
     if let Some(name) = rule.find_misordered_threshold() {
-        f.add_error(name, w.t("thresholds-disorder"));
+        form.add_error(name, w.t("thresholds-disorder"));
     }
-    if f.is_valid() && [doorstep, township, county, tender].iter().all(Option::is_none) {
-        f.add_error("doorstep", w.t("thresholds-nothing"));
+    if form.is_valid() && [doorstep, township, county, tender].iter().all(Option::is_none) {
+        form.add_error("doorstep", w.t("thresholds-nothing"));
     }
-    f.is_valid().then_some(EditableRuleSetting::Thresholds(rule))
+    form.is_valid().then_some(EditableRuleSetting::Thresholds(rule))
 }
