@@ -56,8 +56,8 @@ struct Feed {
 
 /// Returns the place name for a feed's title: the full name, or the county's name for the county's own feed, because
 /// full names omit the county.
-fn place_name_for_feed_title(ctx: &RequestContext, line: &[Place]) -> String {
-    if line.len() > 1 { format_full_place_name(line) } else { ctx.county.name.clone() }
+fn place_name_for_feed_title(ctx: &RequestContext, ancestors: &[Place]) -> String {
+    if ancestors.len() > 1 { format_full_place_name(ancestors) } else { ctx.county.name.clone() }
 }
 
 /// Renders a feed. `own` is the feed's URL, `page` that of its web page.
@@ -100,18 +100,18 @@ async fn show_place_feed(ctx: RequestContext, Path(code): Path<String>) -> Resul
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let (line, rows) = ctx
+    let (ancestors, rows) = ctx
         .read_transaction(move |tx| {
-            let line = place::get_with_ancestors_by_code(tx, code, today)?;
+            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = filter_public_entities(matter::list_public(
                 tx,
-                PlaceListScope::from_ancestors(&line),
+                PlaceListScope::from_ancestors(&ancestors),
                 ProgressFilter::Anywhere,
                 None,
                 None,
                 FEED_ENTRIES_MAX,
             )?);
-            Ok((line, rows))
+            Ok((ancestors, rows))
         })
         .await?;
     let w = ctx.locale();
@@ -136,8 +136,8 @@ async fn show_place_feed(ctx: RequestContext, Path(code): Path<String>) -> Resul
     render_feed(
         &ctx,
         &ctx.path,
-        place_name_for_feed_title(&ctx, &line),
-        &format!("/p/{}", line.first().ok_or(Error::NotFound)?.code),
+        place_name_for_feed_title(&ctx, &ancestors),
+        &format!("/p/{}", ancestors.first().ok_or(Error::NotFound)?.code),
         entries,
     )
 }
@@ -147,19 +147,19 @@ async fn show_public_feed(ctx: RequestContext, Path(code): Path<String>, asked: 
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let (kind, today) = (parse_query_param(&asked, "kind", SearchListingKind::parse)?, ctx.today);
-    let (line, rows) = ctx
+    let (ancestors, rows) = ctx
         .read_transaction(move |tx| {
-            let line = place::get_with_ancestors_by_code(tx, code, today)?;
-            let mut rows = list_latest(tx, PlaceListScope::from_ancestors(&line), kind, None, FUTURE_ENTRIES_MAX)?;
+            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
+            let mut rows = list_latest(tx, PlaceListScope::from_ancestors(&ancestors), kind, None, FUTURE_ENTRIES_MAX)?;
             rows.retain(|row| row.day > today);
             rows.extend(list_latest(
                 tx,
-                PlaceListScope::from_ancestors(&line),
+                PlaceListScope::from_ancestors(&ancestors),
                 kind,
                 Some(lowest_sort_key_of_day(today.plus_days(1))),
                 FEED_ENTRIES_MAX,
             )?);
-            Ok((line, rows))
+            Ok((ancestors, rows))
         })
         .await?;
     let w = ctx.locale();
@@ -175,7 +175,7 @@ async fn show_public_feed(ctx: RequestContext, Path(code): Path<String>, asked: 
         .collect();
     let own = kind.map_or_else(|| ctx.path.clone(), |kind| format!("{}?kind={}", ctx.path, kind.as_str()));
     let title = w.join_list(&[
-        &place_name_for_feed_title(&ctx, &line),
+        &place_name_for_feed_title(&ctx, &ancestors),
         &kind.map_or_else(|| w.t("open-everything"), |kind| w.enum_label(kind)),
     ]);
     render_feed(&ctx, &own, title, &format!("/p/{code}"), entries)

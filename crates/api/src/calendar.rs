@@ -160,10 +160,10 @@ async fn download_meeting_calendar(ctx: RequestContext, Path(id): Path<String>) 
     let (row, path) = ctx
         .read_transaction(move |tx| {
             let meeting = tx.get(id)?;
-            let line = place::ancestors(tx, meeting.place)?;
+            let ancestors = place::ancestors(tx, meeting.place)?;
             let matter_title = meeting::list_agenda_matters(tx, id)?.into_iter().find_map(|matter| matter.title);
-            let place_name = line.first().map(|place| place.name.clone()).unwrap_or_default();
-            let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+            let place_name = ancestors.first().map(|place| place.name.clone()).unwrap_or_default();
+            let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
             Ok((ListedMeeting { meeting, official_place_name: place_name.clone(), place_name, matter_title }, path))
         })
         .await?;
@@ -183,8 +183,8 @@ async fn download_place_meeting_calendar(ctx: RequestContext, Path(code): Path<S
     let today = ctx.today;
     let (name, rows) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
-            let within = PlaceListScope::from_ancestors(&line);
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
+            let within = PlaceListScope::from_ancestors(&ancestors);
             let mut rows = meeting::list_announced(
                 tx,
                 within,

@@ -152,8 +152,8 @@ async fn download_matters_geojson(ctx: RequestContext, Path(code): Path<String>,
     let today = ctx.today;
     let (mut rows, built) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
-            let within = PlaceListScope::from_ancestors(&line);
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
+            let within = PlaceListScope::from_ancestors(&ancestors);
             let rows = matter::list_public(tx, within, ProgressFilter::Anywhere, None, after, limit + 1)?;
             Ok((rows, facility::list_map_points(tx, own.id)?))
         })

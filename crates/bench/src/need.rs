@@ -34,7 +34,7 @@ fn run_need_submission_sql(
     let (tx, chance, now, today) = (&mut *uow.tx, &mut *uow.chance, uow.now, uow.today);
     // Resolve the place and search for possible duplicates.
     let own = place::get_by_code(tx, code, today)?;
-    let line = place::ancestors(tx, own.id)?;
+    let ancestors = place::ancestors(tx, own.id)?;
     for alike in search::find_similar_matters(
         tx,
         own.id,
@@ -52,7 +52,7 @@ fn run_need_submission_sql(
     if !limit::try_consume_attempt(tx, &format!("need:{client}"), now, 600_000, 60)? {
         return Err(Error::Busy);
     }
-    let slip = insert_need(uow, line.first().map_or(own.id, |place| place.id), what)?;
+    let slip = insert_need(uow, ancestors.first().map_or(own.id, |place| place.id), what)?;
     form_key::insert_response(uow.tx, "visitor", form, digest, &format!("/s/{slip}?sent=1&alike="), now)
 }
 

@@ -56,9 +56,12 @@ fn load_rules(uow: &mut UnitOfWork<'_, '_>) -> Result<Rules, Error> {
 /// Makes the holder of a staff role at the cash book's village the current actor.
 pub(super) fn act_as_role(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, post: StaffRole) -> Result<(), Error> {
     let village = uow.get(book)?.village;
-    let line = place::ancestors(uow.tx, village)?;
-    uow.actor =
-        find_staff_actor(uow.tx, line.get(usize::from(post == StaffRole::Township)).ok_or(Error::NotFound)?, post)?;
+    let ancestors = place::ancestors(uow.tx, village)?;
+    uow.actor = find_staff_actor(
+        uow.tx,
+        ancestors.get(usize::from(post == StaffRole::Township)).ok_or(Error::NotFound)?,
+        post,
+    )?;
     Ok(())
 }
 

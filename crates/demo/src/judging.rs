@@ -88,11 +88,11 @@ fn draw_panel(uow: &mut UnitOfWork<'_, '_>, about: &Matter, day: Day, when: &Tim
 fn judge_finished_road(uow: &mut UnitOfWork<'_, '_>, matters: &[Matter], when: &Timeline) -> Result<()> {
     let mut finished = Vec::new();
     for one in matters {
-        let line = place::ancestors(uow.tx, one.place)?;
+        let ancestors = place::ancestors(uow.tx, one.place)?;
         let built_on = store::build::project::list_by_matter(uow.tx, one.id)?.iter().find_map(|it| it.built_on);
         let has_villagers = !membership::list_by_kind(uow.tx, one.place, MembershipKind::Villager, 1)?.is_empty();
         if let ([_, _, township, _], Some(day)) =
-            (line.as_slice(), built_on.filter(|day| *day < when.today && has_villagers))
+            (ancestors.as_slice(), built_on.filter(|day| *day < when.today && has_villagers))
         {
             finished.push((one, day, township.clone()));
         }

@@ -67,11 +67,11 @@ struct LevyContext<'a> {
 impl LevyContext<'_> {
     /// Makes the holder of the staff role `post` the unit of work's actor, and sets its date to `days_ago` days ago.
     fn act_as_staff_role(&self, uow: &mut UnitOfWork<'_, '_>, post: StaffRole, days_ago: i32) -> Result<(), Error> {
-        let line = place::ancestors(uow.tx, self.village.id)?;
+        let ancestors = place::ancestors(uow.tx, self.village.id)?;
         let seat = match post {
-            StaffRole::County => line.last(),
-            StaffRole::Township => line.get(1),
-            _ => line.first(),
+            StaffRole::County => ancestors.last(),
+            StaffRole::Township => ancestors.get(1),
+            _ => ancestors.first(),
         };
         uow.actor = find_staff_actor(uow.tx, seat.ok_or(Error::NotFound)?, post)?;
         uow.today = self.when.days_ago(days_ago);

@@ -177,8 +177,8 @@ fn generate_poll(
         return Ok(());
     }
     let closes = until.plus_days(1);
-    let line = [hamlet.place.clone(), village.place.clone()];
-    let (closed, file, result) = app::decide::poll::count_ballots(&made, &line, &ballots, closes)
+    let ancestors = [hamlet.place.clone(), village.place.clone()];
+    let (closed, file, result) = app::decide::poll::count_ballots(&made, &ancestors, &ballots, closes)
         .map_err(|error| anyhow!("the count of a vote: {error:?}"))?;
     let (id, at) = (made.id, world.when.timestamp_capped_at_now(closes, 10, 0));
     made = closed;

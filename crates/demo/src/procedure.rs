@@ -160,11 +160,11 @@ fn increase_project_budget(
 fn run_tender(
     uow: &mut UnitOfWork<'_, '_>,
     when: &Timeline,
-    line: &[Place],
+    ancestors: &[Place],
     one: &Project,
     rule: &ProjectCostThresholds,
 ) -> Result<(), Error> {
-    let at = |level: PlaceLevel| line.iter().find(|place| place.kind.level() == level).ok_or(Error::NotFound);
+    let at = |level: PlaceLevel| ancestors.iter().find(|place| place.kind.level() == level).ok_or(Error::NotFound);
     let Some(mut offers) = tender::find_by_project(uow.tx, one.id)? else { return Ok(()) };
     let mut asked = appraisal::list_by_project(uow.tx, one.id)?.pop().ok_or(Error::NotFound)?;
     for (days, level, post, said) in [
@@ -223,8 +223,8 @@ pub(super) fn generate_procurement_data(
         planned.sort_by_key(|one| std::cmp::Reverse(one.money));
         let mut pilots = vec![main];
         for listed in planned {
-            let line = place::ancestors(uow.tx, listed.project.place)?;
-            let village = civic::people::place::find_village(&line).ok_or(Error::NotFound)?;
+            let ancestors = place::ancestors(uow.tx, listed.project.place)?;
+            let village = civic::people::place::find_village(&ancestors).ok_or(Error::NotFound)?;
             if pilots.len() > 2 || pilots.contains(&village.id) {
                 continue;
             }
@@ -234,7 +234,7 @@ pub(super) fn generate_procurement_data(
             act_as_role_at(uow, &when, (5, 10), village, StaffRole::Committee)?;
             let before = uow.get(listed.project.id)?;
             let raised = increase_project_budget(uow, &before, &rule)?;
-            run_tender(uow, &when, &line, &raised, &rule.value)?;
+            run_tender(uow, &when, &ancestors, &raised, &rule.value)?;
         }
         Ok::<_, Error>(uow.tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))
     });

@@ -39,7 +39,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
     let (own, today, number) = (about.matter.clone(), ctx.today, about.number());
     let to_view = |(one, is_heard): (Place, bool)| {
         let (query, name) = (format!("matter={number}&at={}", one.code), one.name.clone());
-        let call = crate::talk::build_new_meeting_links(&ctx, &[vec![one], about.line.clone()].concat(), &query)
+        let call = crate::talk::build_new_meeting_links(&ctx, &[vec![one], about.ancestors.clone()].concat(), &query)
             .into_iter()
             .next();
         HamletView { name, is_heard, call }
@@ -47,7 +47,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
     let hamlets =
         ctx.read_transaction(move |tx| list_hamlet_reach(tx, &own, today)).await?.into_iter().map(to_view).collect();
     Page(ReachPage {
-        layout: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.ancestors),
         number,
         title: about.title(),
         hamlets,

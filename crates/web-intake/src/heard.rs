@@ -96,7 +96,7 @@ async fn show_need_counts(ctx: RequestContext, asked: FormState) -> Result<Respo
     ctx.authorise_at_any_place()?;
     let (code, today) = (parse_place_code_param(&asked)?, ctx.today);
     let first = ctx.principal().standings.first().map(|one| one.place).ok_or(Error::Forbidden)?;
-    let mut line = ctx
+    let mut ancestors = ctx
         .read_transaction(move |tx| {
             Ok(match code {
                 Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
@@ -104,11 +104,11 @@ async fn show_need_counts(ctx: RequestContext, asked: FormState) -> Result<Respo
             })
         })
         .await?;
-    ctx.authorise(&line.iter().map(|place| place.id).collect::<Vec<PlaceId>>(), Visibility::Public)?;
+    ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<PlaceId>>(), Visibility::Public)?;
     // Offer no counts per hamlet: subtracting them from the village's counts would reveal small numbers. For the same
     // reason, only whole years are offered.
-    line.retain(|place| place.kind.level() != PlaceLevel::Hamlet);
-    let own = line.first().ok_or(Error::NotFound)?;
+    ancestors.retain(|place| place.kind.level() != PlaceLevel::Hamlet);
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     let years = [today.year(), today.year() - 1];
     let year = years.into_iter().find(|year| asked.has_value("year", &year.to_string())).unwrap_or(today.year());
     let id = own.id;
@@ -122,7 +122,7 @@ async fn show_need_counts(ctx: RequestContext, asked: FormState) -> Result<Respo
         least: PublishedCountKind::Group.min_group_size(),
         by_place: level != PlaceLevel::Village,
         kinds: build_category_count_views(rows, level, &w),
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     })
     .render_ok()
 }

@@ -30,7 +30,7 @@ pub fn routes() -> Vec<Route> {
 }
 
 struct OfficeRoutingTable {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     path: Vec<PlaceId>,
     rows: Vec<RoutingRule>,
     offices: Vec<Organisation>,
@@ -39,8 +39,8 @@ struct OfficeRoutingTable {
 
 async fn load_routing_table(ctx: &RequestContext, asked: &FormState) -> Result<OfficeRoutingTable> {
     let today = ctx.today;
-    let (line, (rows, offices, below, path)) = read_at_requested_place(ctx, asked, move |tx, own, line| {
-        let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (ancestors, (rows, offices, below, path)) = read_at_requested_place(ctx, asked, move |tx, own, ancestors| {
+        let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
         Ok((
             remit::list_routing_rules_for_places(tx, &path)?,
             remit::list_referable_offices(tx, &path)?,
@@ -49,7 +49,7 @@ async fn load_routing_table(ctx: &RequestContext, asked: &FormState) -> Result<O
         ))
     })
     .await?;
-    Ok(OfficeRoutingTable { line, path, rows, offices, below })
+    Ok(OfficeRoutingTable { ancestors, path, rows, offices, below })
 }
 
 #[derive(Template)]
@@ -75,7 +75,7 @@ fn build_office_routing_page(
     form: FormState,
     done: bool,
 ) -> Result<Page<OfficeRoutingPage>> {
-    let (w, own) = (ctx.locale(), table.line.first().ok_or(Error::NotFound)?);
+    let (w, own) = (ctx.locale(), table.ancestors.first().ok_or(Error::NotFound)?);
     let (mut rows, mut rest) = (Vec::new(), Vec::new());
     for category in Category::ALL.iter().copied() {
         let Some(row) = law::find_nearest_routing_rule(&table.rows, category, &table.path) else {
@@ -83,7 +83,7 @@ fn build_office_routing_page(
             continue;
         };
         let office = table.offices.iter().find(|one| Some(one.id) == row.organisation);
-        let set_for = table.line.iter().find(|place| place.id == row.place).unwrap_or(own);
+        let set_for = table.ancestors.iter().find(|place| place.id == row.place).unwrap_or(own);
         let source = w.t2("remits-source", "place", &set_for.name, "day", w.format_day(&row.since, &ctx.today));
         let who = office.map_or_else(|| w.t("work-who-committee"), |one| one.name.clone());
         let details: Vec<&str> =
@@ -110,7 +110,7 @@ fn build_office_routing_page(
         categories: Category::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         offices,
         places: table
-            .line
+            .ancestors
             .iter()
             .skip(1)
             .chain(&table.below)
@@ -118,7 +118,7 @@ fn build_office_routing_page(
             .collect(),
         done,
         form,
-        layout: PageLayout::for_place(ctx, &table.line),
+        layout: PageLayout::for_place(ctx, &table.ancestors),
     }))
 }
 
@@ -137,7 +137,7 @@ async fn set_office_for_category(ctx: RequestContext, mut form: FormState) -> Re
     let Some(category) = category.filter(|_| form.is_valid()) else {
         return build_office_routing_page(&ctx, &table, form, false)?.render_unprocessable();
     };
-    let (place, code) = table.line.first().map(|own| (own.id, own.code)).ok_or(Error::NotFound)?;
+    let (place, code) = table.ancestors.first().map(|own| (own.id, own.code)).ok_or(Error::NotFound)?;
     let written = idempotent_write(&ctx, post, &form, move |uow| {
         if !ends {
             remit::upsert_routing_rule(uow, place, category, office)?;

@@ -34,8 +34,8 @@ pub fn routes() -> Vec<Route> {
 }
 
 /// The place whose residents may support a matter: its village, or else the township or county that it belongs to.
-fn supporter_eligibility_place_path(line: &[Place]) -> Vec<PlaceId> {
-    find_village(line).or(line.first()).map(|place| place.id).into_iter().collect()
+fn supporter_eligibility_place_path(ancestors: &[Place]) -> Vec<PlaceId> {
+    find_village(ancestors).or(ancestors.first()).map(|place| place.id).into_iter().collect()
 }
 
 /// Lists the matters (after merges) that the current user supports. Support that was given before the current login was
@@ -79,14 +79,25 @@ struct SupportMatterButton {
 }
 
 /// Renders the supporter count and the "we too" button for the page of a matter that was not merged away.
-pub fn render_support_button(tx: &mut Tx<'_>, ctx: &RequestContext, matter: &Matter, line: &[Place]) -> Result<String> {
+pub fn render_support_button(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    matter: &Matter,
+    ancestors: &[Place],
+) -> Result<String> {
     let (w, open) = (ctx.locale(), law::accepts_supporters(matter));
     // A helper's session counts as the resident only on the routes of the task that the resident consented to, so read
     // the helped resident from the session here.
     let helped = ctx.signed.as_ref().and_then(|signed| signed.helped.as_ref()).map(|one| one.resident.home.clone());
     let asker = helped.map_or_else(|| ctx.principal(), |home| Principal { resident: true, home, ..ctx.principal() });
     let may = matches!(
-        decide_access(&asker, Action::SayWeToo, &supporter_eligibility_place_path(line), Visibility::Public, ctx.today),
+        decide_access(
+            &asker,
+            Action::SayWeToo,
+            &supporter_eligibility_place_path(ancestors),
+            Visibility::Public,
+            ctx.today
+        ),
         AccessDecision::Yes(_)
     );
     let has_supporters = find_parts(tx, matter.id)?.supporters;
@@ -110,8 +121,8 @@ async fn load_matter(ctx: &RequestContext, number: &str) -> Result<(Matter, Vec<
     ctx.read_transaction(move |tx| {
         let id = matter::get_by_number(tx, &number)?.merge_target_or_own_id();
         let living = tx.get(id)?;
-        let line = place::ancestors(tx, living.place)?;
-        Ok((living, line))
+        let ancestors = place::ancestors(tx, living.place)?;
+        Ok((living, ancestors))
     })
     .await
 }
@@ -132,13 +143,13 @@ struct SupportMatterPage {
 
 async fn show_support_page(ctx: RequestContext, Path(number): Path<String>, fields: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (matter, line) = load_matter(&ctx, &number).await?;
+    let (matter, ancestors) = load_matter(&ctx, &number).await?;
     let (w, number) = (ctx.locale(), matter.number.as_ref().ok_or(Error::NotFound)?.to_string());
     let done =
         [("said", "we-too-done"), ("back", "we-too-back")].into_iter().find(|(word, _)| fields.has_value("done", word));
-    let at = find_village(&line).and(line.first()).filter(|_| law::accepts_supporters(&matter));
+    let at = find_village(&ancestors).and(ancestors.first()).filter(|_| law::accepts_supporters(&matter));
     let mut page = SupportMatterPage {
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
         done: done.map(|(_, key)| w.t(key)),
         title: matter.title.clone().unwrap_or_default(),
         rule: w.t1("we-too-rule", "least", PublishedCountKind::Group.min_group_size()),
@@ -148,7 +159,8 @@ async fn show_support_page(ctx: RequestContext, Path(number): Path<String>, fiel
     };
     if ctx.signed.is_some() {
         let reader = ctx.clone();
-        page.button = Some(ctx.read_transaction(move |tx| render_support_button(tx, &reader, &matter, &line)).await?);
+        page.button =
+            Some(ctx.read_transaction(move |tx| render_support_button(tx, &reader, &matter, &ancestors)).await?);
     }
     Page(page).render_ok()
 }
@@ -160,8 +172,8 @@ async fn add_or_withdraw_support(
     Path(number): Path<String>,
     fields: FormState,
 ) -> Result<Response> {
-    let (matter, line) = load_matter(&ctx, &number).await?;
-    ctx.authorise(&supporter_eligibility_place_path(&line), Visibility::Public)?;
+    let (matter, ancestors) = load_matter(&ctx, &number).await?;
+    ctx.authorise(&supporter_eligibility_place_path(&ancestors), Visibility::Public)?;
     let (who, back, reader) = (ctx.require_acting_resident_id()?, fields.has_value("back", "1"), ctx.clone());
     let to = format!("/m/{}/we-too", matter.number.as_ref().ok_or(Error::NotFound)?);
     // The idempotency key is stored without an account, so that no second row links the account to the matter.

@@ -38,8 +38,8 @@ struct HelpPage {
 
 async fn build_layout(ctx: &RequestContext, query: &FormState) -> Result<PageLayout> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (line, ()) = read_at_requested_place(ctx, query, |_, _, _| Ok(())).await?;
-    PageLayout::for_place(ctx, &line).with_money_entries(None).await
+    let (ancestors, ()) = read_at_requested_place(ctx, query, |_, _, _| Ok(())).await?;
+    PageLayout::for_place(ctx, &ancestors).with_money_entries(None).await
 }
 
 async fn show_contents(ctx: RequestContext, query: FormState) -> Result<Response> {
@@ -81,8 +81,8 @@ struct LeafletPage {
 }
 
 async fn print_leaflet(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
-    let line = crate::menu_lists::load_public_place(&ctx, &code).await?;
-    let layout = PageLayout::for_place(&ctx, &line).with_print_style("sheet");
+    let ancestors = crate::menu_lists::load_public_place(&ctx, &code).await?;
+    let layout = PageLayout::for_place(&ctx, &ancestors).with_print_style("sheet");
     let qr = paper::qr::render_svg(&ctx.absolute_url_for(&layout.home), &layout.t("week-qr"));
     Page(LeafletPage { qr: qr.map_err(|error| Error::Internal(error.to_string()))?, layout }).render_ok()
 }

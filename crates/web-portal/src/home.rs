@@ -42,8 +42,8 @@ async fn show_start_page(ctx: RequestContext) -> Result<Response> {
     if let Some(code) = ctx.cookie("place").and_then(PlaceCode::parse) {
         let today = ctx.today;
         let known = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today).ok())).await?;
-        if let Some(line) = known {
-            return render_place(&ctx, line).await;
+        if let Some(ancestors) = known {
+            return render_place(&ctx, ancestors).await;
         }
     }
     if let Some(own) = ctx.acting_organisation() {
@@ -61,21 +61,23 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let (line, cookie) = ctx
+    let (ancestors, cookie) = ctx
         .read_transaction(move |tx| {
             // An old link to a merged place leads to its successor.
-            let line = match place::get_with_ancestors_by_code(tx, code, today) {
+            let ancestors = match place::get_with_ancestors_by_code(tx, code, today) {
                 Err(store::Error::Missing) => {
                     place::resolve_current_by_code(tx, code, today).and_then(|now| place::ancestors(tx, now.id))?
                 }
                 known => known?,
             };
-            let cookie =
-                format!("place={}; Path=/; Max-Age=31536000; SameSite=Lax", line.first().ok_or(Error::NotFound)?.code);
-            Ok((line, cookie))
+            let cookie = format!(
+                "place={}; Path=/; Max-Age=31536000; SameSite=Lax",
+                ancestors.first().ok_or(Error::NotFound)?.code
+            );
+            Ok((ancestors, cookie))
         })
         .await?;
-    let mut response = render_place(&ctx, line).await?;
+    let mut response = render_place(&ctx, ancestors).await?;
     if let Ok(cookie) = HeaderValue::try_from(cookie) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -88,7 +90,7 @@ const FEATURE_CANDIDATES_MAX: u32 = 6;
 const CHILD_PLACES_MAX: u32 = 200;
 
 struct HomeData {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     counts: MatterCounts,
     waits: Vec<ListedPendingTask>,
     featured: Option<(ListedMatter, Option<PhotoPair>)>,
@@ -98,11 +100,11 @@ struct HomeData {
     brands: String,
 }
 
-fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Result<HomeData> {
-    let own = line.first().ok_or(Error::NotFound)?;
+fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) -> Result<HomeData> {
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     let (id, w) = (own.id, ctx.locale());
-    let within = PlaceListScope::from_ancestors(&line);
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let within = PlaceListScope::from_ancestors(&ancestors);
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let (counts, waits, news, places, candidates, brands) = tx.pipeline_reads(|tx| {
         Ok::<_, Error>((
             matter::count_by_state(tx, within)?,
@@ -120,7 +122,7 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, line: Vec<Place>) -> Re
     // The candidate with the newest photos is featured, or else the first one.
     let pair = pairs.into_iter().find(|pair| candidates.iter().any(|one| one.matter.id == pair.matter));
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
-    Ok(HomeData { counts, waits, featured: featured.map(|one| (one, pair)), news, places, brands, line })
+    Ok(HomeData { counts, waits, featured: featured.map(|one| (one, pair)), news, places, brands, ancestors })
 }
 
 /// Lists matters that have a picture, are in progress or are decided.
@@ -236,21 +238,21 @@ pub async fn render_home_page(ctx: &RequestContext, id: PlaceId) -> Result<Respo
     render_place(ctx, ctx.read_transaction(move |tx| Ok(place::ancestors(tx, id)?)).await?).await
 }
 
-/// `line` is the place and its ancestors.
-async fn render_place(ctx: &RequestContext, line: Vec<Place>) -> Result<Response> {
+/// `ancestors` is the place and its ancestors.
+async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Response> {
     let reader = ctx.clone();
-    let loaded = ctx.read_transaction(move |tx| load_home_data(tx, &reader, line.clone())).await?;
+    let loaded = ctx.read_transaction(move |tx| load_home_data(tx, &reader, ancestors.clone())).await?;
     let (w, counts) = (ctx.locale(), &loaded.counts);
-    let own = loaded.line.first().ok_or(Error::NotFound)?;
+    let own = loaded.ancestors.first().ok_or(Error::NotFound)?;
     let level = own.kind.level();
     let near = matches!(level, PlaceLevel::Hamlet | PlaceLevel::Village);
     let home = ctx.signed.as_ref().map(|signed| signed.home_place_ids()).unwrap_or_default();
     let mut tasks = Agenda::from_pending_tasks(&loaded.waits, home, ctx);
     let (featured, pair) = loaded.featured.unzip();
     let own_page = format!("/p/{}", own.code);
-    let layout = PageLayout::for_place(ctx, &loaded.line);
+    let layout = PageLayout::for_place(ctx, &loaded.ancestors);
     let charts =
-        if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.line, &loaded.places).await? };
+        if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.ancestors, &loaded.places).await? };
     let day = ctx.today;
     Page(HomePage {
         brands: loaded.brands,

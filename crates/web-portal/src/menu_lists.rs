@@ -56,15 +56,15 @@ async fn show_board(ctx: RequestContext, Path(code): Path<String>) -> Result<Res
     .render_ok()
 }
 
-fn build_next_page_href(ctx: &RequestContext, line: &[Place], last: Uuid) -> Option<String> {
-    Some(format!("{}?at={}&after={last}", ctx.path, line.first()?.code))
+fn build_next_page_href(ctx: &RequestContext, ancestors: &[Place], last: Uuid) -> Option<String> {
+    Some(format!("{}?at={}&after={last}", ctx.path, ancestors.first()?.code))
 }
 
 async fn list_consultations(ctx: RequestContext, query: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (before, w) = (Uuid::try_parse(query.value("after")).ok(), ctx.locale());
-    let (line, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, line| {
-        Ok(consultation::list_within_place(tx, find_village(line).unwrap_or(own).id, before, ROWS_PER_PAGE + 1)?)
+    let (ancestors, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, ancestors| {
+        Ok(consultation::list_within_place(tx, find_village(ancestors).unwrap_or(own).id, before, ROWS_PER_PAGE + 1)?)
     })
     .await?;
     let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
@@ -80,8 +80,8 @@ async fn list_consultations(ctx: RequestContext, query: FormState) -> Result<Res
         rows: rows.collect(),
         title: w.enum_label(MenuEntry::Consultations),
         empty: w.t("consultations-none"),
-        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &line, last.id)),
-        layout: PageLayout::for_place(&ctx, &line),
+        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &ancestors, last.id)),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     })
     .render_ok()
 }
@@ -89,12 +89,12 @@ async fn list_consultations(ctx: RequestContext, query: FormState) -> Result<Res
 async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (before, w) = (LevyId::parse(query.value("after")), ctx.locale());
-    let (line, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, line| {
-        let within = find_village(line).unwrap_or(own).id;
+    let (ancestors, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, ancestors| {
+        let within = find_village(ancestors).unwrap_or(own).id;
         Ok(store::cash::levy::list_public_within_place(tx, within, before, ROWS_PER_PAGE + 1)?)
     })
     .await?;
-    let layout = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
+    let layout = PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?;
     let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
     let ids: Vec<_> = found.iter().map(|row| row.0.id).collect();
     let overturned = ctx.read_transaction(move |tx| Ok(store::cash::levy::list_overturned_ids(tx, &ids)?)).await?;
@@ -107,7 +107,7 @@ async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> 
         rows: rows.collect(),
         title: w.enum_label(MenuEntry::Levies),
         empty: w.t("levies-none"),
-        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &line, last.0.id.uuid())),
+        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &ancestors, last.0.id.uuid())),
         layout,
     })
     .render_ok()

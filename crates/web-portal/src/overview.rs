@@ -198,9 +198,9 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let today = ctx.today;
     let file = ExportFormat::from_query(&fields);
-    let (line, below, villages, all) = ctx
+    let (ancestors, below, villages, all) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
             let below = if own.kind.level() <= PlaceLevel::Township {
                 place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?
             } else {
@@ -215,20 +215,20 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
                 deep,
                 &format_month_key(today, 2 * METRIC_PERIOD_MONTHS - 1),
             )?;
-            Ok((line, below, villages, all))
+            Ok((ancestors, below, villages, all))
         })
         .await?;
-    let own = line.first().ok_or(Error::NotFound)?;
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     if own.kind.level() == PlaceLevel::Hamlet {
         // A hamlet is too small to be counted separately.
-        let village = find_village(&line).ok_or(Error::NotFound)?;
+        let village = find_village(&ancestors).ok_or(Error::NotFound)?;
         return Ok(redirect_see_other(&format!("/p/{}/overview", village.code)));
     }
     let w = ctx.locale();
     if let Some(file) = file {
         return export_overview(&w, file, own, (&below, &villages), &all, today).await;
     }
-    let brand = build_place_header(&line);
+    let brand = build_place_header(&ancestors);
     let part = |(key, columns): &(&'static str, &'static [OverviewColumn])| SectionView {
         key,
         title: w.t(&format!("overview-{key}")),
@@ -251,10 +251,10 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
     let past = lines
         .chain(hidden)
         .map(|column| (column_heading(column, &w), [now.format_cell(column, &w), before.format_cell(column, &w)]));
-    let path: Vec<_> = line.iter().map(|place| place.id).collect();
+    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
     let page = OverviewPage {
         place: own.name.clone(),
-        above: line.get(1).map(|above| (format!("/p/{}/overview", above.code), above.name.clone())),
+        above: ancestors.get(1).map(|above| (format!("/p/{}/overview", above.code), above.name.clone())),
         counted: now.value(OverviewMetric::Matters).is_some(),
         parts: OVERVIEW_SECTIONS.iter().map(part).collect(),
         past: past.collect(),

@@ -54,16 +54,19 @@ fn build_trend(totals: &MonthlyTotals, metric: OverviewMetric, today: Day, w: &L
 }
 
 impl PlaceCharts {
-    /// `line` is the place and its ancestors.
-    pub(crate) async fn load(ctx: &RequestContext, line: &[Place], children: &[Place]) -> Result<Self> {
-        let Some((id, level)) = line.first().map(|own| (own.id, own.kind.level())) else { return Ok(Self::default()) };
-        let (line, from) = (line.to_vec(), format_month_key(ctx.today, 2 * MONTHS - 1));
+    /// `ancestors` is the place and its ancestors.
+    pub(crate) async fn load(ctx: &RequestContext, ancestors: &[Place], children: &[Place]) -> Result<Self> {
+        let Some((id, level)) = ancestors.first().map(|own| (own.id, own.kind.level())) else {
+            return Ok(Self::default());
+        };
+        let (ancestors, from) = (ancestors.to_vec(), format_month_key(ctx.today, 2 * MONTHS - 1));
         let read = ctx.read_transaction(move |tx| {
             let mut map = None;
             // A township's villages would be too small for a finger.
             let layers = if level == PlaceLevel::County { store::map::list_active_layers(tx)? } else { Vec::new() };
             if !layers.is_empty()
-                && let Some(window) = web::map::viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?
+                && let Some(window) =
+                    web::map::viewport::find_viewport_for_place(tx, &ancestors, &layers, MAP_SIZE_PIXELS)?
             {
                 map = Some((window, store::map::list_child_outlines(tx, id, window.visible_geometry_query().detail)?));
             }

@@ -156,9 +156,9 @@ impl PageLayout {
             w,
         }
     }
-    /// Builds the layout data for a page about a place. `line` is the place and its ancestors.
-    pub fn for_place(ctx: &RequestContext, line: &[civic::people::place::Place]) -> Self {
-        Self::new(ctx).with_place_header_and_phone(&crate::parts::place::build_place_header(line))
+    /// Builds the layout data for a page about a place. `ancestors` is the place and its ancestors.
+    pub fn for_place(ctx: &RequestContext, ancestors: &[civic::people::place::Place]) -> Self {
+        Self::new(ctx).with_place_header_and_phone(&crate::parts::place::build_place_header(ancestors))
     }
 
     /// Shows the place `brand` in the page header, with its village's phone number if it has one.

@@ -26,16 +26,16 @@ pub async fn load_matter_with_audience(
     form: &FormState,
 ) -> Result<(MatterWithPlace, Option<StaffRole>)> {
     let (mut about, post) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
-    let circle = about.line.iter().position(|place| form.has_value("circle", &place.code.to_string()));
+    let circle = about.ancestors.iter().position(|place| form.has_value("circle", &place.code.to_string()));
     let Some(wider) = circle.filter(|at| *at > 0) else { return Ok((about, post)) };
-    about.line.drain(..wider);
+    about.ancestors.drain(..wider);
     let post = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;
     Ok((about, post))
 }
 
 /// The place whose residents are polled.
 pub fn polled_place_id(about: &MatterWithPlace) -> PlaceId {
-    about.line.first().map_or(about.matter.place, |place| place.id)
+    about.ancestors.first().map_or(about.matter.place, |place| place.id)
 }
 
 /// The notice on a survey, vote or conversation form that says who will be polled.
@@ -53,7 +53,7 @@ impl PolledAudienceNotice {
     /// Builds the notice for the current URL's form, which performs `action`.
     pub async fn load(ctx: &RequestContext, about: &MatterWithPlace, action: Action) -> Result<Self> {
         let (w, today, path) = (ctx.locale(), ctx.today, about.place_and_ancestor_ids());
-        let own = about.line.first().ok_or(Error::NotFound)?;
+        let own = about.ancestors.first().ok_or(Error::NotFound)?;
         let frame = if action == Action::KeepConversation { SamplingFrame::Person } else { SamplingFrame::Household };
         let (id, places) = (own.id, path.clone());
         // Walk up the ancestors until a place is large enough.
@@ -90,7 +90,7 @@ impl PolledAudienceNotice {
         if by_person {
             circle.said.push(w.t("few-by-person"));
         }
-        if let Some((wider, above)) = large.and_then(|at| about.line.get(at).zip(path.get(at..))) {
+        if let Some((wider, above)) = large.and_then(|at| about.ancestors.get(at).zip(path.get(at..))) {
             if ctx.is_allowed(action, above) {
                 circle
                     .ways

@@ -77,9 +77,9 @@ pub(crate) async fn projects(ctx: RequestContext, asked: FormState) -> Result<Re
     ctx.authorise(&[], Visibility::Public)?;
     let state = parse_enum_param::<ProjectState>(&asked, "state")?;
     let after = parse_query_param(&asked, "after", ProjectId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        let village = find_village(line).map(|village| village.id);
-        Ok(project::list_by_place(tx, innermost_place_id(line)?, village, state, after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        let village = find_village(ancestors).map(|village| village.id);
+        Ok(project::list_by_place(tx, innermost_place_id(ancestors)?, village, state, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &project::ListedProject| last.project.id.to_string();

@@ -68,8 +68,8 @@ fn cash_movement_to_json(one: moved::Movement) -> Option<Movement> {
 pub(crate) async fn cashbooks(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", CashbookId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(cashbook::list_within_place(tx, innermost_place_id(line)?, after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(cashbook::list_within_place(tx, innermost_place_id(ancestors)?, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &RowWithExtraColumn<law::Cashbook, String>| last.0.id.to_string();
@@ -105,7 +105,7 @@ pub(crate) async fn one_cashbook(ctx: RequestContext, Path(id): Path<String>) ->
     json_response(&Cashbook {
         book: cashbook_to_json(
             &loaded.book,
-            loaded.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
+            loaded.ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
         ),
         total_fen: now.total().as_i64(),
         tills: tills.collect(),

@@ -93,9 +93,16 @@ pub(crate) async fn matters(ctx: RequestContext, asked: FormState) -> Result<Res
     let stage = parse_enum_param::<Stage>(&asked, "stage")?;
     let category = parse_enum_param::<Category>(&asked, "category")?;
     let after = parse_query_param(&asked, "after", parse_matter_cursor)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let far = stage.map_or(ProgressFilter::Anywhere, ProgressFilter::In);
-        Ok(matter::list_public(tx, PlaceListScope::from_ancestors(line), far, category, after, PAGE_ITEMS_MAX + 1)?)
+        Ok(matter::list_public(
+            tx,
+            PlaceListScope::from_ancestors(ancestors),
+            far,
+            category,
+            after,
+            PAGE_ITEMS_MAX + 1,
+        )?)
     })
     .await?;
     render_public_rows_as_json_page(
@@ -194,7 +201,7 @@ fn matter_to_json(told: MatterTimeline, hanging: MatterRelatedUrls) -> Matter {
         number,
         title: own.title.clone().unwrap_or_default(),
         categories: format_categories(&own),
-        place: told.line.first().map(|place| place.code.to_string()).unwrap_or_default(),
+        place: told.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default(),
         decide: own.plan.as_str().to_owned(),
         kind: own.kind.as_str().to_owned(),
         build: format_matter_stage_state(&own, Stage::Build),
@@ -262,8 +269,8 @@ fn resolution_summary_to_json(
 pub(crate) async fn resolutions(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", |text| parse_day_cursor(text, ResolutionId::parse))?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(resolution::list_by_place(tx, PlaceListScope::from_ancestors(line), after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(resolution::list_by_place(tx, PlaceListScope::from_ancestors(ancestors), after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &resolution::ListedResolution| format!("{}.{}", last.resolution.resolved_on, last.resolution.id);
@@ -282,7 +289,7 @@ pub(crate) async fn one_resolution(ctx: RequestContext, Path(id): Path<String>) 
     if loaded.visibility() != Visibility::Public {
         return Err(Error::NotFound);
     }
-    let place = loaded.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
+    let place = loaded.ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
     let title = loaded.matter.title.clone().unwrap_or_default();
     json_response(&Resolution {
         line: resolution_summary_to_json(
@@ -326,9 +333,9 @@ pub(crate) async fn postings(ctx: RequestContext, asked: FormState) -> Result<Re
     let over = parse_flag_param(&asked, "over")?;
     let after = parse_query_param(&asked, "after", |text| parse_day_cursor(text, PostingId::parse))?;
     let today = ctx.today;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let list = if over { posting::list_ended } else { posting::list_current };
-        Ok(list(tx, PlaceListScope::from_ancestors(line), today, after, PAGE_ITEMS_MAX + 1)?)
+        Ok(list(tx, PlaceListScope::from_ancestors(ancestors), today, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &posting::ListedPosting| format!("{}.{}", last.posting.until, last.posting.id);
@@ -369,10 +376,10 @@ pub(crate) async fn one_posting(ctx: RequestContext, Path(id): Path<String>) -> 
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
             let about = tx.get(one.matter)?;
-            let line = place::ancestors(tx, one.place)?;
-            let place_name = line.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
+            let ancestors = place::ancestors(tx, one.place)?;
+            let place_name = ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
             let number = about.number.as_ref().map(ToString::to_string);
-            let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+            let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
             let (changes, objections) =
                 (correction::list_by_posting(tx, id)?, objection::list_by_target(tx, ObjectionTarget::Posting(id))?);
             Ok((

@@ -72,8 +72,8 @@ fn facility_to_json(row: facility::ListedFacility) -> Facility {
 pub(crate) async fn facilities(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", FacilityId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(facility::list_by_place(tx, innermost_place_id(line)?, None, None, after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(facility::list_by_place(tx, innermost_place_id(ancestors)?, None, None, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &facility::ListedFacility| last.facility.id.to_string();
@@ -94,9 +94,9 @@ where
     let (row, path, found) = ctx
         .read_transaction(move |tx| {
             let facility = facility::get_by_number(tx, &number)?;
-            let line = place::ancestors(tx, facility.place)?;
-            let place_name = line.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
-            let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+            let ancestors = place::ancestors(tx, facility.place)?;
+            let place_name = ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default();
+            let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
             let found = read(tx, facility.id)?;
             Ok((
                 facility::ListedFacility { facility, official_place_name: place_name.clone(), place_name },

@@ -65,9 +65,9 @@ pub(crate) async fn meetings(ctx: RequestContext, asked: FormState) -> Result<Re
     let past = parse_flag_param(&asked, "past")?;
     let after = parse_query_param(&asked, "after", |text| parse_day_cursor(text, MeetingId::parse))?;
     let today = ctx.today;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let when = if past { UpcomingOrPastFilter::Past(today) } else { UpcomingOrPastFilter::ToCome(today) };
-        Ok(meeting::list_announced(tx, PlaceListScope::from_ancestors(line), when, after, PAGE_ITEMS_MAX + 1)?)
+        Ok(meeting::list_announced(tx, PlaceListScope::from_ancestors(ancestors), when, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &meeting::ListedMeeting| {
@@ -81,7 +81,7 @@ pub(crate) async fn meetings(ctx: RequestContext, asked: FormState) -> Result<Re
 /// A meeting with its related rows. Holds no participants' names.
 struct MeetingWithRelatedRows {
     meeting: Held,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     matters: Vec<Matter>,
     calls: Vec<MeetingNotice>,
     roll: Option<VoterRegister>,
@@ -101,7 +101,7 @@ fn load_meeting_with_related_rows(tx: &mut Tx<'_>, id: MeetingId) -> store::Resu
     };
     let points = point::list_by_meeting(tx, id)?.into_iter().filter(|one| !one.text.is_empty()).collect();
     Ok(MeetingWithRelatedRows {
-        line: place::ancestors(tx, meeting.place)?,
+        ancestors: place::ancestors(tx, meeting.place)?,
         matters: meeting::list_agenda_matters(tx, id)?,
         calls: convocation::list_by_meeting(tx, id)?,
         motions: motion::list_by_meeting(tx, id)?,
@@ -215,7 +215,7 @@ fn meeting_to_json(held: MeetingWithRelatedRows) -> Meeting {
         line: meeting_summary_to_json(
             own,
             about,
-            held.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
+            held.ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
         ),
         mode: own.sort.counting_mode().map(|mode| mode.as_str().to_owned()),
         on_paper: own.on_paper,
@@ -240,7 +240,7 @@ fn meeting_to_json(held: MeetingWithRelatedRows) -> Meeting {
 pub(crate) async fn one_meeting(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let id = MeetingId::parse(&id).ok_or(Error::NotFound)?;
     let held = ctx.read_transaction(move |tx| Ok(load_meeting_with_related_rows(tx, id)?)).await?;
-    let path: Vec<PlaceId> = held.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = held.ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     if !held.is_public() {
         return Err(Error::NotFound);

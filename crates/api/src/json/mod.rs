@@ -85,8 +85,8 @@ fn load_requested_place_ancestry(tx: &mut Tx<'_>, asked: Option<&str>, today: Da
 }
 
 /// Returns the id of the first (innermost) place of an ancestor list.
-fn innermost_place_id(line: &[Place]) -> Result<PlaceId> {
-    line.first().map(|own| own.id).ok_or(Error::NotFound)
+fn innermost_place_id(ancestors: &[Place]) -> Result<PlaceId> {
+    ancestors.first().map(|own| own.id).ok_or(Error::NotFound)
 }
 
 /// Reads the rows of a list. `read` receives the requested place and its ancestors, innermost first.
@@ -97,8 +97,8 @@ where
 {
     let (code, today) = (find_query_param(asked, "at"), ctx.today);
     ctx.read_transaction(move |tx| {
-        let line = load_requested_place_ancestry(tx, code.as_deref(), today)?;
-        read(tx, &line)
+        let ancestors = load_requested_place_ancestry(tx, code.as_deref(), today)?;
+        read(tx, &ancestors)
     })
     .await
 }

@@ -65,7 +65,7 @@ pub(crate) async fn one_place(ctx: RequestContext, Path(code): Path<String>) -> 
 async fn render_place_with_children(ctx: RequestContext, code: Option<PlaceCode>) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let today = ctx.today;
-    let (line, parts) = ctx
+    let (ancestors, parts) = ctx
         .read_transaction(move |tx| {
             let own = match code {
                 None => place::get_root(tx)?,
@@ -75,11 +75,11 @@ async fn render_place_with_children(ctx: RequestContext, code: Option<PlaceCode>
             Ok((place::ancestors(tx, own.id)?, parts))
         })
         .await?;
-    let own = line.first().ok_or(Error::NotFound)?;
-    let above = line.iter().skip(1);
+    let own = ancestors.first().ok_or(Error::NotFound)?;
+    let above = ancestors.iter().skip(1);
     let next = above.clone().skip(1).map(Some).chain([None]);
     json_response(&PlaceWithParts {
-        place: place_to_json(own, line.get(1)),
+        place: place_to_json(own, ancestors.get(1)),
         line: above.zip(next).map(|(one, above)| place_to_json(one, above)).collect(),
         parts: parts.iter().map(|one| place_to_json(one, Some(own))).collect(),
         announcements: format!("/api/v1/announcements?at={}", own.code),
@@ -118,9 +118,9 @@ pub(crate) async fn organisations(ctx: RequestContext, asked: FormState) -> Resu
     let kind = parse_enum_param::<OrganisationKind>(&asked, "kind")?;
     let state = parse_enum_param::<OrganisationState>(&asked, "state")?;
     let after = parse_query_param(&asked, "after", parse_organisation_cursor)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let after = after.as_ref().map(|(code, name, id)| (code.as_str(), name.as_str(), *id));
-        Ok(organisation::list(tx, innermost_place_id(line)?, kind, state, after, PAGE_ITEMS_MAX + 1)?)
+        Ok(organisation::list(tx, innermost_place_id(ancestors)?, kind, state, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &organisation::ListedOrganisation| {
@@ -220,9 +220,9 @@ fn parse_practice_base_cursor(text: &str) -> Option<(String, BaseId)> {
 pub(crate) async fn bases(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", parse_practice_base_cursor)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let after = after.as_ref().map(|(name, id)| (name.as_str(), *id));
-        Ok(practice_base::list_within(tx, innermost_place_id(line)?, after, PAGE_ITEMS_MAX + 1)?)
+        Ok(practice_base::list_within(tx, innermost_place_id(ancestors)?, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &practice_base::ListedPracticeBase| format!("{}~{}", last.base.name, last.base.id);

@@ -124,8 +124,8 @@ fn household_works_to_json(one: doorstep_law::HouseholdWorksJob, place: String) 
 pub(crate) async fn doorstep_jobs(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", DoorstepId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(store::build::doorstep::list_by_place(tx, innermost_place_id(line)?, after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(store::build::doorstep::list_by_place(tx, innermost_place_id(ancestors)?, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &RowWithExtraColumn<doorstep_law::HouseholdWorksJob, String>| last.0.id.to_string();
@@ -142,6 +142,6 @@ pub(crate) async fn doorstep_job(ctx: RequestContext, Path(id): Path<String>) ->
     ctx.authorise(&loaded.place_path(), Visibility::Public)?;
     json_response(&household_works_to_json(
         loaded.job,
-        loaded.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
+        loaded.ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
     ))
 }

@@ -145,8 +145,8 @@ pub(crate) async fn announcements(ctx: RequestContext, asked: FormState) -> Resu
     let holding = if parse_flag_param(&asked, "over")? { CurrentOrPastFilter::Past } else { CurrentOrPastFilter::Now };
     let after = parse_query_param(&asked, "after", |text| parse_day_cursor(text, AnnouncementId::parse))?;
     let today = ctx.today;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
         Ok(announcement::list_by_place_and_ancestors(tx, &path, holding, today, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
@@ -257,8 +257,8 @@ fn disclosure_to_json(row: disclosure::ListedDisclosure) -> Disclosure {
 pub(crate) async fn disclosures(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", |text| parse_day_cursor(text, DisclosureId::parse))?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(disclosure::list(tx, PlaceListScope::from_ancestors(line), after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(disclosure::list(tx, PlaceListScope::from_ancestors(ancestors), after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let mark = |last: &disclosure::ListedDisclosure| format!("{}.{}", last.disclosure.period.until, last.disclosure.id);

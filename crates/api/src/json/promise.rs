@@ -62,7 +62,7 @@ pub(crate) async fn promises(ctx: RequestContext, asked: FormState) -> Result<Re
     let after = parse_query_param(&asked, "after", |text| {
         text.split_once('.').and_then(|(part, mark)| PromiseListSection::parse(part).zip(PromiseCursor::parse(mark)))
     })?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let (first, mark) = after.clone().unzip();
         let mut rows = Vec::new();
         for &part in PromiseListSection::ALL
@@ -71,7 +71,7 @@ pub(crate) async fn promises(ctx: RequestContext, asked: FormState) -> Result<Re
         {
             let found = list::list_page(
                 tx,
-                PlaceListScope::from_ancestors(line),
+                PlaceListScope::from_ancestors(ancestors),
                 part,
                 today,
                 mark.clone().filter(|_| first == Some(part)),

@@ -27,8 +27,8 @@ pub(crate) async fn everything(ctx: RequestContext, asked: FormState) -> Result<
     ctx.authorise(&[], Visibility::Public)?;
     let kind = parse_enum_param::<SearchListingKind>(&asked, "kind")?;
     let after = parse_query_param(&asked, "after", |text| text.parse::<i64>().ok())?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        Ok(list_latest(tx, PlaceListScope::from_ancestors(line), kind, after, PAGE_ITEMS_MAX + 1)?)
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        Ok(list_latest(tx, PlaceListScope::from_ancestors(ancestors), kind, after, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;
     let w = ctx.locale();

@@ -64,11 +64,11 @@ pub(crate) async fn cases(ctx: RequestContext, asked: FormState) -> Result<Respo
     let after = parse_query_param(&asked, "after", CaseId::parse)?;
     let words = text::parse_optional_line(&find_query_param(&asked, "q").unwrap_or_default(), SEARCH_QUERY_CHARS_MAX);
     let words = words.map_err(|_| Error::Malformed)?.unwrap_or_default();
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
         let category = category.map(StrEnum::as_str);
         Ok(case::search_published_case_studies(
             tx,
-            PlaceListScope::from_ancestors(line),
+            PlaceListScope::from_ancestors(ancestors),
             category,
             &words,
             after,
@@ -89,12 +89,15 @@ pub(crate) async fn one_case(ctx: RequestContext, Path(id): Path<String>) -> Res
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
             let about = matter::get_following_merge(tx, one.matter)?;
-            let line = place::ancestors(tx, about.place)?;
-            let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+            let ancestors = place::ancestors(tx, about.place)?;
+            let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
             let row = case::ListedCaseStudy {
                 case: one,
                 number: about.number.as_ref().map(ToString::to_string).unwrap_or_default(),
-                official_place_name: line.first().map(|place| place.official_name().to_owned()).unwrap_or_default(),
+                official_place_name: ancestors
+                    .first()
+                    .map(|place| place.official_name().to_owned())
+                    .unwrap_or_default(),
                 place_name: String::new(),
             };
             Ok((row, path))

@@ -93,8 +93,8 @@ pub(crate) async fn waivers(ctx: RequestContext, asked: FormState) -> Result<Res
     let (from, until) =
         (parse_query_param(&asked, "from", Day::parse)?, parse_query_param(&asked, "until", Day::parse)?);
     let before = parse_query_param(&asked, "after", WaiverId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, line| {
-        let asked = WaiverFilter { place: innermost_place_id(line)?, condition, from, until, before };
+    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        let asked = WaiverFilter { place: innermost_place_id(ancestors)?, condition, from, until, before };
         Ok(stage::list_waivers(tx, &asked, PAGE_ITEMS_MAX + 1)?)
     })
     .await?;

@@ -12,23 +12,23 @@ use store::people::place;
 pub struct CashbookWithPlace {
     pub book: Cashbook,
     /// The book's village and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl CashbookWithPlace {
     /// Ids of the book's village and its ancestors, for authorisation.
     pub fn place_and_ancestor_ids(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     /// The book's display name, from its village and legal body.
     pub fn name(&self, w: &Locale) -> String {
-        let village = self.line.first().map(|place| place.name.clone()).unwrap_or_default();
+        let village = self.ancestors.first().map(|place| place.name.clone()).unwrap_or_default();
         w.t2("cash-book-name", "village", village, "body", w.t(&self.book.body.key()))
     }
 }
 
 pub fn load_cashbook_with_place(tx: &mut Tx<'_>, id: CashbookId) -> Result<CashbookWithPlace> {
     let book = tx.get(id)?;
-    let line = place::ancestors(tx, book.village)?;
-    Ok(CashbookWithPlace { book, line })
+    let ancestors = place::ancestors(tx, book.village)?;
+    Ok(CashbookWithPlace { book, ancestors })
 }

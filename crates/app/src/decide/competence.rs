@@ -20,7 +20,7 @@ pub fn load_context_with_members(tx: &mut Tx<'_>, matter: MatterId, day: Day) ->
     for body in case.available_bodies() {
         let kind = super::meeting::membership_required_to_vote(body);
         // The assembly of all villagers or residents exists by law, even before their roll is entered.
-        if let Some(place) = find_meeting_place(body, &case.line).map(|place| place.id)
+        if let Some(place) = find_meeting_place(body, &case.ancestors).map(|place| place.id)
             && !matches!(kind, MembershipKind::Villager | MembershipKind::Resident)
             && !store::people::membership::has_members(tx, place, kind, day)?
         {

@@ -12,13 +12,13 @@ use civic::people::place::Place;
 pub struct MatterWithPlace {
     pub matter: Matter,
     /// The matter's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl MatterWithPlace {
     /// Ids of the place and its ancestors, for authorisation.
     pub fn place_and_ancestor_ids(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     /// The matter's public number, or an empty string.
     pub fn number(&self) -> String {

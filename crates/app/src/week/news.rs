@@ -28,7 +28,7 @@ pub struct WeeklyOutcomeItem {
 /// The public news of a place.
 pub struct WeeklyNews {
     /// The place and its ancestors.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub name: String,
     /// URL of the place's home page.
     pub home: String,
@@ -42,10 +42,10 @@ pub struct WeeklyNews {
 
 impl WeeklyNews {
     pub fn load(tx: &mut Tx<'_>, id: PlaceId, w: &Locale, zone: &CountyTimeZone, today: Day) -> Result<Self> {
-        let (line, from) = (place::ancestors(tx, id)?, today.plus_days(-DUE_SOON_DAYS));
+        let (ancestors, from) = (place::ancestors(tx, id)?, today.plus_days(-DUE_SOON_DAYS));
         let moved = matter::list_public(
             tx,
-            PlaceListScope::from_ancestors(&line),
+            PlaceListScope::from_ancestors(&ancestors),
             ProgressFilter::Anywhere,
             None,
             None,
@@ -53,9 +53,14 @@ impl WeeklyNews {
         )?;
         let (mut outcomes, mut told) = (Vec::new(), Vec::new());
         for part in [PromiseListSection::Kept, PromiseListSection::Dropped] {
-            for row in
-                list::list_page(tx, PlaceListScope::from_ancestors(&line), part, today, None, OUTCOMES_PER_KIND_MAX)?
-            {
+            for row in list::list_page(
+                tx,
+                PlaceListScope::from_ancestors(&ancestors),
+                part,
+                today,
+                None,
+                OUTCOMES_PER_KIND_MAX,
+            )? {
                 let one = row.promise;
                 let Some(day) = one.ended.filter(|day| *day >= from) else { continue };
                 let title =
@@ -72,9 +77,12 @@ impl WeeklyNews {
                 told.extend(one.matter);
             }
         }
-        for (title, day) in
-            inspection::list_recently_repaired_facilities(tx, id, find_village(&line).map(|village| village.id), from)?
-        {
+        for (title, day) in inspection::list_recently_repaired_facilities(
+            tx,
+            id,
+            find_village(&ancestors).map(|village| village.id),
+            from,
+        )? {
             outcomes.push(WeeklyOutcomeItem { day, title, state: w.t("inspection-state-mended") });
         }
         for row in moved.iter().filter(|row| zone.local_day_of(row.moved_at) >= from && !told.contains(&row.matter.id))
@@ -85,10 +93,10 @@ impl WeeklyNews {
             );
             outcomes.push(WeeklyOutcomeItem { day: zone.local_day_of(row.moved_at), title, state });
         }
-        let own = line.first().ok_or(Error::NotFound)?;
+        let own = ancestors.first().ok_or(Error::NotFound)?;
         let (name, home) = (own.name.clone(), format!("/p/{}", own.code));
         let matters = moved.into_iter().map(|row| row.matter).collect();
-        Ok(Self { waits: store::wait::list_by_place(tx, id, today)?, line, name, home, outcomes, matters, today })
+        Ok(Self { waits: store::wait::list_by_place(tx, id, today)?, ancestors, name, home, outcomes, matters, today })
     }
 
     fn format_pending_task_lines(&self, w: &Locale, wanted: impl Fn(&ListedPendingTask) -> bool) -> Vec<String> {

@@ -92,11 +92,11 @@ refusals! {
     }
 }
 
-/// The place at which `body` meets about a matter, or `None` if no such body exists there. `line` is the matter's place
+/// The place at which `body` meets about a matter, or `None` if no such body exists there. `ancestors` is the matter's place
 /// and its ancestors, innermost first.
-pub fn find_meeting_place(body: DecisionBody, line: &[Place]) -> Option<&Place> {
-    let own = line.first();
-    let of_kind = |kind| find_village(line).filter(|place| place.kind == kind);
+pub fn find_meeting_place(body: DecisionBody, ancestors: &[Place]) -> Option<&Place> {
+    let own = ancestors.first();
+    let of_kind = |kind| find_village(ancestors).filter(|place| place.kind == kind);
     match body {
         DecisionBody::GroupMeeting => {
             of_kind(PlaceKind::Village).and(own).filter(|place| place.kind.level() == PlaceLevel::Hamlet)
@@ -118,7 +118,7 @@ pub struct DecidingBodyContext {
     /// The matter to decide. After a merge, this is the merge target.
     pub matter: Matter,
     /// The matter's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// Whether a matter of another place was merged into this one.
     pub joined: bool,
     /// Each set of answers that the committee gave about the deciding body, oldest first.
@@ -143,7 +143,7 @@ impl DecidingBodyContext {
             MatterKind::Works => DecisionSubject::Construction,
             // An agreement among the neighbours of one hamlet does not count as a village rule.
             MatterKind::Rule
-                if self.joined || self.line.first().is_none_or(|own| own.kind.level() != PlaceLevel::Hamlet) =>
+                if self.joined || self.ancestors.first().is_none_or(|own| own.kind.level() != PlaceLevel::Hamlet) =>
             {
                 DecisionSubject::Rules
             }
@@ -155,12 +155,12 @@ impl DecidingBodyContext {
 
     /// Whether the matter can concern one hamlet alone: only the hamlets of a village have a meeting of their own.
     pub fn can_concern_single_hamlet(&self) -> bool {
-        find_meeting_place(DecisionBody::GroupMeeting, &self.line).is_some()
+        find_meeting_place(DecisionBody::GroupMeeting, &self.ancestors).is_some()
     }
 
     /// Whether a levy (compulsory household contribution) is possible. Only villages can raise a levy.
     pub fn can_raise_levy(&self) -> bool {
-        find_meeting_place(DecisionBody::VillagersAssembly, &self.line).is_some()
+        find_meeting_place(DecisionBody::VillagersAssembly, &self.ancestors).is_some()
     }
 
     /// The kinds of issue (affairs) that the questionnaire's first question offers.
@@ -229,8 +229,11 @@ impl DecidingBodyContext {
 
     /// The bodies that exist at the matter's place, the nearest first.
     pub fn available_bodies(&self) -> Vec<DecisionBody> {
-        let mut bodies: Vec<DecisionBody> =
-            DecisionBody::ALL.iter().copied().filter(|body| find_meeting_place(*body, &self.line).is_some()).collect();
+        let mut bodies: Vec<DecisionBody> = DecisionBody::ALL
+            .iter()
+            .copied()
+            .filter(|body| find_meeting_place(*body, &self.ancestors).is_some())
+            .collect();
         bodies.sort_by_key(|body| *body != DecisionBody::GroupMeeting);
         bodies
     }
@@ -244,8 +247,8 @@ impl DecidingBodyContext {
         // The owner decides on its property, whoever else uses it. A levy binds all who are concerned.
         let beyond_hamlet =
             answers.whole_village && (answers.affair != DecisionSubject::HamletProperty || answers.levy);
-        let reaches =
-            find_meeting_place(body, &self.line).is_some() && !(body == DecisionBody::GroupMeeting && beyond_hamlet);
+        let reaches = find_meeting_place(body, &self.ancestors).is_some()
+            && !(body == DecisionBody::GroupMeeting && beyond_hamlet);
         let covers = |affair| rules.decidable_subjects(body, affair).filter(|ruled| ruled.value.contains(&affair));
         let all = answers.required_affairs().all(|affair| covers(affair).is_some());
         covers(answers.affair).filter(|_| reaches && all).map(|ruled| ruled.rule)
@@ -311,7 +314,7 @@ impl DecidingBodyContext {
         // refused anyway.
         let Some(own) = rules.decidable_subjects(body, answers.affair) else { return Ok(()) };
         let matter = self.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-        let here = self.line.iter().any(|place| place.id == at);
+        let here = self.ancestors.iter().any(|place| place.id == at);
         if here && self.rule_allowing_body_to_decide(rules, body).is_some() {
             let lacks = |gap: &MissingPriorStep| {
                 gap.step.body == PreliminaryStepBody::Authorisation && body.is_representative()

@@ -433,13 +433,13 @@ impl Place {
 }
 
 /// Finds the village in an ancestor list (a place and those above it, innermost first).
-pub fn find_village(line: &[Place]) -> Option<&Place> {
-    line.iter().find(|place| place.kind.level() == PlaceLevel::Village)
+pub fn find_village(ancestors: &[Place]) -> Option<&Place> {
+    ancestors.iter().find(|place| place.kind.level() == PlaceLevel::Village)
 }
 
 /// Joins the names from outermost to innermost, without the county: 官桥镇竹溪村柳塆. Empty for the county itself.
-pub fn format_full_place_name(line: &[Place]) -> String {
-    line.iter().rev().skip(1).map(|place| place.name.as_str()).collect()
+pub fn format_full_place_name(ancestors: &[Place]) -> String {
+    ancestors.iter().rev().skip(1).map(|place| place.name.as_str()).collect()
 }
 
 impl Waits for Place {

@@ -45,17 +45,17 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DecidingB
 /// empty.
 pub fn load_context(tx: &mut Tx<'_>, id: MatterId) -> Result<DecidingBodyContext> {
     let matter = matter::get_following_merge(tx, id)?;
-    let line = place::ancestors(tx, matter.place)?;
+    let ancestors = place::ancestors(tx, matter.place)?;
     Ok(DecidingBodyContext {
         joined: matter::list_merged_into(tx, matter.id)?.iter().any(|merged| merged.place != matter.place),
         rounds: list_by_matter(tx, matter.id)?,
-        authorisations: match find_village(&line) {
+        authorisations: match find_village(&ancestors) {
             Some(village) => authorisation::list_by_village(tx, village.id)?,
             None => Vec::new(),
         },
         steps: prior_step::list_by_matter(tx, matter.id)?,
         memberless: Vec::new(),
         matter,
-        line,
+        ancestors,
     })
 }

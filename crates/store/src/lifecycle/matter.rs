@@ -157,10 +157,10 @@ pub enum PlaceListScope {
 }
 
 impl PlaceListScope {
-    /// Builds the scope for a place. `line` is the place and its ancestors, innermost first.
-    pub fn from_ancestors(line: &[Place]) -> Self {
-        let village = find_village(line).map(|p| p.id);
-        match (line.first().map(|p| (p.kind.level(), p.id)), village) {
+    /// Builds the scope for a place. `ancestors` is the place and its ancestors, innermost first.
+    pub fn from_ancestors(ancestors: &[Place]) -> Self {
+        let village = find_village(ancestors).map(|p| p.id);
+        match (ancestors.first().map(|p| (p.kind.level(), p.id)), village) {
             (Some((PlaceLevel::Hamlet, id)), Some(village)) => Self::Near(id, village),
             (Some((PlaceLevel::Village, id)), _) => Self::Village(id),
             (Some((PlaceLevel::Township, id)), _) => Self::Township(id),

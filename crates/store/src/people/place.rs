@@ -120,27 +120,27 @@ pub fn ancestor_ids(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<PlaceId>> {
 
 /// Loads the place and its ancestors, innermost first.
 pub fn ancestors(tx: &mut Tx<'_>, id: PlaceId) -> Result<Vec<Place>> {
-    let mut line: Vec<Place> = tx.fetch_all(ANCESTORS_SQL, args![id])?;
-    line.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
-    Ok(line)
+    let mut ancestors: Vec<Place> = tx.fetch_all(ANCESTORS_SQL, args![id])?;
+    ancestors.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
+    Ok(ancestors)
 }
 
 /// Like `ancestors`, for the place that has this code on `day`.
 pub fn get_with_ancestors_by_code(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<Vec<Place>> {
-    let mut line: Vec<Place> = tx.fetch_all(
+    let mut ancestors: Vec<Place> = tx.fetch_all(
         sql!(Place, "SELECT {a} FROM place p JOIN place a ON a.county_id = p.county_id AND a.id IN (p.id, p.village_id, p.township_id, p.root_id)
              WHERE p.county_id = $1 AND p.id = (SELECT c.id FROM place c WHERE c.county_id = $1 AND c.code = $2 AND c.valid_from <= $3
                  AND (c.valid_until IS NULL OR c.valid_until >= $3) ORDER BY c.valid_from DESC LIMIT 1) LIMIT 4"),
         args![code.to_string(), day],
     )?;
-    line.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
-    if line.is_empty() { Err(crate::Error::Missing) } else { Ok(line) }
+    ancestors.sort_by_key(|place| std::cmp::Reverse(place.kind.level()));
+    if ancestors.is_empty() { Err(crate::Error::Missing) } else { Ok(ancestors) }
 }
 
 /// Like `get_with_ancestors_by_code`, with a copy of the place itself.
 pub fn get_place_and_ancestors(tx: &mut Tx<'_>, code: PlaceCode, day: Day) -> Result<(Place, Vec<Place>)> {
-    let line = get_with_ancestors_by_code(tx, code, day)?;
-    Ok((line.first().cloned().ok_or(crate::Error::Missing)?, line))
+    let ancestors = get_with_ancestors_by_code(tx, code, day)?;
+    Ok((ancestors.first().cloned().ok_or(crate::Error::Missing)?, ancestors))
 }
 
 /// A place with the township and village that contain it, or are that place.

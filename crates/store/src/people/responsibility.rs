@@ -152,9 +152,9 @@ pub(crate) fn vacate_responsibilities(uow: &mut UnitOfWork<'_, '_>, organisation
 
 /// Lists the organisations that a "who does it" field at `place` can name.
 pub fn list_register_at(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Organisation>> {
-    let line = super::place::ancestors(tx, place)?;
-    let path: Vec<_> = line.iter().map(|one| one.id).collect();
-    list_candidate_organisations(tx, &path, find_village(&line).map(|village| village.id))
+    let ancestors = super::place::ancestors(tx, place)?;
+    let path: Vec<_> = ancestors.iter().map(|one| one.id).collect();
+    list_candidate_organisations(tx, &path, find_village(&ancestors).map(|village| village.id))
 }
 
 /// Whether `organisation` holds one of `roles` for a subject on `day`.

@@ -114,8 +114,8 @@ pub fn record_text_revisions<K: Entity + Revisable>(
 ) -> Result<()> {
     let (mut old, mut new) = (before.clone(), after.clone());
     for ((part, old), (_, new)) in old.texts().into_iter().zip(new.texts()).filter(|(old, new)| old != new) {
-        let line = place::ancestors(uow.tx, origin.place)?;
-        let at = find_village(&line).or(line.first()).ok_or(Error::Missing)?;
+        let ancestors = place::ancestors(uow.tx, origin.place)?;
+        let at = find_village(&ancestors).or(ancestors.first()).ok_or(Error::Missing)?;
         let mut quote = |text: Option<&mut String>| match text {
             Some(text) => {
                 known::load_known_residents(uow.tx, at, text).map(|known| mask_flagged_text_for_history(text, &known))

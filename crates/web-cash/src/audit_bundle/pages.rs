@@ -56,10 +56,10 @@ async fn load_authorised_place(
     ctx: &RequestContext,
     form: &FormState,
 ) -> Result<(Place, Vec<Place>, Option<StaffRole>)> {
-    let (line, own) = read_at_requested_place(ctx, form, |_, own, _| Ok(own.clone())).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (ancestors, own) = read_at_requested_place(ctx, form, |_, own, _| Ok(own.clone())).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok((own, line, post))
+    Ok((own, ancestors, post))
 }
 
 fn build_bundle_view(
@@ -89,7 +89,7 @@ fn build_bundle_view(
 async fn build_bundles_page(
     ctx: &RequestContext,
     own: &Place,
-    line: &[Place],
+    ancestors: &[Place],
     form: FormState,
 ) -> Result<Page<BundlesPage>> {
     let id = own.id;
@@ -101,23 +101,24 @@ async fn build_bundles_page(
             .collect::<Result<Vec<_>>>()
     });
     let taken = taken.await?.iter().map(|(seal, one)| build_bundle_view(ctx, one, *seal)).collect();
-    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, line), form, at: own.code.to_string(), taken }))
+    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, ancestors), form, at: own.code.to_string(), taken }))
 }
 
 pub(super) async fn list_bundles(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let (own, line, _) = load_authorised_place(&ctx, &form).await?;
-    build_bundles_page(&ctx, &own, &line, params::with_default_period(&ctx, FormState::empty(&ctx.app)))
+    let (own, ancestors, _) = load_authorised_place(&ctx, &form).await?;
+    build_bundles_page(&ctx, &own, &ancestors, params::with_default_period(&ctx, FormState::empty(&ctx.app)))
         .await?
         .render_ok()
 }
 
 pub(super) async fn create_bundle(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (own, line, post) = load_authorised_place(&ctx, &form).await?;
+    let (own, ancestors, post) = load_authorised_place(&ctx, &form).await?;
     let Some(period) = params::parse_period(&ctx, &mut form) else {
-        return build_bundles_page(&ctx, &own, &line, form).await?.render_unprocessable();
+        return build_bundles_page(&ctx, &own, &ancestors, form).await?.render_unprocessable();
     };
     let written = write_and_seal_bundle(&ctx, &own, period, post, &form).await;
-    form.respond_or_redisplay_form(written, "until", &ctx, |form| build_bundles_page(&ctx, &own, &line, form)).await
+    form.respond_or_redisplay_form(written, "until", &ctx, |form| build_bundles_page(&ctx, &own, &ancestors, form))
+        .await
 }
 
 async fn write_and_seal_bundle(
@@ -152,13 +153,13 @@ pub(super) async fn download_bundle(ctx: RequestContext, Path(id): Path<String>)
         let own = tx.get(id)?;
         Ok((place::ancestors(tx, own.place)?, own))
     });
-    let (line, own) = read.await?;
-    ctx.authorise(&line.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
+    let (ancestors, own) = read.await?;
+    ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
     let file = match ctx.app.setup().files.open_persisted_file(&own.sums) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Err(Error::refused(&AuditBundleRefusal::Gone)),
         opened => opened?,
     };
-    let code = line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let code = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let (send, response) = stream_download(&format!("audit-{code}-{}.zip", own.until), "application/zip");
     tokio::task::spawn_blocking(move || {
         loop {

@@ -86,7 +86,7 @@ async fn build_handover_batches_page(
         )
     };
     Ok(Page(HandoverBatchListPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form: form.unwrap_or_else(all_ticked),
         back: (bill_list_url(book), loaded.name(&w)),
         action: handover_batches_url(book),
@@ -214,7 +214,7 @@ pub(super) async fn print_handover_batch(
         Fen::new(details.iter().filter_map(|one| one.bill.paid.as_ref()).map(|paid| paid.amount.as_i64()).sum());
     let papers: usize = details.iter().map(|one| one.bill.papers.len()).sum();
     Page(HandoverBatchPrintPage {
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet rows"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet rows"),
         back: handover_batches_url(loaded.book.id),
         organ: loaded.name(&w),
         title: w.t1("bundle-number", "n", number),

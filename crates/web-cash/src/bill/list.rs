@@ -56,7 +56,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     let here = filtered_bill_list_url(book, about);
     let joint = if about == BillChargeTarget::Book { '?' } else { '&' };
     Page(BillListPage {
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_money_entries(Some(loaded.book.id)).await?,
         book: (cashbook_href(book), loaded.name(&w)),
         form: FormState::empty(&ctx.app),
         queue: if title.is_none() && before.is_none() {

@@ -188,7 +188,7 @@ pub(super) async fn render_bill_page(
     let (sent, form) = refused.unwrap_or_else(|| ("", FormState::default()));
     let came_back = matches!(state, BillState::Returned | BillState::SentBack | BillState::Withdrawn);
     let page = BillPage {
-        layout: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
         here: app::cash::bill::bill_url(one.id),
         list: bill_list_url(book.id),
         about: w.join_list(&[&found.loaded.name(&w), &w.t1("bill-number", "n", one.number)]),

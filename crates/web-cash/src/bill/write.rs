@@ -151,7 +151,7 @@ async fn build_form_page(
         .map(|item| (item.as_str().to_owned(), w.enum_label(*item)));
     let lines = ground.lines.iter().map(|name| (name.clone(), name.clone()));
     Ok(Page(BillFormPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         title: w.t(if old.is_some() { "bill-correct" } else { "bill-new" }),
         about: w.join_list(&[&loaded.name(&w), ground.title.as_deref().unwrap_or_default()]),
         back: own.clone().unwrap_or_else(|| bill_list_url(book)),

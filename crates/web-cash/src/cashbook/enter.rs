@@ -215,7 +215,7 @@ async fn build_form_page(
         items: items.map(|item| (item.as_str().to_owned(), w.enum_label(item))).collect(),
         purses: all.iter().filter(offered).map(choice).collect(),
         targets: if kind == "tills" { tills.clone() } else { all.iter().map(choice).collect() },
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         tills,
         book,
         kind,

@@ -163,7 +163,7 @@ pub(super) async fn show_journal(ctx: RequestContext, Path(id): Path<String>, as
         lines: build_rows(&w, ctx.today, &legend, &movements, crate::load::can_read_payment_documents(&loaded, &ctx)),
         after: movements.last().filter(|_| more).map(|last| format!("{here}&before={}", last.number)),
         first: before.map(|_| here),
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
         book,
         title,
         subject,

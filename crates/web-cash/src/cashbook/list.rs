@@ -28,16 +28,16 @@ struct CashbookListPage {
 
 pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (line, mut rows) = read_at_requested_place(&ctx, &asked, |tx, own, line| {
-        Ok(cashbook::list_within_place(tx, find_village(line).unwrap_or(own).id, None, LISTED_BOOKS_MAX + 1)?)
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, |tx, own, ancestors| {
+        Ok(cashbook::list_within_place(tx, find_village(ancestors).unwrap_or(own).id, None, LISTED_BOOKS_MAX + 1)?)
     })
     .await?;
-    let village = find_village(&line);
+    let village = find_village(&ancestors);
     if let (Some(_), Some(RowWithExtraColumn(book, _))) = (village, rows.iter().min_by_key(|row| row.0.body)) {
         return Ok(redirect_see_other(&cashbook_href(book.id)));
     }
     let (w, more) = (ctx.locale(), truncate_to_page(&mut rows, LISTED_BOOKS_MAX));
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     // In public, a list of villages with their gaps would be read as a ranking.
     let statuses = match path.first().copied().filter(|_| ctx.is_allowed(Action::ReadCash, &path)) {
         Some(own) => {
@@ -69,7 +69,7 @@ pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Res
         lines: rows.into_iter().map(item).collect(),
         more,
         open,
-        layout: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
+        layout: PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?,
     })
     .render_ok()
 }

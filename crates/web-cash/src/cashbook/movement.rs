@@ -162,7 +162,7 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, form: FormSta
         facts: build_movement_detail_rows(ctx, found),
         related: found.related.iter().map(|other| legend.build_row(&w, ctx.today, other, true)).collect(),
         reverses: keeps && typed::check_reversible(one, found.is_reversed()).is_ok(),
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         book,
         links,
         done,

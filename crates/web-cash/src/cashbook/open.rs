@@ -50,15 +50,15 @@ pub(super) fn parse_reporter_field(
 /// staff role.
 async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Place, Vec<Place>, Option<StaffRole>)> {
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
-    let (own, line) = ctx
+    let (own, ancestors) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
-            Ok((own, line))
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
+            Ok((own, ancestors))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
-    if own.kind.level() == PlaceLevel::Village { Ok((own, line, post)) } else { Err(Error::NotFound) }
+    if own.kind.level() == PlaceLevel::Village { Ok((own, ancestors, post)) } else { Err(Error::NotFound) }
 }
 
 #[derive(Template)]
@@ -75,7 +75,7 @@ struct OpenCashbookFormPage {
 async fn build_form_page(
     ctx: &RequestContext,
     own: &Place,
-    line: &[Place],
+    ancestors: &[Place],
     form: FormState,
 ) -> Result<Page<OpenCashbookFormPage>> {
     let (id, today, w) = (own.id, ctx.today, ctx.locale());
@@ -86,7 +86,7 @@ async fn build_form_page(
     let name = |body: LegalBody| w.t2("cash-book-name", "village", &own.name, "body", w.enum_label(body));
     let bodies = bodies.map(|body| (body.as_str().to_owned(), name(*body))).collect();
     Ok(Page(OpenCashbookFormPage {
-        layout: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, ancestors),
         form,
         code: own.code.to_string(),
         bodies,
@@ -95,9 +95,9 @@ async fn build_form_page(
 }
 
 pub(super) async fn show_open_cashbook_form(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
-    let (own, line, _) = load_authorised_village(&ctx, &code).await?;
+    let (own, ancestors, _) = load_authorised_village(&ctx, &code).await?;
     let form = FormState::empty(&ctx.app).with_value("day", Month::from_day(ctx.today).first_day().to_string());
-    build_form_page(&ctx, &own, &line, form.with_value("reporter", ctx.account()?.to_string())).await?.render_ok()
+    build_form_page(&ctx, &own, &ancestors, form.with_value("reporter", ctx.account()?.to_string())).await?.render_ok()
 }
 
 /// Opens the cash book, and books the bank account's opening balance as the organisation's own money.
@@ -106,7 +106,7 @@ pub(super) async fn open_cashbook(
     Path(code): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (own, line, post) = load_authorised_village(&ctx, &code).await?;
+    let (own, ancestors, post) = load_authorised_village(&ctx, &code).await?;
     let w = ctx.locale();
     let (body, day) = (form.parse_enum::<LegalBody>("body", &w), form.parse_day("day", &w));
     let amount = Fen::parse_yuan(form.value("amount"));
@@ -114,7 +114,7 @@ pub(super) async fn open_cashbook(
         form.add_error("amount", w.t("cash-open-amount-wrong"));
     }
     let (Some(body), Some(day), Some(amount)) = (body, day, amount) else {
-        return build_form_page(&ctx, &own, &line, form).await?.render_unprocessable();
+        return build_form_page(&ctx, &own, &ancestors, form).await?.render_unprocessable();
     };
     let (village, typed) = (own.id, form.clone());
     let written = idempotent_write(&ctx, post, &form, move |uow| {
@@ -141,5 +141,5 @@ pub(super) async fn open_cashbook(
         Ok(cashbook_href(book.id))
     })
     .await;
-    form.respond_or_redisplay_form(written, "name", &ctx, |form| build_form_page(&ctx, &own, &line, form)).await
+    form.respond_or_redisplay_form(written, "name", &ctx, |form| build_form_page(&ctx, &own, &ancestors, form)).await
 }

@@ -354,7 +354,7 @@ fn build_book_page(
         after: (!current).then(|| at(month.next())),
         links: slots::list_book_links(ctx, loaded),
         keeps: could(Action::KeepCash),
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         book: cashbook_href(loaded.book.id),
         month: name,
         rows,

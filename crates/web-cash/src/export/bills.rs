@@ -114,7 +114,7 @@ fn build_import_pages<'a>(loaded: &'a CashbookWithPlace, w: &Locale) -> ImportPa
     ImportPageConfig::new(
         ["bills-import", "bills-import-text", "compare-hint"],
         (super::export_files_url(loaded.book.id), loaded.name(w)),
-        &loaded.line,
+        &loaded.ancestors,
     )
 }
 

@@ -25,7 +25,7 @@ use web::{FormState, RequestContext, idempotent_write, read_table_upload};
 
 fn build_import_pages<'a>(loaded: &'a CashbookWithPlace, w: &Locale) -> ImportPageConfig<'a> {
     let words = ["journal-import", "journal-import-text", "journal-import-hint"];
-    ImportPageConfig::new(words, (super::export_files_url(loaded.book.id), loaded.name(w)), &loaded.line)
+    ImportPageConfig::new(words, (super::export_files_url(loaded.book.id), loaded.name(w)), &loaded.ancestors)
 }
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

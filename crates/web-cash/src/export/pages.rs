@@ -65,13 +65,13 @@ fn build_files_page(ctx: &RequestContext, loaded: &CashbookWithPlace, form: Form
             links,
         }
     };
-    let at = loaded.line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let at = loaded.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let links = [
         link(Action::ReadCash, format!("/cash-reports?at={at}"), "report-title"),
         link(Action::ReadRecord, format!("/audit-bundles?at={at}"), "audit-bundle-title"),
     ];
     Page(ExportFilesPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         action: super::export_files_url(loaded.book.id),
         tables: EXPORT_TABLES.iter().map(view).collect(),
@@ -102,7 +102,7 @@ async fn export_table(
     period: Period,
     price: Option<WorkdayPrice>,
 ) -> Result<Response> {
-    let code = loaded.line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let code = loaded.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let (name, book, w) = (format!("{table}-{code}-{}", period.until), loaded.book.id, ctx.locale());
     let grids = match (table, ExportTable::find_by_name(table)) {
         ("journal-csv", _) => return Ok(stream_journal_csv(ctx, loaded, period, &name.replace("-csv", ""))),
@@ -177,7 +177,7 @@ pub(super) fn describe_difference(table: &Table, row: &Row, one: &CellDifference
 
 fn build_compare_form<'a>(loaded: &'a CashbookWithPlace, kind: &ExportTable, w: &Locale) -> ImportPageConfig<'a> {
     let back = (super::export_files_url(loaded.book.id), w.join_list(&[&loaded.name(w), &w.t(&kind.title_key())]));
-    ImportPageConfig::new(["compare-title", "compare-text", "compare-hint"], back, &loaded.line)
+    ImportPageConfig::new(["compare-title", "compare-text", "compare-hint"], back, &loaded.ancestors)
 }
 
 async fn load_book_and_table(

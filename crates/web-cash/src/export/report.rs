@@ -134,13 +134,13 @@ fn describe_labour_and_goods_valuation(
 
 /// Shows the totals of both reports, or sends one report as a file.
 pub(super) async fn show_or_download_reports(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let (line, ()) = read_at_requested_place(&ctx, &form, |_, _, _| Ok(())).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (ancestors, ()) = read_at_requested_place(&ctx, &form, |_, _, _| Ok(())).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let (w, mut form) = (ctx.locale(), params::with_default_period(&ctx, form));
     let (period, price) = (params::parse_period(&ctx, &mut form), params::parse_workday_price(&ctx, &mut form));
     let (mut awards, mut sources) = (Vec::new(), Vec::new());
-    if let (Some(period), Some(own), true) = (period, line.first(), form.is_valid()) {
+    if let (Some(period), Some(own), true) = (period, ancestors.first(), form.is_valid()) {
         let (mut posted, mut settled) = load_report_rows(&ctx, own.id, period).await?;
         let titles =
             |key: &str| vec![w.join_list(&[&own.name, &w.t(key)]), app::cash::export::format_period(period, &w)];
@@ -185,9 +185,10 @@ pub(super) async fn show_or_download_reports(ctx: RequestContext, form: FormStat
             sources.extend(describe_labour_and_goods_valuation(&settled, price.as_ref(), &w));
         }
     }
-    let (ok, at) = (form.is_valid(), line.first().map(|place| place.code.to_string()).unwrap_or_default());
+    let (ok, at) = (form.is_valid(), ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
     let may_audit = ctx.is_allowed(Action::ReadRecord, &path);
-    let page = Page(ReportsPage { layout: PageLayout::for_place(&ctx, &line), form, at, awards, sources, may_audit });
+    let page =
+        Page(ReportsPage { layout: PageLayout::for_place(&ctx, &ancestors), form, at, awards, sources, may_audit });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }
 

@@ -339,7 +339,7 @@ pub(super) async fn print_signature_sheet(
         file: "signatures",
         back: format!("{}/households", loaded.href()),
         sheet: w.t("levy-signature-sheet"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: one.plan.title.clone(),
         note: format!("{} {}", describe_rate(&w, one.plan.rate), w.t("levy-not-secret")),
         foot: format!("{} ____________________  {} ______________", w.t("levy-asked-by"), w.t("levy-signed-day")),
@@ -367,7 +367,7 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
         by_hand: format!("{href}/households"),
         shut: (!open).then(|| ctx.locale().t("levy-signing-over")),
         kind: ScanBatchKind::Signatures(LevyHouseholdList { levy: one.id, units }),
-        line: loaded.line.clone(),
+        ancestors: loaded.ancestors.clone(),
         post,
     })
 }

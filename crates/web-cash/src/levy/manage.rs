@@ -105,7 +105,7 @@ async fn build_manage_page(
     );
     let requests = requests.into_iter().take(LISTED_RELIEFS_MAX).map(line).collect();
     let (layout, frame) = super::build_levy_header(loaded, ctx);
-    let village = civic::people::place::find_village(&loaded.line).filter(|_| !has_book);
+    let village = civic::people::place::find_village(&loaded.ancestors).filter(|_| !has_book);
     Ok(Page(ManageLevyPage {
         contents: load_summary_view(ctx, loaded).await?,
         forms: MultiFormState::new(ctx, form),

@@ -93,7 +93,7 @@ fn build_levy_header(loaded: &LevyWithMatterAndPlace, ctx: &RequestContext) -> (
     let (title, w, is_overturned) = (loaded.levy.plan.title.clone(), ctx.locale(), loaded.is_overturned);
     let state = format_levy_state(&loaded.levy, is_overturned, &w);
     (
-        PageLayout::for_place(ctx, &loaded.line),
+        PageLayout::for_place(ctx, &loaded.ancestors),
         LevyPageHeader { href: loaded.href(), title, state, is_overturned, here: ctx.path.clone() },
     )
 }

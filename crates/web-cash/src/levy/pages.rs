@@ -43,7 +43,7 @@ pub(super) async fn load_matter_levies(
 }
 
 pub(super) fn matter_place_path(case: &DecidingBodyContext) -> Vec<PlaceId> {
-    case.line.iter().map(|place| place.id).collect()
+    case.ancestors.iter().map(|place| place.id).collect()
 }
 
 /// The county's conditions for a levy, or the reason why no levy is possible.
@@ -105,7 +105,7 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
         number: case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default(),
         title: case.matter.title.clone().unwrap_or_default(),
         terms,
-        layout: PageLayout::for_place(&ctx, &case.line),
+        layout: PageLayout::for_place(&ctx, &case.ancestors),
     })
     .render_ok()
 }
@@ -191,7 +191,7 @@ pub(super) async fn load_summary_view(
         has_passed,
         reason: one.reason.as_ref().map(|reason| w.t1(key, "reason", reason)),
         sums,
-        facts: list_plan_detail_rows(&w, one, loaded.line.first().map_or("", |place| &place.name)),
+        facts: list_plan_detail_rows(&w, one, loaded.ancestors.first().map_or("", |place| &place.name)),
         steps,
     })
 }
@@ -290,7 +290,7 @@ pub(super) async fn print_levy_sheet(
     foot.push(ctx.absolute_url_for(&frame.href));
     let signs =
         ["levy-keeper", "acceptance-sign-committee", "final-account-sign-supervision"].map(|key| w.t(key)).to_vec();
-    let organ = format_letterhead(&loaded.line);
+    let organ = format_letterhead(&loaded.ancestors);
     if !wants_pdf(&asked) {
         return Page(LevyNoticeSheetPage {
             layout: layout.with_print_style("sheet"),

@@ -34,17 +34,17 @@ struct LevyPlanFormPage {
 
 async fn build_plan_page(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     (back, new): (String, bool),
     form: FormState,
 ) -> Result<Page<LevyPlanFormPage>> {
-    let (w, path) = (ctx.locale(), line.iter().map(|place| place.id).collect::<Vec<_>>());
+    let (w, path) = (ctx.locale(), ancestors.iter().map(|place| place.id).collect::<Vec<_>>());
     let asked =
-        line.iter().filter(|place| new && matches!(place.kind.level(), PlaceLevel::Hamlet | PlaceLevel::Village));
+        ancestors.iter().filter(|place| new && matches!(place.kind.level(), PlaceLevel::Hamlet | PlaceLevel::Village));
     let places = asked.map(|place| (place.id.to_string(), place.name.clone())).collect();
     let terms = load_terms_view(ctx, &path).await?;
     Ok(Page(LevyPlanFormPage {
-        layout: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, ancestors),
         form,
         here: ctx.path.clone(),
         back,
@@ -133,7 +133,7 @@ pub(super) async fn show_new_plan_form(ctx: RequestContext, Path(number): Path<S
             .with_replaced_value("upkeep", plan.upkeep.clone().unwrap_or_default()),
         None => form.with_replaced_value("title", case.matter.title.clone().unwrap_or_default()),
     };
-    build_plan_page(&ctx, &case.line, (format!("/m/{number}/levies"), true), form).await?.render_ok()
+    build_plan_page(&ctx, &case.ancestors, (format!("/m/{number}/levies"), true), form).await?.render_ok()
 }
 
 pub(super) async fn create_levy(
@@ -148,7 +148,7 @@ pub(super) async fn create_levy(
         form.add_error("place", w.t("field-choose"));
     }
     let Some((chosen, at)) = parse_choices(&mut form, &w).zip(at) else {
-        return build_plan_page(&ctx, &case.line, back, form).await?.render_unprocessable();
+        return build_plan_page(&ctx, &case.ancestors, back, form).await?.render_unprocessable();
     };
     let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
     let written = idempotent_write(&ctx, post, &form, move |uow| {
@@ -158,7 +158,8 @@ pub(super) async fn create_levy(
         ))
     })
     .await;
-    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &case.line, back, form)).await
+    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &case.ancestors, back, form))
+        .await
 }
 
 pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -167,16 +168,21 @@ pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<Stri
     if loaded.levy.state != LevyState::Draft {
         return Ok(redirect_see_other(&back));
     }
-    build_plan_page(&ctx, &loaded.line, (back, false), prefill_from_plan(FormState::empty(&ctx.app), &loaded.levy.plan))
-        .await?
-        .render_ok()
+    build_plan_page(
+        &ctx,
+        &loaded.ancestors,
+        (back, false),
+        prefill_from_plan(FormState::empty(&ctx.app), &loaded.levy.plan),
+    )
+    .await?
+    .render_ok()
 }
 
 pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
     let (back, id) = ((format!("{}/keep", loaded.href()), false), loaded.levy.id);
     let Some(chosen) = parse_choices(&mut form, &ctx.locale()) else {
-        return build_plan_page(&ctx, &loaded.line, back, form).await?.render_unprocessable();
+        return build_plan_page(&ctx, &loaded.ancestors, back, form).await?.render_unprocessable();
     };
     let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
     let written = idempotent_write(&ctx, post, &form, move |uow| {
@@ -184,5 +190,6 @@ pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut
         Ok(format!("/levies/{id}/keep"))
     })
     .await;
-    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &loaded.line, back, form)).await
+    form.respond_or_redisplay_form(written, "title", &ctx, |form| build_plan_page(&ctx, &loaded.ancestors, back, form))
+        .await
 }

@@ -43,7 +43,7 @@ fn build_settle_page(
     let (w, MonthEndData { end, loaded, compared }) = (ctx.locale(), found);
     let (gap, kinds) = (compared.gap.as_i64(), DifferenceKind::possible_for_account_kind(compared.till.kind));
     Page(SettleDifferencePage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         back: account_reconciliation_href(end.id, compared.till.id),
         about: w.join_list(&[&month_name(&w, end.month), &account_display_name(&w, &compared.till)]),
         lead: match gap.signum() {

@@ -63,7 +63,7 @@ pub(super) async fn list_months(ctx: RequestContext, Path(id): Path<String>, ask
     let next = all.last().filter(|_| more).map(|last| format!("{book}/months?before={}", last.month));
     let first = before.map(|_| format!("{book}/months"));
     Page(MonthListPage {
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_money_entries(Some(loaded.book.id)).await?,
         name: loaded.name(&w),
         book,
         months,

@@ -83,7 +83,7 @@ fn build_month_page(
     links.extend((!open).then(|| (monthly_statement_url(end.id), w.t("month-sheet-link"))));
     if end.state == MonthEndState::Checked && ctx.is_allowed(Action::Post, &path) {
         links.extend(
-            loaded.line.first().map(|place| (format!("/disclosures?at={}", place.code), w.t("month-disclose"))),
+            loaded.ancestors.first().map(|place| (format!("/disclosures?at={}", place.code), w.t("month-disclose"))),
         );
     }
     let closer = end.closing.and_then(|closing| closing.by);
@@ -93,7 +93,7 @@ fn build_month_page(
         SupervisionVerdict::ALL.iter().filter(|_| checks).map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     let shown = compared.iter().filter(|one| !one.idle || (open && one.till.is_open()));
     Page(MonthPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         name: loaded.name(&w),
         months: format!("{book}/months"),
         here: month_end_href(end.id),

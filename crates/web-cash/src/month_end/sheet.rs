@@ -173,7 +173,7 @@ pub(super) async fn show_sheet(ctx: RequestContext, Path(id): Path<String>, aske
     let (id, loaded) = (sheet.end.id, &sheet.loaded);
     Page(MonthSheetPage {
         id,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
         s: build_sheet_view(&ctx, &sheet),
         months: format!("{}/months", app::cash::names::cashbook_href(loaded.book.id)),
         print: format!("{}/print", month_end_href(id)),
@@ -203,11 +203,19 @@ pub(super) async fn print_sheet(ctx: RequestContext, Path(id): Path<String>, ask
         .map_err(|error| Error::Internal(error.to_string()))?;
     let long = s.lines.len() + s.differences.len() + s.corrections.len() + 2 * sheet.questions.len()
         > LINES_PER_PAPER_SHEET_MAX;
-    let layout =
-        PageLayout::for_place(&ctx, &sheet.loaded.line).with_print_style(if long { "sheet rows" } else { "sheet" });
+    let layout = PageLayout::for_place(&ctx, &sheet.loaded.ancestors).with_print_style(if long {
+        "sheet rows"
+    } else {
+        "sheet"
+    });
     Page(MonthSheetPrintPage {
-        signed: load_signed_receipt(&ctx, civic::record::EntityKind::MonthEnd, sheet.end.id.uuid(), &sheet.loaded.line)
-            .await,
+        signed: load_signed_receipt(
+            &ctx,
+            civic::record::EntityKind::MonthEnd,
+            sheet.end.id.uuid(),
+            &sheet.loaded.ancestors,
+        )
+        .await,
         layout,
         s,
         long,

@@ -135,7 +135,7 @@ pub(super) async fn build_reconciliation_page(
             .filter(|_| compared.matched.is_some())
             .map(|(_, one)| (one.key.clone(), describe_line(one, ctx)))
             .collect(),
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         back: month_end_href(end.id),
         month: month_name(&w, end.month),
         till: build_reconciliation_view(end, compared, &w, ctx.today),

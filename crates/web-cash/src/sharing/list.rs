@@ -61,7 +61,7 @@ async fn build_list_page(
         }
     };
     Ok(Page(DistributionListPage {
-        layout: PageLayout::for_place(ctx, &loaded.line).with_money_entries(Some(loaded.book.id)).await?,
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_money_entries(Some(loaded.book.id)).await?,
         form,
         book: app::cash::names::cashbook_href(book),
         register: if count == 0 {
@@ -87,7 +87,8 @@ pub(super) async fn list_distributions(ctx: RequestContext, Path(id): Path<Strin
 
 /// The board begins a distribution itself, so the matter has no resident's need behind it.
 fn create_matter(uow: &mut UnitOfWork<'_, '_>, placed: &CashbookWithPlace, title: &str) -> Result<MatterId> {
-    let number = allocate_public_number(uow.tx, &placed.line, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
+    let number =
+        allocate_public_number(uow.tx, &placed.ancestors, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
     let mut matter =
         create_public_matter(uow.new_id(), placed.book.village, title, &[Category::Affairs], number, uow.today)?;
     matter.kind = MatterKind::Allocation;

@@ -161,7 +161,7 @@ pub(super) async fn build_manage_page(
             .with_value("charter", terms.charter.clone().unwrap_or_default());
     }
     Ok(Page(ManagePage {
-        layout: PageLayout::for_place(ctx, &data.loaded.line),
+        layout: PageLayout::for_place(ctx, &data.loaded.ancestors),
         forms,
         data: data.clone(),
         facts: super::page::list_facts(data, &w),
@@ -175,7 +175,7 @@ pub(super) async fn build_manage_page(
         motion: format_motion(one, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default(),
         members_href: data
             .loaded
-            .line
+            .ancestors
             .first()
             .filter(|_| lacks_members && data.allows(ctx, Action::KeepRoll))
             .map(|village| format!("/roll/members?village={}&as=collective", village.code)),

@@ -100,7 +100,7 @@ fn format_title(one: &Distribution, w: &Locale) -> String {
 fn build_objection_href(loaded: &CashbookWithPlace) -> String {
     format!(
         "/need?at={}&door=staff&about=distribution",
-        loaded.line.first().map(|place| place.code.to_string()).unwrap_or_default()
+        loaded.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default()
     )
 }
 

@@ -37,7 +37,7 @@ fn build_page(
     form: FormState,
     faults: Vec<String>,
 ) -> Page<ImportPage> {
-    Page(ImportPage { layout: PageLayout::for_place(ctx, &loaded.line), form, here: ctx.path.clone(), faults })
+    Page(ImportPage { layout: PageLayout::for_place(ctx, &loaded.ancestors), form, here: ctx.path.clone(), faults })
 }
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -112,7 +112,7 @@ fn show_preview(
         confirm.clear();
     }
     let back = (format!("/cashbooks/{}/distributions", loaded.book.id), w.t("menu-entry-sharing"));
-    ImportPageConfig::new(["shares-import", "shares-import-text", "shares-import-columns"], back, &loaded.line)
+    ImportPageConfig::new(["shares-import", "shares-import-text", "shares-import-columns"], back, &loaded.ancestors)
         .show_report(ctx, form, summary, sections, confirm)
 }
 

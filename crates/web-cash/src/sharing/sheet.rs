@@ -97,7 +97,7 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
             names: load_lines(ctx, &data).await?.into_iter().map(name).collect(),
         }),
         title: data.title,
-        line: data.loaded.line,
+        ancestors: data.loaded.ancestors,
         post: data.post,
     })
 }

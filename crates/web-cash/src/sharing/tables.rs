@@ -55,7 +55,7 @@ fn render_rows<'h>(
     log_access(ctx, shown.iter().map(|(one, ..)| *one));
     let rows = shown.into_iter().map(|(_, name, text)| (name, text)).collect();
     Page(RowsPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form: form.clone(),
         title,
         back,

@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, write_u
 
 struct VillageAuthorisations {
     own: Place,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     path: Vec<PlaceId>,
     given: Vec<Authorisation>,
 }
@@ -29,9 +29,9 @@ fn load_village_authorisations(tx: &mut Tx<'_>, own: Place) -> Result<VillageAut
     if own.kind != PlaceKind::Village {
         return Err(Error::NotFound);
     }
-    let line = place::ancestors(tx, own.id)?;
-    let path = line.iter().map(|place| place.id).collect();
-    Ok(VillageAuthorisations { given: authorisation::list_by_village(tx, own.id)?, own, line, path })
+    let ancestors = place::ancestors(tx, own.id)?;
+    let path = ancestors.iter().map(|place| place.id).collect();
+    Ok(VillageAuthorisations { given: authorisation::list_by_village(tx, own.id)?, own, ancestors, path })
 }
 
 async fn load_village_by_code(ctx: &RequestContext, code: &str) -> Result<VillageAuthorisations> {
@@ -122,7 +122,7 @@ async fn build_authorisations_page(
             .map(ticked)
             .collect(),
         form,
-        layout: PageLayout::for_place(ctx, &village.line),
+        layout: PageLayout::for_place(ctx, &village.ancestors),
     }))
 }
 

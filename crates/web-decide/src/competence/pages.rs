@@ -72,7 +72,7 @@ async fn load_deciding_body_context(ctx: &RequestContext, number: &str) -> Resul
             load_context_with_members(tx, id, today)
         })
         .await?;
-    let path = case.line.iter().map(|place| place.id).collect();
+    let path = case.ancestors.iter().map(|place| place.id).collect();
     Ok((case, path))
 }
 
@@ -84,7 +84,7 @@ fn build_deciding_body_views(
 ) -> (Vec<DecidingBodyView>, Vec<DecidingBodyView>) {
     let (mut lawful, mut others) = (Vec::new(), Vec::new());
     for body in case.available_bodies() {
-        let place = find_meeting_place(body, &case.line).map(|place| place.name.as_str()).unwrap_or_default();
+        let place = find_meeting_place(body, &case.ancestors).map(|place| place.name.as_str()).unwrap_or_default();
         let name = w.t2("competence-body", "place", place, "body", w.enum_label(body));
         let rule = case.rule_allowing_body_to_decide(force, body).as_ref().map(rule_href);
         match explain_whether_body_may_decide(w, case, force, body, today) {
@@ -119,7 +119,7 @@ async fn build_deciding_body_page(
         .filter(|one| *one != DecisionSubject::HamletProperty)
         .map(|one| (one.as_str().to_owned(), w.enum_label(one), w.t(&format!("competence-like-{}", one.as_str()))))
         .collect();
-    let own = case.line.first().map(|place| place.name.as_str()).unwrap_or_default();
+    let own = case.ancestors.first().map(|place| place.name.as_str()).unwrap_or_default();
     let reaches = [
         (HAMLET_SCOPE_FORM_VALUE, w.t1("competence-reach-hamlet", "place", own)),
         (VILLAGE_SCOPE_FORM_VALUE, w.t("competence-reach-whole")),
@@ -129,8 +129,9 @@ async fn build_deciding_body_page(
         (VILLAGE_SCOPE_FORM_VALUE, w.t("competence-owner-village")),
     ];
     let missing = case.memberless.iter().find(|body| case.rule_allowing_body_to_decide(&force, **body).is_some());
-    let members =
-        missing.zip(find_village(&case.line)).filter(|_| lawful.is_empty() && ctx.is_allowed(Action::KeepRoll, path));
+    let members = missing
+        .zip(find_village(&case.ancestors))
+        .filter(|_| lawful.is_empty() && ctx.is_allowed(Action::KeepRoll, path));
     let members = members.map(|(body, village)| {
         format!("/roll/members?village={}&as={}", village.code, membership_required_to_vote(*body).as_str())
     });
@@ -151,7 +152,7 @@ async fn build_deciding_body_page(
         lawful,
         others,
         rounds: rounds.collect(),
-        authorisations: find_meeting_place(DecisionBody::VillagersReps, &case.line)
+        authorisations: find_meeting_place(DecisionBody::VillagersReps, &case.ancestors)
             .map(|at| format!("/p/{}/authorisations", at.code)),
         asks: case.can_change_answers() && !affairs.is_empty() && ctx.is_allowed(Action::PrepareTopic, path),
         calls: ctx.is_allowed(Action::Convene, path),
@@ -161,7 +162,7 @@ async fn build_deciding_body_page(
         reaches: asked(case.can_concern_single_hamlet(), reaches),
         levies: asked(case.can_raise_levy(), levies),
         form,
-        layout: PageLayout::for_place(ctx, &case.line),
+        layout: PageLayout::for_place(ctx, &case.ancestors),
     }))
 }
 

@@ -14,7 +14,7 @@ pub(crate) fn explain_whether_body_may_decide(
     body: DecisionBody,
     today: Day,
 ) -> Result<String, String> {
-    let at = find_meeting_place(body, &case.line).map_or(case.matter.place, |place| place.id);
+    let at = find_meeting_place(body, &case.ancestors).map_or(case.matter.place, |place| place.id);
     case.check_body_may_decide(rules, body, at).map_err(|refusal| w.refusal_message(&*refusal, &today))?;
     if case.memberless.contains(&body) {
         let matter = case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();

@@ -43,7 +43,7 @@ async fn build_new_conversation_page(
         number: about.number(),
         title: about.title(),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 
@@ -134,7 +134,7 @@ fn build_answer_page(
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
         here,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     })
 }
 

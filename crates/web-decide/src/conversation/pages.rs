@@ -134,7 +134,7 @@ pub(super) async fn show_conversation(
     let unreviewed = loaded.statements.iter().filter(|one| !open && one.state == StatementState::Waiting).count();
     let page = ConversationPage {
         number: loaded.about.number(),
-        place: format_full_place_name(&loaded.about.line),
+        place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         said: describe_conversation_state(one, &w, today),
         parts: build_sections(&w, &loaded.statements, answer.as_ref()),
@@ -159,7 +159,7 @@ pub(super) async fn show_conversation(
         keep: (open && ctx.is_allowed(Action::KeepConversation, &path)).then(|| format!("{here}/keep")),
         thanks: open && asked.has_value("said", "1"),
         added: asked.has_value("added", "1"),
-        layout: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
     };
     Page(page).render_ok()
 }

@@ -56,7 +56,7 @@ fn build_review_page(
             .collect(),
         finds,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     })
 }
 

@@ -64,7 +64,7 @@ async fn build_page(
             .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", &own.text))),
     );
     Ok(Page(AnswerPage {
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
         form,
         action: ctx.path.clone(),
         text: one.text,

@@ -124,7 +124,7 @@ async fn show_findings(ctx: RequestContext, Path(number): Path<String>) -> Resul
     let findings = ctx.read_transaction(move |tx| load_findings(tx, id, &w, today)).await?;
     let answers = ctx.is_allowed(Action::KeepConversation, &about.place_and_ancestor_ids());
     Page(FindingsPage {
-        layout: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.ancestors),
         number: about.number(),
         title: about.title(),
         findings,

@@ -74,9 +74,9 @@ struct MergePreview {
 /// Authorises the request before any offline events are read.
 async fn authorise_meeting(ctx: &RequestContext, id: &str) -> Result<(MeetingId, Option<StaffRole>)> {
     let id = MeetingId::parse(id).ok_or(Error::NotFound)?;
-    let (meeting, _, line) = ctx.read_transaction(move |tx| load::load_meeting_and_place(tx, id)).await?;
+    let (meeting, _, ancestors) = ctx.read_transaction(move |tx| load::load_meeting_and_place(tx, id)).await?;
     let public = meeting.is_some_and(|one| one.state != MeetingState::Draft);
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     Ok((id, ctx.authorise(&path, if public { Visibility::Public } else { Visibility::Draft })?))
 }
 
@@ -172,7 +172,7 @@ fn build_merge_page(
         sums: waiting.then_some(sums),
         seen: loaded.revision(),
         ask_reason: !refused.is_empty() || f.error_for("reason").is_some() || !f.value("reason").is_empty(),
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form: f,
         id,
         meeting,

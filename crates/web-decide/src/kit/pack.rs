@@ -155,14 +155,14 @@ pub(super) async fn build_offline_meeting_json(ctx: &RequestContext, kit: Offlin
     let (own, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
     let (pack, named) = ctx
         .read_transaction(move |tx| {
-            let (w, held, line) = (own.locale(), tx.find(kit.meeting)?, place::ancestors(tx, kit.place)?);
+            let (w, held, ancestors) = (own.locale(), tx.find(kit.meeting)?, place::ancestors(tx, kit.place)?);
             let held = held.as_ref();
             let day = held.and_then(|one| one.held_on);
             let form = held.and_then(|one| one.sort.informal_format()).unwrap_or(InformalMeetingFormat::Yard);
             let matters = meeting::list_agenda_matters(tx, kit.meeting)?;
             let matters = matters.iter().map(|one| json!({ "id": one.id.to_string(), "title": one.title.as_deref().unwrap_or_default() }));
             let meeting = json!({
-                "id": kit.meeting.to_string(), "sort": "talk", "blank": held.is_none(), "place": format_full_place_name(&line),
+                "id": kit.meeting.to_string(), "sort": "talk", "blank": held.is_none(), "place": format_full_place_name(&ancestors),
                 "title": held.and_then(|one| one.title.clone()).unwrap_or_else(|| w.enum_label(form)), "day": day.map(|day| day.to_string()),
                 "open": held.is_some_and(|one| one.state == MeetingState::Open),
                 "chair": held.and_then(|one| one.kept_by.as_ref()), "recorder": held.and_then(|one| one.recorder.as_ref()),
@@ -180,7 +180,7 @@ pub(super) async fn build_offline_meeting_json(ctx: &RequestContext, kit: Offlin
                 "roll": null, "needed": null, "quorum": null, "decisions": {}, "items": [], "modes": [], "motions": [], "units": [], "came": [],
             });
             extend_json_object(&mut pack, "", none);
-            let path: Vec<PlaceId> = line.iter().map(|one| one.id).collect();
+            let path: Vec<PlaceId> = ancestors.iter().map(|one| one.id).collect();
             let rules = rules.rules_in_force_at(&path, day.unwrap_or(own.today));
             let named = held.map(|held| add_formal_meeting_data(tx, &mut pack, &w, held, &rules)).transpose()?;
             Ok((pack, named.unwrap_or_default()))

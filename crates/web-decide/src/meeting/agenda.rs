@@ -78,12 +78,12 @@ pub(super) fn format_agenda_vote_line(w: &Locale, matter: &Matter) -> String {
 /// or only those of `hamlet`.
 async fn build_matter_checkboxes(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     hamlet: Option<PlaceId>,
     own: &[Matter],
     form: &FormState,
 ) -> Result<Vec<MatterCheckbox>> {
-    let village = find_village(line).ok_or(Error::NotFound)?.id;
+    let village = find_village(ancestors).ok_or(Error::NotFound)?.id;
     let within = hamlet.map_or(PlaceListScope::Village(village), |hamlet| PlaceListScope::Near(hamlet, village));
     let listed = ctx
         .read_transaction(move |tx| {
@@ -134,7 +134,7 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, form: FormState) ->
     let (asked, numbers, today) = (PlaceCode::parse(form.value("at")), parse_matter_numbers(&form), ctx.today);
     let standings = ctx.signed.iter().flat_map(|signed| &signed.standings);
     let post = standings.map(|standing| standing.place).find(|place| ctx.is_allowed(Action::Convene, &[*place]));
-    let (line, own) = ctx
+    let (ancestors, own) = ctx
         .read_transaction(move |tx| {
             let own = load_chosen_matters(tx, &numbers)?;
             let at = match (own.first(), asked) {
@@ -145,9 +145,9 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, form: FormState) ->
             Ok((place::ancestors(tx, at)?, own))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
-    let offers = build_matter_checkboxes(ctx, &line, None, &own, &form).await?;
+    let offers = build_matter_checkboxes(ctx, &ancestors, None, &own, &form).await?;
     let refused = !form.is_valid();
     let back = "/meetings".to_owned();
     let page = Page(AgendaPage {
@@ -157,7 +157,7 @@ pub(super) async fn show_matter_picker(ctx: &RequestContext, form: FormState) ->
         fixed: None,
         told: false,
         form,
-        layout: PageLayout::for_place(ctx, &line),
+        layout: PageLayout::for_place(ctx, &ancestors),
     });
     if refused { page.render_unprocessable() } else { page.render_ok() }
 }
@@ -172,15 +172,15 @@ async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, form: For
                 let rule = if let AgendaRefusal::TooLate { rule, .. } = &refusal { Some(rule) } else { None };
                 append_legal_clause(&w, &rules, w.refusal_message(&refusal, &ctx.today), rule)
             });
-    let hamlet = loaded.line.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet).map(|at| at.id);
+    let hamlet = loaded.ancestors.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet).map(|at| at.id);
     Ok(Page(AgendaPage {
         meeting: Some((meeting.id.to_string(), loaded.title())),
         back: super::call_off::build_back_href(loaded),
-        offers: build_matter_checkboxes(ctx, &loaded.line, hamlet, &loaded.matters, &form).await?,
+        offers: build_matter_checkboxes(ctx, &loaded.ancestors, hamlet, &loaded.matters, &form).await?,
         fixed,
         told: meeting.state == MeetingState::Convened,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 
@@ -217,7 +217,7 @@ pub(super) async fn update_agenda(
     let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
     let (w, numbers) = (ctx.locale(), parse_matter_numbers(&form));
     let matters = ctx.read_transaction(move |tx| load_chosen_matters(tx, &numbers)).await?;
-    if let Some(hamlet) = loaded.line.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet)
+    if let Some(hamlet) = loaded.ancestors.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet)
         && let Some(far) =
             matters.iter().find(|one| one.place != hamlet.id && !loaded.meeting.matters.contains(&one.id))
     {

@@ -313,7 +313,7 @@ async fn render_attendance_page(
         open_form,
         fault,
         said,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -54,10 +54,10 @@ impl DecidingBodyChoice {
 }
 
 /// Lists the bodies that can meet at this place, in each counting mode that has a quorum rule.
-fn list_deciding_body_choices(rules: &RulesInForce<'_>, line: &[Place]) -> Vec<DecidingBodyChoice> {
+fn list_deciding_body_choices(rules: &RulesInForce<'_>, ancestors: &[Place]) -> Vec<DecidingBodyChoice> {
     let mut found = Vec::new();
     for body in DecisionBody::ALL.iter().copied() {
-        let Some(at) = find_meeting_place(body, line) else { continue };
+        let Some(at) = find_meeting_place(body, ancestors) else { continue };
         for mode in body.allowed_counting_modes().iter().copied().filter(|mode| rules.quorum(body, *mode).is_ok()) {
             found.push(DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()) });
         }
@@ -82,7 +82,7 @@ async fn load_deciding_body_choices(
             .collect::<Result<Vec<_>>>()
     };
     let cases = ctx.read_transaction(read).await?;
-    let mut found = list_deciding_body_choices(&force, &heard.line);
+    let mut found = list_deciding_body_choices(&force, &heard.ancestors);
     for choice in &mut found {
         // The body must be competent for every matter. With several matters, a refusal names the one concerned.
         for (case, matter) in cases.iter().zip(&heard.matters) {
@@ -189,7 +189,7 @@ struct CallMeetingFormContext<'a> {
     off: Option<String>,
     title: String,
     about: String,
-    line: &'a [Place],
+    ancestors: &'a [Place],
     choices: &'a [DecidingBodyChoice],
     fresh: bool,
     on_paper: bool,
@@ -202,7 +202,7 @@ async fn build_call_meeting_page(
 ) -> Result<Page<CallMeetingPage>> {
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ground.ancestors.iter().map(|p| p.id).collect();
     let force = rules.rules_in_force_at(&path, ctx.today);
     let chosen = form.value("mode").to_owned();
     let mut conveners: Vec<Convener> = Vec::new();
@@ -280,7 +280,7 @@ async fn build_call_meeting_page(
         earliest,
         duties: said.collect(),
         form,
-        layout: PageLayout::for_place(ctx, ground.line),
+        layout: PageLayout::for_place(ctx, ground.ancestors),
     }))
 }
 
@@ -357,7 +357,7 @@ fn convene_or_record_short_notice(
 struct AgendaSelection {
     /// The selected matters; never empty.
     matters: Vec<Matter>,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     /// The title of the first matter's topic, or else the title of that matter.
     title: String,
 }
@@ -367,7 +367,7 @@ impl AgendaSelection {
         self.matters.iter().filter_map(|one| one.number.as_ref()).map(ToString::to_string).collect()
     }
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|p| p.id).collect()
+        self.ancestors.iter().map(|p| p.id).collect()
     }
 }
 
@@ -380,14 +380,14 @@ async fn load_agenda_selection(ctx: &RequestContext, query: &FormState) -> Resul
     ctx.read_transaction(move |tx| {
         let matters = agenda::load_chosen_matters(tx, &numbers)?;
         let first = matters.first().ok_or(Error::NotFound)?;
-        let mut line = place::ancestors(tx, first.place)?;
+        let mut ancestors = place::ancestors(tx, first.place)?;
         // Matters from several hamlets are decided by a village-level body.
         if matters.iter().any(|one| one.place != first.place) {
-            line.retain(|at| at.kind.level() != PlaceLevel::Hamlet);
+            ancestors.retain(|at| at.kind.level() != PlaceLevel::Hamlet);
         }
         let topic = topic::list_by_matter(tx, first.id)?.into_iter().rfind(|t| t.is_public()).map(|t| t.title);
         let title = topic.or_else(|| first.title.clone()).unwrap_or_default();
-        Ok(AgendaSelection { matters, line, title })
+        Ok(AgendaSelection { matters, ancestors, title })
     })
     .await
 }
@@ -412,7 +412,7 @@ fn build_new_meeting_context<'a>(
         off: None,
         title: w.t("call-title"),
         about: numbers.iter().zip(&heard.matters).map(about).collect::<Vec<_>>().join(&w.t("call-choice-between")),
-        line: &heard.line,
+        ancestors: &heard.ancestors,
         choices,
         fresh: true,
         on_paper: false,
@@ -520,7 +520,7 @@ pub(super) async fn new(
     let short = form.value("short") == "1";
     let call = parse_call_meeting_form(&mut form, &w);
     if let (Some(choice), Some(title), Some(call)) = (choice, title, call) {
-        let path: Vec<PlaceId> = heard.line.iter().skip_while(|p| p.id != choice.at.id).map(|p| p.id).collect();
+        let path: Vec<PlaceId> = heard.ancestors.iter().skip_while(|p| p.id != choice.at.id).map(|p| p.id).collect();
         let matters = agenda_law::validate_agenda_matters(&heard.matters.iter().map(|one| one.id).collect::<Vec<_>>())
             .refuse()?;
         let (rules, sender) = (rules.clone(), ctx.clone());
@@ -604,7 +604,7 @@ fn build_call_again_context<'a>(
         off: (loaded.meeting.state == MeetingState::Draft).then(|| format!("/meetings/{id}/off")),
         title: w.t("call-again-title"),
         about: loaded.title(),
-        line: &loaded.line,
+        ancestors: &loaded.ancestors,
         choices,
         fresh: false,
         on_paper: loaded.meeting.on_paper,
@@ -614,7 +614,7 @@ fn build_call_again_context<'a>(
 fn list_current_body_choice(loaded: &MeetingData) -> Result<Vec<DecidingBodyChoice>> {
     let (body, mode) = loaded.body_and_mode()?;
     Ok(loaded
-        .line
+        .ancestors
         .first()
         .map(|at| DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()) })
         .into_iter()

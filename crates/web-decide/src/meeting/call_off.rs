@@ -73,7 +73,7 @@ fn build_postpone_or_cancel_page(
             .map(|off| (off.form_value_and_label_key().0.to_owned(), w.t(off.form_value_and_label_key().1)))
             .collect(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

@@ -90,30 +90,30 @@ pub(super) async fn list_meetings(ctx: RequestContext, fields: FormState) -> Res
     let after =
         fields.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, MeetingId::parse(id)?)));
     let (today, signed, file) = (ctx.today, ctx.clone(), ExportFormat::from_query(&fields));
-    let (line, mut rows, in_hand) = ctx
+    let (ancestors, mut rows, in_hand) = ctx
         .read_transaction(move |tx| {
             let id: PlaceId = match (asked, home) {
                 (Some(code), _) => place::get_by_code(tx, code, today)?.id,
                 (None, Some(home)) => home,
                 (None, None) => place::get_root(tx)?.id,
             };
-            let line = place::ancestors(tx, id)?;
+            let ancestors = place::ancestors(tx, id)?;
             let when = if past { UpcomingOrPastFilter::Past(today) } else { UpcomingOrPastFilter::ToCome(today) };
             let rows = meeting::list_announced(
                 tx,
-                PlaceListScope::from_ancestors(&line),
+                PlaceListScope::from_ancestors(&ancestors),
                 when,
                 after,
                 query_row_limit(file, MEETINGS_PER_PAGE),
             )?;
             // Only organisers see drafts and postponed meetings.
-            let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
-            let village = find_village(&line).map(|p| p.id);
+            let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
+            let village = find_village(&ancestors).map(|p| p.id);
             let in_hand = match village.filter(|_| !past && signed.is_allowed(Action::Convene, &path)) {
                 Some(village) => meeting::list_draft_and_postponed(tx, village, None, MEETINGS_PER_PAGE)?,
                 None => Vec::new(),
             };
-            Ok((line, rows, in_hand))
+            Ok((ancestors, rows, in_hand))
         })
         .await?;
     let w = ctx.locale();
@@ -133,8 +133,8 @@ pub(super) async fn list_meetings(ctx: RequestContext, fields: FormState) -> Res
         });
         return export_list(&w, file, "meetings", head, rows).await;
     }
-    let brand = build_place_header(&line);
-    let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let brand = build_place_header(&ancestors);
+    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     let (to_come_href, past_href) = (format!("/meetings?at={code}"), format!("/meetings?at={code}&past=1"));
     let here = if past { &past_href } else { &to_come_href };
     let more = truncate_to_page(&mut rows, MEETINGS_PER_PAGE);
@@ -142,12 +142,12 @@ pub(super) async fn list_meetings(ctx: RequestContext, fields: FormState) -> Res
         .last()
         .filter(|_| more)
         .and_then(|last| Some(format!("{here}&after={}.{}", last.meeting.held_on?, last.meeting.id)));
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let page = MeetingListPage {
         kit: crate::kit_shell::render_unscheduled_kit_offer(&ctx, Some((code.as_str(), path.as_slice())))?,
         past,
-        talks: crate::talk::build_new_meeting_links(&ctx, &line, &format!("at={code}")),
-        call: (find_village(&line).is_some() && ctx.is_allowed(Action::Convene, &path))
+        talks: crate::talk::build_new_meeting_links(&ctx, &ancestors, &format!("at={code}")),
+        call: (find_village(&ancestors).is_some() && ctx.is_allowed(Action::Convene, &path))
             .then(|| format!("/meetings/new?at={code}")),
         first: after.map(|_| here.clone()),
         here: here.clone(),

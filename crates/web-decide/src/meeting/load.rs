@@ -29,7 +29,7 @@ pub(super) use civic::decide::meeting::format_time_of_day;
 /// A meeting with its related data. It contains no voters' names.
 pub(super) struct MeetingData {
     pub meeting: Meeting,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub matters: Vec<Matter>,
     pub calls: Vec<MeetingNotice>,
     pub roll: Option<VoterRegister>,
@@ -58,7 +58,7 @@ pub(super) fn load_meeting(tx: &mut Tx<'_>, id: MeetingId) -> Result<MeetingData
     let has_options = motions.iter().any(|one| one.option.is_some());
     Ok(MeetingData {
         proposals: if has_options { store::decide::option::list_proposed_in_meeting(tx, id)? } else { Vec::new() },
-        line: place::ancestors(tx, meeting.place)?,
+        ancestors: place::ancestors(tx, meeting.place)?,
         matters,
         calls: convocation::list_by_meeting(tx, id)?,
         motions,
@@ -108,7 +108,7 @@ pub(super) async fn redirect_to_informal_meeting(ctx: &RequestContext, id: &str)
 impl MeetingData {
     /// The ids of the meeting's place and its ancestors, innermost first.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     /// A meeting that was never announced is visible only to staff.

@@ -264,7 +264,7 @@ pub(super) async fn show_minutes(ctx: RequestContext, Path(id): Path<String>, as
     let motions = amendment::sort_by_voting_order(&loaded.motions).into_iter();
     let page = MinutesPage {
         back: format!("/meetings/{id}"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.title(),
         facts,
         said: beside.discussion_point_lines(&w, None),

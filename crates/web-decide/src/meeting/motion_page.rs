@@ -253,7 +253,7 @@ pub(super) async fn render_motions_page(
             motions,
             said,
             form,
-            layout: PageLayout::for_place(ctx, &loaded.line),
+            layout: PageLayout::for_place(ctx, &loaded.ancestors),
         };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -194,7 +194,7 @@ pub(super) async fn build_notes_page(
         paper_form: fresh(),
         kinds: papers.iter().map(|kind| (kind.as_str().to_owned(), w.enum_label(*kind))).collect(),
         papers: of_kinds(&papers),
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     match came {
         RejectedNotesForm::Fresh(about) => {

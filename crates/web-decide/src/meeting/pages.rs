@@ -341,7 +341,7 @@ fn build_meeting_page(
         history: revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised)
             .filter(|_| !points.is_empty()),
         kit: kit_shell::render_kit_download_offer(ctx, meeting, &path)?,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     Ok(Page(page))
 }

@@ -75,7 +75,7 @@ fn get_membership_kind(loaded: &MeetingData) -> Result<MembershipKind> {
 
 /// The URL of the register in which missing people can be added.
 fn build_register_href(loaded: &MeetingData) -> Result<String> {
-    let village = find_village(&loaded.line).map(|p| p.code.to_string());
+    let village = find_village(&loaded.ancestors).map(|p| p.code.to_string());
     let village = village.unwrap_or_default();
     Ok(match get_membership_kind(loaded)? {
         MembershipKind::Villager | MembershipKind::Resident => format!("/roll?village={village}"),
@@ -133,7 +133,7 @@ async fn build_freeze_voter_list_page(
         mend: build_register_href(loaded)?,
         before: loaded.roll.is_some(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

@@ -135,7 +135,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
     let page = NoticePage {
         reminders,
         back: format!("/meetings/{id}"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.title(),
         off,
         when: format_meeting_time(&w, &loaded.meeting, &today).unwrap_or_default(),
@@ -158,7 +158,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         } else {
             w.t1("notice-sources", "sources", w.join_list(&sources))
         },
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"),
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "notice", page.to_notice_sheet()).await
@@ -195,7 +195,7 @@ fn build_sheet_header(loaded: &MeetingData, sheet: &str, w: &Locale, ctx: &Reque
     Ok(SheetHeader {
         sheet: w.t(sheet),
         back: format!("/meetings/{}", loaded.meeting.id),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.title(),
         about: w.join_list(&[
             &format_meeting_time(w, &loaded.meeting, &ctx.today).unwrap_or_default(),

@@ -93,7 +93,7 @@ fn build_sign_in_entry_page(
         pages,
         rows,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

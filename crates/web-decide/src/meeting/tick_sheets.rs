@@ -71,7 +71,7 @@ pub(super) async fn print_sign_in_sheet(
         file: "sign-in",
         back: format!("/meetings/{}", loaded.meeting.id),
         sheet: w.t("signing-title"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.title(),
         note: w.join_list(&[&format_time_and_venue(&ctx, &loaded), &w.enum_label(body), &size]),
         foot: format!(
@@ -107,7 +107,7 @@ pub async fn load_sign_in_scan_target(ctx: &RequestContext, id: &str) -> Result<
             units,
             day: loaded.rules_effective_day(ctx.today),
         }),
-        line: loaded.line,
+        ancestors: loaded.ancestors,
         post,
     })
 }
@@ -138,7 +138,7 @@ pub(super) async fn print_ballot(
         file: "ballot",
         back: format!("/meetings/{}/motions#m-{}", loaded.meeting.id, motion.id),
         sheet: w.t("pile-ballot"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.title(),
         note: format_time_and_venue(&ctx, &loaded),
         foot: w.t("pile-ballot-same"),
@@ -173,7 +173,7 @@ pub async fn load_motion_scan_target(ctx: &RequestContext, id: &str, motion: &st
             sums: tally.map(|one| [one.in_favour, one.against, one.abstained, one.invalid].map(|n| n.units).to_vec()),
             handed: None,
         }),
-        line: loaded.line.clone(),
+        ancestors: loaded.ancestors.clone(),
         post,
     })
 }

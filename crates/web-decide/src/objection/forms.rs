@@ -54,7 +54,7 @@ fn build_objection_page(ctx: &RequestContext, hung: &ObjectionTargetData, form: 
     let w = ctx.locale();
     let resident = ctx.signed.as_deref().and_then(|s| s.resident.as_ref());
     let name = resident.and_then(|r| r.name.clone());
-    let code = hung.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let code = hung.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     Page(ObjectionFormPage {
         about: hung.matter_label(&w),
         action: format!("{}/object", hung.base_href()),
@@ -117,7 +117,7 @@ pub(super) async fn submit_objection<T: ObjectionTargetId>(
     } else {
         form.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w)
     };
-    let drops_name = ask_about_named_staff(&ctx, &mut form, "text", &hung.line).await?;
+    let drops_name = ask_about_named_staff(&ctx, &mut form, "text", &hung.ancestors).await?;
     let resident = ctx.signed.as_deref().and_then(|s| s.resident.clone());
     let (channel, resident): (ObjectionChannel, Option<ResidentId>) = match resident {
         Some(resident) => {
@@ -297,7 +297,7 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<Objection
             let objection = tx.get(id)?;
             let hung = load_objection_target(tx, objection.against)?;
             let names_user = is_account_named_in_text(tx, reader, &objection.text, today)?;
-            let names_staff = StaffNames::load(tx, &hung.line, today)?.find_named_post(&objection.text).is_some();
+            let names_staff = StaffNames::load(tx, &hung.ancestors, today)?.find_named_post(&objection.text).is_some();
             let name = match objection.resident {
                 Some(_) if names_user => None,
                 // An erased resident has no name.

@@ -62,7 +62,7 @@ pub(super) struct ObjectionTargetData {
     /// The matter that the posted item belongs to, after following merges.
     pub(super) matter: Option<Matter>,
     /// The target's place and its ancestors, innermost first.
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     visibility: Visibility,
     sheet: ObjectionTargetContent,
 }
@@ -74,7 +74,13 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
             let (posting, loaded) = load_posting(tx, id)?;
             let (hanging, visibility) = (ObjectionWindow::from(&posting), loaded.visibility());
             let sheet = ObjectionTargetContent::Posting(posting.text, loaded.status);
-            Ok(ObjectionTargetData { hanging, matter: Some(loaded.matter), line: loaded.line, visibility, sheet })
+            Ok(ObjectionTargetData {
+                hanging,
+                matter: Some(loaded.matter),
+                ancestors: loaded.ancestors,
+                visibility,
+                sheet,
+            })
         }
         ObjectionTarget::Selection(id) => {
             let round = tx.get(id)?;
@@ -83,7 +89,7 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
             Ok(ObjectionTargetData {
                 hanging: round.objection_period().ok_or(Error::NotFound)?,
                 matter: None,
-                line: place::ancestors(tx, round.place)?,
+                ancestors: place::ancestors(tx, round.place)?,
                 visibility: Visibility::Public,
                 sheet: ObjectionTargetContent::Selection(text),
             })
@@ -94,7 +100,7 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
             Ok(ObjectionTargetData {
                 hanging,
                 matter: Some(loaded.matter),
-                line: loaded.line,
+                ancestors: loaded.ancestors,
                 visibility,
                 sheet: ObjectionTargetContent::Levy(Box::new(loaded.levy)),
             })
@@ -105,7 +111,13 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
             let loaded = project::load_project_data(tx, one.project)?;
             let visibility = loaded.visibility();
             let sheet = ObjectionTargetContent::Account(Box::new(one));
-            Ok(ObjectionTargetData { hanging, matter: Some(loaded.matter), line: loaded.line, visibility, sheet })
+            Ok(ObjectionTargetData {
+                hanging,
+                matter: Some(loaded.matter),
+                ancestors: loaded.ancestors,
+                visibility,
+                sheet,
+            })
         }
     }
 }
@@ -123,14 +135,14 @@ pub(super) async fn load_authorised_target<T: ObjectionTargetId>(
 
 impl ObjectionTargetData {
     pub(super) fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub(super) fn authorise(&self, ctx: &RequestContext) -> Result<Option<StaffRole>> {
         ctx.authorise(&self.place_path(), self.visibility)
     }
     /// The page layout for the target's place.
     pub(super) fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
-        let brand = build_place_header(&self.line);
+        let brand = build_place_header(&self.ancestors);
         PageLayout::new(ctx).with_place_header_and_phone(&brand)
     }
     pub(super) fn matter_number(&self) -> String {

@@ -41,7 +41,7 @@ pub(super) async fn print_answers<T: ObjectionTargetId>(
         .collect();
     let page = AnswersPrintPage {
         back: hung.page_href(),
-        organ: format_letterhead(&hung.line),
+        organ: format_letterhead(&hung.ancestors),
         title: hung
             .matter
             .as_ref()

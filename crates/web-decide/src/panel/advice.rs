@@ -90,7 +90,7 @@ fn list_common_ground(tx: &mut Tx<'_>, id: PanelId, matter: MatterId) -> Result<
 async fn build_page(ctx: &RequestContext, loaded: &PanelData, form: FormState) -> Result<Page<AdvicePage>> {
     let (id, matter) = (loaded.panel.id, loaded.about.matter.id);
     Ok(Page(AdvicePage {
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
         form,
         one: loaded.panel.clone(),
         delegates: load_delegates(ctx, &loaded.panel).await?,

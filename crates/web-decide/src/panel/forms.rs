@@ -38,7 +38,7 @@ fn build_new_panel_page(
         number: about.number(),
         title: about.title(),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     })
 }
 

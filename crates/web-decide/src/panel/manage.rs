@@ -100,7 +100,7 @@ async fn build_manage_page(
         drawn,
         done: form.has_value("done", "1"),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     }))
 }
 

@@ -68,8 +68,8 @@ impl PanelData {
 fn load_panel(tx: &mut Tx<'_>, id: PanelId) -> store::Result<PanelData> {
     let panel = tx.get(id)?;
     let matter = matter::get_following_merge(tx, panel.matter)?;
-    let line = place::ancestors(tx, panel.place)?;
-    Ok(PanelData { panel, about: MatterWithPlace { matter, line } })
+    let ancestors = place::ancestors(tx, panel.place)?;
+    Ok(PanelData { panel, about: MatterWithPlace { matter, ancestors } })
 }
 
 /// Loads the panel with the id in the URL, and authorises the route's action at its place.

@@ -180,7 +180,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
             && (super::advice::is_facilitator(&ctx, &loaded) || super::advice::is_member(&ctx, one).await?),
         form: FormState::empty(&ctx.app),
         number: loaded.about.number(),
-        place: format_full_place_name(&loaded.about.line),
+        place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         task: one.task.clone(),
         said: describe_panel_state(one, &w, today),
@@ -194,7 +194,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
         digest: one.booked.as_ref().map(|booked| booked.book.clone()),
         keep: ctx.is_allowed(Action::KeepPanel, &path).then(|| format!("{}/keep", loaded.href())),
         done: done.into_iter().find(|(word, _)| asked.has_value("done", word)).map(|(_, key)| w.t(key)),
-        layout: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
     };
     Page(page).render_ok()
 }
@@ -248,7 +248,7 @@ pub(super) async fn show_verify_draw_page(ctx: RequestContext, Path(id): Path<St
         book,
         number: loaded.panel.drawn.map(|(ticket, _)| format!("{ticket:03}")).unwrap_or_default(),
         script: recount_script_path(),
-        layout: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
     };
     Page(page).render_ok()
 }
@@ -315,7 +315,7 @@ pub(super) async fn print_candidate_lists(
     };
     let page = CandidateListsPrintPage {
         back: loaded.href(),
-        organ: format_letterhead(&loaded.about.line),
+        organ: format_letterhead(&loaded.about.ancestors),
         title: one.title.clone(),
         draw: w.t2("panel-draw-is", "day", w.format_full_day(&one.draw_on), "how", &one.draw_by),
         digest: one.booked.as_ref().map(|booked| booked.book.clone()).unwrap_or_default(),

@@ -78,7 +78,7 @@ fn build_ballot_page(
         open,
         person: one.frame == SamplingFrame::Person,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     })
 }
 

@@ -40,7 +40,7 @@ async fn build_new_poll_page(
         title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 

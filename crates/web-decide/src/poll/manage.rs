@@ -72,7 +72,7 @@ async fn build_manage_page(
         people: found.into_iter().map(ResidentMatchView::from).collect(),
         done: form.has_value("done", "1"),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     }))
 }
 
@@ -184,8 +184,8 @@ pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut 
         return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     }
     let ballots = ctx.read_transaction(move |tx| Ok(poll::list_online_ballots(tx, own)?)).await?;
-    let line = loaded.about.line.clone();
-    let counted = run_blocking(move || UnsavedVoteCount::compute(one, &line, &ballots, &papers)).await?;
+    let ancestors = loaded.about.ancestors.clone();
+    let counted = run_blocking(move || UnsavedVoteCount::compute(one, &ancestors, &ballots, &papers)).await?;
     let written = idempotent_write(&ctx, post, &form, move |uow| {
         counted.save(uow)?;
         Ok(format!("/polls/{own}"))

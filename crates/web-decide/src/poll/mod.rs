@@ -62,8 +62,8 @@ impl PollData {
 fn load_poll(tx: &mut Tx<'_>, id: PollId) -> store::Result<PollData> {
     let poll = tx.get(id)?;
     let matter = matter::get_following_merge(tx, poll.matter)?;
-    let line = place::ancestors(tx, poll.place)?;
-    Ok(PollData { poll, about: MatterWithPlace { matter, line } })
+    let ancestors = place::ancestors(tx, poll.place)?;
+    Ok(PollData { poll, about: MatterWithPlace { matter, ancestors } })
 }
 
 /// Loads the vote with the id in the URL, and authorises the route's action at its place.

@@ -261,7 +261,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
     let here = loaded.href();
     let page = PollPage {
         number: loaded.about.number(),
-        place: format_full_place_name(&loaded.about.line),
+        place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         said: describe_poll_state(one, &w, today),
         lead: w.t1("poll-money", "money", w.format_money(&one.budget)),
@@ -280,7 +280,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
         over: one.state != PollState::Open || one.until < today,
         thanks: open && asked.has_value("voted", "1"),
         person: one.frame == SamplingFrame::Person,
-        layout: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
     };
     Page(page).render_ok()
 }

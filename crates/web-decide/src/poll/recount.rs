@@ -57,7 +57,7 @@ pub(super) async fn show_recount(ctx: RequestContext, Path(id): Path<String>) ->
         certificate,
         names: loaded.poll.options.iter().map(|one| one.name.clone()).collect(),
         script: recount_script_path(),
-        layout: PageLayout::for_place(&ctx, &loaded.about.line),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
     };
     Page(page).render_ok()
 }

@@ -151,7 +151,7 @@ async fn build_paper_check_page(
     loaded: &PollData,
     mut form: FormState,
 ) -> Result<Page<PaperBallotCheckPage>> {
-    let (w, id, brand) = (ctx.locale(), loaded.poll.id, build_place_header(&loaded.about.line));
+    let (w, id, brand) = (ctx.locale(), loaded.poll.id, build_place_header(&loaded.about.ancestors));
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, id)?)).await?;
     for (name, known) in [("went_out", papers.count.out), ("came_back", papers.count.back)] {
         if let Some(n) = known.filter(|_| form.all_values(name).next().is_none()) {

@@ -28,7 +28,7 @@ pub(super) async fn print_ballot(ctx: RequestContext, Path(id): Path<String>, as
         file: "ballot",
         back: loaded.href(),
         sheet: w.t("poll-sheet-title"),
-        organ: format_full_place_name(&loaded.about.line),
+        organ: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         note: w.t1("poll-money", "money", w.format_money(&one.budget)),
         foot: format!("{until} {decided}"),
@@ -64,7 +64,7 @@ pub async fn load_poll_scan_target(ctx: &RequestContext, id: &str) -> Result<Sca
             sums: typed.then(|| (1..=one.options.len()).map(ticks).collect()),
             handed: Some(papers.count.handed),
         }),
-        line: loaded.about.line.clone(),
+        ancestors: loaded.about.ancestors.clone(),
         post,
     })
 }

@@ -58,7 +58,7 @@ async fn build_post_resolution_page(
         back: format!("/r/{id}"),
         days: w.t2("post-days", "n", days, "down", w.format_day(&ctx.today.period_end(days).plus_days(1), &ctx.today)),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 
@@ -192,7 +192,7 @@ async fn build_correction_page(
             ("no".to_owned(), w.t("correct-substantial-no")),
         ],
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 
@@ -321,7 +321,7 @@ fn build_take_down_page(
         until: ctx.locale().format_day(&hung.until, &ctx.today),
         over: hung.is_display_period_over(ctx.today) && hung.state == PublicNoticeState::Up,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

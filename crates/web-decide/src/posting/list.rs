@@ -82,16 +82,16 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
     let after = PostingCursor::parse(asked.value("after"));
     let today = ctx.today;
     let file = ExportFormat::from_query(&asked);
-    let (line, open, over) = ctx
+    let (ancestors, open, over) = ctx
         .read_transaction(move |tx| {
-            let line = load_list_place(tx, code, own, today)?;
-            let within = PlaceListScope::from_ancestors(&line);
+            let ancestors = load_list_place(tx, code, own, today)?;
+            let within = PlaceListScope::from_ancestors(&ancestors);
             let from = |open: bool| after.filter(|a| a.open == open).map(|a| (a.until, a.id));
             if file.is_some() {
                 // Current postings first, as on the page.
                 let mut all = posting::list_current(tx, within, today, None, query_row_limit(file, 0))?;
                 all.extend(posting::list_ended(tx, within, today, None, query_row_limit(file, 0))?);
-                return Ok((line, all, Vec::new()));
+                return Ok((ancestors, all, Vec::new()));
             }
             // Current postings are listed first, so there are none left once the cursor has reached the ended
             // postings.
@@ -100,7 +100,7 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
                 _ => posting::list_current(tx, within, today, from(true), POSTINGS_PER_PAGE + 1)?,
             };
             let over = posting::list_ended(tx, within, today, from(false), POSTINGS_PER_PAGE + 1)?;
-            Ok((line, open, over))
+            Ok((ancestors, open, over))
         })
         .await?;
     let w = ctx.locale();
@@ -118,7 +118,7 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
         });
         return export_list(&w, file, "postings", head, rows).await;
     }
-    let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     let max = usize::try_from(POSTINGS_PER_PAGE).unwrap_or(usize::MAX);
     let (shown_open, shown_over, last) = take_page_rows(&open, &over, max);
     let view = |line: &ListedPosting| build_row_view(line, &w, today);
@@ -130,7 +130,7 @@ pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Resu
         next: last
             .map(|(mark, line)| format!("/postings?at={code}&after={mark}.{}.{}", line.posting.until, line.posting.id)),
         going_on: after.is_some(),
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }
@@ -146,8 +146,8 @@ fn take_page_rows<'a>(
     let shown_over = over.get(..room.min(over.len())).unwrap_or_default();
     let more = open.len() > shown_open.len() || over.len() > shown_over.len();
     let last = match (shown_over.last(), shown_open.last()) {
-        (Some(line), _) => Some(('e', line)),
-        (None, Some(line)) => Some(('o', line)),
+        (Some(ancestors), _) => Some(('e', ancestors)),
+        (None, Some(ancestors)) => Some(('o', ancestors)),
         (None, None) => None,
     };
     (shown_open, shown_over, last.filter(|_| more))

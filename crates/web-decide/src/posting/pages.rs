@@ -152,7 +152,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         take_down: (posts && posting.state == PublicNoticeState::Up && posting.is_display_period_over(today))
             .then(|| format!("/postings/{id}/take-down")),
         number,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }

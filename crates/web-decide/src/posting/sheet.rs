@@ -135,9 +135,9 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         + why.lines.iter().map(|line| line.chars().count()).sum::<usize>()
         + sources.iter().map(|text| text.chars().count()).sum::<usize>();
     let page = PostingPrintPage {
-        signed: load_signed_receipt(&ctx, EntityKind::Resolution, loaded.resolution.id.uuid(), &loaded.line).await,
+        signed: load_signed_receipt(&ctx, EntityKind::Resolution, loaded.resolution.id.uuid(), &loaded.ancestors).await,
         back: format!("/postings/{id}"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         text: if is_overturned { w.t1("sheet-void-words", "text", &posting.text) } else { posting.text.clone() },
         voted,
         much: said > if w.lang == Lang::Zh { SMALL_FONT_THRESHOLD_CHARS } else { 2 * SMALL_FONT_THRESHOLD_CHARS },
@@ -177,7 +177,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
             let (left, right) = start.split_at(4);
             w.t1("sheet-record", "seal", format!("{left} {right}"))
         }),
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"),
     };
     if wants_pdf_or_docx(&asked) {
         render_pdf_or_docx(&ctx, &asked, "posting", page.to_pdf_sheet()).await

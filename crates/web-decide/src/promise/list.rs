@@ -53,19 +53,19 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
     let after = only.and(PromiseCursor::parse(query.value("after")));
     let lines_max = if only.is_some() { PROMISES_PER_PAGE } else { SECTION_PREVIEW_ROWS_MAX };
     let raiser = ctx.signed_in_resident_id().ok().flatten().filter(|_| only.is_none());
-    let (line, (parts, asked)) = read_at_requested_place(&ctx, &query, move |tx, _, line| {
+    let (ancestors, (parts, asked)) = read_at_requested_place(&ctx, &query, move |tx, _, ancestors| {
         let mut parts = Vec::new();
         for &part in PromiseListSection::ALL.iter().filter(|part| only.is_none_or(|only| only == **part)) {
             let page = rows::list_page(
                 tx,
-                PlaceListScope::from_ancestors(line),
+                PlaceListScope::from_ancestors(ancestors),
                 part,
                 today,
                 after.clone(),
                 query_row_limit(file, lines_max),
             )?;
             if !page.is_empty() {
-                parts.push((part, rows::count(tx, PlaceListScope::from_ancestors(line), part, today)?, page));
+                parts.push((part, rows::count(tx, PlaceListScope::from_ancestors(ancestors), part, today)?, page));
             }
         }
         Ok((
@@ -80,12 +80,12 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
     if let Some(file) = file {
         return export_promises(&w, file, parts.into_iter().flat_map(|(_, _, page)| page).collect()).await;
     }
-    let here = format!("/promises?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default());
+    let here = format!("/promises?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
     let line_view = |row: &ListedPromise| {
         let one = &row.promise;
         let view =
             PromiseView::new(one, &ctx, &[one.place, row.circle]).with_reminders(one, &ctx, row.circle, row.reminders);
-        let place = if find_village(&line).is_some() { "" } else { row.circle_name.as_str() };
+        let place = if find_village(&ancestors).is_some() { "" } else { row.circle_name.as_str() };
         PromiseView { standing: w.join_list(&[place, &view.standing]), ..view }
     };
     let part_view = |(part, count, mut page): (PromiseListSection, i64, Vec<ListedPromise>)| {
@@ -116,7 +116,7 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
         parts: parts.into_iter().map(part_view).collect(),
         whole: only.is_none(),
         here,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

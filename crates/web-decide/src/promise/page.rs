@@ -21,7 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, serve_photo};
 
 /// The place whose residents may send reminders: the whole village, because a hamlet is too small for anonymity.
 pub(super) fn reminder_audience_place(placed: &EntityWithPlace<Promise>) -> PlaceId {
-    find_village(&placed.line).map_or(placed.noun.place, |village| village.id)
+    find_village(&placed.ancestors).map_or(placed.noun.place, |village| village.id)
 }
 
 /// Formats the day on which a promise was made and its kind of source, as one line.

@@ -60,13 +60,13 @@ fn list_missing_prior_steps(
 
 struct NewResolutionData {
     matter: Matter,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     ready: Vec<MotionAwaitingResolution>,
 }
 
 fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) -> Result<NewResolutionData> {
     let matter = matter::get_by_number(tx, number)?;
-    let line = place::ancestors(tx, matter.place)?;
+    let ancestors = place::ancestors(tx, matter.place)?;
     let made = resolution::list_by_matter(tx, matter.id)?;
     let mut ready = Vec::new();
     for put in motion::list_by_matter_without_recusals(tx, matter.id)? {
@@ -79,7 +79,7 @@ fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) ->
         let gaps = list_missing_prior_steps(tx, rules, &matter, &held, counted_on)?;
         ready.push(MotionAwaitingResolution { motion: put, meeting: held, counted_on, gaps });
     }
-    Ok(NewResolutionData { matter, line, ready })
+    Ok(NewResolutionData { matter, ancestors, ready })
 }
 
 struct MissingPriorStepView {
@@ -129,7 +129,7 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
             .unwrap_or_default(),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &passed.line),
+        layout: PageLayout::for_place(ctx, &passed.ancestors),
     }
 }
 
@@ -137,7 +137,7 @@ async fn load_authorised_motions(ctx: &RequestContext, number: &str) -> Result<N
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let passed = ctx.read_transaction(move |tx| load_passed_motions(tx, &rules, &number)).await?;
-    let path: Vec<PlaceId> = passed.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = passed.ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     Ok(passed)
 }
@@ -224,7 +224,7 @@ pub(super) async fn create_resolution(
     mut form: FormState,
 ) -> Result<Response> {
     let passed = load_authorised_motions(&ctx, &number).await?;
-    let path: Vec<PlaceId> = passed.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = passed.ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     // Older clients send the words. They must be the voted ones.
@@ -291,7 +291,7 @@ async fn build_certify_page(
         action: format!("/r/{id}/certify"),
         again: !loaded.resolution.scans.is_empty(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

@@ -30,10 +30,10 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
     let after =
         asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, ResolutionId::parse(id)?)));
     let (today, file) = (ctx.today, ExportFormat::from_query(&asked));
-    let (line, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, _, line| {
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
         Ok(resolution::list_by_place(
             tx,
-            PlaceListScope::from_ancestors(line),
+            PlaceListScope::from_ancestors(ancestors),
             after,
             query_row_limit(file, RESOLUTIONS_PER_PAGE),
         )?)
@@ -67,7 +67,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
         });
         return export_list(&w, file, "resolutions", head, rows).await;
     }
-    let here = format!("/resolutions?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default());
+    let here = format!("/resolutions?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
     let more = truncate_to_page(&mut rows, RESOLUTIONS_PER_PAGE);
     let last = rows.last().filter(|_| more).map(|last| &last.resolution);
     let page = ResolutionListPage {
@@ -90,7 +90,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
             })
             .collect(),
         here,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

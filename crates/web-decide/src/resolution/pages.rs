@@ -139,7 +139,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
             .then(|| format!("/r/{id}/post")),
         scans: if keeps { (1..=scans.len()).map(|n| format!("/r/{id}/scan/{n}")).collect() } else { Vec::new() },
         number,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }

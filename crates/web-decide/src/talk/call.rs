@@ -61,12 +61,12 @@ fn current_minute_of_day(ctx: &RequestContext) -> u16 {
 /// Builds the form for a talk's day, time and venue, without the other fields of a new talk.
 async fn build_schedule_form(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     action: String,
     mut form: FormState,
 ) -> Result<ScheduleInformalMeetingPage> {
     let (w, today) = (ctx.locale(), ctx.today);
-    let ids = find_village(line).zip(line.first()).map(|(village, own)| (village.id, own.id));
+    let ids = find_village(ancestors).zip(ancestors.first()).map(|(village, own)| (village.id, own.id));
     let yards = ctx
         .read_transaction(move |tx| {
             Ok(ids.map(|(village, own)| talk::list_recent_venues(tx, village, own)).transpose()?)
@@ -81,12 +81,12 @@ async fn build_schedule_form(
         (day.to_string(), w.t(key), w.format_day(&day, &day))
     };
     Ok(ScheduleInformalMeetingPage {
-        layout: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, ancestors),
         form,
         action,
         new: false,
         near: true,
-        place: line.first().map(|own| own.name.clone()).unwrap_or_default(),
+        place: ancestors.first().map(|own| own.name.clone()).unwrap_or_default(),
         below: Vec::new(),
         running: Vec::new(),
         days: [(0, "talk-today"), (1, "talk-tomorrow"), (2, "talk-day-after")].map(day).into(),
@@ -114,14 +114,14 @@ async fn build_schedule_meeting_page(
     let matters = ground.matters.iter().filter_map(|one| Some((one.number.as_ref()?.to_string(), one.title.clone()?)));
     Ok(Page(ScheduleInformalMeetingPage {
         new: true,
-        near: is_village_or_hamlet(&ground.line),
+        near: is_village_or_hamlet(&ground.ancestors),
         below: below.map(|one| (format!("/talks/call?at={}", one.code), one.name)).collect(),
         running: ground.already_scheduled_meeting_links(ctx),
         matters: matters.collect(),
         own_forms: ground.own_forms.clone(),
         forms: InformalMeetingFormat::ALL.iter().map(|form| (form.as_str().to_owned(), w.enum_label(*form))).collect(),
         resident,
-        ..build_schedule_form(ctx, &ground.line, "/talks/call".to_owned(), f).await?
+        ..build_schedule_form(ctx, &ground.ancestors, "/talks/call".to_owned(), f).await?
     }))
 }
 
@@ -195,7 +195,7 @@ pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormSt
         super::context::reject_formal_name(&mut f, "subject", &w);
     }
     let (Some((day, at, venue)), Some(title), Some(form), true) =
-        (appointment, title, form, f.is_valid() && is_village_or_hamlet(&ground.line))
+        (appointment, title, form, f.is_valid() && is_village_or_hamlet(&ground.ancestors))
     else {
         return build_schedule_meeting_page(&ctx, &ground, f).await?.render_unprocessable();
     };
@@ -223,7 +223,7 @@ async fn build_reschedule_page(
     loaded: &InformalMeetingData,
     form: FormState,
 ) -> Result<Page<ScheduleInformalMeetingPage>> {
-    Ok(Page(build_schedule_form(ctx, &loaded.line, format!("{}/call", loaded.url()), form).await?))
+    Ok(Page(build_schedule_form(ctx, &loaded.ancestors, format!("{}/call", loaded.url()), form).await?))
 }
 
 pub(super) async fn show_reschedule_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

@@ -37,7 +37,7 @@ fn build_cancel_page(
         _ => &[],
     };
     Page(CancelInformalMeetingPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         title: loaded.title(&w),
         action: format!("{}/off", loaded.url()),

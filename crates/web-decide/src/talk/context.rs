@@ -31,7 +31,7 @@ const SELECTABLE_MATTERS_MAX: u32 = 12;
 
 /// The place of a new talk, and who starts it.
 pub(super) struct NewInformalMeetingContext {
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// The matter whose page the user came from to start the talk, if any.
     pub matter: Option<Matter>,
     /// The matters that the form offers, including those already selected.
@@ -44,27 +44,27 @@ pub(super) struct NewInformalMeetingContext {
     pub own_forms: Vec<(String, String)>,
 }
 
-/// Whether the first place of `line` is a village or a hamlet.
-pub(super) fn is_village_or_hamlet(line: &[Place]) -> bool {
-    line.first().is_some_and(|place| matches!(place.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet))
+/// Whether the first place of `ancestors` is a village or a hamlet.
+pub(super) fn is_village_or_hamlet(ancestors: &[Place]) -> bool {
+    ancestors.first().is_some_and(|place| matches!(place.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet))
 }
 
 /// The council or association that the current user acts for, if it may call talks at this place.
-fn find_hosting_organisation(ctx: &RequestContext, line: &[Place]) -> Option<OrganisationId> {
-    if let Some(own) = find_organiser(ctx, &line.iter().map(|place| place.id).collect::<Vec<_>>()) {
+fn find_hosting_organisation(ctx: &RequestContext, ancestors: &[Place]) -> Option<OrganisationId> {
+    if let Some(own) = find_organiser(ctx, &ancestors.iter().map(|place| place.id).collect::<Vec<_>>()) {
         return Some(own.id);
     }
     // A council that is still being set up needs talks to get started.
     let own = ctx.acting_organisation().filter(|own| own.kind == OrganisationKind::VillagersCouncil)?;
-    let at = line.iter().position(|place| place.id == own.place)?;
-    is_village_or_hamlet(line.get(at..)?).then_some(own.id)
+    let at = ancestors.iter().position(|place| place.id == own.place)?;
+    is_village_or_hamlet(ancestors.get(at..)?).then_some(own.id)
 }
 
 /// The links to start a talk at a place; empty if the current user may not. `query` selects the place or the matter.
-pub fn build_new_meeting_links(ctx: &RequestContext, line: &[Place], query: &str) -> Vec<(String, String)> {
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let lives = is_village_or_hamlet(line)
-        && (ctx.is_allowed(Action::CallTalk, &path) || find_hosting_organisation(ctx, line).is_some());
+pub fn build_new_meeting_links(ctx: &RequestContext, ancestors: &[Place], query: &str) -> Vec<(String, String)> {
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
+    let lives = is_village_or_hamlet(ancestors)
+        && (ctx.is_allowed(Action::CallTalk, &path) || find_hosting_organisation(ctx, ancestors).is_some());
     if !lives && !ctx.is_allowed(Action::HoldTalk, &path) {
         return Vec::new();
     }
@@ -104,8 +104,9 @@ pub(super) async fn load_new_meeting_context(
             (None, Some(code)) => place::get_by_code(tx, code, today)?.id,
             (None, None) => own.ok_or(Error::NotFound)?,
         };
-        let line = place::ancestors(tx, place)?;
-        let (within, village) = (PlaceListScope::from_ancestors(&line), find_village(&line).map(|one| one.id));
+        let ancestors = place::ancestors(tx, place)?;
+        let (within, village) =
+            (PlaceListScope::from_ancestors(&ancestors), find_village(&ancestors).map(|one| one.id));
         let listed = matter::list_public(
             tx,
             within,
@@ -136,11 +137,11 @@ pub(super) async fn load_new_meeting_context(
         };
         running.retain(|one| one.sort.informal_format().is_some() && one.is_convened_or_open());
         let names = village.map(|id| talk::list_form_names(tx, id)).transpose()?.unwrap_or_default();
-        Ok((line, from, matters, running, names))
+        Ok((ancestors, from, matters, running, names))
     });
-    let (line, matter, mut matters, running, names) = read.await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let mut organisation = find_hosting_organisation(ctx, &line);
+    let (ancestors, matter, mut matters, running, names) = read.await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
+    let mut organisation = find_hosting_organisation(ctx, &ancestors);
     if let (None, Some(own)) = (organisation, &matter)
         && has_responsibility_role(ctx, own.id.uuid(), MAINTENANCE_RESPONSIBILITY_ROLES).await?
     {
@@ -150,7 +151,7 @@ pub(super) async fn load_new_meeting_context(
     let post = ctx.authorise_with_owning_organisation(organisation, &path, Visibility::Public)?;
     let host = match post {
         Some(_) => organisation.map(InformalMeetingHost::Organisation),
-        None if is_village_or_hamlet(&line) => {
+        None if is_village_or_hamlet(&ancestors) => {
             Some(InformalMeetingHost::Resident(ctx.signed_in_resident_id()?.ok_or(Error::Forbidden)?))
         }
         None => return Err(Error::Forbidden),
@@ -159,7 +160,7 @@ pub(super) async fn load_new_meeting_context(
         .into_iter()
         .chain(names.into_iter().map(|name| (name.clone(), name)))
         .collect();
-    Ok(NewInformalMeetingContext { own_forms, line, matter, matters, running, post, host })
+    Ok(NewInformalMeetingContext { own_forms, ancestors, matter, matters, running, post, host })
 }
 
 impl NewInformalMeetingContext {
@@ -168,7 +169,7 @@ impl NewInformalMeetingContext {
     }
 
     pub fn place(&self) -> Result<&Place> {
-        self.line.first().ok_or(Error::NotFound)
+        self.ancestors.first().ok_or(Error::NotFound)
     }
 
     /// Links to the talks that are already scheduled or running, so that nobody creates a duplicate by mistake.

@@ -33,7 +33,7 @@ fn build_end_meeting_page(
 ) -> EndInformalMeetingPage {
     let (w, today) = (ctx.locale(), ctx.today);
     EndInformalMeetingPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         here: loaded.url(),
         meta: w.join_list(&[&loaded.title(&w), &loaded.venue()]),

@@ -19,8 +19,8 @@ const PAUSE_BETWEEN_MESSAGES_MS: i64 = 200;
 /// Queues one text message per phone saying that a meeting is called, postponed or cancelled. The worker respects the
 /// quiet hours.
 pub(crate) fn queue_meeting_messages(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, talk: &Meeting) -> Result<()> {
-    let line = place::ancestors(uow.tx, talk.place)?;
-    let (Some(own), Some(village), Some(day)) = (line.first(), find_village(&line), talk.held_on) else {
+    let ancestors = place::ancestors(uow.tx, talk.place)?;
+    let (Some(own), Some(village), Some(day)) = (ancestors.first(), find_village(&ancestors), talk.held_on) else {
         return Ok(());
     };
     if day < uow.today || talk.on_paper {
@@ -66,7 +66,7 @@ pub(super) async fn describe_invitation_reach(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
 ) -> Result<Option<String>> {
-    let Some(village) = find_village(&loaded.line).map(|one| one.id) else { return Ok(None) };
+    let Some(village) = find_village(&loaded.ancestors).map(|one| one.id) else { return Ok(None) };
     let (place, today, w) = (loaded.meeting.place, ctx.today, ctx.locale());
     let read = ctx.read_transaction(move |tx| {
         Ok((

@@ -21,7 +21,7 @@ use web::{FormState, RequestContext, idempotent_write, write_unless_duplicate_te
 /// A talk with its place, matters, points and host.
 pub(super) struct InformalMeetingData {
     pub meeting: Meeting,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub path: Vec<PlaceId>,
     pub matters: Vec<Matter>,
     pub points: Vec<DiscussionPoint>,
@@ -39,16 +39,16 @@ async fn load_informal_meeting(ctx: &RequestContext, id: &str) -> Result<Informa
     ctx.read_transaction(move |tx| {
         let meeting = talk::get_with_undisputed_agreement(tx, id)?;
         meeting.sort.informal_format().ok_or(Error::NotFound)?;
-        let line = place::ancestors(tx, meeting.place)?;
+        let ancestors = place::ancestors(tx, meeting.place)?;
         Ok(InformalMeetingData {
-            path: line.iter().map(|place| place.id).collect(),
+            path: ancestors.iter().map(|place| place.id).collect(),
             matters: meeting::list_agenda_matters(tx, id)?,
             points: point::list_by_meeting(tx, id)?,
             options: point::list_option_titles(tx, id)?,
             needs: point::list_needs(tx, id)?,
             organisation: meeting.organisation.map(|id| tx.get(id)).transpose()?.map(|one| one.name),
             host: talk::find_host(tx, id, today)?,
-            line,
+            ancestors,
             meeting,
         })
     })
@@ -154,7 +154,11 @@ impl InformalMeetingData {
 
     /// The venue, or else the name of the place.
     pub fn venue(&self) -> String {
-        self.meeting.venue.clone().or_else(|| self.line.first().map(|place| place.name.clone())).unwrap_or_default()
+        self.meeting
+            .venue
+            .clone()
+            .or_else(|| self.ancestors.first().map(|place| place.name.clone()))
+            .unwrap_or_default()
     }
 
     /// The talk's own subject, then the titles of its matters.

@@ -106,7 +106,7 @@ async fn build_note_page(
     let matters = loaded.matters.iter().filter_map(|one| Some((one.id.to_string(), one.title.clone()?)));
     let matters = matters.chain([(String::new(), w.t("point-no-matter"))]).filter(|_| loaded.matters.len() > 1);
     Ok(Page(NoteTakingPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         here: loaded.url(),
         title: match loaded.subjects().as_slice() {

@@ -128,12 +128,12 @@ pub(super) async fn show_informal_meeting(
     let page = InformalMeetingPage {
         history: revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
             .filter(|_| !loaded.points.is_empty()),
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
         form: FormState::empty(&ctx.app),
         title: loaded.title(&w),
         meta: w.join_list(&[
             &talk.minute.map(|_| loaded.format_start_date_and_time(&w, today)).unwrap_or_default(),
-            &format_full_place_name(&loaded.line),
+            &format_full_place_name(&loaded.ancestors),
             talk.venue.as_deref().unwrap_or_default(),
             &loaded.describe_caller(&w),
             &talk.kept_by.as_ref().map(|name| w.t1("talk-kept-by", "name", name)).unwrap_or_default(),

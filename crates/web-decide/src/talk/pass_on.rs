@@ -25,7 +25,7 @@ pub(super) async fn list_conversion_targets(
         }
         Ok(false)
     });
-    let near = is_village_or_hamlet(&loaded.line);
+    let near = is_village_or_hamlet(&loaded.ancestors);
     let all = [
         (PointConvertedInto::Need, near),
         (PointConvertedInto::Option, near),

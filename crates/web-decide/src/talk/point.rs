@@ -59,7 +59,7 @@ async fn build_point_page(
     let gone = ctx.zone.local_day_of(one.raised_at).plus_days(i32::try_from(MEDIA_RETENTION_DAYS).unwrap_or_default());
     let settles = form.error_for("outcome").or(form.error_for("reason")).is_some();
     Ok(Page(DiscussionPointPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         back: format!("{}/{}", loaded.url(), if form.has_value("then", "end") { "end" } else { "note" }),
         title: w.t1("talk-point-n", "n", n),
         line: DiscussionPointListItem::new(loaded, one, &w, today),

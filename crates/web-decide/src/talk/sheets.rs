@@ -68,7 +68,7 @@ fn format_cancelled_or_past_notice(loaded: &InformalMeetingData, ctx: &RequestCo
 
 pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let (w, layout) = (ctx.locale(), PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
+    let (w, layout) = (ctx.locale(), PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"));
     let facts = vec![
         (w.t("meeting-when-label"), vec![loaded.format_start_date_and_time(&w, ctx.today)]),
         (w.t("meeting-where"), vec![loaded.venue()]),
@@ -77,7 +77,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
     let page = NoticePage {
         size: font_size_css_classes(loaded.subjects().iter().chain(&loaded.meeting.reason)),
         back: loaded.url(),
-        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.line)),
+        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.ancestors)),
         title: format_talk_form(&loaded.meeting, &w),
         off: format_cancelled_or_past_notice(&loaded, &ctx),
         facts,
@@ -136,7 +136,7 @@ struct PrintedInvitationsPage {
 /// Prints a sheet of invitations to cut apart and deliver to households that get no text message.
 pub(super) async fn print_invitations(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let layout = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet rows");
+    let layout = PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet rows");
     Page(PrintedInvitationsPage {
         layout,
         back: loaded.url(),
@@ -156,7 +156,7 @@ struct LoudspeakerPage {
 
 pub(super) async fn show_loudspeaker_text(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load::load_public_informal_meeting(&ctx, &id).await?;
-    let layout = PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet");
+    let layout = PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet");
     Page(LoudspeakerPage { layout, title: loaded.title(&ctx.locale()), sentences: build_invitation(&loaded, &ctx) })
         .render_ok()
 }
@@ -229,7 +229,7 @@ pub(super) async fn print_notice_board_summary(
         return Ok(redirect_see_other(&loaded.url()));
     }
     let (w, today, layout) =
-        (ctx.locale(), ctx.today, PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"));
+        (ctx.locale(), ctx.today, PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"));
     let (mut said, mut rows) = (Vec::new(), Vec::new());
     for one in &loaded.points {
         let text = match loaded.point_conversion_label(one, &w) {
@@ -255,7 +255,7 @@ pub(super) async fn print_notice_board_summary(
     let page = NoticeBoardSummaryPage {
         size,
         back: loaded.url(),
-        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.line)),
+        organ: loaded.organisation.clone().unwrap_or_else(|| format_letterhead(&loaded.ancestors)),
         lead: w.t2(lead, "when", loaded.format_start_date_and_time(&w, today), "venue", loaded.venue()),
         head: ["talk-who", "talk-does", "point-by-when", "talk-did"].map(|key| w.t(key)).into(),
         next: loaded
@@ -314,7 +314,7 @@ pub(super) async fn print_point_receipt(
         }
     }
     let page = PointReceiptPage {
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet ticket"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet ticket"),
         back: if loaded.can_current_user_manage(&ctx) { format!("{}/note", loaded.url()) } else { loaded.url() },
         text: point_text_or_placeholder(one, &w),
         from: w.join_list(&[&loaded.title(&w), &loaded.venue(), &w.t1("talk-point-n", "n", n)]),

@@ -64,7 +64,7 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, form: FormSta
         .iter()
         .filter(|one| advises && !one.notes.iter().any(|note| ctx.is_acting_for_organisation(note.organisation)));
     Ok(Page(ComparisonPage {
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
         form,
         number: about.number(),
         title: about.title(),

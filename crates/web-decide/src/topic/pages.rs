@@ -87,7 +87,7 @@ struct PrepareTopicPage {
 
 struct PrepareTopicData {
     matter: Matter,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     topic: Option<Topic>,
     options: Vec<TopicOption>,
     /// The options that only a meeting can set aside.
@@ -114,25 +114,25 @@ fn list_backed_options(tx: &mut Tx<'_>, matter: civic::id::MatterId) -> Result<V
 
 fn load_prepare_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<PrepareTopicData> {
     let matter = matter::get_by_number(tx, number)?;
-    let line = place::ancestors(tx, matter.place)?;
+    let ancestors = place::ancestors(tx, matter.place)?;
     // The last topic is the current one; earlier ones were decided or dropped.
     let topic = topic::list_by_matter(tx, matter.id)?.into_iter().next_back();
     let options = option::list_by_matter(tx, matter.id)?;
     let case = competence::load_context(tx, matter.id)?;
-    let others = list_related_matters(tx, &matter, &line)?;
+    let others = list_related_matters(tx, &matter, &ancestors)?;
     let backed =
         if options.iter().any(|one| one.is_proposed) { list_backed_options(tx, matter.id)? } else { Vec::new() };
-    Ok(PrepareTopicData { backed, matter, line, topic, options, case, others })
+    Ok(PrepareTopicData { backed, matter, ancestors, topic, options, case, others })
 }
 
 /// Lists the undecided matters that share a meeting with this matter, then the other topics of its village.
-fn list_related_matters(tx: &mut Tx<'_>, own: &Matter, line: &[Place]) -> Result<Vec<Matter>> {
+fn list_related_matters(tx: &mut Tx<'_>, own: &Matter, ancestors: &[Place]) -> Result<Vec<Matter>> {
     let mut found = Vec::new();
     if let Some(last) = meeting::list_by_matter(tx, own.id)?.into_iter().rfind(|one| one.sort.deciding_body().is_some())
     {
         found = meeting::list_agenda_matters(tx, last.id)?;
     }
-    if let Some(village) = find_village(line) {
+    if let Some(village) = find_village(ancestors) {
         let far = ProgressFilter::Plans(&[DecisionStageState::Topic, DecisionStageState::Deliberated]);
         let listed =
             matter::list_public(tx, PlaceListScope::Village(village.id), far, None, None, SELECTABLE_OTHER_TOPICS_MAX)?;
@@ -158,13 +158,14 @@ async fn load_authorised_topic_data(
 impl PrepareTopicData {
     /// Ids of the place and its ancestors, innermost first.
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     /// The related matters that the current user may prepare.
     fn editable_related_matters<'a>(&'a self, ctx: &'a RequestContext) -> impl Iterator<Item = &'a Matter> {
         self.others.iter().filter(move |one| {
-            let above = self.line.iter().filter(|place| place.kind.level() != PlaceLevel::Hamlet).map(|place| place.id);
+            let above =
+                self.ancestors.iter().filter(|place| place.kind.level() != PlaceLevel::Hamlet).map(|place| place.id);
             ctx.is_allowed(Action::PrepareTopic, &[one.place].into_iter().chain(above).collect::<Vec<_>>())
         })
     }
@@ -278,7 +279,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     });
     let page = PrepareTopicPage {
         others: others.collect(),
-        authorisations: find_meeting_place(DecisionBody::VillagersReps, &loaded.line)
+        authorisations: find_meeting_place(DecisionBody::VillagersReps, &loaded.ancestors)
             .map(|at| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),
         topic_open: standing.is_some_and(|t| t.state == TopicState::Open),
@@ -292,7 +293,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         option_form,
         step_form,
         number,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -43,7 +43,7 @@ fn authorise_and_parse_id(ctx: &RequestContext, id: &str) -> Result<NeedId> {
 
 struct ComplaintData {
     need: Need,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     answer: Option<AnswerDelivery>,
     /// Whether browsers can play the voice note; `None` if there is none.
     plays: Option<bool>,
@@ -71,7 +71,7 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
         Ok::<_, Error>(ComplaintData {
             names_reader,
             escalation_targets,
-            line: place::ancestors(tx, need.place)?,
+            ancestors: place::ancestors(tx, need.place)?,
             answer: answer::find_by_need(tx, id)?,
             plays: file.map(|file| voice_note::is_playable_in_browser(&file.media_type)),
             need,
@@ -117,7 +117,7 @@ fn build_complaint_page(
     let (w, today, need) = (ctx.locale(), ctx.today, &loaded.need);
     let facts = [
         ("needs-spot", need.spot.clone()),
-        ("needs-place", Some(format_full_place_name(&loaded.line))),
+        ("needs-place", Some(format_full_place_name(&loaded.ancestors))),
         ("needs-who", Some(need.name.clone().unwrap_or_else(|| w.enum_label(need.who)))),
         ("needs-raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)]))),
         ("needs-helper", need.is_hidden_from_receipt_holder().then(|| w.t("complaint-helped"))),
@@ -144,7 +144,7 @@ fn build_complaint_page(
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
-        desks: pass::build_handling_level_options(loaded.escalation_targets, &loaded.line, &w),
+        desks: pass::build_handling_level_options(loaded.escalation_targets, &loaded.ancestors, &w),
         layout: PageLayout::new(ctx),
     })
 }
@@ -171,8 +171,8 @@ pub(super) async fn download_photo(ctx: RequestContext, Path(id): Path<String>, 
 }
 
 pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let ComplaintData { need, line, .. } = load_complaint(&ctx, &id).await?;
-    hand_over::render_hand_over_note(&ctx, &need, &line, format!("/complaints/{}", need.id))
+    let ComplaintData { need, ancestors, .. } = load_complaint(&ctx, &id).await?;
+    hand_over::render_hand_over_note(&ctx, &need, &ancestors, format!("/complaints/{}", need.id))
 }
 
 /// Handles one of the page's forms. Access is checked inside the transaction, because the case may be escalated at any
@@ -230,10 +230,14 @@ pub(super) async fn escalate_complaint(
 
 /// Builds the SMS for an answered complaint. It only says that there is an answer, because other people may read the
 /// phone.
-fn build_answer_sms(ctx: &RequestContext, need: &Need, phone: &str, line: &[Place]) -> TextMessage {
+fn build_answer_sms(ctx: &RequestContext, need: &Need, phone: &str, ancestors: &[Place]) -> TextMessage {
     let w = ctx.app.locale(Lang::Zh);
     if need.is_hidden_from_receipt_holder() {
-        return COLLECT_COMPLAINT_ANSWER_AT_OFFICE.build_message(&w, phone, [&format_office_name(need.desk, line, &w)]);
+        return COLLECT_COMPLAINT_ANSWER_AT_OFFICE.build_message(
+            &w,
+            phone,
+            [&format_office_name(need.desk, ancestors, &w)],
+        );
     }
     COMPLAINT_ANSWER_LINK.build_message(
         &w,

@@ -77,7 +77,7 @@ struct HandOverNotePage {
 pub(crate) fn render_hand_over_note(
     ctx: &RequestContext,
     need: &Need,
-    line: &[Place],
+    ancestors: &[Place],
     back: String,
 ) -> Result<Response> {
     let (Some(sorting), Some(body), Some(day)) = (need.sorting, &need.referred_to, need.handed) else {
@@ -88,7 +88,7 @@ pub(crate) fn render_hand_over_note(
         (w.t("needs-referred"), body.clone()),
         (w.t("complaint-handed-day"), w.format_full_day(&day)),
         (w.t("needs-sorting"), w.enum_label(sorting)),
-        (w.t("needs-place"), format_office_name(GovernmentLevel::Village, line, &w)),
+        (w.t("needs-place"), format_office_name(GovernmentLevel::Village, ancestors, &w)),
         (w.t("needs-csv-raised"), w.format_full_day(&need.raised)),
     ];
     if sorting == TriageDecision::Mediation && !need.is_complaint() {
@@ -104,5 +104,6 @@ pub(crate) fn render_hand_over_note(
         })
     });
     let layout = PageLayout::new(ctx).with_print_style("sheet rows");
-    Page(HandOverNotePage { layout, back, office: format_office_name(need.desk, line, &w), facts, what }).render_ok()
+    Page(HandOverNotePage { layout, back, office: format_office_name(need.desk, ancestors, &w), facts, what })
+        .render_ok()
 }

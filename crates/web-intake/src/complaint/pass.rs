@@ -26,13 +26,17 @@ pub(crate) struct HandlingLevelOptionView {
 /// Builds the form options for the office that handles a need, each with a note on who will read the need.
 pub(crate) fn build_handling_level_options(
     desks: &[GovernmentLevel],
-    line: &[Place],
+    ancestors: &[Place],
     w: &Locale,
 ) -> Vec<HandlingLevelOptionView> {
     let view = |desk: &GovernmentLevel| HandlingLevelOptionView {
         value: desk.as_str(),
         label: w.t(&format!("complaint-about-{}", desk.as_str())),
-        readers: w.t1(&format!("complaint-readers-{}", desk.as_str()), "office", format_office_name(*desk, line, w)),
+        readers: w.t1(
+            &format!("complaint-readers-{}", desk.as_str()),
+            "office",
+            format_office_name(*desk, ancestors, w),
+        ),
         above: *desk != GovernmentLevel::Village,
     };
     desks.iter().map(view).collect()

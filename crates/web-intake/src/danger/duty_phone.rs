@@ -26,7 +26,7 @@ struct DutyPhoneOwner {
 }
 
 struct DutyPhoneData {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     post: Option<StaffRole>,
     /// The body whose number the form sets.
     own: DutyPhoneOwner,
@@ -41,11 +41,11 @@ impl DutyPhoneData {
 }
 
 async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<DutyPhoneData> {
-    let mut line = load_requested_place_and_ancestors(ctx, asked).await?;
+    let mut ancestors = load_requested_place_and_ancestors(ctx, asked).await?;
     // A hamlet has no duty phone of its own.
-    line.retain(|place| place.kind.level() != PlaceLevel::Hamlet);
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let office = ctx.acting_organisation().filter(|_| line.is_empty());
+    ancestors.retain(|place| place.kind.level() != PlaceLevel::Hamlet);
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
+    let office = ctx.acting_organisation().filter(|_| ancestors.is_empty());
     let post = ctx.authorise_with_owning_organisation(office.map(|own| own.id), &path, Visibility::Public)?;
     if let Some(office) = office {
         let id = office.id.uuid();
@@ -60,9 +60,9 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
             href: "/duty-phones?at=".to_owned(),
             takes_phone: office.kind.can_store_contact_person(),
         };
-        return Ok(DutyPhoneData { line, post, own, others: Vec::new(), phones });
+        return Ok(DutyPhoneData { ancestors, post, own, others: Vec::new(), phones });
     }
-    let seat = line.first().cloned().ok_or(Error::NotFound)?;
+    let seat = ancestors.first().cloned().ok_or(Error::NotFound)?;
     let (id, today) = (seat.id, ctx.today);
     let read = ctx.read_transaction(move |tx| {
         Ok((
@@ -91,7 +91,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
     };
     let own = others.remove(chosen);
     others.extend(below.iter().filter(|one| one.kind.level() != PlaceLevel::Hamlet).map(of_place));
-    Ok(DutyPhoneData { line, post, own, others, phones })
+    Ok(DutyPhoneData { ancestors, post, own, others, phones })
 }
 
 #[derive(Template)]
@@ -130,7 +130,11 @@ fn build_duty_phone_page(
         others: loaded.others.iter().map(item).collect(),
         done,
         form,
-        layout: if loaded.line.is_empty() { PageLayout::new(ctx) } else { PageLayout::for_place(ctx, &loaded.line) },
+        layout: if loaded.ancestors.is_empty() {
+            PageLayout::new(ctx)
+        } else {
+            PageLayout::for_place(ctx, &loaded.ancestors)
+        },
     })
 }
 
@@ -138,7 +142,7 @@ pub(super) async fn show_duty_phone(ctx: RequestContext, asked: FormState) -> Re
     let loaded = load_duty_phones(&ctx, &asked).await?;
     let now = loaded.phone_of(&loaded.own);
     let form = FormState::empty(&ctx.app)
-        .with_value("at", loaded.line.first().map(|own| own.code.to_string()).unwrap_or_default())
+        .with_value("at", loaded.ancestors.first().map(|own| own.code.to_string()).unwrap_or_default())
         .with_value("office", asked.value("office"))
         .with_value("phone", now.and_then(|one| one.phone.clone()).unwrap_or_default())
         .with_value("public", if now.is_some_and(|one| one.public) { "1" } else { "" });

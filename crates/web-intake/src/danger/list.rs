@@ -37,16 +37,16 @@ pub(super) async fn load_requested_place_and_ancestors(ctx: &RequestContext, ask
 }
 
 pub(super) async fn list_dangers(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let line = load_requested_place_and_ancestors(&ctx, &asked).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
-    let office = ctx.acting_organisation().map(|own| own.id).filter(|_| line.is_empty());
+    let ancestors = load_requested_place_and_ancestors(&ctx, &asked).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
+    let office = ctx.acting_organisation().map(|own| own.id).filter(|_| ancestors.is_empty());
     ctx.authorise_with_owning_organisation(office, &path, Visibility::Public)?;
     let after = asked.value("after").split_once('.');
     let after = after.and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), DangerId::parse(id)?)));
     Page(DangerListPage {
-        part: render_danger_rows(&ctx, &line, after, DANGERS_PER_PAGE).await?,
+        part: render_danger_rows(&ctx, &ancestors, after, DANGERS_PER_PAGE).await?,
         sets_phone: office.is_some() || ctx.is_allowed(Action::StepIn, &path),
-        layout: if line.is_empty() { PageLayout::new(&ctx) } else { PageLayout::for_place(&ctx, &line) },
+        layout: if ancestors.is_empty() { PageLayout::new(&ctx) } else { PageLayout::for_place(&ctx, &ancestors) },
     })
     .render_ok()
 }

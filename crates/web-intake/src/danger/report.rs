@@ -28,7 +28,7 @@ const RATE_WINDOW_MS: i64 = 10 * 60_000;
 const LISTED_PLACES_MAX: u32 = 200;
 
 struct DangerFormContext {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     path: Vec<PlaceId>,
     numbers: Vec<EmergencyNumber>,
     /// The places to choose from. The form is shown only when this is `None`.
@@ -55,13 +55,13 @@ async fn load_danger_form_context(ctx: &RequestContext, asked: &FormState) -> Re
             Err(store::Error::Missing) => place::get_root(tx)?.id,
             own => own?,
         };
-        let line = place::ancestors(tx, own)?;
-        let chooses = under.is_some() || !line.first().is_some_and(is_village_or_hamlet);
+        let ancestors = place::ancestors(tx, own)?;
+        let chooses = under.is_some() || !ancestors.first().is_some_and(is_village_or_hamlet);
         Ok(DangerFormContext {
             below: chooses.then(|| place::list_children(tx, own, today, "", LISTED_PLACES_MAX)).transpose()?,
-            path: line.iter().map(|place| place.id).collect(),
-            numbers: load_emergency_numbers(tx, &line)?,
-            line,
+            path: ancestors.iter().map(|place| place.id).collect(),
+            numbers: load_emergency_numbers(tx, &ancestors)?,
+            ancestors,
         })
     });
     let ground = ground.await?;
@@ -98,14 +98,14 @@ async fn build_report_danger_page(
     ground: &DangerFormContext,
     form: FormState,
 ) -> Result<Page<ReportDangerPage>> {
-    let (w, own) = (ctx.locale(), ground.line.first().ok_or(Error::NotFound)?);
+    let (w, own) = (ctx.locale(), ground.ancestors.first().ok_or(Error::NotFound)?);
     let rules = ctx.app.rules(ctx.county.id).await?;
     let places = ground.below.as_ref().map(|below| {
         let whole = is_village_or_hamlet(own)
             .then(|| (format!("/danger?at={}", own.code), w.t1("need-whole-village", "name", &own.name)));
         let down = below.iter().map(|one| (format!("/danger?at={}", one.code), one.name.clone()));
         let up = ground
-            .line
+            .ancestors
             .get(1)
             .map(|up| (format!("/danger?under={}", up.code), w.t1("need-choose-up", "name", &up.name)));
         whole.into_iter().chain(down).chain(up).collect()
@@ -121,7 +121,7 @@ async fn build_report_danger_page(
         places,
         at: own.code.to_string(),
         place: own.name.clone(),
-        change: format!("/danger?under={}", find_village(&ground.line).unwrap_or(own).code),
+        change: format!("/danger?under={}", find_village(&ground.ancestors).unwrap_or(own).code),
         hours: rules
             .rules_in_force_at(&ground.path, ctx.today)
             .danger_deadline_hours()
@@ -130,7 +130,7 @@ async fn build_report_danger_page(
         who: who.unwrap_or_default(),
         max: NEED_TEXT_MAX,
         form,
-        layout: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.ancestors),
     }))
 }
 

@@ -41,14 +41,14 @@ async fn load_authorised_place(
     let code = PlaceCode::parse(&requested_or_own_place_code(ctx, Action::HandleNeeds, asked).await?)
         .ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let line = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let ancestors = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Draft)?;
-    Ok((line.first().cloned().ok_or(Error::NotFound)?, line, post))
+    Ok((ancestors.first().cloned().ok_or(Error::NotFound)?, ancestors, post))
 }
 
 pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let (own, line, _) = load_authorised_place(&ctx, &asked).await?;
+    let (own, ancestors, _) = load_authorised_place(&ctx, &asked).await?;
     let (id, today) = (own.id, ctx.today);
     let all = ctx.read_transaction(move |tx| Ok(follow_up::list_manual_follow_ups(tx, id, today)?)).await?;
     ctx.set_access_log_subjects(all.iter().map(|one| one.follow_up.subject.uuid()));
@@ -65,7 +65,7 @@ pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Re
     };
     let rows = all.into_iter().map(row).collect();
     Page(FollowUpListPage {
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
         done: asked.has_value("done", "1"),
         at: own.code.to_string(),
         rows,

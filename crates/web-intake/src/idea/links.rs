@@ -115,9 +115,9 @@ pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepa
     IdeaLinksPartial { heading: w.t("idea-where"), lines: build_idea_links(&one, &w), button }.render_html()
 }
 
-/// Renders the ideas section of a public matter's page. `line` is its place and ancestors.
+/// Renders the ideas section of a public matter's page. `ancestors` is its place and ancestors.
 pub async fn render_matter_ideas(ctx: &RequestContext, loaded: &MatterPageData) -> Result<String> {
-    let MatterPageData { matter, line, has, needs, .. } = loaded;
+    let MatterPageData { matter, ancestors, has, needs, .. } = loaded;
     let (id, w) = (matter.id, ctx.locale());
     let has_ideas = has.ideas || has.options_from_ideas || needs.iter().any(|one| one.door == NeedEntryPoint::Idea);
     let number = matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
@@ -146,7 +146,7 @@ pub async fn render_matter_ideas(ctx: &RequestContext, loaded: &MatterPageData) 
         }
     }
     lines.truncate(IDEAS_PER_MATTER_MAX);
-    let at = line.first().filter(|_| DISCUSSION_STATES.contains(&matter.plan));
+    let at = ancestors.first().filter(|_| DISCUSSION_STATES.contains(&matter.plan));
     let button = at.map(|at| (format!("/need?at={}&door=idea&about={number}", at.code), w.t("idea-give-for")));
     IdeaLinksPartial { heading: w.t("idea-of-matter"), lines, button }.render_html()
 }

@@ -23,7 +23,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 struct IdeaData {
     need: Need,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     topics: Vec<Topic>,
     /// The matter that the idea most likely belongs to: the public matter it was submitted for, or else the matter
     /// created with it.
@@ -39,25 +39,25 @@ fn check_idea_can_become_option(need: &Need, links: Option<&ListedIdea>) -> Resu
 
 fn load_idea(tx: &mut Tx<'_>, id: NeedId) -> Result<IdeaData> {
     let need = need::get_excluding_complaints(tx, id)?;
-    let (line, links) = (place::ancestors(tx, need.place)?, idea::list_related_ideas(tx, id.uuid())?.pop());
+    let (ancestors, links) = (place::ancestors(tx, need.place)?, idea::list_related_ideas(tx, id.uuid())?.pop());
     let named = links.as_ref().and_then(|one| one.given_for.as_ref().or(one.own.as_ref()));
     let number = named.and_then(|(number, _)| civic::lifecycle::code::PublicNumber::parse(number).ok());
     let likely =
         number.map(|number| matter::get_by_number(tx, &number).and_then(|one| matter::get_following_merge(tx, one.id)));
     Ok(IdeaData {
         likely: likely.transpose()?,
-        topics: idea::list_open_topics(tx, find_village(&line).ok_or(Error::NotFound)?.id)?,
+        topics: idea::list_open_topics(tx, find_village(&ancestors).ok_or(Error::NotFound)?.id)?,
         fits: check_idea_can_become_option(&need, links.as_ref()).is_ok(),
         title: links.and_then(|one| one.own).map(|(_, title)| title),
         need,
-        line,
+        ancestors,
     })
 }
 
 async fn load_authorised_idea(ctx: &RequestContext, id: &str) -> Result<(IdeaData, Option<StaffRole>)> {
     let id = NeedId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_idea(tx, id)).await?;
-    let path: Vec<PlaceId> = loaded.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = loaded.ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Draft)?;
     Ok((loaded, post))
 }
@@ -89,7 +89,7 @@ fn build_option_page(ctx: &RequestContext, loaded: &IdeaData, form: FormState) -
             Some((format!("/m/{}/prepare", one.number.as_ref()?), w.t1("idea-prepare", "title", one.title.as_ref()?)))
         }),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

@@ -55,10 +55,10 @@ async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> 
     let (village, today) = (seat.ok_or(Error::Forbidden)?.place, ctx.today);
     ctx.authorise(&[village], Visibility::Draft)?;
     let read = ctx.read_transaction(move |tx| {
-        let line = place::ancestors(tx, village)?;
-        Ok((StaffNames::load(tx, &line, today)?, need::list_untriaged(tx, village, CANDIDATES_MAX)?, line))
+        let ancestors = place::ancestors(tx, village)?;
+        Ok((StaffNames::load(tx, &ancestors, today)?, need::list_untriaged(tx, village, CANDIDATES_MAX)?, ancestors))
     });
-    let (staff, needs, line) = read.await?;
+    let (staff, needs, ancestors) = read.await?;
     let is_ordinary = |need: &Need| {
         let is_plain = |words: &str| staff.find_named_post(words).is_none() && find_danger_words(words).is_none();
         need.door != NeedEntryPoint::Danger && need.audio.is_none() && need.what.as_deref().is_some_and(is_plain)
@@ -70,12 +70,12 @@ async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> 
     };
     let rows: Vec<BatchRow> = needs.into_iter().filter(is_ordinary).take(NEEDS_PER_FORM).map(build_row).collect();
     ctx.set_access_log_subjects(rows.iter().map(|row| row.need.id.uuid()));
-    Ok((line, rows))
+    Ok((ancestors, rows))
 }
 
 fn build_page(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     rows: Vec<BatchRow>,
     form: FormState,
     saved: bool,
@@ -86,18 +86,18 @@ fn build_page(
         .collect();
     let categories =
         std::iter::once((String::new(), w.t("choose"))).chain(w.enum_select_options(Category::ALL)).collect();
-    Page(BatchPage { layout: PageLayout::for_place(ctx, line), form, saved, rows, sortings, categories })
+    Page(BatchPage { layout: PageLayout::for_place(ctx, ancestors), form, saved, rows, sortings, categories })
 }
 
 pub(super) async fn show_batch_form(ctx: RequestContext, query: FormState) -> Result<Response> {
-    let (line, rows) = load_rows(&ctx).await?;
+    let (ancestors, rows) = load_rows(&ctx).await?;
     let mut form = FormState::empty(&ctx.app);
     for row in &rows {
         form = form
             .with_value(&row.title_field, load_suggested_title(&ctx, &row.need).await?)
             .with_value(&row.category_field, suggest_category(&row.need).map_or("", StrEnum::as_str));
     }
-    build_page(&ctx, &line, rows, form, query.has_value("done", "1")).render_ok()
+    build_page(&ctx, &ancestors, rows, form, query.has_value("done", "1")).render_ok()
 }
 
 fn save_triage(
@@ -108,8 +108,8 @@ fn save_triage(
     let need = need::get_excluding_complaints(uow.tx, need.id)?;
     check_handler_is_not_named(uow, &need)?;
     let matter = uow.get(need.matter)?.with_place_and_kind(need.place, MatterKind::Works);
-    let line = place::ancestors(uow.tx, need.place)?;
-    let number = allocate_public_number(uow.tx, &line, uow.today)?;
+    let ancestors = place::ancestors(uow.tx, need.place)?;
+    let number = allocate_public_number(uow.tx, &ancestors, uow.today)?;
     let form = TriageForm {
         sorting: *sorting,
         title,
@@ -129,7 +129,7 @@ fn save_triage(
 }
 
 pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let ((line, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
+    let ((ancestors, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
     let mut chosen = Vec::new();
     for row in &rows {
         let Some(sorting) = list_sortings().into_iter().find(|one| form.has_value(&row.sorting_field, one.as_str()))
@@ -141,7 +141,7 @@ pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Re
         chosen.extend(title.zip(category).map(|(title, category)| (row.need.clone(), sorting, title, category)));
     }
     if !form.is_valid() {
-        return build_page(&ctx, &line, rows, form, false).render_unprocessable();
+        return build_page(&ctx, &ancestors, rows, form, false).render_unprocessable();
     }
     let written = idempotent_write(&ctx, Some(StaffRole::Committee), &form, move |uow| {
         if chosen.is_empty() {
@@ -152,6 +152,8 @@ pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Re
     })
     .await;
     let first = rows.first().map_or_else(|| "form".to_owned(), |row| row.sorting_field.clone());
-    form.respond_or_redisplay_form(written, &first, &ctx, async |form| Ok(build_page(&ctx, &line, rows, form, false)))
-        .await
+    form.respond_or_redisplay_form(written, &first, &ctx, async |form| {
+        Ok(build_page(&ctx, &ancestors, rows, form, false))
+    })
+    .await
 }

@@ -13,7 +13,7 @@ pub(super) const PICKER_PLACES_MAX: u32 = 200;
 
 /// The place where a need is raised, with its reply deadline.
 pub(super) struct NeedPlaceContext {
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     pub(super) path: Vec<PlaceId>,
     pub(super) due: Option<ReplyDeadline>,
     /// Whether the deadline may shift, because that year's public holidays are not announced yet.
@@ -22,10 +22,10 @@ pub(super) struct NeedPlaceContext {
 
 pub(super) async fn load_need_context(ctx: &RequestContext, code: PlaceCode) -> Result<NeedPlaceContext> {
     let today = ctx.today;
-    let line = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let ancestors = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let due = compute_reply_deadline(&rules, &path, today);
     let may_move = due.as_ref().is_some_and(|due| rules.is_calendar_provisional(due.day));
-    Ok(NeedPlaceContext { line, path, due, may_move })
+    Ok(NeedPlaceContext { ancestors, path, due, may_move })
 }

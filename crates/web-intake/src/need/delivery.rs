@@ -78,7 +78,7 @@ async fn load_undelivered(
     ground: &NeedListContext,
     after: Option<AnswerId>,
 ) -> Result<(Vec<answer::ListedAnswer>, bool)> {
-    let place = ground.line.first().ok_or(Error::NotFound)?.id;
+    let place = ground.ancestors.first().ok_or(Error::NotFound)?.id;
     let private = ground.private;
     let mut lines =
         ctx.read_transaction(move |tx| Ok(answer::list_undelivered(tx, place, after, ANSWERS_PER_PAGE + 1)?)).await?;
@@ -97,8 +97,8 @@ async fn build_answers_page(
 ) -> Result<Page<UndeliveredAnswersPage>> {
     let (lines, more) = load_undelivered(ctx, &ground, after).await?;
     let (w, today) = (ctx.locale(), ctx.today);
-    let brand = build_place_header(&ground.line);
-    let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let brand = build_place_header(&ground.ancestors);
+    let code = ground.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let next = lines.last().filter(|_| more).map(|last| format!("/needs/answers?v={code}&after={}", last.answer.id));
     Ok(Page(UndeliveredAnswersPage {
         form,
@@ -136,8 +136,8 @@ pub(super) async fn print_delivery_list(ctx: RequestContext, fields: FormState) 
     let ground = load_list_context(&ctx, fields.value("v")).await?;
     let (lines, _) = load_undelivered(&ctx, &ground, None).await?;
     let (w, today) = (ctx.locale(), ctx.today);
-    let brand = build_place_header(&ground.line);
-    let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let brand = build_place_header(&ground.ancestors);
+    let code = ground.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let layout = PageLayout::new(&ctx).with_place_header_and_phone(&brand).with_print_style("sheet rows");
     let page = DeliveryPrintPage {
         back: format!("/needs/answers?v={code}"),
@@ -166,7 +166,7 @@ pub(super) async fn record_deliveries(ctx: RequestContext, fields: FormState) ->
     let Some(day) = day.filter(|_| form.is_valid()) else {
         return build_answers_page(&ctx, ground, None, form, None).await?.render_unprocessable();
     };
-    let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let code = ground.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let by = ctx.account()?;
     let own = ctx.clone();
     let handed = fields.has_value("how", "handed");

@@ -39,7 +39,7 @@ pub(super) struct NeedData {
     pub(super) need: Need,
     own: Matter,
     living: Matter,
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     /// The places that can be assigned to the matter during triage.
     pub(super) places: Vec<Place>,
     trail: ReferralHistory,
@@ -62,7 +62,7 @@ pub(super) struct NeedData {
 
 impl NeedData {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 }
 
@@ -91,7 +91,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
             let need = need::get_excluding_complaints(tx, id)?;
             let own = tx.get(need.matter)?;
             let living = matter::get_following_merge(tx, need.matter)?;
-            let line = place::ancestors(tx, need.place)?;
+            let ancestors = place::ancestors(tx, need.place)?;
             let media_type = match need.audio {
                 Some(audio) => Some(files::get(tx, audio)?.media_type),
                 None => None,
@@ -101,7 +101,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 None => None,
             };
             let mut alikes = if can_merge(&own) {
-                SimilarMatterSearch::from_need(&need, &own).find_matches(tx, &line)?
+                SimilarMatterSearch::from_need(&need, &own).find_matches(tx, &ancestors)?
             } else {
                 Vec::new()
             };
@@ -117,12 +117,12 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 helper: find_account_name(tx, need.helper)?,
                 owner: find_account_name(tx, need.owner)?,
                 together: list_answer_recipients(tx, &need, &living)?.len(),
-                places: filing::list_candidate_places(tx, &line, today)?,
+                places: filing::list_candidate_places(tx, &ancestors, today)?,
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
                 danger: web::parts::danger::clock::DangerDeadlineCountdown::load(tx, TicketId::Need(id))?,
                 offices: store::intake::remit::list_referable_offices(
                     tx,
-                    &line.iter().map(|place| place.id).collect::<Vec<_>>(),
+                    &ancestors.iter().map(|place| place.id).collect::<Vec<_>>(),
                 )?,
                 media_type,
                 same,
@@ -130,7 +130,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 need,
                 own,
                 living,
-                line,
+                ancestors,
                 suggested_title: String::new(),
                 map: String::new(),
             })
@@ -267,7 +267,7 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
             facts.push((w.t(&format!("needs-{key}")), value));
         }
     };
-    add("place", Some(format_full_place_name(&loaded.line)));
+    add("place", Some(format_full_place_name(&loaded.ancestors)));
     add("who", (!loaded.names_user).then(|| need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
     add("helper", loaded.helper.clone());
     add("raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)])));
@@ -296,7 +296,7 @@ fn build_need_page(
     note: Option<String>,
 ) -> Result<Page<NeedPage>> {
     let (w, today) = (ctx.locale(), ctx.today);
-    let NeedData { need, own, living, line, .. } = loaded;
+    let NeedData { need, own, living, ancestors, .. } = loaded;
     let path = loaded.place_path();
     let handles = ctx.is_allowed(Action::HandleNeeds, &path) && !loaded.names_user;
     let note = note.or_else(|| (loaded.names_user && need.is_open()).then(|| w.t("refusal-need-handler-named")));
@@ -333,8 +333,9 @@ fn build_need_page(
     });
     let waits = loaded.answer.as_ref().filter(|one| !one.is_delivered());
     let alike = |matter: &Matter| SimilarMatterView::new(matter, &w, false);
-    let village = find_village(line).map(|p| p.code.to_string());
-    let presets = line.first().map(|place| place.name.clone()).into_iter().chain([w.enum_label(MatterKind::Works)]);
+    let village = find_village(ancestors).map(|p| p.code.to_string());
+    let presets =
+        ancestors.first().map(|place| place.name.clone()).into_iter().chain([w.enum_label(MatterKind::Works)]);
     let presets: Vec<String> = presets.chain(categories.iter().map(|category| w.enum_label(*category))).collect();
     let trail = loaded.trail.clone();
     let trail = if handles { trail.with_photo_path(format!("/referrals/{}/photo", need.id)) } else { trail };
@@ -400,14 +401,14 @@ fn build_need_page(
         },
         desks: pass::build_handling_level_options(
             if loaded.is_proposal { &[] } else { need.escalation_targets() },
-            line,
+            ancestors,
             &w,
         ),
         hand: part(NeedFormKind::Hand, private),
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
-        places: filing::build_place_options(ctx, &loaded.places, line),
+        places: filing::build_place_options(ctx, &loaded.places, ancestors),
         trail: trail.render_html(&w, today)?,
         danger: loaded.danger.render_html(ctx)?,
         idea: String::new(),
@@ -422,7 +423,7 @@ fn build_need_page(
         categories: list_checkbox_options::<Category>(&w),
         pressings: list_checkbox_options::<PriorityReason>(&w),
         adoptions: w.enum_select_options(AdoptionDecision::ALL),
-        layout: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, ancestors),
     }))
 }
 

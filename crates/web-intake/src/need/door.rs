@@ -29,13 +29,13 @@ pub(super) fn render_door(
     code: &PlaceCode,
     ground: &NeedPlaceContext,
 ) -> Result<Response> {
-    let village = civic::people::place::find_village(&ground.line).map_or(code, |village| &village.code);
+    let village = civic::people::place::find_village(&ground.ancestors).map_or(code, |village| &village.code);
     Page(DoorPage {
-        layout: PageLayout::new(ctx).with_place_header_and_phone(&build_place_header(&ground.line)),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&build_place_header(&ground.ancestors)),
         action: raiser.form_path(),
         at: code.to_string(),
         change: format!("{}?under={village}", raiser.form_path()),
-        township: format_office_name(GovernmentLevel::Township, &ground.line, &ctx.locale()),
+        township: format_office_name(GovernmentLevel::Township, &ground.ancestors, &ctx.locale()),
         helper: raiser.helper_account_id().is_some(),
     })
     .render_ok()

@@ -12,11 +12,11 @@ use web::{FormState, RequestContext};
 
 const HAMLET_OPTIONS_MAX: u32 = 200;
 
-/// Lists the need's own place, then its village and the other hamlets. `line` is the need's place and its ancestors.
-pub(super) fn list_candidate_places(tx: &mut Tx<'_>, line: &[Place], today: Day) -> Result<Vec<Place>> {
-    let Some(own) = line.first() else { return Ok(Vec::new()) };
+/// Lists the need's own place, then its village and the other hamlets. `ancestors` is the need's place and its ancestors.
+pub(super) fn list_candidate_places(tx: &mut Tx<'_>, ancestors: &[Place], today: Day) -> Result<Vec<Place>> {
+    let Some(own) = ancestors.first() else { return Ok(Vec::new()) };
     let mut all = vec![own.clone()];
-    if let Some(village) = find_village(line) {
+    if let Some(village) = find_village(ancestors) {
         let hamlets = place::list_children(tx, village.id, today, "", HAMLET_OPTIONS_MAX)?;
         all.extend(std::iter::once(village.clone()).chain(hamlets).filter(|one| one.id != own.id));
     }
@@ -25,17 +25,21 @@ pub(super) fn list_candidate_places(tx: &mut Tx<'_>, line: &[Place], today: Day)
 
 /// Keeps the places to which the user may assign a matter. Staff whose role covers only one hamlet cannot move a matter
 /// out of it.
-fn filter_permitted_places<'p>(ctx: &RequestContext, places: &'p [Place], line: &[Place]) -> &'p [Place] {
-    let village = find_village(line).map(|one| one.id);
-    let path: Vec<PlaceId> = line.iter().map(|one| one.id).skip_while(|id| Some(*id) != village).collect();
+fn filter_permitted_places<'p>(ctx: &RequestContext, places: &'p [Place], ancestors: &[Place]) -> &'p [Place] {
+    let village = find_village(ancestors).map(|one| one.id);
+    let path: Vec<PlaceId> = ancestors.iter().map(|one| one.id).skip_while(|id| Some(*id) != village).collect();
     if ctx.is_allowed(Action::HandleNeeds, &path) { places } else { places.get(..1).unwrap_or_default() }
 }
 
-pub(super) fn build_place_options(ctx: &RequestContext, places: &[Place], line: &[Place]) -> Vec<(String, String)> {
-    let (w, village) = (ctx.locale(), find_village(line).map(|one| one.id));
+pub(super) fn build_place_options(
+    ctx: &RequestContext,
+    places: &[Place],
+    ancestors: &[Place],
+) -> Vec<(String, String)> {
+    let (w, village) = (ctx.locale(), find_village(ancestors).map(|one| one.id));
     let name =
         |one: &Place| if Some(one.id) == village { w.t1("filing-whole", "name", &one.name) } else { one.name.clone() };
-    filter_permitted_places(ctx, places, line).iter().map(|one| (one.code.to_string(), name(one))).collect()
+    filter_permitted_places(ctx, places, ancestors).iter().map(|one| (one.code.to_string(), name(one))).collect()
 }
 
 /// Parses `place` and `kind`, which default to the need's place and to construction works. Adds a field error and
@@ -44,12 +48,13 @@ pub(super) fn parse_place_and_kind(
     ctx: &RequestContext,
     form: &mut FormState,
     places: &[Place],
-    line: &[Place],
+    ancestors: &[Place],
 ) -> Option<(PlaceId, MatterKind)> {
     let w = ctx.locale();
     let code = form.value("place").to_owned();
-    let at =
-        filter_permitted_places(ctx, places, line).iter().find(|one| code.is_empty() || one.code.to_string() == code);
+    let at = filter_permitted_places(ctx, places, ancestors)
+        .iter()
+        .find(|one| code.is_empty() || one.code.to_string() == code);
     if at.is_none() {
         form.add_error("place", w.t("field-choose"));
     }

@@ -130,9 +130,9 @@ pub(super) fn build_form_page(
     same: Option<SimilarMatterView>,
 ) -> Page<NeedFormPage> {
     let w = ctx.locale();
-    let brand = build_place_header(&ground.line);
-    let code = ground.line.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let village = find_village(&ground.line).map(|v| v.code.to_string()).unwrap_or_default();
+    let brand = build_place_header(&ground.ancestors);
+    let code = ground.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let village = find_village(&ground.ancestors).map(|v| v.code.to_string()).unwrap_or_default();
     let kind = NeedFormVariant::from_fields(&form);
     let option = |token: &str, text: String| (token.to_owned(), text);
     let who = match raiser.name() {
@@ -153,7 +153,7 @@ pub(super) fn build_form_page(
         action: raiser.form_path(),
         title: w.t(choose_form_title_key(raiser, &kind)),
         opinion: kind.opinion,
-        desks: pass::build_handling_level_options(GovernmentLevel::ALL, &ground.line, &w),
+        desks: pass::build_handling_level_options(GovernmentLevel::ALL, &ground.ancestors, &w),
         what_label: w.t(if kind.opinion {
             "need-opinion-what"
         } else if kind.idea {

@@ -61,7 +61,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
     let post = authorise_need(&ctx, &loaded)?;
     let w = ctx.locale();
     let mut f = fields.clone();
-    let chosen = filing::parse_place_and_kind(&ctx, &mut f, &loaded.places, &loaded.line);
+    let chosen = filing::parse_place_and_kind(&ctx, &mut f, &loaded.places, &loaded.ancestors);
     // A typed name refers to a body that is not among the registered organisations, and overrides the preselected
     // office.
     let registered =
@@ -86,8 +86,8 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
         check_handler_is_not_named(uow, &need)?;
         let own = uow.get(need.matter)?;
         let own = if sorting.is_public() { own.with_place_and_kind(at, kind) } else { own };
-        let line = place::ancestors(uow.tx, own.place)?;
-        let number = if sorting.is_public() { allocate_public_number(uow.tx, &line, uow.today)? } else { None };
+        let ancestors = place::ancestors(uow.tx, own.place)?;
+        let number = if sorting.is_public() { allocate_public_number(uow.tx, &ancestors, uow.today)? } else { None };
         let (categories, pressing) =
             (parse_checkboxes::<Category>(&typed, "category"), parse_checkboxes::<PriorityReason>(&typed, "pressing"));
         let mut office = picked.clone();
@@ -197,7 +197,7 @@ pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<Stri
     ctx.account()?;
     let loaded = load_need(&ctx, parse_need_id(&id)?).await?;
     authorise_need(&ctx, &loaded).map_err(|_| Error::NotFound)?;
-    hand_over::render_hand_over_note(&ctx, &loaded.need, &loaded.line, format!("/needs/{}", loaded.need.id))
+    hand_over::render_hand_over_note(&ctx, &loaded.need, &loaded.ancestors, format!("/needs/{}", loaded.need.id))
 }
 
 /// Merges a matter, with all matters previously merged into it, into another.

@@ -253,7 +253,7 @@ async fn load_need_submission_data(
         _ => None,
     };
     let number = PublicNumber::parse(fields.value("same")).ok();
-    let (line, reported, today) = (ground.line.clone(), SimilarMatterSearch::from_form(fields), ctx.today);
+    let (ancestors, reported, today) = (ground.ancestors.clone(), SimilarMatterSearch::from_form(fields), ctx.today);
     ctx.read_transaction(move |tx| {
         let standing = match pair {
             Some((helper, resident)) => consent::list_delegated_task_consents(tx, helper, resident)?,
@@ -263,9 +263,9 @@ async fn load_need_submission_data(
             Some(number) => find_matter_following_merge(tx, number)?,
             None => None,
         };
-        let alikes = if same.is_some() { Vec::new() } else { reported.find_matches(tx, &line)? };
+        let alikes = if same.is_some() { Vec::new() } else { reported.find_matches(tx, &ancestors)? };
         let alikes = alikes.iter().filter_map(|m| m.number.as_ref()).map(ToString::to_string).collect();
-        let staff = StaffNames::load(tx, &line, today)?;
+        let staff = StaffNames::load(tx, &ancestors, today)?;
         Ok(NeedSubmissionData { standing, same, alikes, staff })
     })
     .await
@@ -313,7 +313,7 @@ fn parse_need_draft(
     };
     Some(NeedDraft {
         desk,
-        place: ground.line.first()?.id,
+        place: ground.ancestors.first()?.id,
         category: form.has_value("as", PROCEDURE_FEEDBACK_FORM_VALUE).then_some(Category::Affairs),
         door,
         show_media: form.has_value("show_media", "1"),

@@ -63,14 +63,14 @@ impl SimilarMatterSearch {
         Self { text: format!("{what}\n{spot}"), point: need.point, points: MapPointScope::OfNeeds }
     }
 
-    /// Finds the village's public matters that may be the same, best first. `line` is the report's place and its
+    /// Finds the village's public matters that may be the same, best first. `ancestors` is the report's place and its
     /// ancestors.
-    pub(super) fn find_matches(&self, tx: &mut Tx<'_>, line: &[Place]) -> Result<Vec<Matter>> {
-        let Some(village) = find_village(line) else { return Ok(Vec::new()) };
-        let hamlet = line.first().map(|place| place.id).filter(|id| *id != village.id);
+    pub(super) fn find_matches(&self, tx: &mut Tx<'_>, ancestors: &[Place]) -> Result<Vec<Matter>> {
+        let Some(village) = find_village(ancestors) else { return Ok(Vec::new()) };
+        let hamlet = ancestors.first().map(|place| place.id).filter(|id| *id != village.id);
         // Remove the names of the report's hamlet and its ancestors from the search text. Matter titles often omit
         // these names, which would look like a different location.
-        let text = line.iter().fold(self.text.clone(), |text, place| text.replace(&place.name, ""));
+        let text = ancestors.iter().fold(self.text.clone(), |text, place| text.replace(&place.name, ""));
         let found = search::find_similar_matters(
             tx,
             village.id,
@@ -106,8 +106,8 @@ pub(super) async fn suggest_similar_matters(ctx: RequestContext, fields: FormSta
     let (reported, today) = (SimilarMatterSearch::from_form(&fields), ctx.today);
     let found = ctx
         .read_transaction(move |tx| {
-            let line = place::get_with_ancestors_by_code(tx, code, today)?;
-            reported.find_matches(tx, &line)
+            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
+            reported.find_matches(tx, &ancestors)
         })
         .await?;
     let w = ctx.locale();

@@ -56,7 +56,7 @@ pub(super) async fn show_place_picker(
     kind: &NeedFormVariant,
 ) -> Result<Response> {
     let today = ctx.today;
-    let (line, places) = ctx
+    let (ancestors, places) = ctx
         .read_transaction(move |tx| {
             let own = match under.and_then(|code| place::get_by_code(tx, code, today).ok()) {
                 Some(place) if place.kind.level() != PlaceLevel::Hamlet => place,
@@ -76,10 +76,10 @@ pub(super) async fn show_place_picker(
         href: format!("{base}?{key}={}{query}", place.code),
         name: place.name.clone(),
     };
-    let own = line.first().ok_or(Error::NotFound)?;
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     let w = ctx.locale();
     // Offer a helper only the places where they may raise a need.
-    let above: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let above: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let open = |place: &Place| {
         let path: Vec<PlaceId> = [place.id].into_iter().chain(above.iter().copied()).collect();
         !help
@@ -98,8 +98,8 @@ pub(super) async fn show_place_picker(
             .filter(|p| open(p))
             .map(|p| view(p, if is_village_or_hamlet_code(&p.code) { "at" } else { "under" }))
             .collect(),
-        up: line.get(1).map(|place| view(place, "under")),
-        layout: PageLayout::for_place(ctx, &line),
+        up: ancestors.get(1).map(|place| view(place, "under")),
+        layout: PageLayout::for_place(ctx, &ancestors),
     };
     Page(page).render_ok()
 }

@@ -45,7 +45,7 @@ struct NeedReceiptData {
     living: Matter,
     built: BuildStageRecords,
     promised: Vec<Promise>,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     answer: Option<AnswerDelivery>,
     same: Option<Matter>,
     alikes: Vec<Matter>,
@@ -64,7 +64,7 @@ async fn find_need_by_receipt_code(
         .read_transaction(move |tx| {
             let need = need::get_by_receipt_code(tx, code)?;
             let living = matter::get_following_merge(tx, need.matter)?;
-            let line = place::ancestors(tx, need.place)?;
+            let ancestors = place::ancestors(tx, need.place)?;
             let built = app::build::timeline::load_build_stage_summary(tx, &living)?;
             let promised = store::decide::promise::list_by_matter(tx, living.id)?;
             let answer = answer::find_by_need(tx, need.id)?;
@@ -88,7 +88,7 @@ async fn find_need_by_receipt_code(
                 living,
                 built,
                 promised,
-                line,
+                ancestors,
                 answer,
                 same,
                 alikes: like,
@@ -290,7 +290,7 @@ async fn render_need_receipt_page(
         living,
         built,
         promised,
-        line,
+        ancestors,
         answer,
         same,
         alikes,
@@ -334,9 +334,9 @@ async fn render_need_receipt_page(
         None
     };
     let text = if !open {
-        w.t1("complaint-slip-receipt", "office", format_office_name(need.desk, &line, &w))
+        w.t1("complaint-slip-receipt", "office", format_office_name(need.desk, &ancestors, &w))
     } else if need.is_complaint() && need.is_open() {
-        w.t1("complaint-slip-waits", "office", format_office_name(need.desk, &line, &w))
+        w.t1("complaint-slip-waits", "office", format_office_name(need.desk, &ancestors, &w))
     } else if let Some(lies) = trail.format_responsible_sentence(&w) {
         lies
     } else if need.door == NeedEntryPoint::Idea && need.is_open() && !need.is_private() {
@@ -378,7 +378,7 @@ async fn render_need_receipt_page(
         handed: hand_over::describe_hand_over(&need, &w, today).filter(|_| open),
         desks: pass::build_handling_level_options(
             if open && !is_proposal { need.escalation_targets() } else { &[] },
-            &line,
+            &ancestors,
             &w,
         ),
         href: format!("/s/{}", code.to_digit_string()),
@@ -391,15 +391,15 @@ async fn render_need_receipt_page(
         alikes: alikes.iter().filter_map(|matter| SimilarMatterView::new(matter, &w, false)).collect(),
         form: FormState::empty(&ctx.app),
         back: back.unwrap_or_else(|| FormState::empty(&ctx.app)),
-        layout: build_receipt_page_layout(ctx, &need, &line),
+        layout: build_receipt_page_layout(ctx, &need, &ancestors),
     };
     Page(page).render_with_status(status)
 }
 
-/// Removes the hamlet, if any, from the start of the ancestor list `line`.
-fn strip_hamlet_from_ancestors(line: &[Place]) -> &[Place] {
-    let at = line.iter().position(|place| place.kind.level() != PlaceLevel::Hamlet).unwrap_or_default();
-    line.get(at..).unwrap_or_default()
+/// Removes the hamlet, if any, from the start of the ancestor list `ancestors`.
+fn strip_hamlet_from_ancestors(ancestors: &[Place]) -> &[Place] {
+    let at = ancestors.iter().position(|place| place.kind.level() != PlaceLevel::Hamlet).unwrap_or_default();
+    ancestors.get(at..).unwrap_or_default()
 }
 
 fn render_qr_code(ctx: &RequestContext, code: ReceiptCode, w: &Locale) -> Result<String> {
@@ -424,8 +424,8 @@ struct ReceiptPrintPage {
 
 /// The page layout of a receipt (slip). A complaint's receipt shows the county's phone number, because calling the
 /// village would reveal the author.
-fn build_receipt_page_layout(ctx: &RequestContext, need: &Need, line: &[Place]) -> PageLayout {
-    let layout = PageLayout::for_place(ctx, strip_hamlet_from_ancestors(line));
+fn build_receipt_page_layout(ctx: &RequestContext, need: &Need, ancestors: &[Place]) -> PageLayout {
+    let layout = PageLayout::for_place(ctx, strip_hamlet_from_ancestors(ancestors));
     if need.is_complaint() { PageLayout { phone: ctx.county.phone.clone(), ..layout } } else { layout }
 }
 
@@ -442,14 +442,14 @@ async fn describe_unknown_code(ctx: &RequestContext) -> Result<String> {
 pub(super) async fn print_need_receipt(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let code = ReceiptCode::parse(&code).map_err(|_| Error::NotFound)?;
-    let Some(NeedReceiptData { need, line, .. }) = find_need_by_receipt_code(&ctx, code, Vec::new()).await? else {
+    let Some(NeedReceiptData { need, ancestors, .. }) = find_need_by_receipt_code(&ctx, code, Vec::new()).await? else {
         return Err(Error::NotFound);
     };
     let w = ctx.locale();
-    let brand = build_place_header(strip_hamlet_from_ancestors(&line));
+    let brand = build_place_header(strip_hamlet_from_ancestors(&ancestors));
     let base = ctx.absolute_url_for("");
     let (site, office) =
-        (base.split_once("://").map_or(base.as_str(), |(_, rest)| rest), format_office_name(need.desk, &line, &w));
+        (base.split_once("://").map_or(base.as_str(), |(_, rest)| rest), format_office_name(need.desk, &ancestors, &w));
     let how = if need.is_hidden_from_receipt_holder() {
         w.t1("complaint-slip-receipt", "office", office)
     } else if need.is_complaint() {
@@ -457,9 +457,9 @@ pub(super) async fn print_need_receipt(ctx: RequestContext, Path(code): Path<Str
     } else {
         w.t1("need-slip-how", "site", site)
     };
-    let layout = build_receipt_page_layout(&ctx, &need, &line).with_print_style("sheet ticket");
+    let layout = build_receipt_page_layout(&ctx, &need, &ancestors).with_print_style("sheet ticket");
     let page = ReceiptPrintPage {
-        signed: load_signed_receipt(&ctx, civic::record::EntityKind::Need, need.id.uuid(), &line).await,
+        signed: load_signed_receipt(&ctx, civic::record::EntityKind::Need, need.id.uuid(), &ancestors).await,
         back: format!("/s/{}", code.to_digit_string()),
         qr: render_qr_code(&ctx, code, &w)?,
         code: code.to_string(),

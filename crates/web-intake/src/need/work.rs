@@ -24,7 +24,7 @@ const EXCERPT_LENGTH_MAX: usize = 40;
 
 /// The place whose needs a staff member is listing, with what that user may see.
 pub(super) struct NeedListContext {
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     pub(super) path: Vec<PlaceId>,
     /// Whether private needs are shown; only the committee sees them.
     pub(super) private: bool,
@@ -42,7 +42,7 @@ pub(super) async fn load_list_context(ctx: &RequestContext, typed: &str) -> Resu
     let own: Vec<PlaceId> = reads.collect();
     let first = own.first().copied();
     let today = ctx.today;
-    let (line, places) = ctx
+    let (ancestors, places) = ctx
         .read_transaction(move |tx| {
             let chosen = match (asked, first) {
                 (Some(code), _) => place::get_by_code(tx, code, today)?.id,
@@ -57,11 +57,11 @@ pub(super) async fn load_list_context(ctx: &RequestContext, typed: &str) -> Resu
             Ok((place::ancestors(tx, chosen)?, places))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Draft)?;
     let mut places: Vec<(String, String)> = places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect();
     places.dedup();
-    Ok(NeedListContext { private: ctx.is_allowed(Action::HandleNeeds, &path), line, path, places })
+    Ok(NeedListContext { private: ctx.is_allowed(Action::HandleNeeds, &path), ancestors, path, places })
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,7 +189,7 @@ pub(super) async fn list_needs(ctx: RequestContext, fields: FormState) -> Result
     let sorting = TriageDecision::parse(fields.value("sorting")).filter(|s| s.is_public() || ground.private);
     let after = NeedId::parse(fields.value("after"));
     let file = ExportFormat::from_query(&fields);
-    let own = ground.line.first().ok_or(Error::NotFound)?;
+    let own = ground.ancestors.first().ok_or(Error::NotFound)?;
     let (place, code, private, today) = (own.id, own.code, ground.private, ctx.today);
     let rows_max = query_row_limit(file, NEEDS_PER_PAGE);
     let (mut lines, tally) = ctx
@@ -226,13 +226,13 @@ pub(super) async fn list_needs(ctx: RequestContext, fields: FormState) -> Result
     let more = truncate_to_page(&mut lines, NEEDS_PER_PAGE);
     ctx.set_access_log_subjects(lines.iter().map(|line| line.need.id.uuid()));
     let next = lines.last().filter(|_| more).map(|last| link(tab, &format!("&after={}", last.need.id)));
-    let brand = build_place_header(&ground.line);
+    let brand = build_place_header(&ground.ancestors);
     let option = |value: &str, text: String| (value.to_owned(), text);
     let mut sortings = vec![option("", w.t("filter-all"))];
     let shown = TriageDecision::ALL.iter().filter(|s| s.is_public() || private);
     sortings.extend(shown.map(|s| option(s.as_str(), w.enum_label(*s))));
     let page = NeedListPage {
-        dangers: web::parts::danger::list::render_danger_banner(&ctx, &ground.line).await?,
+        dangers: web::parts::danger::list::render_danger_banner(&ctx, &ground.ancestors).await?,
         passed: fields.has_value("done", "passed"),
         place: code.to_string(),
         tab: tab.as_str(),

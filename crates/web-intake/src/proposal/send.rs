@@ -27,7 +27,7 @@ struct ProposalTarget {
     /// The title of that matter or proposal.
     about: Option<String>,
     /// The resident's home and its ancestors.
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     places: Vec<Place>,
 }
 
@@ -37,8 +37,8 @@ async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalT
     let (varies, number) = (IdeaId::parse(form.value("varies")), PublicNumber::parse(form.value("about")).ok());
     let kind = ProposalKind::parse(form.value("kind")).unwrap_or(ProposalKind::Option);
     ctx.read_transaction(move |tx| {
-        let line = place::ancestors(tx, *home.first().ok_or(Error::Forbidden)?)?;
-        let village = find_village(&line).ok_or(Error::Forbidden)?.id;
+        let ancestors = place::ancestors(tx, *home.first().ok_or(Error::Forbidden)?)?;
+        let village = find_village(&ancestors).ok_or(Error::Forbidden)?.id;
         let (kind, matter, about, only) = match (varies, &number) {
             (Some(id), _) => {
                 super::load_shown_proposal(tx, id).map(|EntityWithPlace { noun: (idea, one), .. }| {
@@ -51,7 +51,7 @@ async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalT
             }
             (None, None) => (kind, None, None, (kind == ProposalKind::Petition).then_some(village)),
         };
-        let places: Vec<_> = line
+        let places: Vec<_> = ancestors
             .iter()
             .filter(|one| (one.id == village || one.parent == Some(village)) && only.is_none_or(|id| id == one.id))
             .cloned()
@@ -59,7 +59,7 @@ async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalT
         if places.is_empty() {
             return Err(Error::invalid("proposal-other-place", None));
         }
-        Ok(ProposalTarget { kind, matter, varies, about, line, places })
+        Ok(ProposalTarget { kind, matter, varies, about, ancestors, places })
     })
     .await
 }
@@ -78,7 +78,7 @@ struct NewProposalPage {
 fn build_page(ctx: &RequestContext, target: &ProposalTarget, form: FormState) -> Page<NewProposalPage> {
     let is_petition = target.kind == ProposalKind::Petition;
     Page(NewProposalPage {
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
         form,
         heading: if is_petition { "petition-new" } else { "proposal-new" },
         is_petition,
@@ -122,7 +122,7 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut form: FormState) ->
     let (rules, typed, ProposalTarget { kind, matter, varies, .. }) =
         (ctx.app.rules(ctx.county.id).await?, form.clone(), &target);
     let (kind, matter, varies, village) =
-        (*kind, *matter, *varies, find_village(&target.line).map_or(at, |one| one.id));
+        (*kind, *matter, *varies, find_village(&target.ancestors).map_or(at, |one| one.id));
     let due = compute_reply_deadline(&rules, &ctx.principal().home, ctx.today);
     let named = Some(ctx.require_acting_resident_id()?).filter(|_| form.has_value("named", "1"));
     // A counter for each account would identify the author, so it counts for the session.

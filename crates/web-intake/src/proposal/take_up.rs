@@ -39,7 +39,8 @@ fn get_or_create_matter(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal) -
             return Ok(own);
         }
     }
-    let number = allocate_public_number(uow.tx, &loaded.line, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
+    let number =
+        allocate_public_number(uow.tx, &loaded.ancestors, uow.today)?.ok_or(MatterRefusal::NotPublic).refuse()?;
     let category = civic::synonyms::guess_category(&one.words).unwrap_or(Category::Other);
     let title = app::intake::proposal::format_matter_title(one);
     let made = create_public_matter(uow.new_id(), one.place, &title, &[category], number, uow.today)?;
@@ -63,7 +64,7 @@ fn triage_if_new(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal, owner: A
         referred_to: "",
         handed: None,
     };
-    let number = allocate_public_number(uow.tx, &loaded.line, uow.today)?;
+    let number = allocate_public_number(uow.tx, &loaded.ancestors, uow.today)?;
     let (need, own) = civic::intake::need::triage_need(&need, &uow.get(need.matter)?, &form, number, uow.today)?;
     uow.update(&own, AuditVerb::Sort)?;
     Ok(uow.update(&need, AuditVerb::Sort).map(drop)?)

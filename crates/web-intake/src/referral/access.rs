@@ -51,7 +51,7 @@ pub(super) struct AuthorisedTicket {
     pub(super) about: TicketId,
     pub(super) ticket: Ticket,
     pub(super) thing: TicketDetails,
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     pub(super) offices: Vec<Organisation>,
     pub(super) party: HandlingParty,
     pub(super) post: Option<StaffRole>,
@@ -113,7 +113,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
 /// the original report once it has answered or forwarded the ticket.
 pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Result<AuthorisedTicket> {
     let id = Uuid::parse_str(id).map_err(|_| Error::NotFound)?;
-    let (mut thing, line, offices, about, ticket, path) = ctx
+    let (mut thing, ancestors, offices, about, ticket, path) = ctx
         .read_transaction(move |tx| {
             let (about, ticket, path) = load_ticket_and_path(tx, id)?;
             Ok((
@@ -146,5 +146,5 @@ pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Re
         }
     }
     let map = web::map::figure::render_small_map(ctx, thing.report.point).await?;
-    Ok(AuthorisedTicket { about, ticket, thing, line, offices, party, post, map, reports_progress: acts })
+    Ok(AuthorisedTicket { about, ticket, thing, ancestors, offices, party, post, map, reports_progress: acts })
 }

@@ -66,7 +66,7 @@ pub(super) fn build_referral_page(
         note: None,
         href: format!("/referrals/{id}"),
         title: title.unwrap_or_else(|| w.t(if ticket.danger { "noun-danger" } else { "needs-one" })),
-        place: format_full_place_name(&held.line),
+        place: format_full_place_name(&held.ancestors),
         public,
         clock: ticket.due.filter(|_| ticket.open && !thing.danger.is_danger_open()).map(|due| {
             let left = w.format_days_left(today.days_until(due));
@@ -101,7 +101,7 @@ pub(super) fn build_referral_page(
         },
         offices,
         form,
-        layout: PageLayout::for_place(ctx, &held.line),
+        layout: PageLayout::for_place(ctx, &held.ancestors),
     }))
 }
 

@@ -49,7 +49,7 @@ async fn load_authorised_organisation(
     let (loaded, places) = ctx
         .read_transaction(move |tx| {
             let loaded = load_organisation(tx, id)?;
-            let mut places: Vec<Place> = loaded.line.first().cloned().into_iter().collect();
+            let mut places: Vec<Place> = loaded.ancestors.first().cloned().into_iter().collect();
             places.extend(place::list_children(tx, loaded.noun.place, today, "", PLACE_OPTIONS_MAX)?);
             Ok((loaded, places))
         })

@@ -151,9 +151,9 @@ pub(super) async fn show_association_coverage(ctx: RequestContext, asked: FormSt
         .chain(COVERAGE_COMPARISON_DAYS_AGO.iter().map(|ago| today.plus_days(ago.saturating_neg())))
         .collect();
     let (in_force, wanted) = (rules.clone(), days.clone());
-    let (line, (own, whole, rule)) = read_at_requested_place(&ctx, &asked, move |tx, own, line| {
+    let (ancestors, (own, whole, rule)) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
         let id = own.id;
-        let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+        let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
         let rule: Option<ValueWithRuleRef<ActiveAssociationCriteria>> =
             in_force.rules_in_force_at(&path, today).active_association_criteria();
         let months = rule.as_ref().map_or(12, |rule| rule.value.months);
@@ -186,9 +186,9 @@ pub(super) async fn show_association_coverage(ctx: RequestContext, asked: FormSt
         }
     };
     let labels = ["coverage-now", "coverage-quarter", "coverage-year"];
-    let at = line.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
-    let brand = build_place_header(&line);
+    let at = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
+    let brand = build_place_header(&ancestors);
     let page = AssociationCoveragePage {
         may_set_rule: ctx.principal().standings.iter().any(|post| ctx.is_allowed(Action::ActivateRules, &[post.place])),
         title: w.t1("coverage-title-of", "place", &brand.name),
@@ -278,7 +278,7 @@ struct NeedAssessmentFormPage {
 async fn build_need_assessment_page(ctx: &RequestContext, form: FormState) -> Result<Page<NeedAssessmentFormPage>> {
     let ground = load_place_choices(ctx, form.value("at")).await?;
     let w = ctx.locale();
-    let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NeedAssessmentFormPage {
         kinds: OrganisationKind::ALL
             .iter()
@@ -289,7 +289,7 @@ async fn build_need_assessment_page(ctx: &RequestContext, form: FormState) -> Re
         answers: ["yes", "no"].map(|word| (word.to_owned(), w.t(&format!("coverage-judge-{word}")))).to_vec(),
         back: format!("/coverage?at={at}"),
         form,
-        layout: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.ancestors),
     }))
 }
 

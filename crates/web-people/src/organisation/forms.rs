@@ -19,10 +19,10 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 /// Maximum number of places offered in the form.
 const PLACE_OPTIONS_MAX: u32 = 200;
 
-/// The place options of a form. `line` holds the requested (or the user's own) place and its ancestors; `places` holds
+/// The place options of a form. `ancestors` holds the requested (or the user's own) place and its ancestors; `places` holds
 /// that place and its children.
 pub(crate) struct PlaceChoices {
-    pub(crate) line: Vec<Place>,
+    pub(crate) ancestors: Vec<Place>,
     pub(crate) places: Vec<Place>,
 }
 
@@ -38,13 +38,13 @@ pub(crate) async fn load_place_choices(ctx: &RequestContext, typed: &str) -> Res
                 (None, Some(own)) => own,
                 (None, None) => place::get_root(tx)?.id,
             };
-            let line = place::ancestors(tx, id)?;
-            let mut places = line.first().cloned().into_iter().collect::<Vec<_>>();
+            let ancestors = place::ancestors(tx, id)?;
+            let mut places = ancestors.first().cloned().into_iter().collect::<Vec<_>>();
             places.extend(place::list_children(tx, id, today, "", PLACE_OPTIONS_MAX)?);
-            Ok(PlaceChoices { line, places })
+            Ok(PlaceChoices { ancestors, places })
         })
         .await?;
-    let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ground.ancestors.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     Ok(ground)
 }
@@ -67,7 +67,7 @@ async fn build_new_organisation_page(
 ) -> Result<Page<NewOrganisationPage>> {
     let associations = ctx.read_transaction(|tx| Ok(organisation::list_top_level_associations(tx)?)).await?;
     let w = ctx.locale();
-    let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NewOrganisationPage {
         kinds: OrganisationKind::ALL.iter().map(|k| (k.as_str().to_owned(), w.enum_label(*k))).collect(),
         places: ground.places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
@@ -76,13 +76,13 @@ async fn build_new_organisation_page(
             .collect(),
         back: format!("/organisations?at={at}"),
         form,
-        layout: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.ancestors),
     }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_place_choices(&ctx, asked.value("at")).await?;
-    let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     build_new_organisation_page(&ctx, &ground, FormState::empty(&ctx.app).with_value("at", at)).await?.render_ok()
 }
 

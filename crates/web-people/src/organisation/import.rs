@@ -17,9 +17,13 @@ use web::{FormState, RequestContext, idempotent_write, read_table_upload};
 
 const REGISTER_ROWS_MAX: u32 = 20_000;
 
-fn configure_page(line: &[Place]) -> ImportPageConfig<'_> {
-    let back = ("/organisations".to_owned(), line.first().map(|own| own.name.clone()).unwrap_or_default());
-    ImportPageConfig::new(["organisation-import", "organisation-import-text", "organisation-import-hint"], back, line)
+fn configure_page(ancestors: &[Place]) -> ImportPageConfig<'_> {
+    let back = ("/organisations".to_owned(), ancestors.first().map(|own| own.name.clone()).unwrap_or_default());
+    ImportPageConfig::new(
+        ["organisation-import", "organisation-import-text", "organisation-import-hint"],
+        back,
+        ancestors,
+    )
 }
 
 /// Splits the rows into new ones and those that the register has.
@@ -74,12 +78,12 @@ fn insert_rows(uow: &mut UnitOfWork<'_, '_>, rows: &[OrganisationRow]) -> Result
 }
 
 pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
-    configure_page(&super::load_place_choices(&ctx, "").await?.line).show_form(&ctx, FormState::empty(&ctx.app))
+    configure_page(&super::load_place_choices(&ctx, "").await?.ancestors).show_form(&ctx, FormState::empty(&ctx.app))
 }
 
 pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (line, w, today) = (super::load_place_choices(&ctx, "").await?.line, ctx.locale(), ctx.today);
-    let (scope, mut page) = (line.first().cloned().ok_or(Error::NotFound)?, configure_page(&line));
+    let (ancestors, w, today) = (super::load_place_choices(&ctx, "").await?.ancestors, ctx.locale(), ctx.today);
+    let (scope, mut page) = (ancestors.first().cloned().ok_or(Error::NotFound)?, configure_page(&ancestors));
     let (at, post) = (scope.id, ctx.authorise(&[scope.id], Visibility::Public)?);
     let to = format!("/organisations?at={}", scope.code);
     let places = crate::place::load_current_places(&ctx).await?;

@@ -172,7 +172,7 @@ pub(super) async fn show_organisation(
         ),
         (
             w.t("organisation-place"),
-            match format_full_place_name(&loaded.line) {
+            match format_full_place_name(&loaded.ancestors) {
                 name if name.is_empty() => ctx.county.name.clone(),
                 name => name,
             },

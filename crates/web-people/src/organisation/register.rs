@@ -72,19 +72,21 @@ pub(super) async fn list_organisations(ctx: RequestContext, asked: FormState) ->
     let after = parse_cursor(asked.value("after"));
     let (today, going_on) = (ctx.today, after.is_some());
     let file = ExportFormat::from_query(&asked);
-    let (line, (tally, below, mut lines, nearest)) = read_at_requested_place(&ctx, &asked, move |tx, own, line| {
-        let tally = organisation::count_by_kind(tx, own.id, own.kind.level())?;
-        let below = place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?;
-        let after = after.as_ref().map(|(code, name, id)| (code.as_str(), name.as_str(), *id));
-        let lines = organisation::list(tx, own.id, kind, state, after, query_row_limit(file, ORGANISATIONS_PER_PAGE))?;
-        let village = find_village(line).filter(|village| village.id != own.id);
-        let nearest = match village {
-            Some(village) => organisation::list_by_place(tx, village.id, None, ORGANISATIONS_PER_PAGE)?,
-            None => Vec::new(),
-        };
-        Ok((tally, below, lines, nearest))
-    })
-    .await?;
+    let (ancestors, (tally, below, mut lines, nearest)) =
+        read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
+            let tally = organisation::count_by_kind(tx, own.id, own.kind.level())?;
+            let below = place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?;
+            let after = after.as_ref().map(|(code, name, id)| (code.as_str(), name.as_str(), *id));
+            let lines =
+                organisation::list(tx, own.id, kind, state, after, query_row_limit(file, ORGANISATIONS_PER_PAGE))?;
+            let village = find_village(ancestors).filter(|village| village.id != own.id);
+            let nearest = match village {
+                Some(village) => organisation::list_by_place(tx, village.id, None, ORGANISATIONS_PER_PAGE)?,
+                None => Vec::new(),
+            };
+            Ok((tally, below, lines, nearest))
+        })
+        .await?;
     let w = ctx.locale();
     if let Some(file) = file {
         let head = ["list-name", "list-kind", "list-state", "list-place"];
@@ -94,8 +96,8 @@ pub(super) async fn list_organisations(ctx: RequestContext, asked: FormState) ->
         });
         return export_list(&w, file, "organisations", head, rows).await;
     }
-    let at = line.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let at = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let more = truncate_to_page(&mut lines, ORGANISATIONS_PER_PAGE);
     let (kind_word, state_word) =
         (kind.map(StrEnum::as_str).unwrap_or_default(), state.map(StrEnum::as_str).unwrap_or_default());
@@ -156,7 +158,7 @@ pub(super) async fn list_organisations(ctx: RequestContext, asked: FormState) ->
             .filter(|href| ctx.is_link_target_active(href)),
         coverage: format!("/coverage?at={at}"),
         at,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

@@ -49,7 +49,7 @@ struct ContactsPage {
 /// committee never uses that phone, only its own contact details, because it oversees the office.
 fn build_staff_role_contact(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     (place, post): (&Place, StaffRole),
     offices: &[Organisation],
 ) -> ContactView {
@@ -58,7 +58,7 @@ fn build_staff_role_contact(
         StaffRole::Supervision => offices.iter().find(supervises).and_then(|one| one.contact.clone()),
         StaffRole::County => ctx.county.phone.clone(),
         StaffRole::Township => None,
-        _ => line.iter().find_map(|place| place.phone.clone()),
+        _ => ancestors.iter().find_map(|place| place.phone.clone()),
     };
     let w = ctx.locale();
     let name = w.t1(&format!("contacts-{}", post.as_str()), "place", &place.name);
@@ -100,23 +100,23 @@ fn build_office_contacts(
 pub(super) async fn show_contacts(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let today = ctx.today;
-    let (line, (offices, table, helped, path)) = read_at_requested_place(&ctx, &asked, move |tx, _, line| {
-        let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (ancestors, (offices, table, helped, path)) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
+        let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
         let helped = standing::list_places_with_role(tx, &path, StaffRole::Facilitator, today)?;
         Ok((remit::list_referable_offices(tx, &path)?, remit::list_routing_rules_for_places(tx, &path)?, helped, path))
     })
     .await?;
     let mut posts = Vec::new();
-    for place in &line {
+    for place in &ancestors {
         let shown = |post: &&StaffRole| match post {
             StaffRole::Facilitator => helped.contains(&place.id) && place.kind.level() != PlaceLevel::Township,
             _ => **post != StaffRole::Auditor,
         };
         let own = staff_roles_at_place_level(place.kind.level()).iter().filter(shown);
-        posts.extend(own.map(|post| build_staff_role_contact(&ctx, &line, (place, *post), &offices)));
+        posts.extend(own.map(|post| build_staff_role_contact(&ctx, &ancestors, (place, *post), &offices)));
     }
     let w = ctx.locale();
-    let (name, at) = line.first().map(|own| (own.name.clone(), own.code.to_string())).unwrap_or_default();
+    let (name, at) = ancestors.first().map(|own| (own.name.clone(), own.code.to_string())).unwrap_or_default();
     let mut parts = vec![
         (w.t("contacts-posts"), posts),
         (w.t("contacts-offices"), build_office_contacts(&ctx, &path, &offices, &table)),
@@ -126,7 +126,7 @@ pub(super) async fn show_contacts(ctx: RequestContext, asked: FormState) -> Resu
         title: w.t1("contacts-title", "place", name),
         at,
         parts,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     })
     .render_ok()
 }

@@ -30,7 +30,7 @@ fn configure_page(seat: &ParentPlace) -> ImportPageConfig<'_> {
     ImportPageConfig::new(
         ["hamlet-import", "places-import-text", "hamlet-import-hint"],
         ("/places".to_owned(), seat.own.name.clone()),
-        &seat.line,
+        &seat.ancestors,
     )
 }
 

@@ -33,7 +33,7 @@ pub fn routes() -> Vec<Route> {
 /// A place whose children the user is viewing or managing.
 #[derive(Clone)]
 pub(super) struct ParentPlace {
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     pub(super) own: Place,
     pub(super) post: StaffRole,
     /// All past and present child places.
@@ -61,16 +61,16 @@ impl ParentPlace {
 
 pub(super) async fn load_authorised_parent(ctx: &RequestContext, code: &str) -> Result<ParentPlace> {
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
-    let (line, below) = ctx
+    let (ancestors, below) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
-            Ok((line, place::list_children_including_ended(tx, own.id)?))
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
+            Ok((ancestors, place::list_children_including_ended(tx, own.id)?))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let post = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
-    let own = line.first().cloned().ok_or(Error::NotFound)?;
-    Ok(ParentPlace { line, own, post, below })
+    let own = ancestors.first().cloned().ok_or(Error::NotFound)?;
+    Ok(ParentPlace { ancestors, own, post, below })
 }
 
 struct ChildPlaceView {
@@ -143,12 +143,12 @@ fn build_manage_page(
         href: deeper.then(|| href(p)),
     };
     ManagePlacesPage {
-        layout: PageLayout::for_place(ctx, &above.line),
+        layout: PageLayout::for_place(ctx, &above.ancestors),
         fresh: FormState::empty(&ctx.app),
         back,
         code: above.own.code.to_string(),
         name: above.own.name.clone(),
-        above: list_ancestors_allowing_action(ctx, Action::ArrangePlaces, &above.line)
+        above: list_ancestors_allowing_action(ctx, Action::ArrangePlaces, &above.ancestors)
             .into_iter()
             .map(|p| (href(p), p.name.clone()))
             .collect(),

@@ -40,7 +40,7 @@ fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, form: FormState, don
     };
     let below = at.below.iter().filter(|one| one.is_valid_on(ctx.today)).map(item).collect();
     Page(OfficePhonePage {
-        layout: PageLayout::for_place(ctx, &at.line),
+        layout: PageLayout::for_place(ctx, &at.ancestors),
         form,
         code: at.own.code.to_string(),
         village: at.own.kind.level() == PlaceLevel::Village,

@@ -76,21 +76,21 @@ async fn build_new_practice_base_page(
     form: FormState,
 ) -> Result<Page<NewBasePage>> {
     let w = ctx.locale();
-    let path: Vec<PlaceId> = ground.line.iter().map(|p| p.id).collect();
-    let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let path: Vec<PlaceId> = ground.ancestors.iter().map(|p| p.id).collect();
+    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     Ok(Page(NewBasePage {
         places: ground.places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
         themes: PracticeBaseTheme::ALL.iter().map(|t| (t.as_str().to_owned(), w.enum_label(*t))).collect(),
         organisations: load_organisation_options(ctx, &path).await?,
         back: format!("/bases?at={at}"),
         form,
-        layout: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.ancestors),
     }))
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_place_choices(&ctx, asked.value("at")).await?;
-    let at = ground.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     build_new_practice_base_page(&ctx, &ground, FormState::empty(&ctx.app).with_value("at", at)).await?.render_ok()
 }
 

@@ -34,7 +34,7 @@ pub(super) async fn list_bases(ctx: RequestContext, asked: FormState) -> Result<
     let after =
         asked.value("after").rsplit_once('~').and_then(|(name, id)| Some((name.to_owned(), BaseId::parse(id)?)));
     let (going_on, file) = (after.is_some(), ExportFormat::from_query(&asked));
-    let (line, mut lines) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+    let (ancestors, mut lines) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         let after = after.as_ref().map(|(name, id)| (name.as_str(), *id));
         Ok(practice_base::list_within(tx, own.id, after, query_row_limit(file, BASES_PER_PAGE))?)
     })
@@ -48,8 +48,8 @@ pub(super) async fn list_bases(ctx: RequestContext, asked: FormState) -> Result<
         });
         return export_list(&w, file, "bases", head, rows).await;
     }
-    let at = line.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let at = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let more = truncate_to_page(&mut lines, BASES_PER_PAGE);
     let here = format!("/bases?at={at}");
     let page = BaseListPage {
@@ -72,7 +72,7 @@ pub(super) async fn list_bases(ctx: RequestContext, asked: FormState) -> Result<
             .then(|| format!("/bases/new?at={at}"))
             .filter(|href| ctx.is_link_target_active(href)),
         here,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }
@@ -131,12 +131,12 @@ pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Re
     ctx.authorise(&path, Visibility::Public)?;
     let one = &loaded.noun;
     let (met, served): (Vec<_>, Vec<_>) = links.into_iter().partition(|link| link.met);
-    let at = loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let at = loaded.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     let page = PracticeBasePage {
         name: one.name.clone(),
         meta: w.join_list(&[&w.t("base-is"), &w.enum_label(one.theme)]),
         stands: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &today)),
-        place: format_full_place_name(&loaded.line),
+        place: format_full_place_name(&loaded.ancestors),
         host,
         partners,
         services: one.services.clone(),

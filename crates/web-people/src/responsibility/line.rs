@@ -54,13 +54,13 @@ struct ResponsibilityPage {
 fn build_responsibility_page(ctx: &RequestContext, loaded: &ResponsibilityData) -> ResponsibilityPage {
     let ResponsibilityData { own, about, candidates, .. } = loaded;
     ResponsibilityPage {
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
         form: FormState::empty(&ctx.app).with_value("day", own.line.from.max(ctx.today).to_string()),
         g: FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()),
         back: about.url(),
         title: about.title.clone(),
-        line: ResponsibilityView::build(own, &about.matrix, &about.line, ctx),
-        offices: build_office_options(candidates, &about.line, &ctx.locale()),
+        line: ResponsibilityView::build(own, &about.matrix, &about.ancestors, ctx),
+        offices: build_office_options(candidates, &about.ancestors, &ctx.locale()),
     }
 }
 

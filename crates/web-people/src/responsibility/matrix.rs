@@ -69,7 +69,7 @@ fn build_matrix_page(
 ) -> Page<MatrixPage> {
     let (w, about) = (ctx.locale(), &loaded.about);
     let meaning = |role: ResponsibilityRole| w.t(&format!("matrix-means-{}", role.as_str()));
-    let roles = group_by_role(&about.matrix, &about.line, ctx);
+    let roles = group_by_role(&about.matrix, &about.ancestors, ctx);
     Page(MatrixPage {
         saved,
         here: about.url(),
@@ -77,12 +77,12 @@ fn build_matrix_page(
         title: about.title.clone(),
         effect: w.t(&format!("matrix-effect-{}", about.subject.kind.as_str())),
         roles: roles.into_iter().map(|(role, lines)| (w.enum_label(role), meaning(role), lines)).collect(),
-        past: build_history_views(&about.matrix, &about.line, ctx),
+        past: build_history_views(&about.matrix, &about.ancestors, ctx),
         edits: loaded.candidates.is_some(),
         choices: ResponsibilityRole::ALL.iter().map(|role| (role.as_str().to_owned(), w.enum_label(*role))).collect(),
-        offices: build_office_options(loaded.candidates.as_deref().unwrap_or_default(), &about.line, &w),
+        offices: build_office_options(loaded.candidates.as_deref().unwrap_or_default(), &about.ancestors, &w),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     })
 }
 

@@ -66,7 +66,7 @@ pub(super) async fn print_matrix(
     let about = ctx.read_transaction(move |tx| load_subject_by_key(tx, &kind, &key)).await?;
     ctx.authorise(&about.place_path(), Visibility::Public)?;
     let (w, mut open) = (ctx.locale(), Vec::new());
-    for (role, lines) in group_by_role(&about.matrix, &about.line, &ctx) {
+    for (role, lines) in group_by_role(&about.matrix, &about.ancestors, &ctx) {
         open.extend(lines.is_empty().then(|| vec![w.enum_label(role), w.t("matrix-nobody"), String::new()]));
         open.extend(
             lines.iter().map(|one| {
@@ -74,15 +74,15 @@ pub(super) async fn print_matrix(
             }),
         );
     }
-    let past = build_history_views(&about.matrix, &about.line, &ctx).into_iter().take(PAST_RESPONSIBILITIES_MAX);
+    let past = build_history_views(&about.matrix, &about.ancestors, &ctx).into_iter().take(PAST_RESPONSIBILITIES_MAX);
     let past: Vec<Vec<String>> = past.map(|one| vec![one.role, one.name, one.days]).collect();
     let mut tables = vec![(w.t1("matrix-as-of", "day", w.format_full_day(&ctx.today)), open)];
     tables.extend((!past.is_empty()).then(|| (w.t("matrix-history"), past)));
     let qr = paper::qr::render_svg(&ctx.absolute_url_for(&about.url()), &w.t("matrix-title"));
     let page = MatrixSheetPage {
-        layout: PageLayout::for_place(&ctx, &about.line).with_print_style("sheet rows"),
+        layout: PageLayout::for_place(&ctx, &about.ancestors).with_print_style("sheet rows"),
         back: about.url(),
-        organ: format_letterhead(&about.line),
+        organ: format_letterhead(&about.ancestors),
         title: about.title,
         head: COLUMN_HEADER_TRANSLATION_KEYS.map(|key| w.t(key)).into(),
         tables,

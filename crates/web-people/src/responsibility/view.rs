@@ -16,10 +16,14 @@ use web::{ListItemLinkView, RequestContext};
 const RESPONSIBILITIES_PER_PAGE: u32 = 20;
 
 /// Builds the options of the `office` select field, which chooses the responsible body.
-pub(super) fn build_office_options(candidates: &[Organisation], line: &[Place], w: &Locale) -> Vec<(String, String)> {
+pub(super) fn build_office_options(
+    candidates: &[Organisation],
+    ancestors: &[Place],
+    w: &Locale,
+) -> Vec<(String, String)> {
     let fixed = [
         (String::new(), w.t("referral-choose")),
-        (COMMITTEE_OFFICE_FORM_VALUE.to_owned(), place_governing_body_name(line, w)),
+        (COMMITTEE_OFFICE_FORM_VALUE.to_owned(), place_governing_body_name(ancestors, w)),
     ];
     fixed.into_iter().chain(candidates.iter().map(|one| (one.id.to_string(), one.name.clone()))).collect()
 }
@@ -27,11 +31,11 @@ pub(super) fn build_office_options(candidates: &[Organisation], line: &[Place], 
 /// Lists the ended responsibilities, latest first.
 pub(super) fn build_history_views(
     matrix: &[ResponsibilityWithOrganisation],
-    line: &[Place],
+    ancestors: &[Place],
     ctx: &RequestContext,
 ) -> Vec<ResponsibilityView> {
     let past = matrix.iter().filter(|one| !one.line.can_be_handed_over_or_ended(ctx.today));
-    past.map(|one| ResponsibilityView::build(one, matrix, line, ctx)).collect()
+    past.map(|one| ResponsibilityView::build(one, matrix, ancestors, ctx)).collect()
 }
 
 /// Loads one page of an organisation's responsibilities, and the URL of the next page.

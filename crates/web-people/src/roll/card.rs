@@ -73,7 +73,7 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
     let w = ctx.locale();
     let to = ctx.absolute_url_for("/sign-in?by=card");
     let qr = paper::qr::render_svg(&to, &w.t("card-qr")).map_err(|e| Error::Internal(e.to_string()))?;
-    let layout = PageLayout::for_place(&ctx, &person.line).with_print_style("sheet ticket");
+    let layout = PageLayout::for_place(&ctx, &person.ancestors).with_print_style("sheet ticket");
     let page = SignInCardPage {
         name: person.resident.name.clone(),
         place: person.full_place_name(),

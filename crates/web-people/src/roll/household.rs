@@ -56,17 +56,17 @@ async fn rerender_household_list(
 /// A household with its place and its people.
 pub(super) struct HouseholdData {
     pub(super) household: Household,
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     pub(super) members: Vec<ResidentWithMembership>,
 }
 
 impl HouseholdData {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|p| p.id).collect()
+        self.ancestors.iter().map(|p| p.id).collect()
     }
     /// The membership kind of this household's people.
     pub(super) fn membership_kind(&self) -> MembershipKind {
-        match find_village(&self.line).map(|p| p.kind) {
+        match find_village(&self.ancestors).map(|p| p.kind) {
             Some(PlaceKind::Community) => MembershipKind::Resident,
             _ => MembershipKind::Villager,
         }
@@ -79,9 +79,9 @@ async fn load_authorised_household(ctx: &RequestContext, id: &str) -> Result<(Ho
     let home = ctx
         .read_transaction(move |tx| {
             let household = tx.get(id)?;
-            let line = place::ancestors(tx, household.place)?;
+            let ancestors = place::ancestors(tx, household.place)?;
             let members = people::list_by_household(tx, id)?;
-            Ok(HouseholdData { household, line, members })
+            Ok(HouseholdData { household, ancestors, members })
         })
         .await?;
     let post = ctx.authorise(&home.place_path(), Visibility::Draft)?;
@@ -114,7 +114,7 @@ struct HouseholdPage {
 
 fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormState) -> HouseholdPage {
     let w = ctx.locale();
-    let village = find_village(&home.line);
+    let village = find_village(&home.ancestors);
     let people = home
         .members
         .iter()
@@ -134,12 +134,12 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
         })
         .collect();
     HouseholdPage {
-        layout: PageLayout::for_place(ctx, &home.line),
+        layout: PageLayout::for_place(ctx, &home.ancestors),
         form,
         id: home.household.id.to_string(),
         code: village.map(|p| p.code.to_string()).unwrap_or_default(),
         label: home.household.label.clone(),
-        hamlet: home.line.first().map(|p| p.name.clone()).unwrap_or_default(),
+        hamlet: home.ancestors.first().map(|p| p.name.clone()).unwrap_or_default(),
         from: w.format_full_day(&home.household.from),
         ended: home.household.until.map(|d| w.format_full_day(&d)),
         keeps: ctx.is_allowed(Action::KeepRoll, &home.place_path()) && home.household.until.is_none(),

@@ -110,7 +110,7 @@ async fn read_register_upload(
     if text.is_none() || names.is_empty() {
         return Ok(text);
     }
-    let path: Vec<_> = village.line.iter().map(|one| one.id).collect();
+    let path: Vec<_> = village.ancestors.iter().map(|one| one.id).collect();
     let post = ctx.with_checked_action(Action::ArrangePlaces).authorise(&path, Visibility::Public)?;
     let written = ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
         for name in &names {

@@ -623,16 +623,16 @@ pub(super) async fn end_membership(
 ) -> Result<Response> {
     ctx.account()?;
     let id = MembershipId::parse(&id).ok_or(Error::NotFound)?;
-    let (membership, line) = ctx
+    let (membership, ancestors) = ctx
         .read_transaction(move |tx| {
             let membership = tx.get(id)?;
-            let line = place::ancestors(tx, membership.place)?;
-            Ok((membership, line))
+            let ancestors = place::ancestors(tx, membership.place)?;
+            Ok((membership, ancestors))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Draft)?;
-    let code = find_village(&line).map(|p| p.code.to_string());
+    let code = find_village(&ancestors).map(|p| p.code.to_string());
     let (village, post) = load_authorised_village(&ctx, &code.unwrap_or_default()).await?;
     let kind = membership.kind;
     if !member_list_kinds(village.own.kind).contains(&kind) {

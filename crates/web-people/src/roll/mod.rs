@@ -61,17 +61,17 @@ pub fn routes() -> Vec<Route> {
 
 /// A village with its ancestors and hamlets.
 struct VillageContext {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     own: Place,
     hamlets: Vec<Place>,
 }
 
 impl VillageContext {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|p| p.id).collect()
+        self.ancestors.iter().map(|p| p.id).collect()
     }
     fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
-        let brand = build_place_header(&self.line);
+        let brand = build_place_header(&self.ancestors);
         PageLayout::new(ctx).with_place_header_and_phone(&brand)
     }
     /// The hamlets as select options, or the village itself if it has none.
@@ -88,9 +88,9 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Vi
     let today = ctx.today;
     let village = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
             let hamlets = place::list_children(tx, own.id, today, "", HAMLETS_MAX)?;
-            Ok(VillageContext { line, own, hamlets })
+            Ok(VillageContext { ancestors, own, hamlets })
         })
         .await?;
     if village.own.code.level() != civic::people::place::PlaceLevel::Village {

@@ -27,7 +27,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 pub(super) struct PersonData {
     pub(super) resident: Resident,
     pub(super) memberships: Vec<Membership>,
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     hamlets: Vec<Place>,
     homes: Vec<Option<String>>,
     accounts: Vec<Account>,
@@ -36,11 +36,11 @@ pub(super) struct PersonData {
 
 impl PersonData {
     pub(super) fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|p| p.id).collect()
+        self.ancestors.iter().map(|p| p.id).collect()
     }
     /// The person's place names from outermost to innermost, without the county.
     pub(super) fn full_place_name(&self) -> String {
-        format_full_place_name(&self.line)
+        format_full_place_name(&self.ancestors)
     }
     fn current_membership(&self, today: Day) -> Option<&Membership> {
         self.memberships.iter().find(|m| m.is_valid_on(today) || m.until.is_none())
@@ -57,8 +57,8 @@ pub(super) async fn load_authorised_person(ctx: &RequestContext, id: &str) -> Re
             let resident = tx.get(id)?;
             let memberships = membership::list_by_resident(tx, id)?;
             let last = memberships.first().ok_or(Error::NotFound)?;
-            let line = place::ancestors(tx, last.place)?;
-            let village = find_village(&line).map_or(last.place, |p| p.id);
+            let ancestors = place::ancestors(tx, last.place)?;
+            let village = find_village(&ancestors).map_or(last.place, |p| p.id);
             let mut homes = Vec::new();
             for one in &memberships {
                 homes.push(one.household.map(|h| tx.get(h)).transpose()?.map(|h| h.label));
@@ -69,7 +69,7 @@ pub(super) async fn load_authorised_person(ctx: &RequestContext, id: &str) -> Re
                 cards: card::list_by_resident(tx, id)?,
                 resident,
                 memberships,
-                line,
+                ancestors,
                 homes,
             })
         })
@@ -134,7 +134,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         })
         .collect();
     let places = if person.hamlets.is_empty() {
-        person.line.first().map(|p| vec![(p.id.to_string(), p.name.clone())]).unwrap_or_default()
+        person.ancestors.first().map(|p| vec![(p.id.to_string(), p.name.clone())]).unwrap_or_default()
     } else {
         person.hamlets.iter().map(|p| (p.id.to_string(), p.name.clone())).collect()
     };
@@ -150,7 +150,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         )
     });
     PersonPage {
-        layout: PageLayout::for_place(ctx, &person.line),
+        layout: PageLayout::for_place(ctx, &person.ancestors),
         form,
         id: person.resident.id.to_string(),
         name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },
@@ -324,7 +324,7 @@ pub(super) async fn move_to_household(
     let w = ctx.locale();
     let day = fields.parse_day("day", &w);
     let label = fields.parse_single_line_text("to", LABEL_CHARS_MAX, &w);
-    let places: Vec<PlaceId> = person.hamlets.iter().chain(&person.line).map(|p| p.id).collect();
+    let places: Vec<PlaceId> = person.hamlets.iter().chain(&person.ancestors).map(|p| p.id).collect();
     let to = PlaceId::parse(fields.value("place")).filter(|id| places.contains(id));
     if to.is_none() {
         fields.add_error("place", w.t("field-choose"));
@@ -384,7 +384,7 @@ pub(super) async fn set_sign_in_phone(
         }
     }
     let (own, id, typed) = (ctx.clone(), person.resident.id, fields.value("phone").to_owned());
-    let place = person.line.first().map(|p| p.id).ok_or(Error::NotFound)?;
+    let place = person.ancestors.first().map(|p| p.id).ok_or(Error::NotFound)?;
     write_or_rerender(&ctx, post, &person, fields, "phone", move |uow| {
         let new = create_account_for_phone(uow.new_id(), &typed, place, uow.today).refuse()?;
         let phone = new.phone.clone().unwrap_or_default();
@@ -443,7 +443,7 @@ pub(super) async fn erase_person(
     if !fields.is_valid() {
         return render_person_page_with_errors(&ctx, &person, fields);
     }
-    let code = find_village(&person.line).map(|p| p.code.to_string());
+    let code = find_village(&person.ancestors).map(|p| p.code.to_string());
     let (own, id) = (ctx.clone(), person.resident.id);
     idempotent_write(&ctx, post, &fields, move |uow| {
         notify_resident(uow.tx, &own, id, notification::ActionOnBehalfKind::Erased)?;

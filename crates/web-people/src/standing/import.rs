@@ -29,7 +29,7 @@ fn configure_page(seat: &PlaceAppointmentsContext) -> ImportPageConfig<'_> {
     ImportPageConfig::new(
         ["staff-import", "staff-import-text", "staff-import-hint"],
         ("/standings".to_owned(), seat.own.name.clone()),
-        &seat.line,
+        &seat.ancestors,
     )
 }
 

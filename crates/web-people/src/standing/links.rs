@@ -95,7 +95,7 @@ async fn render_password_links_form(
         text: String::new(),
     };
     let page = PasswordLinksFormPage {
-        layout: PageLayout::for_place(ctx, &seat.line),
+        layout: PageLayout::for_place(ctx, &seat.ancestors),
         form: FormState::empty(&ctx.app),
         code: seat.own.code.to_string(),
         counts: ctx.locale().t2("links-counts", "n", all.len(), "linked", all.iter().filter(|one| one.linked).count()),
@@ -156,7 +156,7 @@ pub(super) async fn print_password_links(ctx: RequestContext, form: FormState) -
         &ctx.today,
     );
     let (layout, back) = (
-        PageLayout::for_place(&ctx, &seat.line).with_print_style("sheet rows"),
+        PageLayout::for_place(&ctx, &seat.ancestors).with_print_style("sheet rows"),
         format!("/standings?at={}", seat.own.code),
     );
     Page(PasswordHandoutsPage { layout, back, how: w.t1("links-how", "until", until), slips }).render_ok()

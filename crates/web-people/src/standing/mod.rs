@@ -67,7 +67,7 @@ pub fn routes() -> Vec<Route> {
 
 /// A place at which the user may appoint staff, with its appointments and child places.
 struct PlaceAppointmentsContext {
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     own: Place,
     giver: StaffRole,
     held: Vec<AppointmentWithHolder>,
@@ -78,21 +78,21 @@ struct PlaceAppointmentsContext {
 async fn load_authorised_place(ctx: &RequestContext, code: &str) -> Result<PlaceAppointmentsContext> {
     ctx.account()?;
     let (code, today) = (PlaceCode::parse(code).ok_or(Error::NotFound)?, ctx.today);
-    let (line, held, below) = ctx
+    let (ancestors, held, below) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
             let held = rows::list_with_holders(tx, own.id, today, LISTED_APPOINTMENTS_MAX)?;
             let below = place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?;
-            Ok((line, held, below))
+            Ok((ancestors, held, below))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let giver = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
-    let own = line.first().cloned().ok_or(Error::NotFound)?;
+    let own = ancestors.first().cloned().ok_or(Error::NotFound)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let duties =
         build_legal_duty_views(&ctx.locale(), &rules, &rules.rules_in_force_at(&path, today), DutyTopic::Office, None);
-    Ok(PlaceAppointmentsContext { line, own, giver, held, below, duties })
+    Ok(PlaceAppointmentsContext { ancestors, own, giver, held, below, duties })
 }
 
 struct AppointmentView {
@@ -199,14 +199,17 @@ fn build_list_page(
         code: seat.own.code.to_string(),
         here: format!("/standings?at={}", seat.own.code),
         name: seat.own.name.clone(),
-        above: list_ancestors_allowing_action(ctx, Action::GrantStanding, &seat.line).into_iter().map(link).collect(),
+        above: list_ancestors_allowing_action(ctx, Action::GrantStanding, &seat.ancestors)
+            .into_iter()
+            .map(link)
+            .collect(),
         below: seat.below.iter().map(link).collect(),
         now: seat.held.iter().filter(|h| !over(h)).map(view).collect(),
         past: seat.held.iter().filter(over).map(view).collect(),
         posts: given.iter().map(|post| (post.as_str().to_owned(), staff_role_label(&w, Some(*post)))).collect(),
         bodies,
         duties: seat.duties.clone(),
-        layout: PageLayout::for_place(ctx, &seat.line),
+        layout: PageLayout::for_place(ctx, &seat.ancestors),
         fresh: default_form_state(ctx),
         back,
         done,

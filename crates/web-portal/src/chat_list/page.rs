@@ -288,6 +288,6 @@ pub(super) fn build_chat_list_page(
         about,
         review,
         form: f,
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     })
 }

@@ -44,7 +44,7 @@ pub(super) enum ChatListSubject {
 
 pub(super) struct ChatListTarget {
     pub thing: ChatListSubject,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub post: Option<StaffRole>,
     /// The purposes for which a list can currently be used, or the reason why there are none.
     pub uses: std::result::Result<Vec<ChatListPurpose>, ChatListRefusal>,
@@ -98,13 +98,13 @@ fn romanise_name(name: &str) -> String {
     store::people::sound::pinyin_search_key(name).split(' ').next().unwrap_or_default().to_owned()
 }
 
-fn place_path(line: &[Place]) -> Vec<PlaceId> {
-    line.iter().map(|place| place.id).collect()
+fn place_path(ancestors: &[Place]) -> Vec<PlaceId> {
+    ancestors.iter().map(|place| place.id).collect()
 }
 
 /// The rules at a meeting's place on its day.
-fn rules_for_meeting<'r>(rules: &'r Rules, line: &[Place], meeting: &Meeting, today: Day) -> RulesInForce<'r> {
-    rules.rules_in_force_at(&place_path(line), meeting.held_on.unwrap_or(today))
+fn rules_for_meeting<'r>(rules: &'r Rules, ancestors: &[Place], meeting: &Meeting, today: Day) -> RulesInForce<'r> {
+    rules.rules_in_force_at(&place_path(ancestors), meeting.held_on.unwrap_or(today))
 }
 
 async fn load_meeting_subject(
@@ -118,12 +118,14 @@ async fn load_meeting_subject(
         let one = tx.get(id)?;
         Ok((place::ancestors(tx, one.place)?, motion.map(|id| tx.get(id)).transpose()?, one))
     });
-    let (line, motion, one) = read.await?;
-    let post =
-        ctx.authorise(&place_path(&line), if one.public().is_some() { Visibility::Public } else { Visibility::Draft })?;
+    let (ancestors, motion, one) = read.await?;
+    let post = ctx.authorise(
+        &place_path(&ancestors),
+        if one.public().is_some() { Visibility::Public } else { Visibility::Draft },
+    )?;
     match motion {
-        None => Ok((ChatListSubject::Meeting(one), line, post)),
-        Some(motion) if motion.meeting == id => Ok((ChatListSubject::Motion(one, Box::new(motion)), line, post)),
+        None => Ok((ChatListSubject::Meeting(one), ancestors, post)),
+        Some(motion) if motion.meeting == id => Ok((ChatListSubject::Motion(one, Box::new(motion)), ancestors, post)),
         Some(_) => Err(Error::NotFound),
     }
 }
@@ -132,18 +134,18 @@ impl ChatListTarget {
     /// Loads the meeting, motion, matter or project that the URL names, and authorises the request.
     pub async fn load_authorised(ctx: &RequestContext) -> Result<Self> {
         let steps: Vec<&str> = ctx.path.split('/').skip(1).collect();
-        let (thing, line, post) = match *steps.as_slice() {
+        let (thing, ancestors, post) = match *steps.as_slice() {
             ["meetings", id, "motion", motion, _] => load_meeting_subject(ctx, id, Some(motion)).await?,
             ["meetings", id, _] => load_meeting_subject(ctx, id, None).await?,
             ["m", number, _] => {
                 let (about, post) = web::parts::matter::load_authorised_matter(ctx, number).await?;
                 let id = about.matter.id;
                 let options = ctx.read_transaction(move |tx| Ok(option::list_by_matter(tx, id)?)).await?;
-                (ChatListSubject::Matter(about.matter, options), about.line, post)
+                (ChatListSubject::Matter(about.matter, options), about.ancestors, post)
             }
             ["projects", id, _] => {
                 let (loaded, post) = web_works::build::project::load_authorised_project(ctx, id).await?;
-                (ChatListSubject::Project(Box::new(loaded.project)), loaded.line, post)
+                (ChatListSubject::Project(Box::new(loaded.project)), loaded.ancestors, post)
             }
             _ => return Err(Error::NotFound),
         };
@@ -151,10 +153,9 @@ impl ChatListTarget {
         ctx.set_access_log_subjects([]);
         let rules = ctx.app.rules(ctx.county.id).await?;
         let online = |one: &Meeting| {
-            let rule = one
-                .sort
-                .deciding_body()
-                .and_then(|body| rules_for_meeting(&rules, &line, one, ctx.today).allows_online_participation(body));
+            let rule = one.sort.deciding_body().and_then(|body| {
+                rules_for_meeting(&rules, &ancestors, one, ctx.today).allows_online_participation(body)
+            });
             rule.is_some_and(|rule| rule.value)
         };
         let uses = match &thing {
@@ -167,7 +168,7 @@ impl ChatListTarget {
             ChatListSubject::Project(one) if one.is_planned_or_under_way() => Ok(vec![ChatListPurpose::Giving]),
             ChatListSubject::Matter(..) | ChatListSubject::Project(_) => Err(ChatListRefusal::Over),
         };
-        Ok(Self { thing, line, post, uses, rules })
+        Ok(Self { thing, ancestors, post, uses, rules })
     }
 
     /// The URL of the page of the meeting, matter or project that the list is for.
@@ -233,11 +234,11 @@ impl ChatListTarget {
             }
             // An informal meeting (talk) is open to the whole village, including other hamlets.
             (ChatListSubject::Meeting(one), _) if matches!(one.sort, MeetingKind::Talk(_)) => {
-                let village = find_village(&self.line).map_or(one.place, |village| village.id);
+                let village = find_village(&self.ancestors).map_or(one.place, |village| village.id);
                 known.people = chat_list::list_adults(tx, village, None, today)?;
             }
             (ChatListSubject::Project(one), _) => {
-                if let Some(village) = find_village(&self.line) {
+                if let Some(village) = find_village(&self.ancestors) {
                     known.people = chat_list::list_adults(tx, village.id, None, today)?;
                 }
                 known.book = list_all_entries(tx, one.id)?.into_iter().map(|shown| shown.contribution).collect();
@@ -264,7 +265,7 @@ impl ChatListTarget {
     ) -> Result<String> {
         let about = match (&self.thing, purpose) {
             (ChatListSubject::Meeting(one), ChatListPurpose::Attending(presence)) => {
-                let rules = rules_for_meeting(&self.rules, &self.line, one, uow.today);
+                let rules = rules_for_meeting(&self.rules, &self.ancestors, one, uow.today);
                 for (who, _) in plan.counted_statements() {
                     let came = AttendanceInput {
                         unit: who.unit,

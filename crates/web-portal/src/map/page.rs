@@ -80,33 +80,33 @@ pub(super) async fn show_map(ctx: RequestContext, Path(code): Path<String>, aske
     let chosen = Viewport::parse(asked.value("view"), MAP_SIZE_PIXELS)
         .map(|window| viewport::apply_pan_or_zoom(window, asked.value("go")));
     let read = ctx.read_transaction(move |tx| {
-        let (line, layers) = (place::get_with_ancestors_by_code(tx, code, today)?, map::list_active_layers(tx)?);
-        let own = line.first().cloned().ok_or(store::Error::Missing)?;
+        let (ancestors, layers) = (place::get_with_ancestors_by_code(tx, code, today)?, map::list_active_layers(tx)?);
+        let own = ancestors.first().cloned().ok_or(store::Error::Missing)?;
         let window = if chosen.is_some() {
             chosen
         } else {
-            viewport::find_viewport_for_place(tx, &line, &layers, MAP_SIZE_PIXELS)?
+            viewport::find_viewport_for_place(tx, &ancestors, &layers, MAP_SIZE_PIXELS)?
         };
         let (mut base, mut matters, mut facilities) = (None, Vec::new(), Vec::new());
         if let Some(window) = window {
             base = Some(BaseMap::load(tx, &layers, window)?);
             matters = map::list_matters_in_bounds(
                 tx,
-                viewport::map_content_place_id(&line),
+                viewport::map_content_place_id(&ancestors),
                 viewport_corners(&window),
                 PINNED_MATTERS_MAX + 1,
             )?;
             facilities = map::list_facilities_in_bounds(
                 tx,
-                viewport::map_content_place_id(&line),
+                viewport::map_content_place_id(&ancestors),
                 viewport_corners(&window),
                 PINNED_FACILITIES_MAX + 1,
             )?;
         }
         let below = place::list_children(tx, own.id, today, "", LISTED_PLACES_MAX)?;
-        Ok((own, line, below, base, matters, facilities, layers.is_empty()))
+        Ok((own, ancestors, below, base, matters, facilities, layers.is_empty()))
     });
-    let (own, line, below, base, mut matters, mut facilities, bare) = read.await?;
+    let (own, ancestors, below, base, mut matters, mut facilities, bare) = read.await?;
     let w = ctx.locale();
     let more =
         truncate_to_page(&mut matters, PINNED_MATTERS_MAX) | truncate_to_page(&mut facilities, PINNED_FACILITIES_MAX);
@@ -140,9 +140,9 @@ pub(super) async fn show_map(ctx: RequestContext, Path(code): Path<String>, aske
         lists,
         more,
         bare,
-        keeps: line.last().is_some_and(|root| ctx.is_allowed(Action::KeepLayers, &[root.id])),
-        places: line.iter().skip(1).chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
-        layout: PageLayout::for_place(&ctx, &line),
+        keeps: ancestors.last().is_some_and(|root| ctx.is_allowed(Action::KeepLayers, &[root.id])),
+        places: ancestors.iter().skip(1).chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

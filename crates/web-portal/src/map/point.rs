@@ -30,7 +30,7 @@ struct LocationFormData {
     title: String,
     href: String,
     point: Option<GeoPoint>,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     post: Option<StaffRole>,
 }
 
@@ -42,14 +42,14 @@ async fn load_matter_location(ctx: &RequestContext, number: &str) -> Result<Loca
         let living = matter::get_following_merge(tx, named.id)?;
         Ok((place::ancestors(tx, living.place)?, living))
     });
-    let (line, one) = read.await?;
-    let post = ctx.authorise(&line.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
+    let (ancestors, one) = read.await?;
+    let post = ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
     Ok(LocationFormData {
         thing: LocatedEntityId::Matter(one.id),
         title: one.title.unwrap_or_default(),
         href,
         point: one.point,
-        line,
+        ancestors,
         post,
     })
 }
@@ -62,7 +62,7 @@ async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<Lo
         title: one.sheet.name,
         href,
         point: one.sheet.at,
-        line: loaded.line,
+        ancestors: loaded.ancestors,
         post,
     })
 }
@@ -85,7 +85,7 @@ fn build_location_form_page(
     let w = ctx.locale();
     let datums = GeodeticDatum::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     Page(LocationFormPage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         back: loaded.href.clone(),
         about: loaded.title.clone(),
@@ -96,7 +96,7 @@ fn build_location_form_page(
 async fn render_location_form(ctx: &RequestContext, loaded: LocationFormData) -> Result<Response> {
     let mut form = FormState::empty(&ctx.app)
         .with_value("map_go", "open")
-        .with_value("map_at", loaded.line.first().map(|own| own.code.to_string()).unwrap_or_default())
+        .with_value("map_at", loaded.ancestors.first().map(|own| own.code.to_string()).unwrap_or_default())
         .with_value("map_point", loaded.point.map(|point| point.to_string()).unwrap_or_default());
     read_picked_point(ctx, &mut form).await?;
     form.picker.pressed = false;

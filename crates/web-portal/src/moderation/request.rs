@@ -83,10 +83,10 @@ struct RemovalRequestRouting {
     recused: BTreeSet<AccountId>,
 }
 
-/// The accounts that hold one of `posts` at any of the places in `line`.
-fn list_role_holders(tx: &mut Tx<'_>, line: &[Place], posts: &[StaffRole], today: Day) -> Result<Vec<AccountId>> {
+/// The accounts that hold one of `posts` at any of the places in `ancestors`.
+fn list_role_holders(tx: &mut Tx<'_>, ancestors: &[Place], posts: &[StaffRole], today: Day) -> Result<Vec<AccountId>> {
     let mut accounts = Vec::new();
-    for at in line {
+    for at in ancestors {
         let held =
             standing::list_with_holders(tx, at.id, today, PLACE_QUERY_ROWS_MAX)?.into_iter().map(|held| held.standing);
         accounts.extend(held.filter(|one| one.is_valid_on(today) && posts.contains(&one.post)).map(|one| one.account));
@@ -103,18 +103,20 @@ fn choose_deciding_office(
     to_county: bool,
     today: Day,
 ) -> Result<RemovalRequestRouting> {
-    let mut line = load_place_with_ancestors(tx, code)?;
+    let mut ancestors = load_place_with_ancestors(tx, code)?;
     let mut texts = Vec::new();
     // Also check the township's and the county's texts, because a village's pages show their announcements too.
-    for (n, at) in line.clone().iter().enumerate() {
+    for (n, at) in ancestors.clone().iter().enumerate() {
         texts = published::search_texts(tx, at.id, &build_search_terms(words))?;
         if !texts.is_empty() {
-            line.drain(..n);
+            ancestors.drain(..n);
             break;
         }
     }
-    let (Some((own, above)), Some(root)) = (line.split_first(), line.last()) else { return Err(Error::NotFound) };
-    let officers = list_role_holders(tx, &line, &[StaffRole::Township, StaffRole::County], today)?;
+    let (Some((own, above)), Some(root)) = (ancestors.split_first(), ancestors.last()) else {
+        return Err(Error::NotFound);
+    };
+    let officers = list_role_holders(tx, &ancestors, &[StaffRole::Township, StaffRole::County], today)?;
     let local = [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator, StaffRole::Township];
     let mut recused: BTreeSet<_> =
         list_role_holders(tx, std::slice::from_ref(own), &local, today)?.into_iter().collect();

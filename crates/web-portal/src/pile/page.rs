@@ -106,7 +106,7 @@ pub(super) async fn build_scan_batch_page(
         pages,
         sums,
         form,
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     }))
 }
 

@@ -67,7 +67,7 @@ pub(super) async fn render_review(
         photo: id.to_string(),
         dated: true,
         form: form.with_value("day", ctx.today.to_string()),
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     });
     if is_valid { page.render_ok() } else { page.render_unprocessable() }
 }

@@ -166,7 +166,7 @@ pub(super) async fn render_uncertain_mark(
         cut,
         answers,
         form: FormState::empty(&ctx.app),
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     };
     Page(page).render_ok()
 }

@@ -157,7 +157,7 @@ pub(super) async fn render_sign_in_review(
         dated: false,
         differences,
         form,
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }
@@ -170,7 +170,7 @@ pub(super) async fn confirm_sign_in_page(
     mut form: FormState,
 ) -> Result<Response> {
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let path: Vec<PlaceId> = target.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = target.ancestors.iter().map(|place| place.id).collect();
     let (about, here, own, sent) = (target.about, target.here.clone(), seats.clone(), form.clone());
     // A refusal rolls back the transaction, so the failing row's name is passed out through shared state.
     let refused = Arc::new(Mutex::new(None::<String>));

@@ -115,7 +115,7 @@ pub(super) async fn render_signature_review(
         photo: id.to_string(),
         dated: true,
         form,
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     });
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }

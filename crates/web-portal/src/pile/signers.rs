@@ -78,7 +78,7 @@ pub(super) fn render_signers_question(
         rows,
         undo,
         form: FormState::empty(&ctx.app),
-        layout: PageLayout::for_place(ctx, &target.line),
+        layout: PageLayout::for_place(ctx, &target.ancestors),
     })
     .render_ok()
 }

@@ -58,7 +58,7 @@ fn build_correction_page(
     };
     let ways = [(RevisionKind::Withdrawn, "revision-withdraw"), (RevisionKind::Replaced, "revision-replace")];
     Page(CorrectionPage {
-        layout: PageLayout::for_place(ctx, &source.line),
+        layout: PageLayout::for_place(ctx, &source.ancestors),
         form,
         about: w.join_list(&[&w.enum_label(source.kind), &source.title]),
         history: source.here.clone(),

@@ -95,7 +95,7 @@ pub(super) async fn show_history(
         .await?;
     let (w, more) = (ctx.locale(), truncate_to_page(&mut rows, REVISIONS_PER_PAGE));
     let page = HistoryPage {
-        layout: PageLayout::for_place(&ctx, &source.line),
+        layout: PageLayout::for_place(&ctx, &source.ancestors),
         about: w.join_list(&[&w.enum_label(kind), &source.title]),
         back: source.back.clone(),
         done: corrects && asked.has_value("done", "1"),

@@ -23,7 +23,7 @@ use web::parts::promise::view::find_role_responsible_for_promise;
 pub(super) struct RevisablePageContext {
     pub kind: RevisablePageKind,
     pub origin: RevisedPageRef,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub title: String,
     /// URL of the public page whose revision history is shown.
     pub back: String,
@@ -34,7 +34,7 @@ pub(super) struct RevisablePageContext {
 
 impl RevisablePageContext {
     pub(super) fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     /// Returns the staff role in which the user may correct this page, if any. The route's own permission check is
@@ -140,7 +140,7 @@ fn load_revisable_page(
     Ok(RevisablePageContext {
         kind,
         origin: RevisedPageRef { page, place, matter },
-        line: place::ancestors(tx, place)?,
+        ancestors: place::ancestors(tx, place)?,
         title,
         back,
         here,

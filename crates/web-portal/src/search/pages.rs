@@ -104,28 +104,31 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let stage = Stage::parse(fields.value("stage"));
     let after = parse_cursor(fields.value("after"));
     let question = q.clone();
-    let (line, (words, up, mut hits, overturned)) = read_at_requested_place(&ctx, &fields, move |tx, _, line| {
-        let words = words_of::tokenise_query(&question);
-        // An empty path means the whole county.
-        let path = if line.len() > 1 { line.iter().map(|place| place.id).collect() } else { Vec::new() };
-        let asked = SearchQuery { words, kind, path, stage };
-        let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
-        let marked: Vec<String> =
-            asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
-        let decided = hits
-            .rows
-            .iter()
-            .filter(|hit| matches!(hit.kind, SearchListingKind::Resolution | SearchListingKind::Posting));
-        let overturned =
-            store::decide::posting::list_overturned_ids(tx, &decided.filter_map(|hit| hit.parent).collect::<Vec<_>>())?;
-        Ok((marked, up, hits, overturned))
-    })
-    .await?;
+    let (ancestors, (words, up, mut hits, overturned)) =
+        read_at_requested_place(&ctx, &fields, move |tx, _, ancestors| {
+            let words = words_of::tokenise_query(&question);
+            // An empty path means the whole county.
+            let path = if ancestors.len() > 1 { ancestors.iter().map(|place| place.id).collect() } else { Vec::new() };
+            let asked = SearchQuery { words, kind, path, stage };
+            let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
+            let marked: Vec<String> =
+                asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
+            let decided = hits
+                .rows
+                .iter()
+                .filter(|hit| matches!(hit.kind, SearchListingKind::Resolution | SearchListingKind::Posting));
+            let overturned = store::decide::posting::list_overturned_ids(
+                tx,
+                &decided.filter_map(|hit| hit.parent).collect::<Vec<_>>(),
+            )?;
+            Ok((marked, up, hits, overturned))
+        })
+        .await?;
     let w = ctx.locale();
-    let at = line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let (kind_word, stage_word) =
         (kind.map(StrEnum::as_str).unwrap_or_default(), stage.map(StrEnum::as_str).unwrap_or_default());
-    let found_at = line.get(up).map(|place| place.code.to_string()).unwrap_or_default();
+    let found_at = ancestors.get(up).map(|place| place.code.to_string()).unwrap_or_default();
     let here = [("q", q.as_str()), ("at", found_at.as_str()), ("kind", kind_word), ("stage", stage_word)];
     let more = truncate_to_page(&mut hits.rows, HITS_PER_PAGE);
     let last = hits.rows.last().filter(|_| more && !hits.some).map(|hit| hit.after);
@@ -134,7 +137,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
         format!("/search?{}", build_query_string(&[here.as_slice(), &[("after", after.as_str())]].concat()))
     });
     let asked = !q.is_empty();
-    let limited = line.len() > 1 || kind.is_some() || stage.is_some();
+    let limited = ancestors.len() > 1 || kind.is_some() || stage.is_some();
     let said = if words.is_empty() {
         w.t("search-signs")
     } else if hits.some {
@@ -149,10 +152,10 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let mut seals: Vec<&'static str> = hits.rows.iter().filter_map(|hit| hit.stage).map(StrEnum::as_str).collect();
     seals.sort_unstable();
     seals.dedup();
-    let layout = PageLayout::for_place(&ctx, &line).with_money_entries(None).await?;
+    let layout = PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?;
     let page = SearchPage {
         functions: if after.is_none() { crate::help::search_functions_and_tasks(&layout, &q) } else { Vec::new() },
-        places: line
+        places: ancestors
             .iter()
             .map(|place| (place.code.to_string(), place.name.clone(), place.code.to_string() == at))
             .collect(),
@@ -178,13 +181,13 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
             .collect(),
         wider: (asked && limited && (hits.n == 0 || hits.some || up > 0))
             .then(|| format!("/search?{}", build_query_string(&[("q", &q)]))),
-        widened: line
+        widened: ancestors
             .first()
-            .zip(line.get(up))
+            .zip(ancestors.get(up))
             .filter(|_| up > 0)
             .map(|(own, wide)| w.t2("search-widened", "place", &own.name, "wider", &wide.name)),
         first: after.map(|_| format!("/search?{}", build_query_string(&here))),
-        raise: if line.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
+        raise: if ancestors.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
         layout,
         q,
         asked,

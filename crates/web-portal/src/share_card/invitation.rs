@@ -19,7 +19,7 @@ const MATTERS_PER_CARD_MAX: usize = 3;
 pub(super) fn load_invitation(tx: &mut Tx<'_>, id: MeetingId, w: &Locale, today: Day) -> Result<ShareCardData> {
     let one = tx.get(id)?;
     one.public().ok_or(Error::NotFound)?;
-    let line = place::ancestors(tx, one.place)?;
+    let ancestors = place::ancestors(tx, one.place)?;
     let (kind, to) = match one.sort {
         MeetingKind::Talk(_) => (format_talk_form(&one, w), format!("/talks/{id}")),
         MeetingKind::Formal { body, .. } => (w.enum_label(body), format!("/meetings/{id}")),
@@ -41,14 +41,14 @@ pub(super) fn load_invitation(tx: &mut Tx<'_>, id: MeetingId, w: &Locale, today:
             Some(w.t1("share-card-about", "about", named))
         },
     ];
-    let place = line.first().map(|place| place.name.clone()).unwrap_or_default();
+    let place = ancestors.first().map(|place| place.name.clone()).unwrap_or_default();
     Ok(ShareCardData {
         title: w.t2("share-card-invitation", "place", place, "kind", kind),
         lines: lines.into_iter().flatten().collect(),
         of: to.clone(),
         query: String::new(),
         to,
-        line,
+        ancestors,
         pair: None,
     })
 }

@@ -81,7 +81,7 @@ struct ShareCardData {
     of: String,
     /// The query string of the card's URL, with its `?`; usually empty.
     query: String,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     pair: Option<PhotoPair>,
 }
 
@@ -114,7 +114,7 @@ impl ShareCardData {
             to: week.home.clone(),
             of,
             query: String::new(),
-            line: week.line.clone(),
+            ancestors: week.ancestors.clone(),
             pair,
         }
     }
@@ -149,7 +149,7 @@ impl ShareCardData {
             if let Some(chance) = store::wait::list_by_matter(tx, id, today)?.iter().find(|wait| wait.post.is_none()) {
                 lines.push(w.t1("week-loud-line", "text", describe_pending_task(chance, &w, today)));
             }
-            let (line, pair) =
+            let (ancestors, pair) =
                 (place::ancestors(tx, one.place)?, load_photo_pairs(tx, std::slice::from_ref(&one))?.pop());
             Ok(Self {
                 title: one.title.unwrap_or_default(),
@@ -157,7 +157,7 @@ impl ShareCardData {
                 of: to.clone(),
                 query: String::new(),
                 to,
-                line,
+                ancestors,
                 pair,
             })
         })
@@ -182,7 +182,7 @@ async fn show_card(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let folders = ctx.app.setup().fonts.clone();
     let drawn = run_blocking(move || Fonts::find_in_folders_cached(&folders)).await.is_ok();
     let page = CardPage {
-        layout: PageLayout::for_place(&ctx, &one.line),
+        layout: PageLayout::for_place(&ctx, &one.ancestors),
         tags: one.render_open_graph_tags(&ctx)?,
         src: drawn.then(|| one.share_card_href(".jpg")),
         text: format!("{}\n{}\n{}", one.title, one.lines.join("\n"), ctx.absolute_url_for(&one.to)),
@@ -201,7 +201,7 @@ async fn download_card_image(ctx: RequestContext, asked: FormState) -> Result<Re
     let w = ctx.locale();
     one.lines.extend(ctx.app.setup().demo.then(|| w.t("demo-strip")));
     let card = Card {
-        from: civic::people::place::format_full_place_name(&one.line),
+        from: civic::people::place::format_full_place_name(&one.ancestors),
         note: w.t1("share-card-note", "day", w.format_full_day(&ctx.today)),
         to: ctx.absolute_url_for(&one.to),
         title: one.title,

@@ -273,7 +273,7 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
         to,
         of: String::new(),
         query,
-        line: place::ancestors(tx, place)?,
+        ancestors: place::ancestors(tx, place)?,
         pair: None,
     })
 }

@@ -41,7 +41,7 @@ pub fn routes() -> Vec<Route> {
 
 struct StageEntryData {
     matter: Matter,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     progress: MatterProgress,
     /// All resolutions of the matter, including those no longer in effect.
     resolutions: Vec<Resolution>,
@@ -50,16 +50,16 @@ struct StageEntryData {
 
 impl StageEntryData {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 }
 
 fn load_stage_entry_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<StageEntryData> {
     let matter = matter::get_by_number(tx, number)?;
-    let line = place::ancestors(tx, matter.place)?;
+    let ancestors = place::ancestors(tx, matter.place)?;
     let (progress, resolutions) = (load_matter_progress(tx, matter.id)?, resolution::list_by_matter(tx, matter.id)?);
     let waivers = load_if(find_parts(tx, matter.id)?.waivers, || waivers::list_waivers_by_matter(tx, matter.id))?;
-    Ok(StageEntryData { matter, line, progress, resolutions, waivers })
+    Ok(StageEntryData { matter, ancestors, progress, resolutions, waivers })
 }
 
 /// Loads the matter, parses the stage, and authorises the route's action at the matter's place.
@@ -224,7 +224,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         ways: build_action_links(ctx, &loaded, &met, &number),
         ask_township: changes && MatterKind::ALL.iter().any(|to| changed(*to) == Err(ChangeKindRefusal::Decided)),
         title: loaded.matter.title.clone().unwrap_or_default(),
-        place: format_full_place_name(&loaded.line),
+        place: format_full_place_name(&loaded.ancestors),
         stage: stage.as_str(),
         name: w.enum_label(stage),
         state: state_css_class(state),
@@ -237,7 +237,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         conditions,
         number,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -73,28 +73,28 @@ async fn show_place_stage(
         .split_once('.')
         .and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?)));
     let (today, file) = (ctx.today, ExportFormat::from_query(&fields));
-    let (line, mut rows, open) = ctx
+    let (ancestors, mut rows, open) = ctx
         .read_transaction(move |tx| {
-            let line = place::get_with_ancestors_by_code(tx, code, today)?;
+            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = matter::list_public(
                 tx,
-                PlaceListScope::from_ancestors(&line),
+                PlaceListScope::from_ancestors(&ancestors),
                 ProgressFilter::In(stage),
                 None,
                 after,
                 query_row_limit(file, MATTERS_PER_PAGE),
             )?;
-            let open = load_open_activities(tx, stage, &line, today)?;
-            Ok((line, rows, open))
+            let open = load_open_activities(tx, stage, &ancestors, today)?;
+            Ok((ancestors, rows, open))
         })
         .await?;
     if let Some(file) = file {
         return export_matter_list(&ctx, file, rows).await;
     }
     let w = ctx.locale();
-    let own = line.first().ok_or(Error::NotFound)?;
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     let near = matches!(own.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet);
-    let brand = build_place_header(&line);
+    let brand = build_place_header(&ancestors);
     let here = format!("{}/stages/{}", brand.href, stage.as_str());
     let more = truncate_to_page(&mut rows, MATTERS_PER_PAGE);
     let next = rows.last().filter(|_| more);
@@ -139,13 +139,18 @@ struct OpenActivities {
     surveys: Vec<(SurveyId, String)>,
 }
 
-/// Loads the stage's open activities at the first place of `line`.
-fn load_open_activities(tx: &mut Tx<'_>, stage: Stage, line: &[Place], today: Day) -> store::Result<OpenActivities> {
+/// Loads the stage's open activities at the first place of `ancestors`.
+fn load_open_activities(
+    tx: &mut Tx<'_>,
+    stage: Stage,
+    ancestors: &[Place],
+    today: Day,
+) -> store::Result<OpenActivities> {
     let mut open = OpenActivities::default();
-    let Some(own) = line.first().map(|place| place.id) else { return Ok(open) };
+    let Some(own) = ancestors.first().map(|place| place.id) else { return Ok(open) };
     match stage {
         Stage::Build => {
-            let village = find_village(line).map(|village| village.id);
+            let village = find_village(ancestors).map(|village| village.id);
             for state in [ProjectState::Building, ProjectState::Planned] {
                 let listed = project::list_by_place(tx, own, village, Some(state), None, LINKS_PER_GROUP_MAX)?;
                 open.projects.extend(listed.into_iter().map(|one| (one.project.id, one.project.plan.title)));
@@ -153,7 +158,7 @@ fn load_open_activities(tx: &mut Tx<'_>, stage: Stage, line: &[Place], today: Da
         }
         Stage::Manage => {
             // Roster shifts are offered only at village level and below, where people live.
-            if let Some(village) = find_village(line) {
+            if let Some(village) = find_village(ancestors) {
                 open.rosters = roster::list_rosters_with_vacancies(tx, village.id, own, today, LINKS_PER_GROUP_MAX)?;
             }
             let listed = facility::list_by_place(tx, own, None, None, None, LINKS_PER_GROUP_MAX)?

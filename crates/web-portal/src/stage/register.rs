@@ -62,24 +62,24 @@ async fn list_waivers(ctx: RequestContext, mut form: FormState) -> Result<Respon
     let before = WaiverId::parse(form.value("before"));
     let (today, file) = (ctx.today, ExportFormat::from_query(&form));
     let rows_max = query_row_limit(file, WAIVERS_PER_PAGE);
-    let (line, below, mut rows) = ctx
+    let (ancestors, below, mut rows) = ctx
         .read_transaction(move |tx| {
             let own = match asked {
                 Some(code) => place::get_by_code(tx, code, today)?,
                 None => place::get_root(tx)?,
             };
-            let line = place::ancestors(tx, own.id)?;
+            let ancestors = place::ancestors(tx, own.id)?;
             let below = place::list_children(tx, own.id, today, "", CHILD_PLACES_MAX)?;
             let rows =
                 stage::list_waivers(tx, &WaiverFilter { place: own.id, condition, from, until, before }, rows_max)?;
-            Ok((line, below, rows))
+            Ok((ancestors, below, rows))
         })
         .await?;
     if let Some(file) = file {
         return export_waivers(&ctx, &w, file, rows).await;
     }
     let more = truncate_to_page(&mut rows, WAIVERS_PER_PAGE);
-    let brand = build_place_header(&line);
+    let brand = build_place_header(&ancestors);
     let at = brand.href.trim_start_matches("/p/").to_owned();
     let condition = condition.map(StrEnum::as_str).unwrap_or_default().to_owned();
     let day = |day: Option<civic::time::Day>| day.map(|day| day.to_string()).unwrap_or_default();
@@ -88,7 +88,7 @@ async fn list_waivers(ctx: RequestContext, mut form: FormState) -> Result<Respon
         after: rows.last().filter(|_| more).map(|last| format!("{here}&before={}", last.waiver.id)),
         first: before.map(|_| here.clone()),
         // The ancestors from the county down, then the child places.
-        places: line.iter().rev().chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
+        places: ancestors.iter().rev().chain(&below).map(|one| (one.code.to_string(), one.name.clone())).collect(),
         conditions: StageCondition::ALL
             .iter()
             .filter(|one| one.is_opening_condition())

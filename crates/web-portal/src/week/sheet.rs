@@ -47,7 +47,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
     let (week, pair) = load_weekly_news(&ctx, &code).await?;
     let (w, today) = (ctx.locale(), ctx.today);
     let tags = share_card::render_week_og_tags(&ctx, &week)?;
-    let WeeklyNews { line, name, home, waits, mut outcomes, .. } = week;
+    let WeeklyNews { ancestors, name, home, waits, mut outcomes, .. } = week;
     outcomes.truncate(SHEET_OUTCOMES_MAX);
     let Agenda { events, mut asked, open, owed, .. } = Agenda::from_pending_tasks(&waits, &[], &ctx);
     asked.extend(open);
@@ -82,7 +82,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
     );
     let qr = paper::qr::render_svg(&ctx.absolute_url_for(&home), &w.t("week-qr"));
     let page = WeeklyNewsSheetPage {
-        head: w.join_list(&[&format_full_place_name(&line), &span]),
+        head: w.join_list(&[&format_full_place_name(&ancestors), &span]),
         title: w.t1("week-of", "name", name),
         tags,
         much: pair.is_some()
@@ -94,7 +94,7 @@ pub(super) async fn show_weekly_news_sheet(ctx: RequestContext, Path(code): Path
         pictures: pair.map(|pair| pair.render_html(&w, today)).transpose()?.unwrap_or_default(),
         replace: w.t1("week-replace", "day", w.format_day(&today.plus_days(DUE_SOON_DAYS), &today)),
         qr: qr.map_err(|error| Error::Internal(error.to_string()))?,
-        layout: PageLayout::for_place(&ctx, &line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &ancestors).with_print_style("sheet"),
     };
     Page(page).render_ok()
 }
@@ -124,7 +124,7 @@ pub(super) async fn show_weekly_loudspeaker_script(ctx: RequestContext, Path(cod
         sentences.push(w.t("week-none"));
     }
     Page(LoudspeakerScriptPage {
-        layout: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &week.ancestors).with_print_style("sheet"),
         title: w.t1("week-of", "name", &week.name),
         sentences,
     })

@@ -28,7 +28,7 @@ struct DailyLoudspeakerScriptPage {
 pub(super) async fn show_daily_loudspeaker_script(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     let (week, _) = load_weekly_news(&ctx, &code).await?;
     let (w, today) = (ctx.locale(), ctx.today);
-    let path: Vec<PlaceId> = week.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = week.ancestors.iter().map(|place| place.id).collect();
     let announced = ctx
         .read_transaction(move |tx| {
             Ok(announcement::list_by_place_and_ancestors(
@@ -53,7 +53,7 @@ pub(super) async fn show_daily_loudspeaker_script(ctx: RequestContext, Path(code
     }
     let title = w.join_list(&[&week.name, &w.format_full_day(&today)]);
     Page(DailyLoudspeakerScriptPage {
-        layout: PageLayout::for_place(&ctx, &week.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &week.ancestors).with_print_style("sheet"),
         title,
         pieces,
     })

@@ -58,7 +58,7 @@ fn build_new_rectification_page(
             .map(|one| (one.as_str().to_owned(), w.enum_label(*one)))
             .collect(),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     })
 }
 
@@ -113,8 +113,8 @@ async fn load_authorised_rectification(
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
             let matter = matter::get_following_merge(tx, one.matter)?;
-            let line = place::ancestors(tx, matter.place)?;
-            Ok(RectificationData { one, about: MatterWithPlace { matter, line } })
+            let ancestors = place::ancestors(tx, matter.place)?;
+            Ok(RectificationData { one, about: MatterWithPlace { matter, ancestors } })
         })
         .await?;
     let post = ctx.authorise(&loaded.about.place_and_ancestor_ids(), Visibility::Public)?;
@@ -174,7 +174,7 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, form: For
         recheck: (one.state == RectificationState::Done && !own && ctx.is_allowed(Action::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.line),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     })
 }
 

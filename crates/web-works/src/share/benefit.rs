@@ -53,7 +53,7 @@ async fn build_form_page(
             .collect(),
         corrects: !before.is_empty(),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 
@@ -111,7 +111,7 @@ async fn publish_benefit(ctx: RequestContext, Path(number): Path<String>, mut f:
 
 async fn count_roll(ctx: &RequestContext, about: &MatterWithPlace) -> Result<Vec<benefit::PlaceCount>> {
     let (village, today) =
-        (civic::people::place::find_village(&about.line).map_or(about.matter.place, |it| it.id), ctx.today);
+        (civic::people::place::find_village(&about.ancestors).map_or(about.matter.place, |it| it.id), ctx.today);
     ctx.read_transaction(move |tx| Ok(benefit::count_roll_by_place(tx, village, today)?)).await
 }
 

@@ -82,7 +82,7 @@ async fn build_form_page(
             .filter(|case| case.state == CaseStudyState::Draft && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 
@@ -187,9 +187,9 @@ async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
             let matter = matter::get_following_merge(tx, one.matter)?;
-            let line = place::ancestors(tx, matter.place)?;
+            let ancestors = place::ancestors(tx, matter.place)?;
             let editions = case::list_by_matter(tx, one.matter)?;
-            Ok((one, MatterWithPlace { matter, line }, editions))
+            Ok((one, MatterWithPlace { matter, ancestors }, editions))
         })
         .await?;
     let path = about.place_and_ancestor_ids();
@@ -217,7 +217,7 @@ async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<
         copy: keeps_facilities.then(|| format!("/cases/{id}/copy")),
         pictures: pairs.first().map(|pair| pair.render_html(&w, today)).transpose()?.unwrap_or_default(),
         number: about.number(),
-        place: format_full_place_name(&about.line),
+        place: format_full_place_name(&about.ancestors),
         title: story.title.clone(),
         state: w.enum_label(one.state),
         reason: one.reason.clone(),
@@ -230,7 +230,7 @@ async fn show_case_study(ctx: RequestContext, Path(id): Path<String>) -> Result<
             .collect(),
         correct: (one.state == CaseStudyState::Published && ctx.is_allowed(Action::WriteCase, &path))
             .then(|| format!("/m/{}/case", about.number())),
-        layout: PageLayout::for_place(&ctx, &about.line),
+        layout: PageLayout::for_place(&ctx, &about.ancestors),
     };
     Page(page).render_ok()
 }

@@ -118,7 +118,7 @@ async fn build_form_page(
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: default_form_state(ctx),
         runs: ctx.is_feature_active(civic::retirement::RetirableFeature::Honour),
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 
@@ -133,11 +133,11 @@ async fn show_honour_form(ctx: RequestContext, Path(number): Path<String>) -> Re
 
 /// Finds a resident by full name in the household register of the matter's village. Refuses if several residents share
 /// the name.
-fn find_resident_by_name(tx: &mut Tx<'_>, line: &[Place], typed: &str, today: Day) -> Result<Option<ResidentId>> {
+fn find_resident_by_name(tx: &mut Tx<'_>, ancestors: &[Place], typed: &str, today: Day) -> Result<Option<ResidentId>> {
     let refused = |refusal: HonourRefusal| Error::from_refusals(&[refusal]);
     // `law::create_honour` reports an invalid name together with the other errors.
     let Ok(name) = text::parse_line(typed, law::HONOUR_NAME_CHARS_MAX) else { return Ok(None) };
-    let village = find_village(line).map(|place| place.id).ok_or_else(|| refused(HonourRefusal::Nobody))?;
+    let village = find_village(ancestors).map(|place| place.id).ok_or_else(|| refused(HonourRefusal::Nobody))?;
     match resident::list_ids_by_name(tx, village, today, &name)?.as_slice() {
         [one] => law::check_pause_after_decline_over(honour_pause::find_pause_last_day(tx, *one)?, today)
             .map(|()| Some(*one))
@@ -154,10 +154,10 @@ async fn create_honour(ctx: RequestContext, Path(number): Path<String>, mut form
         form.add_error("whom", ctx.locale().t("field-choose"));
         return build_form_page(&ctx, &about, form, None).await?.render_unprocessable();
     }
-    let (id, line, typed) = (about.matter.id, about.line.clone(), form.clone());
+    let (id, ancestors, typed) = (about.matter.id, about.ancestors.clone(), form.clone());
     let written = idempotent_write(&ctx, post, &form, move |uow| {
         let (name, words) = (typed.value("name"), typed.value("words"));
-        let who = if on_roll { find_resident_by_name(uow.tx, &line, name, uow.today)? } else { None };
+        let who = if on_roll { find_resident_by_name(uow.tx, &ancestors, name, uow.today)? } else { None };
         let one = law::create_honour(&uow.get(id)?, who, (name, words), (uow.new_id(), uow.now, uow.today))?;
         uow.insert(&one, AuditVerb::Create)?;
         Ok(format!("/m/{number}/honour"))
@@ -329,18 +329,18 @@ async fn show_honour_board(ctx: RequestContext, Path(code): Path<String>, asked:
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let before = HonourId::parse(asked.value("before"));
     let today = ctx.today;
-    let (line, mut rows) = ctx
+    let (ancestors, mut rows) = ctx
         .read_transaction(move |tx| {
-            let (own, line) = place::get_place_and_ancestors(tx, code, today)?;
+            let (own, ancestors) = place::get_place_and_ancestors(tx, code, today)?;
             let rows = honour::list_for_honour_board(tx, own.id, before, HONOURS_PER_PAGE + 1)?;
-            Ok((line, rows))
+            Ok((ancestors, rows))
         })
         .await?;
     let more = truncate_to_page(&mut rows, HONOURS_PER_PAGE);
-    let brand = build_place_header(&line);
+    let brand = build_place_header(&ancestors);
     let here = format!("{}/honours", brand.href);
     let page = HonourBoardPage {
-        place: line.first().map(|place| place.name.clone()).unwrap_or_default(),
+        place: ancestors.first().map(|place| place.name.clone()).unwrap_or_default(),
         after: rows.last().filter(|_| more).map(|last| format!("{here}?before={}", last.honour.id)),
         first: before.map(|_| here),
         lines: rows

@@ -93,11 +93,11 @@ pub async fn read_picked_point(ctx: &RequestContext, form: &mut FormState) -> Re
             .or(point.or(near).map(|at| viewport_around_point(at, PICKER_SIZE_PIXELS)))
             .map(|own| viewport::apply_pan_or_zoom(own, &go));
         if window.is_none() {
-            let line = match code {
+            let ancestors = match code {
                 Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
                 None => vec![place::get_root(tx)?],
             };
-            window = viewport::find_viewport_for_place(tx, &line, &layers, PICKER_SIZE_PIXELS)?;
+            window = viewport::find_viewport_for_place(tx, &ancestors, &layers, PICKER_SIZE_PIXELS)?;
         }
         Ok((point, window.map(|window| BaseMap::load(tx, &layers, window)?.with_facility_landmarks(tx)).transpose()?))
     });

@@ -60,8 +60,9 @@ pub fn apply_pan_or_zoom(window: Viewport, word: &str) -> Viewport {
 
 /// The township or village whose matters and facilities a place's map shows; `None` for the county. A hamlet shows
 /// those of its village.
-pub fn map_content_place_id(line: &[Place]) -> Option<PlaceId> {
-    line.iter()
+pub fn map_content_place_id(ancestors: &[Place]) -> Option<PlaceId> {
+    ancestors
+        .iter()
         .find(|place| matches!(place.kind.level(), PlaceLevel::Village | PlaceLevel::Township))
         .map(|place| place.id)
 }
@@ -92,11 +93,11 @@ fn choose_outline_or_points(outline: Bounds, points: &[MapPoint]) -> Option<Boun
 /// there is no layer and no public point.
 pub fn find_viewport_for_place(
     tx: &mut Tx<'_>,
-    line: &[Place],
+    ancestors: &[Place],
     layers: &[Layer],
     size: MapPoint,
 ) -> Result<Option<Viewport>> {
-    let (path, within) = (line.iter().map(|place| place.id).collect::<Vec<_>>(), map_content_place_id(line));
+    let (path, within) = (ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), map_content_place_id(ancestors));
     let outlines = map::list_outline_bounds(tx, &path)?;
     let outline = |id: &PlaceId| outlines.iter().find(|(place, _)| place == id).map(|(_, bounds)| *bounds);
     let mut bounds = path.first().into_iter().chain(&within).find_map(outline);

@@ -66,8 +66,8 @@ impl FormModerationCheck {
             Some((_, at)) => Some(at),
             None => find_informal_meeting_place(tx, entries)?,
         };
-        let line = own.map(|at| place::ancestors(tx, at)).transpose()?.unwrap_or_default();
-        let at = find_village(&line).or(line.first());
+        let ancestors = own.map(|at| place::ancestors(tx, at)).transpose()?.unwrap_or_default();
+        let at = find_village(&ancestors).or(ancestors.first());
         // Only staff can request a review (clearance) of flagged text, because the request records the author's
         // account.
         let place = at.map(|at| at.id).filter(|_| self.officer.is_some());
@@ -78,7 +78,7 @@ impl FormModerationCheck {
         let text = parts.iter().map(|part| part.text.as_str()).collect::<Vec<_>>().join("\n");
         // An organisation's text is compared with its whole area. Village by village, it could find out where somebody is registered.
         let organisation = self.ctx.acting_organisation();
-        let area = line.iter().rev().take(2).find(|above| organisation.is_some_and(|own| own.place == above.id));
+        let area = ancestors.iter().rev().take(2).find(|above| organisation.is_some_and(|own| own.place == above.id));
         let known: KnownResidents =
             area.or(at).map(|at| known::load_known_residents(tx, at, &text)).transpose()?.unwrap_or_default();
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.

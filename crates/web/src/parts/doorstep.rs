@@ -45,7 +45,7 @@ pub async fn render_meeting_household_works(ctx: &RequestContext, talk: &Meeting
 /// A job with its place, matter and cash book.
 pub struct HouseholdWorksData {
     pub job: HouseholdWorksJob,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// The date of the informal meeting that approved the job.
     pub agreed_on: Day,
     /// The surviving matter after merges.
@@ -57,7 +57,7 @@ pub struct HouseholdWorksData {
 impl HouseholdWorksData {
     /// Ids of the place and its ancestors, for authorisation.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 }
 
@@ -65,7 +65,7 @@ impl HouseholdWorksData {
 pub fn load_household_works(tx: &mut Tx<'_>, id: &str) -> Result<HouseholdWorksData> {
     let job = tx.get(DoorstepId::parse(id).ok_or(Error::NotFound)?)?;
     Ok(HouseholdWorksData {
-        line: store::people::place::ancestors(tx, job.place)?,
+        ancestors: store::people::place::ancestors(tx, job.place)?,
         agreed_on: tx.get(job.talk)?.held_on.unwrap_or(job.opened_on),
         matter: job.matter.map(|id| store::lifecycle::matter::get_following_merge(tx, id)).transpose()?,
         cashbook: store::cash::cashbook::find_by_place(tx, job.place)?.map(|book| book.id),

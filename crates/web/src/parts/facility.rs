@@ -19,13 +19,13 @@ pub struct FacilityData {
     /// The project that built the facility.
     pub project: Option<Project>,
     /// The facility's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl FacilityData {
     /// Ids of the facility's place and its ancestors, for authorisation.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     /// URL of the facility's page.
     pub fn href(&self) -> String {
@@ -37,7 +37,7 @@ impl FacilityData {
     }
     /// The page layout data for the facility's place.
     pub fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
-        PageLayout::for_place(ctx, &self.line)
+        PageLayout::for_place(ctx, &self.ancestors)
     }
 }
 
@@ -52,6 +52,6 @@ pub fn load_facility_related_data(tx: &mut Tx<'_>, facility: Facility) -> Result
         Some(id) => Some(matter::get_following_merge(tx, id)?),
     };
     let project = facility.project.map(|id| tx.get(id)).transpose()?;
-    let line = place::ancestors(tx, facility.place)?;
-    Ok(FacilityData { facility, matter, project, line })
+    let ancestors = place::ancestors(tx, facility.place)?;
+    Ok(FacilityData { facility, matter, project, ancestors })
 }

@@ -22,7 +22,7 @@ pub struct ImportPageConfig<'a> {
     pub words: [&'static str; 3],
     /// URL and title of the parent page.
     pub back: (String, String),
-    pub line: &'a [Place],
+    pub ancestors: &'a [Place],
     /// Select options for the kind of contribution (money, labour or goods) in a gift import; empty for other imports.
     pub ledgers: Vec<(String, String)>,
     pub accounts: Vec<(String, String)>,
@@ -104,8 +104,8 @@ pub async fn parse_upload<T: Send + 'static>(
 }
 
 impl<'a> ImportPageConfig<'a> {
-    pub fn new(words: [&'static str; 3], back: (String, String), line: &'a [Place]) -> Self {
-        Self { words, back, line, ledgers: Vec::new(), accounts: Vec::new(), questions: Vec::new() }
+    pub fn new(words: [&'static str; 3], back: (String, String), ancestors: &'a [Place]) -> Self {
+        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new(), questions: Vec::new() }
     }
 
     /// Creates the import pages for a project's subpage, such as `/gifts`.
@@ -113,15 +113,15 @@ impl<'a> ImportPageConfig<'a> {
         Self::new(
             words,
             (format!("/projects/{}{page}", loaded.project.id), loaded.project.plan.title.clone()),
-            &loaded.line,
+            &loaded.ancestors,
         )
     }
 
     fn build_upload_page(self, ctx: &RequestContext, form: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
-        let Self { words, back, line, ledgers, accounts, .. } = self;
+        let Self { words, back, ancestors, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
-            layout: PageLayout::for_place(ctx, line),
+            layout: PageLayout::for_place(ctx, ancestors),
             form,
             heading,
             about,
@@ -158,7 +158,7 @@ impl<'a> ImportPageConfig<'a> {
             let more = lines.split_off(SECTION_LINES_MAX).len();
             lines.push((String::new(), w.t1("import-and-more", "n", more)));
         }
-        let (layout, action) = (PageLayout::for_place(ctx, self.line), ctx.path.clone());
+        let (layout, action) = (PageLayout::for_place(ctx, self.ancestors), ctx.path.clone());
         Page(ImportReportPage {
             layout,
             form: form.with_new_idempotency_key(&ctx.app),

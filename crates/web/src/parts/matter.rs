@@ -22,8 +22,8 @@ pub async fn load_authorised_matter(
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
     let read = move |tx: &mut Tx<'_>| {
         let matter = matter::get_by_number(tx, &number)?;
-        let line = place::ancestors(tx, matter.place)?;
-        Ok::<_, Error>(MatterWithPlace { matter, line })
+        let ancestors = place::ancestors(tx, matter.place)?;
+        Ok::<_, Error>(MatterWithPlace { matter, ancestors })
     };
     let about = ctx.read_transaction(read).await?;
     let post = authorise_by_responsibility_role(
@@ -56,7 +56,7 @@ pub async fn load_timeline(ctx: &RequestContext, number: &str) -> Result<std::re
             return Ok(Err(survivor.number.ok_or(Error::NotFound)?.to_string()));
         }
     };
-    let path: Vec<_> = loaded.line.iter().map(|p| p.id).collect();
+    let path: Vec<_> = loaded.ancestors.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let (w, rules) = (ctx.locale(), ctx.app.rules(ctx.county.id).await?);
     Ok(Ok(build_timeline(loaded, TimelineFormatContext { w: &w, rules: &rules, today: ctx.today, zone: &ctx.zone })))

@@ -18,11 +18,11 @@ pub struct StaffNames {
 }
 
 impl StaffNames {
-    /// `line` is a place and its ancestors.
-    pub fn load(tx: &mut Tx<'_>, line: &[Place], today: Day) -> Result<Self> {
-        let township = line.iter().find(|place| place.kind.level() == PlaceLevel::Township).map(|place| place.id);
+    /// `ancestors` is a place and its ancestors.
+    pub fn load(tx: &mut Tx<'_>, ancestors: &[Place], today: Day) -> Result<Self> {
+        let township = ancestors.iter().find(|place| place.kind.level() == PlaceLevel::Township).map(|place| place.id);
         let (village, township) =
-            standing::list_staff_names(tx, find_village(line).map(|place| place.id), township, today)?;
+            standing::list_staff_names(tx, find_village(ancestors).map(|place| place.id), township, today)?;
         Ok(Self { village, township })
     }
 
@@ -55,11 +55,11 @@ pub async fn ask_about_named_staff(
     ctx: &RequestContext,
     form: &mut FormState,
     field: &str,
-    line: &[Place],
+    ancestors: &[Place],
 ) -> Result<bool> {
-    let Some(village) = find_village(line).filter(|_| !form.has_value("asked", "staff")) else { return Ok(false) };
-    let (line, today) = (line.to_vec(), ctx.today);
-    let staff = ctx.read_transaction(move |tx| StaffNames::load(tx, &line, today)).await?;
+    let Some(village) = find_village(ancestors).filter(|_| !form.has_value("asked", "staff")) else { return Ok(false) };
+    let (ancestors, today) = (ancestors.to_vec(), ctx.today);
+    let staff = ctx.read_transaction(move |tx| StaffNames::load(tx, &ancestors, today)).await?;
     let Some((post, desk)) = staff.find_named_post(form.value(field)) else { return Ok(false) };
     if !form.has_value("asks", "prompts") || ctx.is_sent_by_outbox() {
         return Ok(true);

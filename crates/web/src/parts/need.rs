@@ -25,9 +25,9 @@ pub fn is_village_or_hamlet_code(code: &PlaceCode) -> bool {
     matches!(code.level(), PlaceLevel::Village | PlaceLevel::Hamlet)
 }
 
-/// Allocates a public number, using the abbreviation of the nearest place in `line` that has one.
-pub fn allocate_public_number(tx: &mut Tx<'_>, line: &[Place], today: Day) -> Result<Option<PublicNumber>> {
-    let Some(abbreviation) = line.iter().find_map(|place| place.abbreviation.clone()) else { return Ok(None) };
+/// Allocates a public number, using the abbreviation of the nearest place in `ancestors` that has one.
+pub fn allocate_public_number(tx: &mut Tx<'_>, ancestors: &[Place], today: Day) -> Result<Option<PublicNumber>> {
+    let Some(abbreviation) = ancestors.iter().find_map(|place| place.abbreviation.clone()) else { return Ok(None) };
     let serial = place::allocate_public_number_serial(tx, &abbreviation, today.year())?;
     Ok(Some(PublicNumber { abbreviation, year: today.year(), serial }))
 }

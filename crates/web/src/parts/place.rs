@@ -14,31 +14,31 @@ pub struct EntityWithPlace<T> {
     /// The entity.
     pub noun: T,
     /// The place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl<T> EntityWithPlace<T> {
     /// Loads the ancestors of `place` and attaches them to the entity.
     pub fn load(tx: &mut Tx<'_>, noun: T, place: PlaceId) -> Result<Self> {
-        Ok(Self { noun, line: place::ancestors(tx, place)? })
+        Ok(Self { noun, ancestors: place::ancestors(tx, place)? })
     }
     /// The ids of the place and its ancestors, for authorisation.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub fn place_code(&self) -> String {
-        self.line.first().map(|place| place.code.to_string()).unwrap_or_default()
+        self.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default()
     }
     pub fn place_name(&self) -> String {
-        self.line.first().map(|place| place.name.clone()).unwrap_or_default()
+        self.ancestors.first().map(|place| place.name.clone()).unwrap_or_default()
     }
 
     pub fn official_place_name(&self) -> String {
-        self.line.first().map(|place| place.official_name().to_owned()).unwrap_or_default()
+        self.ancestors.first().map(|place| place.official_name().to_owned()).unwrap_or_default()
     }
     /// Builds the page layout with this place's header.
     pub fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
-        let brand = build_place_header(&self.line);
+        let brand = build_place_header(&self.ancestors);
         PageLayout::new(ctx).with_place_header_and_phone(&brand)
     }
 }
@@ -75,12 +75,12 @@ where
 {
     let (code, today) = (parse_place_code_param(asked)?, ctx.today);
     ctx.read_transaction(move |tx| {
-        let line = match code {
+        let ancestors = match code {
             Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
             None => vec![place::get_root(tx)?],
         };
-        let read = read(tx, line.first().ok_or(store::Error::Missing)?, &line)?;
-        Ok((line, read))
+        let read = read(tx, ancestors.first().ok_or(store::Error::Missing)?, &ancestors)?;
+        Ok((ancestors, read))
     })
     .await
 }
@@ -97,18 +97,18 @@ pub struct PlaceHeader {
 }
 
 /// Builds the page header from a place and its ancestors, innermost first.
-pub fn build_place_header(line: &[Place]) -> PlaceHeader {
-    let name = line.first().map(|p| p.name.clone()).unwrap_or_default();
+pub fn build_place_header(ancestors: &[Place]) -> PlaceHeader {
+    let name = ancestors.first().map(|p| p.name.clone()).unwrap_or_default();
     // Outermost place first, without the county: 官桥镇竹溪村.
-    let above: String = line
+    let above: String = ancestors
         .iter()
         .skip(1)
         .rev()
-        .filter(|p| p.kind.level() != PlaceLevel::County || line.len() == 2)
+        .filter(|p| p.kind.level() != PlaceLevel::County || ancestors.len() == 2)
         .map(|p| p.name.as_str())
         .collect();
-    let href = line.first().map(|p| format!("/p/{}", p.code)).unwrap_or_else(|| "/".to_owned());
-    PlaceHeader { name, above, href, phone: line.iter().find_map(|p| p.phone.clone()) }
+    let href = ancestors.first().map(|p| format!("/p/{}", p.code)).unwrap_or_else(|| "/".to_owned());
+    PlaceHeader { name, above, href, phone: ancestors.iter().find_map(|p| p.phone.clone()) }
 }
 
 /// Lists the distinct places at which the user holds a staff role that the filter `fits` accepts.
@@ -131,8 +131,8 @@ pub async fn list_own_appointment_places(
 }
 
 /// Formats the village and hamlet names for the letterhead of a printed sheet.
-pub fn format_letterhead(line: &[Place]) -> String {
-    let near = line.iter().rev().filter(|p| matches!(p.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet));
+pub fn format_letterhead(ancestors: &[Place]) -> String {
+    let near = ancestors.iter().rev().filter(|p| matches!(p.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet));
     near.map(|p| p.name.as_str()).collect::<Vec<_>>().join(" ")
 }
 

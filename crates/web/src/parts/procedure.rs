@@ -44,7 +44,7 @@ fn detect_project_splitting(
     today: Day,
 ) -> Result<Option<SuspectedProjectSplitting>> {
     let (own, village) =
-        (&loaded.project, find_village(&loaded.line).map_or(loaded.project.place, |village| village.id));
+        (&loaded.project, find_village(&loaded.ancestors).map_or(loaded.project.place, |village| village.id));
     let (number, mine) = (loaded.matter_number(), as_split_candidate(own, today));
     let mut parts = project::list_by_place(tx, village, None, None, None, SPLIT_CHECK_RECENT_PROJECTS_MAX)?;
     parts.retain(|one| {

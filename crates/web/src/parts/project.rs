@@ -20,13 +20,13 @@ pub struct ProjectData {
     pub cause: Option<Resolution>,
     pub is_cause_overturned: bool,
     /// The project's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl ProjectData {
     /// Ids of the place and its ancestors, for authorisation.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub fn visibility(&self) -> Visibility {
         if self.matter.is_public() && self.project.is_public() { Visibility::Public } else { Visibility::Draft }
@@ -51,8 +51,8 @@ pub fn load_project_data(tx: &mut Tx<'_>, id: ProjectId) -> Result<ProjectData> 
     let living = matter::get_following_merge(tx, project.matter)?;
     let (cause, is_overturned) =
         project.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?.unzip();
-    let line = place::ancestors(tx, project.place)?;
-    Ok(ProjectData { project, matter: living, cause, is_cause_overturned: is_overturned == Some(true), line })
+    let ancestors = place::ancestors(tx, project.place)?;
+    Ok(ProjectData { project, matter: living, cause, is_cause_overturned: is_overturned == Some(true), ancestors })
 }
 
 /// Spares a project's page the statements for the kinds of record that it lacks.

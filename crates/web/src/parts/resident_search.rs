@@ -34,8 +34,8 @@ pub fn parse_search_text(text: &str) -> String {
 pub fn resolve_places_to_villages(tx: &mut Tx<'_>, places: &[PlaceId], today: Day) -> store::Result<Vec<PlaceId>> {
     let mut found = Vec::new();
     for id in places {
-        let line = place::ancestors(tx, *id)?;
-        match find_village(&line) {
+        let ancestors = place::ancestors(tx, *id)?;
+        match find_village(&ancestors) {
             Some(village) => found.push(village.id),
             None => found.extend(place::list_villages(tx, *id, today, "", 50)?.iter().map(|v| v.id)),
         }

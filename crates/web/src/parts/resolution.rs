@@ -25,7 +25,7 @@ pub struct ResolutionData {
     /// The surviving matter after merges.
     pub matter: Matter,
     /// The resolution's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub meeting: Meeting,
     pub motion: Motion,
     pub count: MotionVoteCount,
@@ -35,7 +35,7 @@ pub struct ResolutionData {
 impl ResolutionData {
     /// Ids of the place and its ancestors, for authorisation.
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub fn visibility(&self) -> Visibility {
         if self.matter.is_public() { Visibility::Public } else { Visibility::Draft }
@@ -59,7 +59,7 @@ impl ResolutionData {
 pub fn load_resolution_data(tx: &mut Tx<'_>, id: ResolutionId) -> Result<ResolutionData> {
     let made = tx.get(id)?;
     let living = matter::get_following_merge(tx, made.matter)?;
-    let line = place::ancestors(tx, made.place)?;
+    let ancestors = place::ancestors(tx, made.place)?;
     let held = tx.get(made.meeting)?;
     let put = tx.get(made.motion)?;
     let count = tx.get(made.count)?;
@@ -69,7 +69,7 @@ pub fn load_resolution_data(tx: &mut Tx<'_>, id: ResolutionId) -> Result<Resolut
         resolution: made,
         status,
         matter: living,
-        line,
+        ancestors,
         meeting: held,
         motion: put,
         count,

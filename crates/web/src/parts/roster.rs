@@ -17,7 +17,7 @@ pub struct RosterContext {
     name: String,
     pub spot: String,
     /// The place of the facility or project and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl RosterContext {
@@ -31,25 +31,25 @@ impl RosterContext {
     pub fn from_facility(loaded: facility::FacilityData) -> Self {
         let (href, one) = (loaded.href(), loaded.facility);
         let (site, number) = (RosterSite::Facility(one.id), one.number.to_string());
-        Self { site, href, number, name: one.sheet.name, spot: one.sheet.spot, line: loaded.line }
+        Self { site, href, number, name: one.sheet.name, spot: one.sheet.spot, ancestors: loaded.ancestors }
     }
 
     pub fn from_project(loaded: project::ProjectData) -> Self {
         let (number, one) = (loaded.matter_number(), loaded.project);
         let (site, href) = (RosterSite::Project(one.id), format!("/projects/{}/milestones", one.id));
-        Self { site, href, number, name: one.plan.title, spot: one.plan.spot, line: loaded.line }
+        Self { site, href, number, name: one.plan.title, spot: one.plan.spot, ancestors: loaded.ancestors }
     }
 
     pub fn is_for_project(&self) -> bool {
         self.site.project().is_some()
     }
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub fn caption(&self, w: &Locale) -> String {
         w.join_list(&[&self.number, &self.name])
     }
     pub fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
-        PageLayout::for_place(ctx, &self.line)
+        PageLayout::for_place(ctx, &self.ancestors)
     }
 }

@@ -17,9 +17,9 @@ pub async fn load_signed_receipt(
     ctx: &RequestContext,
     noun: EntityKind,
     id: Uuid,
-    line: &[Place],
+    ancestors: &[Place],
 ) -> Option<SignedReceipt> {
-    let village = find_village(line).or(line.first()).map_or("", |place| &place.name);
+    let village = find_village(ancestors).or(ancestors.first()).map_or("", |place| &place.name);
     let render = |url: String| -> Result<SignedReceipt> {
         let qr = paper::qr::render_svg(&url, &ctx.locale().t("proof-scan"))
             .map_err(|error| Error::Internal(error.to_string()))?;

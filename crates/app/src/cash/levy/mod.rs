@@ -19,7 +19,7 @@ pub struct LevyWithMatterAndPlace {
     /// The levy's matter or, after a merge, the surviving matter.
     pub matter: Matter,
     /// The levy's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// Whether it is in progress on a resolution that no longer holds.
     pub is_overturned: bool,
 }
@@ -30,7 +30,7 @@ pub fn load_levy_with_matter_and_place(tx: &mut Tx<'_>, id: LevyId) -> Result<Le
     Ok(LevyWithMatterAndPlace {
         is_overturned: adopted.map_or(Ok(false), |(id, _)| store::decide::resolution::is_overturned(tx, id))?,
         matter: matter::get_following_merge(tx, levy.matter)?,
-        line: place::ancestors(tx, levy.place)?,
+        ancestors: place::ancestors(tx, levy.place)?,
         levy,
     })
 }
@@ -43,7 +43,7 @@ pub fn format_levy_state(levy: &Levy, is_overturned: bool, w: &crate::Locale) ->
 impl LevyWithMatterAndPlace {
     /// Ids of the levy's place and its ancestors, for authorisation and rule lookup.
     pub fn place_and_ancestor_ids(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     /// Public only if both the matter and the levy are public.
@@ -52,7 +52,7 @@ impl LevyWithMatterAndPlace {
     }
 
     pub fn village_id(&self) -> PlaceId {
-        find_village(&self.line).map_or(self.levy.place, |place| place.id)
+        find_village(&self.ancestors).map_or(self.levy.place, |place| place.id)
     }
 
     pub fn number(&self) -> String {

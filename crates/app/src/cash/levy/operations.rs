@@ -134,7 +134,7 @@ pub fn create_draft(
     form: &LevyPlanForm<'_>,
 ) -> Result<LevyId> {
     let case = competence::load_context(uow.tx, id)?;
-    let within = find_village(&case.line).map(|place| place.id).filter(|_| case.can_raise_levy());
+    let within = find_village(&case.ancestors).map(|place| place.id).filter(|_| case.can_raise_levy());
     let within =
         within.filter(|village| at == *village || at == case.matter.place).ok_or(LevyRefusal::NotHere).refuse()?;
     let in_force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, at)?, uow.today);

@@ -37,11 +37,11 @@ impl ConversationWithStatements {
 pub fn load_conversation(tx: &mut Tx<'_>, id: ConversationId) -> store::Result<ConversationWithStatements> {
     let one = tx.get(id)?;
     let matter = matter::get_following_merge(tx, one.matter)?;
-    let line = place::ancestors(tx, one.place)?;
+    let ancestors = place::ancestors(tx, one.place)?;
     Ok(ConversationWithStatements {
         statements: conversation::list_statements(tx, id)?,
         one,
-        about: MatterWithPlace { matter, line },
+        about: MatterWithPlace { matter, ancestors },
     })
 }
 

@@ -19,7 +19,7 @@ pub struct MeetingOfflineKits {
     /// The meeting that receives the offline events: the one they were recorded for, or the informal meeting that
     /// stores their discussion points instead.
     pub id: MeetingId,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub phones: Vec<PhoneUpload>,
     pub ground: ServerMeetingState,
     /// Maps each SHA-256 sent by a phone to the stored file.
@@ -28,7 +28,7 @@ pub struct MeetingOfflineKits {
 
 impl MeetingOfflineKits {
     pub(super) fn place_and_ancestor_ids(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     pub fn has_pending_offline_events(&self) -> bool {
@@ -56,8 +56,8 @@ pub fn load_meeting_and_place(
 }
 
 pub fn load_meeting_offline_kits(tx: &mut Tx<'_>, id: MeetingId, rules: &Rules) -> Result<MeetingOfflineKits> {
-    let (meeting, kits, line) = load_meeting_and_place(tx, id)?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (meeting, kits, ancestors) = load_meeting_and_place(tx, id)?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     // Only a meeting that is neither convened nor begun is replaced by the informal meeting that stores its offline
     // events (`kept_as`).
     let off = meeting.as_ref().is_some_and(|one| one.state != MeetingState::Convened && !one.has_begun());
@@ -80,7 +80,7 @@ pub fn load_meeting_offline_kits(tx: &mut Tx<'_>, id: MeetingId, rules: &Rules) 
     }
     let id = meeting.as_ref().map_or(id, |one| one.id);
     let ground = meeting.map(|one| load_merge_context(tx, one, &phones, &path, rules)).transpose()?.unwrap_or_default();
-    Ok(MeetingOfflineKits { id, line, phones, ground, files })
+    Ok(MeetingOfflineKits { id, ancestors, phones, ground, files })
 }
 
 fn load_merge_context(

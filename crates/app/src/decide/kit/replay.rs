@@ -115,7 +115,7 @@ fn open_or_create_meeting(
         }
         other => {
             let id = if other.is_some() { uow.new_id() } else { loaded.id };
-            let place = loaded.line.first().ok_or(Error::NotFound)?.id;
+            let place = loaded.ancestors.first().ok_or(Error::NotFound)?.id;
             let matters = other.as_ref().map(|one| one.matters.clone()).unwrap_or_default();
             let form = opening
                 .form

@@ -121,7 +121,7 @@ pub fn moderate_texts(
     for collect in [collect_texts_to_moderate, collect_point_texts] {
         whole.extend(collect(merged, formal).into_iter().map(|(text, _)| text.replace('\0', "") + "\n"));
     }
-    let at = find_village(&loaded.line).or(loaded.line.first()).filter(|_| !whole.is_empty());
+    let at = find_village(&loaded.ancestors).or(loaded.ancestors.first()).filter(|_| !whole.is_empty());
     let known = at.map(|at| known::load_known_residents(tx, at, &whole)).transpose()?.unwrap_or_default();
     let mut outcome = ModerationOutcome::default();
     for (text, rule) in collect_point_texts(merged, formal) {

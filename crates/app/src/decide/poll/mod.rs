@@ -30,12 +30,17 @@ pub struct UnsavedVoteCount {
 
 impl UnsavedVoteCount {
     /// Counts a vote's ballots. This is slow for a whole county, so never call it on the database writer thread.
-    pub fn compute(one: Poll, line: &[Place], pages: &[Vec<usize>], papers: &UncountedPaperBallots) -> Result<Self> {
+    pub fn compute(
+        one: Poll,
+        ancestors: &[Place],
+        pages: &[Vec<usize>],
+        papers: &UncountedPaperBallots,
+    ) -> Result<Self> {
         let sheets = papers.ballots_entered_identically();
         let mut ballots = [pages, &sheets].concat();
         // Sort by content, so that the order reveals neither a ballot's channel nor its voter.
         ballots.sort_unstable();
-        let file = pabulib::build_ballots_file(&one, line, &ballots);
+        let file = pabulib::build_ballots_file(&one, ancestors, &ballots);
         let [pages, sheets] = [pages.len(), sheets.len()].map(|n| i64::try_from(n).unwrap_or(i64::MAX));
         let turnout = Turnout { pages, sheets, file: tally::hash_file(&file), paper: papers.count };
         let result = tally::count_budget_ballots(&file, None)?;
@@ -68,10 +73,15 @@ impl UnsavedVoteCount {
     }
 }
 
-/// Counts ballots outside a request. Returns the counted poll, the ballots file and the result JSON. `line` is the
+/// Counts ballots outside a request. Returns the counted poll, the ballots file and the result JSON. `ancestors` is the
 /// poll's place and its ancestors, innermost first.
-pub fn count_ballots(one: &Poll, line: &[Place], ballots: &[Vec<usize>], today: Day) -> Result<(Poll, String, String)> {
-    let counted = UnsavedVoteCount::compute(one.clone(), line, ballots, &UncountedPaperBallots::default())?;
+pub fn count_ballots(
+    one: &Poll,
+    ancestors: &[Place],
+    ballots: &[Vec<usize>],
+    today: Day,
+) -> Result<(Poll, String, String)> {
+    let counted = UnsavedVoteCount::compute(one.clone(), ancestors, ballots, &UncountedPaperBallots::default())?;
     Ok((counted.to_counted_poll(today)?, counted.file, counted.result))
 }
 
@@ -84,9 +94,9 @@ pub fn close_overdue_polls(app: &App, county: &County) -> Result<usize> {
         };
         let (one, ballots, papers) = app.db().read_blocking(county.id, read)?;
         let at = one.place;
-        let line =
+        let ancestors =
             app.db().read_blocking(county.id, move |tx: &mut Tx<'_>| place::ancestors(tx, at).map_err(Error::from))?;
-        let counted = UnsavedVoteCount::compute(one, &line, &ballots, &papers)?;
+        let counted = UnsavedVoteCount::compute(one, &ancestors, &ballots, &papers)?;
         done += usize::from(app.try_periodic_job_step(county, move |uow| counted.save(uow))?);
     }
     Ok(done)

@@ -12,15 +12,15 @@ use count::budget::{Election, Project};
 const PABULIB_RULE_COMMENT: &str =
     "#1: Money left after add1 goes to the remaining projects by votes (add1u). #2: The winners are in result.json.";
 
-/// Builds the anonymous file. `line` is the vote's place and its ancestors, innermost first. Each ballot lists option
+/// Builds the anonymous file. `ancestors` is the vote's place and its ancestors, innermost first. Each ballot lists option
 /// positions, from 1.
-pub(super) fn build_ballots_file(poll: &Poll, line: &[Place], ballots: &[Vec<usize>]) -> String {
+pub(super) fn build_ballots_file(poll: &Poll, ancestors: &[Place], ballots: &[Vec<usize>]) -> String {
     let project =
         |(n, one): (usize, &PollOption)| Project { id: n.to_string(), name: one.name.clone(), cost: one.cost.as_i64() };
     let projects = (1..).zip(&poll.options).map(project).collect();
     let marks = ballots.iter().map(|picks| picks.iter().map(|pick| (pick.saturating_sub(1), 1)).collect());
     let votes = (1..=poll.options.len()).map(|n| ballots.iter().filter(|picks| picks.contains(&n)).count().to_string());
-    let unit: String = line.iter().take(2).rev().map(|place| place.name.as_str()).collect();
+    let unit: String = ancestors.iter().take(2).rev().map(|place| place.name.as_str()).collect();
     let cost = poll.options.iter().map(|one| one.cost.as_i64()).fold(0, i64::saturating_add);
     let mut meta = vec![
         ("description", sanitise_pabulib_meta_value(&poll.title)),

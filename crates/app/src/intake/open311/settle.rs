@@ -30,10 +30,10 @@ pub fn apply_partner_closing_note(
         return Ok(());
     }
     uow.actor = Actor { account: None, post: Some(StaffRole::Organisation) };
-    let (zh, line) = (app.locale(Lang::Zh), place::ancestors(uow.tx, ticket.place)?);
+    let (zh, ancestors) = (app.locale(Lang::Zh), place::ancestors(uow.tx, ticket.place)?);
     // The note may become public and has no author to correct it, so mask whatever moderation would reject on a form.
     let note = sanitise_text(note, REQUEST_DESCRIPTION_CHARS_MAX);
-    let known = find_village(&line)
+    let known = find_village(&ancestors)
         .map(|village| known::load_known_residents(uow.tx, village, &note))
         .transpose()?
         .unwrap_or_default();

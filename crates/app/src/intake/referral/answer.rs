@@ -56,10 +56,12 @@ pub fn answer_need_and_notify(
     let zh = app.locale(Lang::Zh);
     for (need, one) in &done.needs {
         let (ReplyChannel::Sms, Some(phone)) = (one.channel, &need.phone) else { continue };
-        let line = place::ancestors(uow.tx, need.place)?;
+        let ancestors = place::ancestors(uow.tx, need.place)?;
         let sender = match by {
-            HandlingParty::COMMITTEE => find_village(&line).map(|village| village.name.clone()).unwrap_or_default(),
-            HandlingParty::Desk(desk) => crate::intake::complaint::format_office_name(desk, &line, &zh),
+            HandlingParty::COMMITTEE => {
+                find_village(&ancestors).map(|village| village.name.clone()).unwrap_or_default()
+            }
+            HandlingParty::Desk(desk) => crate::intake::complaint::format_office_name(desk, &ancestors, &zh),
             HandlingParty::Organisation(office) => uow.get(office)?.name,
         };
         let to = app.absolute_url_for_tx_county(uow.tx, &format!("/s/{}", need.code.to_digit_string()))?;

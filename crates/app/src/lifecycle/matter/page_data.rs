@@ -48,7 +48,7 @@ pub struct MatterPageData {
     pub trail: ReferralHistory,
     pub has: MatterParts,
     pub matter: Matter,
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub under: Vec<Matter>,
     pub needs: Vec<Need>,
     pub topics: Vec<Topic>,
@@ -91,7 +91,7 @@ pub async fn load_matter_page_data(
 }
 
 fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: StageSelection) -> Result<MatterPageData> {
-    let line = place::ancestors(tx, matter.place)?;
+    let ancestors = place::ancestors(tx, matter.place)?;
     let parts = find_parts(tx, matter.id)?;
     let needs = need::list_by_matter(tx, matter.id)?;
     let stages = select_stages(tx, matter, parts, &needs, selection)?;
@@ -134,7 +134,7 @@ fn load_matter_records(tx: &mut store::Tx<'_>, matter: &Matter, selection: Stage
         trail: load_if(decide || !is_tab, || ReferralHistory::load_for_matter(tx, matter, &needs))?,
         has: parts,
         matter: matter.clone(),
-        line,
+        ancestors,
         under,
         needs,
         topics: filter_public_entities(topics),

@@ -97,7 +97,7 @@ pub fn sort_by_day(mut events: Vec<TimelineEvent>) -> Vec<TimelineEvent> {
 pub struct MatterTimeline {
     pub matter: Matter,
     /// The matter's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// The public numbers of the matters merged into this one.
     pub under: Vec<PublicNumber>,
     pub trail: ReferralHistory,
@@ -124,7 +124,7 @@ pub async fn load_timeline_without_auth_check(
 pub fn build_timeline(loaded: MatterPageData, said: TimelineFormatContext<'_>) -> MatterTimeline {
     let stages = Stage::ALL.iter().map(|stage| (*stage, build_stage_events(&loaded, *stage, said))).collect();
     let under = loaded.under.iter().filter_map(|merged| merged.number.clone()).collect();
-    MatterTimeline { matter: loaded.matter, line: loaded.line, trail: loaded.trail, under, stages }
+    MatterTimeline { matter: loaded.matter, ancestors: loaded.ancestors, trail: loaded.trail, under, stages }
 }
 
 /// Builds the events of one stage, in date order. A stage that was not loaded has only its waivers.

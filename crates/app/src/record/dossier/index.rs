@@ -94,7 +94,7 @@ pub(super) fn render_index_page(
         county: county.name.clone(),
         merged: w.join_list(&merged),
         title: told.matter.title.clone().unwrap_or_default(),
-        place: format_full_place_name(&told.line),
+        place: format_full_place_name(&told.ancestors),
         made: w.format_full_day(&today),
         command: format!("wugong verify {}.zip", archive_file_stem(&number, today)),
         stages: stages

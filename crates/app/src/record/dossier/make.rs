@@ -103,7 +103,7 @@ pub async fn build_dossier(
             "id": own.id.to_string(),
             "merged": told.under.iter().map(ToString::to_string).collect::<Vec<_>>(),
             "number": number.to_string(),
-            "place": format_full_place_name(&told.line),
+            "place": format_full_place_name(&told.ancestors),
             "title": own.title,
         },
         "program": env!("CARGO_PKG_VERSION"),

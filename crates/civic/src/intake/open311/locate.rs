@@ -31,13 +31,13 @@ pub fn find_place_in_address(address: &str, places: &[Place]) -> Option<PlaceId>
         .iter()
         .filter(|one| is_village_or_hamlet(one))
         .map(|one| line(one.id))
-        .filter(|line| !line.iter().any(|one| contradicted(one)))
-        .map(|line| (line.iter().filter(|one| said(one)).map(|one| one.name.len()).sum(), line))
+        .filter(|ancestors| !ancestors.iter().any(|one| contradicted(one)))
+        .map(|ancestors| (ancestors.iter().filter(|one| said(one)).map(|one| one.name.len()).sum(), ancestors))
         .collect();
     let longest = fitting.iter().map(|(length, _)| *length).max()?;
     fitting.retain(|(length, _)| *length == longest);
     let (_, first) = fitting.first()?;
-    let shared = |one: &Place| fitting.iter().all(|(_, line)| line.iter().any(|own| own.id == one.id));
+    let shared = |one: &Place| fitting.iter().all(|(_, ancestors)| ancestors.iter().any(|own| own.id == one.id));
     first.iter().find(|one| is_village_or_hamlet(one) && shared(one)).map(|one| one.id)
 }
 

@@ -26,7 +26,7 @@ pub(super) async fn list_actions(
     } else {
         Vec::new()
     };
-    let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
+    let path: Vec<_> = loaded.ancestors.iter().map(|place| place.id).collect();
     let may = |action| ctx.is_allowed(action, &path);
     let leads = has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?;
     let does = leads || has_responsibility_role(ctx, id.uuid(), MAINTENANCE_RESPONSIBILITY_ROLES).await?;
@@ -39,7 +39,8 @@ pub(super) async fn list_actions(
         is_works && may(Action::PlanProject) && !super::pages::load_valid_resolutions(ctx, loaded).await?.is_empty();
     let consults = matter.plan != DecisionStageState::Closed && may(Action::KeepPoll);
     let has_levy = levies.iter().any(|levy| levy.is_public());
-    let may_levy = is_works && may(Action::KeepLevy) && loaded.line.iter().any(|one| one.kind == PlaceKind::Village);
+    let may_levy =
+        is_works && may(Action::KeepLevy) && loaded.ancestors.iter().any(|one| one.kind == PlaceKind::Village);
     // The page, its label, whether it is offered, and whether it is usual now. Later stages come first.
     let pages = [
         ("benefit", "benefit-title", shares, true),
@@ -86,7 +87,7 @@ pub(super) async fn list_actions(
     if does {
         links.push(((format!("/talks/call?matter={number}"), w.t("talk-call")), is_discussed));
     } else if is_discussed || may(Action::HoldTalk) {
-        let talks = web_decide::talk::build_new_meeting_links(ctx, &loaded.line, &format!("matter={number}"));
+        let talks = web_decide::talk::build_new_meeting_links(ctx, &loaded.ancestors, &format!("matter={number}"));
         links.extend(talks.into_iter().map(|link| (link, is_discussed && may(Action::HoldTalk))));
     }
     let (mut usual, mut others) = (Vec::new(), Vec::new());

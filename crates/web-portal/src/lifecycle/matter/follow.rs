@@ -65,9 +65,9 @@ async fn build_page(
         let matter = matter::get_by_number(tx, &wanted)?;
         Ok((place::ancestors(tx, matter.place)?, follower::list_by_account(tx, account)?, matter))
     });
-    let (line, followed, matter) = read.await?;
+    let (ancestors, followed, matter) = read.await?;
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
-    let (layout, finished) = (PageLayout::for_place(ctx, &line), is_finished(&matter));
+    let (layout, finished) = (PageLayout::for_place(ctx, &ancestors), is_finished(&matter));
     Ok(Page(FollowPage { layout, form, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
 }
 

@@ -140,25 +140,25 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
         .and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?)));
     let (today, file) = (ctx.today, ExportFormat::from_query(&fields));
     let rows_max = query_row_limit(file, MATTER_ROWS_PER_PAGE);
-    let (line, mut rows) = ctx
+    let (ancestors, mut rows) = ctx
         .read_transaction(move |tx| {
-            let line = place::get_with_ancestors_by_code(tx, code, today)?;
+            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
             let rows = matter::list_public(
                 tx,
-                PlaceListScope::from_ancestors(&line),
+                PlaceListScope::from_ancestors(&ancestors),
                 build_progress_filter(&plans),
                 category,
                 after,
                 rows_max,
             )?;
-            Ok((line, rows))
+            Ok((ancestors, rows))
         })
         .await?;
     if let Some(file) = file {
         return export_matter_list(&ctx, file, rows).await;
     }
     let w = ctx.locale();
-    let brand = build_place_header(&line);
+    let brand = build_place_header(&ancestors);
     let action = format!("{}/matters", brand.href);
     let category = category.map(StrEnum::as_str).unwrap_or_default();
     let here = format!("{action}?state={state}&category={category}");
@@ -241,7 +241,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
             return Ok(redirect_see_other(&format!("/m/{to}?merged={from}{all}")));
         }
     };
-    let path: Vec<_> = loaded.line.iter().map(|p| p.id).collect();
+    let path: Vec<_> = loaded.ancestors.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     let number = loaded.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
@@ -273,9 +273,10 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
             Ok((next_steps::load_pending_tasks(tx, &reader, id, &own)?, load_photo_pairs(tx, &shown)?))
         })
         .await?;
-    let (reader, own, line) = (ctx.clone(), loaded.matter.clone(), loaded.line.clone());
-    let we_too =
-        ctx.read_transaction(move |tx| web_intake::we_too::render_support_button(tx, &reader, &own, &line)).await?;
+    let (reader, own, ancestors) = (ctx.clone(), loaded.matter.clone(), loaded.ancestors.clone());
+    let we_too = ctx
+        .read_transaction(move |tx| web_intake::we_too::render_support_button(tx, &reader, &own, &ancestors))
+        .await?;
     let lead = web_intake::matter_status::describe_matter_state(
         &loaded.matter,
         &loaded.built,
@@ -291,7 +292,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         &ctx,
         (ResponsibilitySubjectKind::Matter, id.uuid()),
         &number,
-        &loaded.line,
+        &loaded.ancestors,
     )
     .await?;
     let (usual_actions, other_actions) = super::actions::list_actions(&ctx, &loaded, &number).await?;
@@ -328,7 +329,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         steps: NextStepsView::from_pending_tasks(&waits, &number, &ctx),
         history: revision::build_history_link(&ctx, RevisablePageKind::Matter, &number, &path, loaded.has.revisions),
         title: loaded.matter.title.clone().unwrap_or_default(),
-        place: format_full_place_name(&loaded.line),
+        place: format_full_place_name(&loaded.ancestors),
         stages,
         next: w.t(&format!(
             "matter-next-{}",
@@ -344,7 +345,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         owed,
         trail: loaded.trail.render_html(&w, ctx.today)?,
         number,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }

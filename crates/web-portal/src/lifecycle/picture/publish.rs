@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 struct PublishPhotoContext {
     need: Need,
     living: Matter,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     post: Option<StaffRole>,
     map: String,
     /// Whether the resident allows the publication.
@@ -34,13 +34,13 @@ async fn load_publish_context(ctx: &RequestContext, id: &str) -> Result<PublishP
         let living = matter::get_following_merge(tx, need.matter)?;
         Ok((place::ancestor_ids(tx, need.place)?, place::ancestors(tx, living.place)?, living, need))
     });
-    let (path, line, living, need) = read.await?;
+    let (path, ancestors, living, need) = read.await?;
     // After a merge, the matter may be at a different place than the need, so the user's role must cover both places.
     ctx.authorise(&path, Visibility::Draft)?;
-    let post = ctx.authorise(&line.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Draft)?;
+    let post = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Draft)?;
     let map = web::map::figure::render_small_map(ctx, need.point.map(GeoPoint::rounded_for_public)).await?;
     let allowed = ctx.read_transaction(move |tx| Ok(need::find_media_consent(tx, id)?.is_some())).await?;
-    Ok(PublishPhotoContext { need, living, line, post, map, allowed })
+    Ok(PublishPhotoContext { need, living, ancestors, post, map, allowed })
 }
 
 /// The matter's picture, if it came from this need.
@@ -69,10 +69,10 @@ struct PublishPhotoPage {
 }
 
 fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, form: FormState) -> Page<PublishPhotoPage> {
-    let PublishPhotoContext { need, living, line, .. } = loaded;
+    let PublishPhotoContext { need, living, ancestors, .. } = loaded;
     let (back, shown) = (format!("/needs/{}", need.id), find_published_picture(living, need).is_some());
     Page(PublishPhotoPage {
-        layout: PageLayout::for_place(ctx, line),
+        layout: PageLayout::for_place(ctx, ancestors),
         form,
         about: living.title.clone().unwrap_or_else(|| ctx.locale().t("needs-one")),
         possible: living.can_publish_media_of_need(need) && (need.photo.is_some() || need.point.is_some()),

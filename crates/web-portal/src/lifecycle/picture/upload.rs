@@ -17,7 +17,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_ph
 
 struct PictureUploadContext {
     matter: Matter,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     href: String,
     post: Option<StaffRole>,
 }
@@ -30,9 +30,9 @@ async fn load_picture_context(ctx: &RequestContext, number: &str) -> Result<Pict
         let living = matter::get_following_merge(tx, named.id)?;
         Ok((place::ancestors(tx, living.place)?, living))
     });
-    let (line, matter) = read.await?;
-    let post = ctx.authorise(&line.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Public)?;
-    Ok(PictureUploadContext { matter, line, href, post })
+    let (ancestors, matter) = read.await?;
+    let post = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Public)?;
+    Ok(PictureUploadContext { matter, ancestors, href, post })
 }
 
 /// Serves one of the matter's pictures: photo 1 is "before", and photo 2 is "after".
@@ -73,7 +73,7 @@ fn build_add_picture_page(
         None => w.enum_label(side),
     };
     Page(AddPicturePage {
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
         back: loaded.href.clone(),
         about: loaded.matter.title.clone().unwrap_or_default(),

@@ -124,7 +124,7 @@ fn has_danger_words(line: &TaskListRow) -> bool {
 pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result<Response> {
     let (mut loaded, w) = (load_own_tasks(ctx, TASKS_MAX + 1).await?, ctx.locale());
     let is_cut_off = truncate_to_page(&mut loaded.lines, TASKS_MAX);
-    let place = loaded.line.first().ok_or(Error::NotFound)?;
+    let place = loaded.ancestors.first().ok_or(Error::NotFound)?;
     let similar = list_similar_work(&loaded.lines, ctx);
     let mut promised = load_own_promises(ctx, TASKS_MAX).await?.lines;
     promised.retain(|one| has_danger_words(one) && loaded.lines.iter().all(|line| line.wait.id != one.wait.id));
@@ -153,7 +153,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     truncate_to_page(&mut dangers, DANGERS_MAX);
     lines.retain(|line| dangers.iter().all(|one| one.danger.subject.uuid() != line.wait.id));
     if query.has_value("next", "1") {
-        let path: Vec<_> = loaded.line.iter().map(|place| place.id).collect();
+        let path: Vec<_> = loaded.ancestors.iter().map(|place| place.id).collect();
         let danger = dangers
             .iter()
             .filter(|one| one.danger.ended.is_none())
@@ -197,7 +197,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         .collect();
     let later_count = format!("{}{}", groups.len().saturating_sub(TODAY_ROWS), if is_cut_off { "+" } else { "" });
     Page(DeskPage {
-        dangers: web::parts::danger::list::render_danger_rows(ctx, &loaded.line, None, DANGERS_MAX).await?,
+        dangers: web::parts::danger::list::render_danger_rows(ctx, &loaded.ancestors, None, DANGERS_MAX).await?,
         lacks_clocks: crate::record::needs_deadline_setup(ctx).await?,
         lacks_thresholds: ctx.is_allowed(civic::people::standing::Action::ActivateRules, &[place.id])
             && ctx
@@ -212,7 +212,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.
         setup: if today.len() < TODAY_ROWS { super::setup::find_next_step(ctx, place).await? } else { None },
         kit: web_decide::kit_shell::render_unscheduled_kit_offer(ctx, None)?,
-        layout: PageLayout::for_place(ctx, &loaded.line).with_compact_table_style(),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_compact_table_style(),
         shortcuts,
         today,
         later,

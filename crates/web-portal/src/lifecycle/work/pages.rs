@@ -97,7 +97,7 @@ fn parse_cursor(text: &str) -> Option<TaskListCursor> {
 
 pub(super) struct WorkListData {
     /// The list's place and its ancestors.
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     /// The place of the current user's appointment; the filter offers it and its children.
     top: Place,
     places: Vec<Place>,
@@ -125,23 +125,27 @@ async fn load_work_list(
     let own = list_work_list_places(ctx);
     let (today, asked) = (ctx.today, wanted.clone());
     let reader = ctx.clone();
-    let (line, loaded) = ctx
+    let (ancestors, loaded) = ctx
         .read_transaction(move |tx| {
             let chosen = match asked.at {
                 Some(code) => place::get_by_code(tx, code, today)?.id,
                 None => *own.first().ok_or(Error::Forbidden)?,
             };
-            let line = place::ancestors(tx, chosen)?;
+            let ancestors = place::ancestors(tx, chosen)?;
             // The filter starts at the user's own place, or at the chosen place if that is outside it.
-            let top =
-                line.iter().find(|p| own.contains(&p.id)).or(line.first()).cloned().ok_or(store::Error::Missing)?;
+            let top = ancestors
+                .iter()
+                .find(|p| own.contains(&p.id))
+                .or(ancestors.first())
+                .cloned()
+                .ok_or(store::Error::Missing)?;
             let places =
                 if with_filters { place::list_children(tx, top.id, today, "", FILTER_PLACES_MAX)? } else { Vec::new() };
-            let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+            let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
             let standings = reader.principal().standings;
             let holds = |post: &StaffRole| standings.iter().any(|one| one.post == *post && path.contains(&one.place));
             let asked = TaskListQuery {
-                place: line.first().cloned().ok_or(store::Error::Missing)?,
+                place: ancestors.first().cloned().ok_or(store::Error::Missing)?,
                 reader: reader.account().ok(),
                 posts: StaffRole::ALL.iter().copied().filter(holds).collect(),
                 only_mine: asked.only_mine,
@@ -157,10 +161,10 @@ async fn load_work_list(
             let lines = work::list(tx, &asked)?;
             let second = lines.iter().any(|line| line.wait.barred.is_some());
             let holders = if second { work::list_staff_with_roles(tx, chosen, today)? } else { Vec::new() };
-            Ok((path, WorkListData { line, top, places, counts, holders, lines }))
+            Ok((path, WorkListData { ancestors, top, places, counts, holders, lines }))
         })
         .await?;
-    ctx.authorise(&line, civic::people::standing::Visibility::Public)?;
+    ctx.authorise(&ancestors, civic::people::standing::Visibility::Public)?;
     Ok(loaded)
 }
 
@@ -230,7 +234,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     let wanted = WorkListParams::from_query(&asked)?;
     let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1, true).await?;
     let w = ctx.locale();
-    let code = loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let code = loaded.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = truncate_to_page(&mut loaded.lines, TASKS_PER_PAGE);
     let here = wanted.href("/work", wanted.tab, wanted.sort, &code);
     let TaskListTabCounts { over, today, soon, all, mine } = loaded.counts;
@@ -259,7 +263,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     });
     let toggled = WorkListParams { only_mine: !wanted.only_mine, ..wanted.clone() };
     let page = WorkPage {
-        dangers: web::parts::danger::list::render_danger_banner(&ctx, &loaded.line).await?,
+        dangers: web::parts::danger::list::render_danger_banner(&ctx, &loaded.ancestors).await?,
         caption: w.t2("work-caption", "tab", w.enum_label(wanted.tab), "n", format_capped_count(n)),
         moment: w.t3(
             "work-moment",
@@ -304,7 +308,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         parts: parts.into_iter().filter(|(_, lines)| !lines.is_empty()).collect(),
         file: wanted.href("/work.csv", wanted.tab, wanted.sort, &code),
         none: w.t(if wanted.tab == TaskListTab::All { "work-none" } else { "work-none-tab" }),
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_compact_table_style(),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_compact_table_style(),
     };
     Page(page).render_ok()
 }

@@ -43,10 +43,10 @@ pub(super) async fn load_own_data(ctx: &RequestContext) -> Result<OwnPersonalDat
         let rows = load_own_visible_rows(tx, &own, &kinds)?;
         let mut memberships = Vec::new();
         for one in &rows.memberships {
-            let line = place::ancestors(tx, one.place)?;
+            let ancestors = place::ancestors(tx, one.place)?;
             memberships.push(MembershipView {
                 kind: w.enum_label(one.kind),
-                place: format_full_place_name(&line),
+                place: format_full_place_name(&ancestors),
                 household: one.household.map(|h| tx.get(h)).transpose()?.map(|h| h.label),
                 from: one.from,
                 until: one.until,

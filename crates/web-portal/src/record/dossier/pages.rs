@@ -65,16 +65,16 @@ fn list_visible_attachment_kinds(ctx: &RequestContext, path: &[PlaceId]) -> Vec<
 /// Loads the matter and its place with ancestors, and authorises the request.
 async fn load_authorised_matter(ctx: &RequestContext, number: &str) -> Result<(Matter, Vec<Place>, Option<StaffRole>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
-    let (own, line) = ctx
+    let (own, ancestors) = ctx
         .read_transaction(move |tx| {
             let own = matter::get_by_number(tx, &number)?;
-            let line = place::ancestors(tx, own.place)?;
-            Ok((own, line))
+            let ancestors = place::ancestors(tx, own.place)?;
+            Ok((own, ancestors))
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok((own, line, post))
+    Ok((own, ancestors, post))
 }
 
 async fn show_dossiers(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -83,7 +83,7 @@ async fn show_dossiers(ctx: RequestContext, Path(number): Path<String>) -> Resul
 }
 
 async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState) -> Result<Response> {
-    let (own, line, _) = load_authorised_matter(ctx, number).await?;
+    let (own, ancestors, _) = load_authorised_matter(ctx, number).await?;
     if let Some(survivor) = own.merged_into {
         let survivor = ctx.read_transaction(move |tx| Ok(tx.get(survivor)?));
         let number = survivor.await?.number.ok_or(Error::NotFound)?;
@@ -93,12 +93,12 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState
     let taken = ctx.read_transaction(move |tx| Ok(dossier::list_by_matter(tx, id, DOSSIERS_LISTED_MAX)?));
     let taken = taken.await?;
     let w = ctx.locale();
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let papers = !list_visible_attachment_kinds(ctx, &path).is_empty();
     let again = !form.errors().is_empty();
     let page = DossierPage {
         title: own.title.clone().unwrap_or_default(),
-        place: format_full_place_name(&line),
+        place: format_full_place_name(&ancestors),
         action: format!("/m/{number}/dossier"),
         number: number.to_owned(),
         taken: taken
@@ -123,7 +123,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState
             .collect(),
         papers,
         form,
-        layout: PageLayout::for_place(ctx, &line),
+        layout: PageLayout::for_place(ctx, &ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
@@ -137,8 +137,8 @@ fn can_download(own: &Dossier, papers: bool) -> bool {
 
 /// Builds the archive and redirects to the list of downloads.
 async fn create_dossier(ctx: RequestContext, Path(number): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (own, line, post) = load_authorised_matter(&ctx, &number).await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let (own, ancestors, post) = load_authorised_matter(&ctx, &number).await?;
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let papers =
         if fields.has_value("papers", "yes") { list_visible_attachment_kinds(&ctx, &path) } else { Vec::new() };
     let shown = own.number.clone().ok_or(Error::NotFound)?;

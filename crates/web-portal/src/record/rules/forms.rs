@@ -27,7 +27,7 @@ pub(super) async fn activate_rule_pack(
     let version = fields.value("v").parse::<u32>().unwrap_or_default();
     let pack = get_rule_pack_version(&rules, &name, Some(version))?;
     let id = PlaceId::parse(fields.value("place"));
-    let line = ctx
+    let ancestors = ctx
         .read_transaction(move |tx| {
             let id = match id {
                 Some(id) => id,
@@ -36,7 +36,7 @@ pub(super) async fn activate_rule_pack(
             Ok(place::ancestors(tx, id)?)
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     let from = fields.parse_day("from", &w);
@@ -112,13 +112,13 @@ pub(super) async fn end_rule_pack_activation(
             .await?
             .render_unprocessable();
     };
-    let line = ctx
+    let ancestors = ctx
         .read_transaction(move |tx| {
             let place = tx.get(id)?.activation.place;
             Ok(place::ancestors(tx, place)?)
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     let until = fields.parse_day("until", &w);
     let reason = fields.parse_single_line_text("reason", END_REASON_CHARS_MAX, &w);

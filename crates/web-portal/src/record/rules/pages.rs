@@ -116,22 +116,22 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
     let asked = PlaceCode::parse(fields.value("at"));
     let home = ctx.signed.as_ref().and_then(|s| s.resident.as_ref()).and_then(|r| r.home.first().copied());
     let today = ctx.today;
-    let (line, below) = ctx
+    let (ancestors, below) = ctx
         .read_transaction(move |tx| {
             let id = match (asked, home) {
                 (Some(code), _) => place::get_by_code(tx, code, today)?.id,
                 (None, Some(home)) => home,
                 (None, None) => place::get_root(tx)?.id,
             };
-            let line = place::ancestors(tx, id)?;
+            let ancestors = place::ancestors(tx, id)?;
             let below = place::list_children(tx, id, today, "", CHILD_PLACES_MAX)?;
-            Ok::<(Vec<Place>, Vec<Place>), Error>((line, below))
+            Ok::<(Vec<Place>, Vec<Place>), Error>((ancestors, below))
         })
         .await?;
     let rules = ctx.app.refresh_rules(ctx.county.id).await?;
     let lacks_clocks = needs_deadline_setup(&ctx).await?;
     let calendar_reminders = list_calendar_reminders(&ctx).await?;
-    let path: Vec<_> = line.iter().map(|p| p.id).collect();
+    let path: Vec<_> = ancestors.iter().map(|p| p.id).collect();
     let force = rules.rules_in_force_at(&path, today);
     let w = ctx.locale();
     let mut groups: Vec<DecisionBodyRules> = Vec::new();
@@ -149,7 +149,7 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
             group.rules.push(view);
         }
     }
-    let own = line.first().ok_or(Error::NotFound)?;
+    let own = ancestors.first().ok_or(Error::NotFound)?;
     if let Some(file) = ExportFormat::from_query(&fields) {
         let head = ["list-number", "rules-about", "rules-says", "rules-known", "rules-packs-title", "rules-note"];
         let rows = groups.into_iter().flat_map(|group| group.rules).map(|rule| {
@@ -180,9 +180,9 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         groups,
         packs,
         others,
-        above: line.iter().skip(1).map(link).collect(),
+        above: ancestors.iter().skip(1).map(link).collect(),
         below: below.iter().filter(|_| own.kind.level() != PlaceLevel::Hamlet).map(link).collect(),
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

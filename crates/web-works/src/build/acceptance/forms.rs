@@ -101,7 +101,7 @@ pub(super) async fn build_form_page(
         lines,
         defects,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

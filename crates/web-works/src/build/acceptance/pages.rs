@@ -196,7 +196,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
             .collect(),
         enter: (ready && ctx.is_allowed(Action::AcceptWorks, &path)).then(|| format!("/projects/{id}/acceptance/new")),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
@@ -300,7 +300,7 @@ pub(super) async fn print_acceptance(
     let defects = ctx.read_transaction(move |tx| Ok(acceptance::list_defects(tx, project)?)).await?;
     let page = AcceptancePrintPage {
         back: format!("/projects/{project}/acceptance"),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.project.plan.title.clone(),
         number: loaded.matter_number(),
         head: w.t2("acceptance-head", "level", w.enum_label(one.level), "verdict", w.enum_label(one.verdict)),

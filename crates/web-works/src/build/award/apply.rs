@@ -74,7 +74,7 @@ async fn load_form_context(ctx: &RequestContext, id: &str, form: &FormState) -> 
 
 fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, form: FormState) -> Page<NewClaimPage> {
     let w = ctx.locale();
-    let (loaded, brand) = (&asked.loaded, build_place_header(&asked.loaded.line));
+    let (loaded, brand) = (&asked.loaded, build_place_header(&asked.loaded.ancestors));
     let shown = build_scheme_view(&w, &asked.rules, &asked.ruled, &asked.known);
     let id = loaded.project.id;
     Page(NewClaimPage {

@@ -166,14 +166,14 @@ fn build_bridge_loan_page(
         title: loaded.project.plan.title.clone(),
         project: format!("/projects/{}", loaded.project.id),
         bridge: bridged.map(|one| one.to_view(&w, ctx.today)),
-        books: find_village(&loaded.line).map(|village| web::parts::cashbook::village_finances_href(village.code)),
+        books: find_village(&loaded.ancestors).map(|village| web::parts::cashbook::village_finances_href(village.code)),
         limits: bridged.map(limits).unwrap_or_default(),
         repay: bridged
             .filter(|one| one.repayable > Fen::default())
             .map(|one| w.t1("bridge-repay", "money", w.format_money(&one.repayable))),
         resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())).collect(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

@@ -276,7 +276,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
             form.error_for("reason").is_some(),
             form.error_for("because").is_some() || form.error_for("position").is_some(),
         ),
-        layout: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
         form,
     };
     if page.form.errors().is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }

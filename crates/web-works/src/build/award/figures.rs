@@ -47,7 +47,7 @@ fn cap_to_documented_cost(
 /// The village whose yearly award cap a claim counts against. For a project above village level, the project's own
 /// place.
 pub(super) fn village_for_yearly_claim_cap(loaded: &ProjectData) -> PlaceId {
-    find_village(&loaded.line).map_or(loaded.project.place, |place| place.id)
+    find_village(&loaded.ancestors).map_or(loaded.project.place, |place| place.id)
 }
 
 /// Whether the award calculation takes residents' contributions from the recorded figures. Until the works end these
@@ -128,7 +128,7 @@ impl AwardCalculationData {
                 claim::sum_yearly_awards(tx, &ruled.rule, village_for_yearly_claim_cap(loaded), today.year())?;
         }
         let by_head = matches!(scheme.base, AwardCalculationBase::PerCapita | AwardCalculationBase::PerHousehold);
-        if let Some(place) = loaded.line.first().filter(|_| by_head) {
+        if let Some(place) = loaded.ancestors.first().filter(|_| by_head) {
             let (households, people) = household::count_place_households_and_people(tx, place, today)?;
             let count = |n: i64| u32::try_from(n).ok().filter(|n| *n > 0);
             if scheme.base == AwardCalculationBase::PerCapita {

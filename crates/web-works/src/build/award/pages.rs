@@ -205,7 +205,7 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
                 when: w.format_day(&one.claimed_on, &today),
             })
             .collect(),
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }
@@ -226,8 +226,8 @@ pub(super) async fn list_award_schemes(ctx: RequestContext, mut asked: FormState
         let root = place::get_root(tx)?;
         Ok(place::ancestors(tx, root.id)?)
     };
-    let line = ctx.read_transaction(read).await?;
-    let path: Vec<_> = line.iter().map(|place| place.id).collect();
+    let ancestors = ctx.read_transaction(read).await?;
+    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
     ctx.authorise(&path, Visibility::Public)?;
     let rules = ctx.app.refresh_rules(ctx.county.id).await?;
     let w = ctx.locale();
@@ -283,7 +283,7 @@ pub(super) async fn list_award_schemes(ctx: RequestContext, mut asked: FormState
         schemes: schemes.iter().map(|one| build_scheme_view(&w, &rules, one, &known)).collect(),
         reckoned,
         form: asked,
-        layout: PageLayout::for_place(&ctx, &line).with_money_entries(None).await?,
+        layout: PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?,
     };
     Page(page).render_ok()
 }

@@ -63,7 +63,7 @@ fn build_payment_page(ctx: &RequestContext, found: &ClaimData, form: FormState) 
             })
             .collect(),
         form,
-        layout: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
     })
 }
 

@@ -195,7 +195,7 @@ pub(super) async fn show_award(ctx: RequestContext, Path(id): Path<String>) -> R
 pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
     let ((data, post), rules) = (load_authorised_facility(&ctx, &number).await?, ctx.app.rules(ctx.county.id).await?);
     let (facility, key) = (data.facility.id, form.value("scheme").to_owned());
-    let village = civic::people::place::find_village(&data.line).ok_or(Error::NotFound)?.id;
+    let village = civic::people::place::find_village(&data.ancestors).ok_or(Error::NotFound)?.id;
     let written = idempotent_write(&ctx, post, &form, move |uow| {
         let offer = list_offers(uow.tx, &rules, facility, uow.today, None)?
             .into_iter()

@@ -326,7 +326,7 @@ fn build_printable_ledger(
     let title = w.t(&format!("ledger-sheet-{key}"));
     PrintableDocument {
         name: format!("{title} {}", loaded.matter_number()),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title,
         about: vec![format!("{} {}", loaded.matter_number(), loaded.project.plan.title)],
         parts,
@@ -437,7 +437,7 @@ pub(super) async fn show_contribution_book(
         keep: ctx.is_allowed(Action::KeepBook, &path).then(|| format!("/projects/{id}/gifts")),
         first: only.map(|_| format!("/projects/{id}/book")),
         after,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }

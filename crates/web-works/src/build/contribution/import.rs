@@ -288,7 +288,7 @@ pub(super) async fn submit_import(
         today: ctx.today,
         now: ctx.now,
     };
-    let village = find_village(&loaded.line).map(|place| place.id);
+    let village = find_village(&loaded.ancestors).map(|place| place.id);
     let import =
         Arc::new(ContributionImport { project: loaded.project.id, village, rows, texts, form: form.clone(), with });
     let (own, sender) = (Arc::clone(&import), ctx.clone());

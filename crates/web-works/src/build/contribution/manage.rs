@@ -97,7 +97,7 @@ pub(super) async fn list_pending_contributions(
             .collect(),
         items: rows.iter().map(|one| build_item_view(one, &w, ctx.today)).collect(),
         full,
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }
@@ -145,7 +145,7 @@ fn build_entry_page(
             ("pledged".to_owned(), w.t("gift-only-pledged")),
         ],
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 
@@ -173,7 +173,7 @@ pub(super) async fn show_entry_form(ctx: RequestContext, Path(id): Path<String>,
 /// Finds the giver from the typed text: a resident of the village by full name, or a household by its label. Searches
 /// the household register as of each of the `days` in turn, because the giver may have left since, or the register may
 /// have been entered later.
-fn resolve_giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, days: [Day; 2]) -> Result<Giver> {
+fn resolve_giver(tx: &mut Tx<'_>, ancestors: &[Place], kind: GiverKind, typed: &str, days: [Day; 2]) -> Result<Giver> {
     let refused = |refusal: ContributionRefusal| Error::from_refusals(&[refusal]);
     if kind == GiverKind::Unnamed {
         return Ok(Giver::Unnamed);
@@ -184,7 +184,7 @@ fn resolve_giver(tx: &mut Tx<'_>, line: &[Place], kind: GiverKind, typed: &str, 
     if kind == GiverKind::Organisation {
         return Ok(Giver::Organisation(name));
     }
-    let village = find_village(line).map(|place| place.id).ok_or_else(|| refused(ContributionRefusal::NoGiver))?;
+    let village = find_village(ancestors).map(|place| place.id).ok_or_else(|| refused(ContributionRefusal::NoGiver))?;
     for day in days {
         let found: Vec<Giver> = if kind == GiverKind::Resident {
             resident::list_ids_by_name(tx, village, day, &name)?.into_iter().map(Giver::Resident).collect()
@@ -230,13 +230,13 @@ pub(super) async fn create_contribution(
     let on = f.parse_optional_day("day", &w).flatten();
     if let (Some(who), true) = (who, f.is_valid()) {
         let (own, id, sent) = (ctx.clone(), loaded.project.id, f.clone());
-        let line = loaded.line.clone();
+        let ancestors = loaded.ancestors.clone();
         let written = idempotent_write(&ctx, post, &f, move |uow| {
             let planned = uow.get(id)?;
             closing::check_no_final_account_published(&final_account::list_by_project(uow.tx, id)?)
                 .map_err(|late| vec![late])?;
             let day = on.unwrap_or(uow.today).min(uow.today);
-            let giver = resolve_giver(uow.tx, &line, who, sent.value("giver"), [day, uow.today])?;
+            let giver = resolve_giver(uow.tx, &ancestors, who, sent.value("giver"), [day, uow.today])?;
             let named = sent.has_value("named", "1");
             let with = ContributionEntryMetadata {
                 id: uow.new_id(),
@@ -379,7 +379,7 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form:
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         form,
-        layout: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
     })
 }
 

@@ -62,7 +62,7 @@ fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState
         choices: ContributionKind::parse(form.value("kind"))
             .map(|kind| ContributionFormOptions::new(&loaded.project, kind, &w)),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 
@@ -182,7 +182,7 @@ pub(super) async fn print_pledge_sheet(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let page = PledgeSheetPage {
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.project.plan.title.clone(),
         number: loaded.matter_number(),
         back: format!("/projects/{}", loaded.project.id),

@@ -37,7 +37,7 @@ struct HouseholdWorksListPage {
 pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (after, file) = (DoorstepId::parse(asked.value("after")), ExportFormat::from_query(&asked));
-    let (line, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         Ok(doorstep::list_by_place(tx, own.id, after, query_row_limit(file, HOUSEHOLD_WORKS_PER_PAGE))?)
     })
     .await?;
@@ -53,9 +53,9 @@ pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) 
         });
         return export_list(&w, file, "doorstep", head, rows).await;
     }
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let cap = law::require_cost_cap(load_procurement_thresholds(&ctx, &path).await?.as_ref()).ok();
-    let at = line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let here = format!("/doorstep?at={at}");
     let more = truncate_to_page(&mut rows, HOUSEHOLD_WORKS_PER_PAGE);
     let page = HouseholdWorksListPage {
@@ -66,7 +66,7 @@ pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) 
         first: after.map(|_| here.clone()),
         after: rows.last().filter(|_| more).map(|RowWithExtraColumn(last, _)| format!("{here}&after={}", last.id)),
         here,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

@@ -27,7 +27,7 @@ const SHOWN_DISCUSSION_POINTS_MAX: usize = 10;
 
 struct NewHouseholdWorksContext {
     talk: Meeting,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
     matters: Vec<Matter>,
     points: Vec<String>,
     made: Vec<HouseholdWorksJob>,
@@ -48,7 +48,7 @@ async fn load_new_household_works_context(
             let points =
                 point::list_by_meeting(tx, id)?.into_iter().map(|one| one.text).filter(|text| !text.is_empty());
             Ok(NewHouseholdWorksContext {
-                line: place::ancestors(tx, talk.place)?,
+                ancestors: place::ancestors(tx, talk.place)?,
                 matters: meeting::list_agenda_matters(tx, id)?,
                 points: points.take(SHOWN_DISCUSSION_POINTS_MAX).collect(),
                 made: doorstep::list_by_informal_meeting(tx, id)?,
@@ -57,7 +57,7 @@ async fn load_new_household_works_context(
             })
         })
         .await?;
-    let path: Vec<PlaceId> = found.line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = found.ancestors.iter().map(|place| place.id).collect();
     let post = ctx.authorise(&path, Visibility::Public)?;
     Ok((NewHouseholdWorksContext { rule: load_procurement_thresholds(ctx, &path).await?, ..found }, post))
 }
@@ -96,7 +96,7 @@ fn build_form_page(
         points: ground.points.clone(),
         matters,
         form,
-        layout: PageLayout::for_place(ctx, &ground.line),
+        layout: PageLayout::for_place(ctx, &ground.ancestors),
     })
 }
 

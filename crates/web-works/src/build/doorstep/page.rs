@@ -84,7 +84,7 @@ fn build_related_links(loaded: &HouseholdWorksData, w: &Locale, today: Day) -> V
         w.t1("thresholds-say-doorstep", "money", w.format_money(&one.cap)),
         w.t("procedure-rule"),
     ));
-    let at = find_village(&loaded.line).or(loaded.line.first());
+    let at = find_village(&loaded.ancestors).or(loaded.ancestors.first());
     links.extend(at.map(|at| link(format!("/doorstep?at={}", at.code), w.t("doorstep-list-title"), at.name.clone())));
     links
 }
@@ -95,7 +95,7 @@ pub(super) async fn build_household_works_page(
     form: FormState,
 ) -> Result<Page<HouseholdWorksPage>> {
     let (w, today, path, one) = (ctx.locale(), ctx.today, loaded.place_path(), &loaded.job);
-    let (id, village) = (one.id, find_village(&loaded.line).map_or(one.place, |village| village.id));
+    let (id, village) = (one.id, find_village(&loaded.ancestors).map_or(one.place, |village| village.id));
     let (mut parts, revised) = ctx
         .read_transaction(move |tx| {
             Ok((
@@ -156,7 +156,7 @@ pub(super) async fn build_household_works_page(
         looks: one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path),
         here,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

@@ -161,7 +161,7 @@ pub(super) fn build_form_page(
         cash,
         resolutions,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

@@ -219,7 +219,7 @@ pub(super) async fn render_final_accounts(
         enter: (ready && ctx.is_allowed(Action::KeepAccount, &path)).then(|| format!("/projects/{id}/account/new")),
         open: form.error_for("opinion").is_some(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
@@ -321,7 +321,7 @@ pub(super) async fn print_final_account(
     let page = FinalAccountPrintPage {
         gaps: gaps.iter().map(|gap| w.refusal_message(gap, &ctx.today)).collect(),
         back: format!("/projects/{}/account", one.project),
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         title: loaded.project.plan.title.clone(),
         number: loaded.matter_number(),
         state: w.enum_label(one.state),

@@ -66,7 +66,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormS
         open: !checks && one.state == MilestoneState::Planned,
         verdicts: if checks && one.state == MilestoneState::Reached { verdicts.into() } else { Vec::new() },
         form,
-        layout: PageLayout::for_place(ctx, &found.loaded.line),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
     })
 }
 

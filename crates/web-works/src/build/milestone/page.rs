@@ -160,7 +160,7 @@ async fn build_list_page(
         }),
         project,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

@@ -59,12 +59,12 @@ fn describe_required_steps(
 /// project, if already saved.
 pub(crate) async fn render_procedure_preview(
     ctx: &RequestContext,
-    (matter, line): (&Matter, &[Place]),
+    (matter, ancestors): (&Matter, &[Place]),
     own: Option<&Project>,
     sum: Option<Fen>,
 ) -> Result<String> {
     let (w, living, id) = (ctx.locale(), matter.id, own.map(|one| one.id));
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let rule = load_procurement_thresholds(ctx, &path).await?;
     let procedure =
         ctx.read_transaction(move |tx| Ok(store::build::procedure::load_project_procedure(tx, living, id)?)).await?;
@@ -85,7 +85,7 @@ pub(crate) async fn render_procedure_preview(
         limit: describe_cost_limit(&procedure, &w),
         ladder: value.map(|rule| describe_cost_thresholds(&w, rule)).unwrap_or_default(),
         rule: rule.as_ref().map(|rule| rule_href(&rule.rule)),
-        doorstep: format!("/doorstep?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default()),
+        doorstep: format!("/doorstep?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default()),
         w,
     };
     Ok(page.render()?)

@@ -248,7 +248,7 @@ pub(super) fn build_procedure_page(
         tender: procedure.tender.as_ref().map(|tender| build_tender_view(ctx, known, tender)),
         project,
         form: fill_defaults(form, known, today),
-        layout: PageLayout::for_place(ctx, &known.loaded.line),
+        layout: PageLayout::for_place(ctx, &known.loaded.ancestors),
     })
 }
 

@@ -57,14 +57,14 @@ struct DraftPublishingView {
 /// The matter of a new project, with its valid resolutions and waivers.
 pub(super) struct NewProjectContext {
     pub(super) matter: Matter,
-    pub(super) line: Vec<Place>,
+    pub(super) ancestors: Vec<Place>,
     resolutions: Vec<Resolution>,
     waivers: Vec<StageConditionWaiver>,
 }
 
 impl NewProjectContext {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     pub(super) fn matter_number(&self) -> String {
         self.matter.number.as_ref().map(ToString::to_string).unwrap_or_default()
@@ -82,10 +82,10 @@ pub(super) async fn load_matter_context(
     let about = ctx
         .read_transaction(move |tx| {
             let matter = matter::get_by_number(tx, &number)?;
-            let line = place::ancestors(tx, matter.place)?;
+            let ancestors = place::ancestors(tx, matter.place)?;
             let resolutions = list_valid_resolutions(tx, matter.id)?;
             let waivers = store::stage::list_waivers_by_matter(tx, matter.id)?;
-            Ok(NewProjectContext { matter, line, resolutions, waivers })
+            Ok(NewProjectContext { matter, ancestors, resolutions, waivers })
         })
         .await?;
     let post = ctx.authorise(&about.place_path(), Visibility::Public)?;
@@ -104,7 +104,8 @@ pub(super) async fn build_form_page(
     draft: Option<&law::Project>,
 ) -> Result<Page<ProjectFormPage>> {
     let outlook =
-        render_procedure_preview(ctx, (&about.matter, &about.line), draft, entered_budget_total(ctx, &form)).await?;
+        render_procedure_preview(ctx, (&about.matter, &about.ancestors), draft, entered_budget_total(ctx, &form))
+            .await?;
     let w = ctx.locale();
     let number = about.matter_number();
     let mut causes = list_resolution_options(ctx, &about.resolutions);
@@ -130,7 +131,7 @@ pub(super) async fn build_form_page(
         }),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 
@@ -271,7 +272,8 @@ pub(super) async fn build_edit_page(
             Ok((list_valid_resolutions(tx, matter)?, store::stage::list_waivers_by_matter(tx, matter)?))
         })
         .await?;
-    let about = NewProjectContext { matter: loaded.matter.clone(), line: loaded.line.clone(), resolutions, waivers };
+    let about =
+        NewProjectContext { matter: loaded.matter.clone(), ancestors: loaded.ancestors.clone(), resolutions, waivers };
     build_form_page(ctx, &about, form, Some(&loaded.project)).await
 }
 
@@ -330,7 +332,7 @@ pub(super) async fn build_change_order_page(
 ) -> Result<Page<ChangeOrderPage>> {
     let outlook = render_procedure_preview(
         ctx,
-        (&loaded.matter, &loaded.line),
+        (&loaded.matter, &loaded.ancestors),
         Some(&loaded.project),
         entered_budget_total(ctx, &form),
     )
@@ -344,7 +346,7 @@ pub(super) async fn build_change_order_page(
         action: format!("/projects/{}/change", loaded.project.id),
         import: format!("/projects/{}/budget/import", loaded.project.id),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

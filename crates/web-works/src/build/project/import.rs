@@ -36,7 +36,7 @@ fn build_new_project_upload_form(about: &NewProjectContext) -> ImportPageConfig<
     ImportPageConfig::new(
         BUDGET_UPLOAD_TRANSLATION_KEYS,
         (format!("/m/{}/project", about.matter_number()), about.matter.title.clone().unwrap_or_default()),
-        &about.line,
+        &about.ancestors,
     )
 }
 

@@ -34,8 +34,8 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
     let state = ProjectState::parse(asked.value("state"));
     let after = ProjectId::parse(asked.value("after"));
     let file = ExportFormat::from_query(&asked);
-    let (line, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, line| {
-        let village = find_village(line).map(|village| village.id);
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
+        let village = find_village(ancestors).map(|village| village.id);
         Ok(project::list_by_place(tx, own.id, village, state, after, query_row_limit(file, PROJECTS_PER_PAGE))?)
     })
     .await?;
@@ -57,7 +57,7 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
         });
         return export_list(&w, file, "projects", head, rows).await;
     }
-    let at = line.first().map(|place| place.code.to_string()).unwrap_or_default();
+    let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
     let state = state.map(StrEnum::as_str).unwrap_or_default().to_owned();
     let here = format!("/projects?at={at}&state={state}");
     let more = truncate_to_page(&mut rows, PROJECTS_PER_PAGE);
@@ -80,7 +80,7 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
         state,
         here,
         at,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

@@ -368,7 +368,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         &ctx,
         (ResponsibilitySubjectKind::Project, id.uuid()),
         &key,
-        &loaded.line,
+        &loaded.ancestors,
     )
     .await?;
     let project = one.clone();
@@ -428,7 +428,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         moves: (plans
             && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))
         .then(|| format!("/projects/{id}/state")),
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }

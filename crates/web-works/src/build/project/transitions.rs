@@ -75,7 +75,7 @@ async fn build_state_page(
         edit: (one.state == ProjectState::Draft).then(|| at("edit")),
         replacements: replacements.map(|all| super::forms::list_resolution_options(ctx, &all)),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     }))
 }
 

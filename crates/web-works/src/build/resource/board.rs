@@ -43,8 +43,8 @@ fn build_item(one: &Resource, party: &str, ctx: &RequestContext) -> ListItemLink
 pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (today, w, from) = (ctx.today, ctx.locale(), usize::from(asked.value("from").parse::<u16>().unwrap_or(0)));
-    let (line, (all, projects)) = read_at_requested_place(&ctx, &asked, move |tx, _, line| {
-        let area = find_area(line)?.id;
+    let (ancestors, (all, projects)) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
+        let area = find_area(ancestors)?.id;
         Ok((resource::list_in_area(tx, area, (today, today))?, resource::list_running_projects(tx, area)?))
     })
     .await?;
@@ -54,9 +54,9 @@ pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<
     };
     let projects =
         projects.into_iter().map(|(id, name, text)| ListItemLinkView { href: format!("/projects/{id}"), name, text });
-    let (area, is_organisation) = (find_area(&line)?, ctx.acting_organisation().is_some());
+    let (area, is_organisation) = (find_area(&ancestors)?, ctx.acting_organisation().is_some());
     Page(BoardPage {
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
         area: area.name.clone(),
         may_offer: is_organisation
             || ctx.principal().resident

@@ -120,8 +120,11 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
     let (loaded, w, today) = (load_resource(tx, id)?, ctx.locale(), ctx.today);
     let (one, path) = (&loaded.noun, loaded.place_path());
     // One that is withdrawn on its first day ends the day before.
-    let all =
-        resource::list_in_area(tx, find_area(&loaded.line)?.id, (one.posted.plus_days(-1), one.until.plus_days(1)))?;
+    let all = resource::list_in_area(
+        tx,
+        find_area(&loaded.ancestors)?.id,
+        (one.posted.plus_days(-1), one.until.plus_days(1)),
+    )?;
     let listed = all.iter().find(|it| it.one.id == id).ok_or(Error::NotFound)?;
     let is_open = listed.is_live && today <= one.until;
     let introduces = is_open && (owns_want(ctx, &loaded) || find_organiser(ctx, &path).is_some());

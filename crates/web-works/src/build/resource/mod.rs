@@ -33,8 +33,8 @@ pub fn routes() -> Vec<Route> {
 }
 
 /// The township of a place with these ancestors, or the county for the county.
-fn find_area(line: &[Place]) -> Result<&Place> {
-    line.iter().rev().nth(1).or(line.last()).ok_or(Error::NotFound)
+fn find_area(ancestors: &[Place]) -> Result<&Place> {
+    ancestors.iter().rev().nth(1).or(ancestors.last()).ok_or(Error::NotFound)
 }
 
 /// Says who offers or what wants. A resident has no name here, and no place below the township.

@@ -108,8 +108,8 @@ fn build_question(
 }
 
 pub(super) async fn list_own_offers(ctx: RequestContext) -> Result<Response> {
-    let ((line, resident), reader) = (load_offerer(&ctx).await?, ctx.clone());
-    let area = find_area(&line)?.id;
+    let ((ancestors, resident), reader) = (load_offerer(&ctx).await?, ctx.clone());
+    let area = find_area(&ancestors)?.id;
     let read = ctx.read_transaction(move |tx| {
         let ((all, own), mut offers) = (load_own_offers(tx, &reader, area, resident)?, Vec::new());
         for one in own {
@@ -133,15 +133,15 @@ pub(super) async fn list_own_offers(ctx: RequestContext) -> Result<Response> {
     });
     Page(OwnOffersPage {
         offers: read.await?,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
         form: FormState::empty(&ctx.app),
     })
     .render_ok()
 }
 
 pub(super) async fn answer_or_withdraw(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let ((line, resident), reader, typed) = (load_offerer(&ctx).await?, ctx.clone(), form.clone());
-    let area = find_area(&line)?.id;
+    let ((ancestors, resident), reader, typed) = (load_offerer(&ctx).await?, ctx.clone(), form.clone());
+    let area = find_area(&ancestors)?.id;
     write_as_offerer(&ctx, &form, move |uow| {
         let (_, own) = load_own_offers(uow.tx, &reader, area, resident)?;
         let one = own

@@ -90,13 +90,14 @@ async fn list_place_options(ctx: &RequestContext, area: &Place) -> Result<Option
 }
 
 pub(super) async fn show_offer_form(ctx: RequestContext) -> Result<Response> {
-    let (line, _) = load_offerer(&ctx).await?;
-    build_page(&ctx, true, list_place_options(&ctx, find_area(&line)?).await?, FormState::empty(&ctx.app)).render_ok()
+    let (ancestors, _) = load_offerer(&ctx).await?;
+    build_page(&ctx, true, list_place_options(&ctx, find_area(&ancestors)?).await?, FormState::empty(&ctx.app))
+        .render_ok()
 }
 
 pub(super) async fn post_offer(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (line, resident) = load_offerer(&ctx).await?;
-    let (area, options) = (find_area(&line)?.id, list_place_options(&ctx, find_area(&line)?).await?);
+    let (ancestors, resident) = load_offerer(&ctx).await?;
+    let (area, options) = (find_area(&ancestors)?.id, list_place_options(&ctx, find_area(&ancestors)?).await?);
     let Some(terms) = parse_terms(&mut form, "first", &options, &ctx.locale()) else {
         return build_page(&ctx, true, options, form).render_unprocessable();
     };

@@ -164,7 +164,7 @@ pub(super) async fn list_diary_notes(
                 ..build_note_view(note, &loaded, &w, ctx.today, history(note.id))
             })
             .collect(),
-        layout: PageLayout::for_place(&ctx, &loaded.line),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()
 }
@@ -224,7 +224,7 @@ fn build_form_page(
         lines,
         milestones,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

@@ -61,7 +61,7 @@ fn build_transcribe_page(
         href: format!("/works/{}", note.id),
         progress: note.progress.clone(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.line),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

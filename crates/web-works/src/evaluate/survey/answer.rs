@@ -55,7 +55,7 @@ fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, form:
             );
         }
     }
-    let place_code = data.line.first().map(|own| own.code.to_string()).unwrap_or_default();
+    let place_code = data.ancestors.first().map(|own| own.code.to_string()).unwrap_or_default();
     Page(AnswerPage {
         layout: data.layout(ctx),
         form,

@@ -93,7 +93,7 @@ pub(super) async fn build_new_page(
         ))
     };
     Ok(Page(NewAppraisalPage {
-        layout: PageLayout::for_place(ctx, &host.line),
+        layout: PageLayout::for_place(ctx, &host.ancestors),
         form,
         meetings: meetings.into_iter().filter_map(describe).collect(),
         holders,
@@ -102,7 +102,7 @@ pub(super) async fn build_new_page(
 
 pub(super) async fn create_appraisal(ctx: &RequestContext, host: &Host, form: FormState) -> Result<Response> {
     let (body, chosen, zh) = (host.body.clone(), MeetingId::parse(form.value("meeting")), ctx.app.locale(Lang::Zh));
-    let path: Vec<PlaceId> = host.line.iter().map(|one| one.id).collect();
+    let path: Vec<PlaceId> = host.ancestors.iter().map(|one| one.id).collect();
     let threshold = ctx
         .app
         .rules(ctx.county.id)

@@ -24,12 +24,12 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 pub(super) struct Host {
     pub body: SurveyHost,
     /// Its place and that place's ancestors.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
 }
 
 impl Host {
     pub fn list_scope(&self) -> PlaceListScope {
-        match self.line.len() {
+        match self.ancestors.len() {
             1 => PlaceListScope::County,
             2 => PlaceListScope::Township(self.body.place),
             _ => PlaceListScope::Village(self.body.place),
@@ -62,11 +62,12 @@ pub(super) async fn list_hosts(ctx: &RequestContext) -> Result<Vec<Host>> {
         .collect();
     ctx.read_transaction(move |tx| {
         let load = |&(place, role): &(PlaceId, StaffRole)| {
-            let line = place::ancestors(tx, place)?;
-            let name = own.as_ref().map(|it| &it.name).or(line.first().map(|it| &it.name)).cloned().unwrap_or_default();
+            let ancestors = place::ancestors(tx, place)?;
+            let name =
+                own.as_ref().map(|it| &it.name).or(ancestors.first().map(|it| &it.name)).cloned().unwrap_or_default();
             let name =
                 if role == StaffRole::Supervision { zh.t1("survey-host-supervision", "place", name) } else { name };
-            Ok(Host { body: SurveyHost { place, role, organisation: own.as_ref().map(|it| it.id), name }, line })
+            Ok(Host { body: SurveyHost { place, role, organisation: own.as_ref().map(|it| it.id), name }, ancestors })
         };
         seats.iter().map(load).collect()
     })
@@ -124,7 +125,7 @@ async fn show_matters(
     });
     let links: Vec<_> = links.collect();
     let note = w.t(if links.is_empty() { "survey-no-matter" } else { "survey-which-matter" });
-    Page(ChoicePage { layout: PageLayout::for_place(ctx, &host.line), title: w.enum_label(template), note, links })
+    Page(ChoicePage { layout: PageLayout::for_place(ctx, &host.ancestors), title: w.enum_label(template), note, links })
         .render_ok()
 }
 
@@ -162,7 +163,7 @@ pub(super) async fn show_templates(ctx: RequestContext, asked: FormState) -> Res
         }));
     }
     Page(ChoicePage {
-        layout: PageLayout::for_place(&ctx, &host.line),
+        layout: PageLayout::for_place(&ctx, &host.ancestors),
         title: w.t("survey-begin"),
         note: String::new(),
         links,

@@ -83,11 +83,12 @@ pub fn load_place_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -
 
 pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (w, (line, all)) =
+    let (w, (ancestors, all)) =
         (ctx.locale(), read_at_requested_place(&ctx, &asked, |tx, own, _| Ok(survey::list_brands(tx, own.id)?)).await?);
     let (note, links) = (
         w.t(if all.is_empty() { "brands-none" } else { "brands-order" }),
         all.iter().map(|one| build_link(one, &w)).collect(),
     );
-    Page(ChoicePage { layout: PageLayout::for_place(&ctx, &line), title: w.t("brands-title"), note, links }).render_ok()
+    Page(ChoicePage { layout: PageLayout::for_place(&ctx, &ancestors), title: w.t("brands-title"), note, links })
+        .render_ok()
 }

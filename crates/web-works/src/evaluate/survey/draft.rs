@@ -38,12 +38,12 @@ pub(super) struct PastePage {
 async fn list_place_options(ctx: &RequestContext, host: &Host) -> Result<Vec<(String, String)>> {
     let (own, today) = (host.body.place, ctx.today);
     let below = ctx.read_transaction(move |tx| Ok(place::list_children(tx, own, today, "", 300)?)).await?;
-    Ok(host.line.first().into_iter().chain(&below).map(|one| (one.id.to_string(), one.name.clone())).collect())
+    Ok(host.ancestors.first().into_iter().chain(&below).map(|one| (one.id.to_string(), one.name.clone())).collect())
 }
 
 pub(super) async fn build_paste_page(ctx: &RequestContext, host: &Host, form: FormState) -> Result<Page<PastePage>> {
     Ok(Page(PastePage {
-        layout: PageLayout::for_place(ctx, &host.line),
+        layout: PageLayout::for_place(ctx, &host.ancestors),
         form,
         places: list_place_options(ctx, host).await?,
     }))

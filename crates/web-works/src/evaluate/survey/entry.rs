@@ -43,7 +43,7 @@ async fn find_entrant(ctx: &RequestContext, data: &SurveyData) -> Result<Option<
     Ok(list_hosts(ctx)
         .await?
         .into_iter()
-        .find(|one| one.body.role == role && one.line.iter().any(|above| above.id == data.survey.place)))
+        .find(|one| one.body.role == role && one.ancestors.iter().any(|above| above.id == data.survey.place)))
 }
 
 pub(super) async fn has_entry_page(ctx: &RequestContext, data: &SurveyData) -> Result<bool> {

@@ -162,7 +162,7 @@ pub(super) async fn build_page(
         .into_iter()
         .skip(usize::from(host.body.role != StaffRole::County));
     Ok(Page(JurySetupPage {
-        layout: PageLayout::for_place(ctx, &host.line),
+        layout: PageLayout::for_place(ctx, &host.ancestors),
         form,
         title: w.enum_label(template),
         about: describe_template(template, &w),

@@ -16,14 +16,14 @@ pub(super) struct SurveyData {
     /// After merges.
     pub matter: Option<Matter>,
     /// The survey's place and its ancestors.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     /// The places of its subjects, in code order.
     pub places: Vec<Place>,
 }
 
 impl SurveyData {
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     pub fn url(&self) -> String {
@@ -39,7 +39,7 @@ impl SurveyData {
     }
 
     pub fn layout(&self, ctx: &RequestContext) -> PageLayout {
-        PageLayout::for_place(ctx, &self.line)
+        PageLayout::for_place(ctx, &self.ancestors)
     }
 
     /// Lists the subjects in the code order of their places (limit AF7), each with its position and its full name.
@@ -105,7 +105,7 @@ pub(super) async fn load_survey(ctx: &RequestContext, id: &str) -> Result<Survey
         let places = if survey.subjects.is_empty() { Vec::new() } else { survey::list_subject_places(tx, id)? };
         Ok(SurveyData {
             matter: survey.matter.map(|about| matter::get_following_merge(tx, about)).transpose()?,
-            line: place::ancestors(tx, survey.place)?,
+            ancestors: place::ancestors(tx, survey.place)?,
             survey,
             places,
         })

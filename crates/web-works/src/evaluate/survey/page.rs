@@ -203,7 +203,7 @@ pub(super) async fn build_survey_page(
         can_release_roll: super::visit::can_release_roll(ctx, data),
         layout: data.layout(ctx),
         data: data.clone(),
-        place: format_full_place_name(&data.line),
+        place: format_full_place_name(&data.ancestors),
         status,
         files,
         buttons: offered

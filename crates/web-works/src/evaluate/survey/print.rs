@@ -156,7 +156,7 @@ pub(super) async fn print_sheet(ctx: RequestContext, Path(id): Path<String>, ask
         file: "survey",
         back: data.url(),
         sheet: if is_draft { w.t("survey-sheet-draft") } else { w.enum_label(one.template) },
-        organ: if one.title.is_some() { one.agreed_by.clone() } else { format_full_place_name(&data.line) },
+        organ: if one.title.is_some() { one.agreed_by.clone() } else { format_full_place_name(&data.ancestors) },
         title: data.title(),
         note: w.join_list(&[
             &w.t("survey-paper-how"),
@@ -183,7 +183,7 @@ pub async fn load_questionnaire_scan_target(ctx: &RequestContext, id: &str) -> R
             survey: id,
             questionnaire: localise_questionnaire(one, &w),
         }),
-        line: data.line.clone(),
+        ancestors: data.ancestors.clone(),
         post,
     })
 }

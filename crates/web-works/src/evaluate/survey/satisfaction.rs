@@ -43,7 +43,7 @@ async fn build_new_survey_page(
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         standard: vec![w.t("survey-gain"), w.t("survey-happiness"), w.t("survey-security")],
         form,
-        layout: PageLayout::for_place(ctx, &about.line),
+        layout: PageLayout::for_place(ctx, &about.ancestors),
     }))
 }
 

@@ -67,8 +67,8 @@ async fn load_for_reader(ctx: &RequestContext, id: &str) -> Result<(SurveyData, 
 /// A need belongs to a village or hamlet, and remarks have no area, so the reader names it.
 async fn list_need_places(ctx: &RequestContext, data: &SurveyData) -> Result<Vec<(String, String)>> {
     let (own, today) = (data.survey.place, ctx.today);
-    let places = match find_village(&data.line) {
-        Some(_) => data.line.iter().take(1).cloned().collect(),
+    let places = match find_village(&data.ancestors) {
+        Some(_) => data.ancestors.iter().take(1).cloned().collect(),
         None => ctx.read_transaction(move |tx| Ok(place::list_villages(tx, own, today, "", 1000)?)).await?,
     };
     let unchosen = (places.len() > 1).then(|| (String::new(), ctx.locale().t("field-choose")));
@@ -185,7 +185,7 @@ pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mu
     };
     let (id, within, rules, typed) = (
         data.survey.id,
-        find_village(&data.line).map_or(data.survey.place, |own| own.id),
+        find_village(&data.ancestors).map_or(data.survey.place, |own| own.id),
         ctx.app.rules(ctx.county.id).await?,
         form.clone(),
     );

@@ -208,7 +208,7 @@ pub(super) async fn create_booking(ctx: RequestContext, Path(id): Path<String>, 
     let account = ctx.account()?;
     // Only residents of the facility's village may book. For a facility above village level, its own place is used
     // instead.
-    let near = find_village(&loaded.line).or(loaded.line.first()).map(|place| place.id);
+    let near = find_village(&loaded.ancestors).or(loaded.ancestors.first()).map(|place| place.id);
     let neighbour = ctx.signed.as_deref().and_then(|signed| signed.resident.as_ref());
     let (resident, helper) = match neighbour.filter(|one| near.is_some_and(|near| one.home.contains(&near))) {
         Some(one) => (Some(one.id), (!one.own).then_some(account)),

@@ -215,7 +215,7 @@ pub(super) async fn print_convention(
     .map_err(|error| Error::Internal(error.to_string()))?;
     let page = ConventionSheetPage {
         back: format!("/conventions/{id}"),
-        organ: format_letterhead(&found.loaded.line),
+        organ: format_letterhead(&found.loaded.ancestors),
         facility: found.loaded.facility.sheet.name.clone(),
         // Mark the printout of a draft or ended convention with its state, so that nobody posts it by mistake.
         off: (one.state != UpkeepAgreementState::InForce).then(|| w.enum_label(one.state)),

@@ -82,12 +82,12 @@ fn convert_entered_position_to_wgs84(form: &mut FormState, w: &Locale) -> String
 struct NewFacilityContext {
     matter: Option<Matter>,
     projects: Vec<Project>,
-    line: Vec<Place>,
+    ancestors: Vec<Place>,
 }
 
 impl NewFacilityContext {
     fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
     fn is_service_matter(&self) -> bool {
         self.matter.as_ref().is_some_and(|one| one.kind == MatterKind::Service)
@@ -102,9 +102,9 @@ async fn load_matter_context(ctx: &RequestContext, number: &str) -> Result<(NewF
     let ground = ctx
         .read_transaction(move |tx| {
             let matter = matter::get_by_number(tx, &number)?;
-            let line = place::ancestors(tx, matter.place)?;
+            let ancestors = place::ancestors(tx, matter.place)?;
             let projects = project::list_by_matter(tx, matter.id)?;
-            Ok(NewFacilityContext { matter: Some(matter), projects, line })
+            Ok(NewFacilityContext { matter: Some(matter), projects, ancestors })
         })
         .await?;
     let post = ctx.authorise(&ground.place_path(), Visibility::Public)?;
@@ -119,7 +119,7 @@ async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFaci
             Ok(NewFacilityContext {
                 matter: None,
                 projects: Vec::new(),
-                line: place::get_with_ancestors_by_code(tx, code, today)?,
+                ancestors: place::get_with_ancestors_by_code(tx, code, today)?,
             })
         })
         .await?;
@@ -129,7 +129,7 @@ async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFaci
 
 fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: FormState) -> Page<FacilityFormPage> {
     let w = ctx.locale();
-    let brand = build_place_header(&ground.line);
+    let brand = build_place_header(&ground.ancestors);
     let number = ground.number();
     let built =
         |one: &&Project| matches!(one.state, ProjectState::Building | ProjectState::Built | ProjectState::Accepted);
@@ -257,21 +257,21 @@ async fn save_new_facility(
     }
     if let (Some(sheet), true) = (sheet, form.is_valid()) {
         let own = ground.matter.as_ref().map(|one| one.id);
-        let line = ground.line.clone();
+        let ancestors = ground.ancestors.clone();
         let reason = form.value("without").to_owned();
         let written = idempotent_write(ctx, post, &form, move |uow| {
             let living = own.map(|id| uow.get(id)).transpose()?;
             // Only projects of this matter are accepted.
             let projects = own.map(|id| project::list_by_matter(uow.tx, id)).transpose()?.unwrap_or_default();
             let project = projects.iter().find(|one| Some(one.id) == chosen);
-            let at = line.first().map(|place| place.id).ok_or(Error::NotFound)?;
+            let at = ancestors.first().map(|place| place.id).ok_or(Error::NotFound)?;
             let cause = match (&living, project) {
                 (Some(matter), Some(project)) => FacilityOrigin::Project(matter, project),
                 (Some(matter), None) if chosen.is_none() => FacilityOrigin::Service(matter),
                 (Some(_), None) => return Err(Error::Malformed),
                 (None, _) => FacilityOrigin::Old(at, &reason),
             };
-            let number = allocate_public_number(uow.tx, &line, uow.today)?.ok_or(Error::NotFound)?;
+            let number = allocate_public_number(uow.tx, &ancestors, uow.today)?.ok_or(Error::NotFound)?;
             let with = (uow.new_id(), number, uow.today);
             let made = law::register_facility(cause, sheet.clone(), with).refuse()?;
             uow.insert(&made, AuditVerb::Create)?;

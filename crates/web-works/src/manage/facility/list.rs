@@ -45,7 +45,7 @@ pub(super) async fn list_facilities(ctx: RequestContext, fields: FormState) -> R
     let state = FacilityState::parse(fields.value("state"));
     let after = FacilityId::parse(fields.value("after"));
     let file = ExportFormat::from_query(&fields);
-    let (line, mut rows) = read_at_requested_place(&ctx, &fields, move |tx, own, _| {
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &fields, move |tx, own, _| {
         Ok(facility::list_by_place(tx, own.id, kind, state, after, query_row_limit(file, FACILITIES_PER_PAGE))?)
     })
     .await?;
@@ -59,8 +59,8 @@ pub(super) async fn list_facilities(ctx: RequestContext, fields: FormState) -> R
         });
         return export_list(&w, file, "facilities", head, rows).await;
     }
-    let brand = build_place_header(&line);
-    let path: Vec<_> = line.iter().map(|place| place.id).collect();
+    let brand = build_place_header(&ancestors);
+    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
     let at = brand.href.trim_start_matches("/p/").to_owned();
     let more = truncate_to_page(&mut rows, FACILITIES_PER_PAGE);
     let kind = kind.map(StrEnum::as_str).unwrap_or_default().to_owned();

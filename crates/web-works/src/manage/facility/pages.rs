@@ -221,7 +221,7 @@ pub(super) async fn show_facility(
         &ctx,
         (ResponsibilitySubjectKind::Facility, id),
         &key,
-        &loaded.line,
+        &loaded.ancestors,
     )
     .await?;
     let href = loaded.href();
@@ -401,13 +401,13 @@ pub(super) async fn print_facility_sign(
         back: href,
         small,
         query: if small { "size=a6&" } else { "" },
-        organ: format_letterhead(&loaded.line),
+        organ: format_letterhead(&loaded.ancestors),
         name: one.sheet.name.clone(),
         number: one.number.to_string(),
         manager: one.sheet.manager.clone(),
         contact: one.sheet.contact.clone(),
         qr,
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style(if small {
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style(if small {
             "sheet ticket"
         } else {
             "sheet"

@@ -83,7 +83,7 @@ pub(super) async fn submit_report(
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
     let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
     // A question must not delay the alert of a danger.
-    let drops_name = hazard.is_none() && ask_about_named_staff(&ctx, &mut f, "words", &loaded.line).await?;
+    let drops_name = hazard.is_none() && ask_about_named_staff(&ctx, &mut f, "words", &loaded.ancestors).await?;
     // Treat a report as a defect if it has a recording, a text or a photo, but no finding.
     let describes = !photos.is_empty() || spoken.is_some() || !f.value("words").trim().is_empty();
     let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {

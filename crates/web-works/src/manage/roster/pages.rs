@@ -302,7 +302,7 @@ pub(super) async fn print_roster(ctx: RequestContext, Path(id): Path<String>, as
     };
     let page = RosterSheetPage {
         back: format!("/rosters/{id}"),
-        organ: format_letterhead(&found.loaded.line),
+        organ: format_letterhead(&found.loaded.ancestors),
         title: found.roster.title.clone(),
         facility: found.loaded.caption(&w),
         care: found.roster.care.clone(),

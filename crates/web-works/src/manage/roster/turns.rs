@@ -73,7 +73,7 @@ where
     let found = ctx.read_transaction(move |tx| load_roster_data(tx, id, today)).await?;
     ctx.authorise(&found.loaded.place_path(), Visibility::Public)?;
     // Only residents of the site's village may sign up. For a site above village level, its own place is used instead.
-    let near = find_village(&found.loaded.line).or(found.loaded.line.first());
+    let near = find_village(&found.loaded.ancestors).or(found.loaded.ancestors.first());
     let village = near.map(|place| place.id).ok_or(Error::NotFound)?;
     let subject = ctx.account().map(|account| ctx.hashed_rate_limit_key("turn", &account.to_string()))?;
     let written = idempotent_unaudited_write(ctx, &form, UnauditedWriteReason::Turn, move |tx| {

@@ -97,15 +97,15 @@ pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) ->
     let own = find_own_place(&ctx);
     let after = parse_cursor(asked.value("after"));
     let (today, file) = (ctx.today, ExportFormat::from_query(&asked));
-    let (line, now, mut past) = ctx
+    let (ancestors, now, mut past) = ctx
         .read_transaction(move |tx| {
             let id = match (code, own) {
                 (Some(code), _) => place::get_by_code(tx, code, today)?.id,
                 (None, Some(own)) => own,
                 (None, None) => place::get_root(tx)?.id,
             };
-            let line = place::ancestors(tx, id)?;
-            let path: Vec<PlaceId> = line.iter().map(|p| p.id).collect();
+            let ancestors = place::ancestors(tx, id)?;
+            let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
             let now = match after {
                 None => announcement::list_by_place_and_ancestors(
                     tx,
@@ -125,7 +125,7 @@ pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) ->
                 after,
                 query_row_limit(file, ANNOUNCEMENTS_PER_PAGE),
             )?;
-            Ok((line, now, past))
+            Ok((ancestors, now, past))
         })
         .await?;
     let w = ctx.locale();
@@ -137,7 +137,7 @@ pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) ->
         });
         return export_list(&w, file, "announcements", head, rows).await;
     }
-    let code = line.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
     let more = truncate_to_page(&mut past, ANNOUNCEMENTS_PER_PAGE);
     let anywhere: Vec<PlaceId> = ctx.principal().standings.iter().map(|s| s.place).collect();
     let here = format!("/announcements?at={code}");
@@ -155,7 +155,7 @@ pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) ->
             .is_allowed(Action::Announce, &anywhere)
             .then(|| "/announcements/new".to_owned())
             .filter(|href| ctx.is_link_target_active(href)),
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

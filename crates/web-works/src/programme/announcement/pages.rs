@@ -177,7 +177,7 @@ pub(super) async fn show_announcement(
         original_title: w.t(if disclosed.is_some() { "disclosure-details" } else { "announcement-original" }),
         disclosed: disclosed.is_some(),
         hangs: hangs.map(|until| w.t1("disclosure-hangs", "day", w.format_day(&until, &today))),
-        all: format!("/announcements?at={}", loaded.line.first().map(|p| p.code.to_string()).unwrap_or_default()),
+        all: format!("/announcements?at={}", loaded.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default()),
         layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

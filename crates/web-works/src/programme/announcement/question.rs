@@ -134,7 +134,7 @@ pub(super) async fn create_question(
 ) -> Result<Response> {
     let loaded = load_authorised_subject(&ctx, &id).await?;
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
-    let drops_phone = ask_about_named_staff(&ctx, &mut form, "text", &loaded.line).await?;
+    let drops_phone = ask_about_named_staff(&ctx, &mut form, "text", &loaded.ancestors).await?;
     if !form.is_valid() {
         return build_question_page(&ctx, &loaded, form).await?.render_unprocessable();
     }

@@ -66,7 +66,7 @@ pub(super) async fn print_board_sheet(
         until: w.format_full_day(&one.until),
         happens: one.happens.map(|day| w.join_list(&[&w.format_full_day(&day), &w.weekday(&day)])),
         qr,
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"),
     };
     if !wants_pdf_or_docx(&asked) {
         return Page(page).render_ok();
@@ -120,7 +120,7 @@ pub(super) async fn print_loudspeaker_text(ctx: RequestContext, Path(id): Path<S
         from: load_author_name(&ctx, &loaded).await?,
         title: one.title.clone(),
         sentences: split_sentences(&one.plain).into_iter().map(str::to_owned).collect(),
-        layout: PageLayout::for_place(&ctx, &loaded.line).with_print_style("sheet"),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style("sheet"),
     };
     Page(page).render_ok()
 }

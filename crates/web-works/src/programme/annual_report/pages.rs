@@ -37,15 +37,15 @@ struct ListPage {
 pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (own, w) = (list_own_subjects(&ctx).await?, ctx.locale());
-    let (line, by_place) = read_at_requested_place(&ctx, &asked, |tx, _, line| {
-        line.iter().map(|at| Ok(annual_report::list_by_place(tx, at.id)?)).collect::<Result<Vec<_>>>()
+    let (ancestors, by_place) = read_at_requested_place(&ctx, &asked, |tx, _, ancestors| {
+        ancestors.iter().map(|at| Ok(annual_report::list_by_place(tx, at.id)?)).collect::<Result<Vec<_>>>()
     })
     .await?;
     let is_listed = |one: &AnnualReport| {
         one.state == CaseStudyState::Published
             || (!one.is_public() && own.iter().any(|own| own.key == (one.place, one.organisation)))
     };
-    let rows = line
+    let rows = ancestors
         .iter()
         .zip(&by_place)
         .flat_map(|(at, rows)| rows.iter().map(move |row| (&row.0, row.1.as_ref().unwrap_or(&at.name))));
@@ -56,7 +56,7 @@ pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Resul
     });
     let links = Vec::from_iter(own.first().map(|_| ("/annual-reports/new".to_owned(), "annual-new")));
     Page(ListPage {
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
         title: w.t("noun-annual_report"),
         lead: w.t("annual-lead"),
         items: items.collect(),

@@ -67,10 +67,10 @@ pub(super) async fn list_disclosures(ctx: RequestContext, asked: FormState) -> R
     let after =
         asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, DisclosureId::parse(id)?)));
     let (today, file) = (ctx.today, ExportFormat::from_query(&asked));
-    let (line, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, _, line| {
+    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
         Ok(disclosure::list(
             tx,
-            PlaceListScope::from_ancestors(line),
+            PlaceListScope::from_ancestors(ancestors),
             after,
             query_row_limit(file, DISCLOSURES_PER_PAGE),
         )?)
@@ -87,11 +87,12 @@ pub(super) async fn list_disclosures(ctx: RequestContext, asked: FormState) -> R
         });
         return export_list(&w, file, "disclosures", head, rows).await;
     }
-    let here = format!("/disclosures?at={}", line.first().map(|place| place.code.to_string()).unwrap_or_default());
+    let here = format!("/disclosures?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
     let more = truncate_to_page(&mut rows, DISCLOSURES_PER_PAGE);
     let last = rows.last().filter(|_| more).map(|last| &last.disclosure);
-    let near = line.first().is_some_and(|own| matches!(own.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet));
-    let path: Vec<_> = line.iter().map(|place| place.id).collect();
+    let near =
+        ancestors.first().is_some_and(|own| matches!(own.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet));
+    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
     let writes = near && ctx.is_allowed(Action::Post, &path);
     let rules = ctx.app.rules(ctx.county.id).await?;
     let page = DisclosureListPage {
@@ -100,7 +101,7 @@ pub(super) async fn list_disclosures(ctx: RequestContext, asked: FormState) -> R
         duties: build_legal_duty_views(&w, &rules, &rules.rules_in_force_at(&path, today), DutyTopic::Disclosure, None),
         lines: rows.iter().map(|line| build_disclosure_row(line, &w, today, !near, writes)).collect(),
         here,
-        layout: PageLayout::for_place(&ctx, &line),
+        layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
 }

@@ -20,7 +20,7 @@ const REGISTER_ROWS_MAX: u32 = 20_000;
 
 fn configure_page(loaded: &ProgrammeWithPlace) -> ImportPageConfig<'_> {
     let back = (format!("/programmes/{}", loaded.noun.id), loaded.noun.name.clone());
-    ImportPageConfig::new(["task-import", "task-import-text", "task-import-hint"], back, &loaded.line)
+    ImportPageConfig::new(["task-import", "task-import-text", "task-import-hint"], back, &loaded.ancestors)
 }
 
 /// Builds the form of each row that neither the programme nor an earlier row has.

@@ -83,8 +83,8 @@ impl DangerDeadlineCountdown {
         ctx.read_transaction(move |tx| {
             let mut clock = Self::load(tx, about)?;
             if let Some(danger) = clock.danger.as_ref().filter(|one| one.is_open()) {
-                let line = place::ancestors(tx, danger.place)?;
-                clock.numbers = super::load_emergency_numbers(tx, &line)?;
+                let ancestors = place::ancestors(tx, danger.place)?;
+                clock.numbers = super::load_emergency_numbers(tx, &ancestors)?;
                 clock.numbers.retain(|one| one.covers_hazard(danger.hazard));
             } else if let Some(danger) = &clock.danger {
                 clock.report_again_at = Some(tx.get(danger.place)?.code);

@@ -68,26 +68,26 @@ fn build_row_view(ctx: &RequestContext, path: &[PlaceId], one: &ListedDanger) ->
 }
 
 /// Returns the id of the list's place, or else of the user's organisation, and the URL of the full list.
-fn resolve_list_scope(ctx: &RequestContext, line: &[Place]) -> Option<(Uuid, String)> {
-    let own = line.first().map(|own| (own.id.uuid(), format!("/dangers?at={}", own.code)));
+fn resolve_list_scope(ctx: &RequestContext, ancestors: &[Place]) -> Option<(Uuid, String)> {
+    let own = ancestors.first().map(|own| (own.id.uuid(), format!("/dangers?at={}", own.code)));
     own.or_else(|| ctx.acting_organisation().map(|own| (own.id.uuid(), "/dangers".to_owned())))
 }
 
 /// Renders up to `rows_max` dangers as HTML; empty if there are none.
 pub async fn render_danger_rows(
     ctx: &RequestContext,
-    line: &[Place],
+    ancestors: &[Place],
     after: Option<(Timestamp, DangerId)>,
     rows_max: u32,
 ) -> Result<String> {
-    let Some((within, href)) = resolve_list_scope(ctx, line) else { return Ok(String::new()) };
+    let Some((within, href)) = resolve_list_scope(ctx, ancestors) else { return Ok(String::new()) };
     let mut rows = ctx
         .read_transaction(move |tx| Ok(danger::list_open_by_place_or_office(tx, within, after, rows_max + 1)?))
         .await?;
     let more = truncate_to_page(&mut rows, rows_max);
     let Some(last) = rows.last().map(|one| &one.danger) else { return Ok(String::new()) };
-    let (w, path) = (ctx.locale(), line.iter().map(|place| place.id).collect::<Vec<_>>());
-    let joint = if line.is_empty() { '?' } else { '&' };
+    let (w, path) = (ctx.locale(), ancestors.iter().map(|place| place.id).collect::<Vec<_>>());
+    let joint = if ancestors.is_empty() { '?' } else { '&' };
     let part = DangerListPartial {
         w: &w,
         lines: rows.iter().map(|one| build_row_view(ctx, &path, one)).collect(),
@@ -96,8 +96,8 @@ pub async fn render_danger_rows(
     part.render().map_err(|error| Error::Internal(error.to_string()))
 }
 
-/// Renders the banner of open dangers; empty if there are none. `line` is the list's place and its ancestors, or empty
+/// Renders the banner of open dangers; empty if there are none. `ancestors` is the list's place and its ancestors, or empty
 /// for the list of the user's organisation. The caller must authorise the request.
-pub async fn render_danger_banner(ctx: &RequestContext, line: &[Place]) -> Result<String> {
-    render_danger_rows(ctx, line, None, BANNER_ROWS_MAX).await
+pub async fn render_danger_banner(ctx: &RequestContext, ancestors: &[Place]) -> Result<String> {
+    render_danger_rows(ctx, ancestors, None, BANNER_ROWS_MAX).await
 }

@@ -34,12 +34,12 @@ impl EmergencyNumber {
 }
 
 /// Lists the number of the nearest place that has one, then the offices' numbers. A place's public duty phone is
-/// preferred to its office number. `line` is the place and its ancestors.
-pub fn load_emergency_numbers(tx: &mut Tx<'_>, line: &[Place]) -> Result<Vec<EmergencyNumber>> {
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+/// preferred to its office number. `ancestors` is the place and its ancestors.
+pub fn load_emergency_numbers(tx: &mut Tx<'_>, ancestors: &[Place]) -> Result<Vec<EmergencyNumber>> {
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let (public, table) =
         (duty_phone::list_public_phones_for_places(tx, &path)?, remit::list_routing_rules_for_places(tx, &path)?);
-    let own = line.iter().find_map(|place| {
+    let own = ancestors.iter().find_map(|place| {
         let duty = public.iter().find(|(body, ..)| *body == place.id.uuid()).map(|(_, phone, _)| phone);
         Some(EmergencyNumber {
             who: place.name.clone(),

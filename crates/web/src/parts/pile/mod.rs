@@ -26,7 +26,7 @@ pub struct ScanBatchTarget {
     pub sheet: String,
     pub by_hand: String,
     /// The place and its ancestors.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub post: Option<StaffRole>,
     /// The reason why uploads are closed, or `None` if photos are accepted.
     pub shut: Option<String>,

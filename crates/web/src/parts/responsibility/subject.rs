@@ -20,7 +20,7 @@ use uuid::Uuid;
 pub struct SubjectWithResponsibilities {
     pub subject: ResponsibilitySubject,
     /// The subject's place and its ancestors, innermost first.
-    pub line: Vec<Place>,
+    pub ancestors: Vec<Place>,
     pub title: String,
     /// The subject's public number, or a project's id.
     pub key: String,
@@ -33,7 +33,7 @@ pub fn matrix_url(kind: ResponsibilitySubjectKind, key: &str) -> String {
 
 impl SubjectWithResponsibilities {
     pub fn place_path(&self) -> Vec<PlaceId> {
-        self.line.iter().map(|place| place.id).collect()
+        self.ancestors.iter().map(|place| place.id).collect()
     }
 
     pub fn url(&self) -> String {
@@ -45,7 +45,7 @@ impl SubjectWithResponsibilities {
         Ok(responsibility::list_candidate_organisations(
             tx,
             &self.place_path(),
-            find_village(&self.line).map(|village| village.id),
+            find_village(&self.ancestors).map(|village| village.id),
         )?)
     }
 }
@@ -86,10 +86,10 @@ pub fn load_subject(tx: &mut Tx<'_>, kind: ResponsibilitySubjectKind, id: Uuid) 
             (one.place, one.matter, one.sheet.name, one.number.to_string())
         }
     };
-    let (line, matrix) = (place::ancestors(tx, place)?, responsibility::list_with_organisations(tx, id)?);
+    let (ancestors, matrix) = (place::ancestors(tx, place)?, responsibility::list_with_organisations(tx, id)?);
     Ok(SubjectWithResponsibilities {
         subject: ResponsibilitySubject { kind, id, place, matter },
-        line,
+        ancestors,
         title,
         key,
         matrix,

@@ -13,9 +13,9 @@ use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::people::responsibility::{self, ResponsibilityWithOrganisation};
 use uuid::Uuid;
 
-/// Returns the name of the body that represents a place. `line` is the place and its ancestors.
-pub fn place_governing_body_name(line: &[Place], w: &Locale) -> String {
-    w.t(match line.first().map(|place| place.kind.level()) {
+/// Returns the name of the body that represents a place. `ancestors` is the place and its ancestors.
+pub fn place_governing_body_name(ancestors: &[Place], w: &Locale) -> String {
+    w.t(match ancestors.first().map(|place| place.kind.level()) {
         Some(PlaceLevel::County) => "referral-party-county",
         Some(PlaceLevel::Township) => "referral-party-township",
         _ => "referral-party-village",
@@ -49,18 +49,18 @@ impl ResponsibilityView {
     pub fn build(
         one: &ResponsibilityWithOrganisation,
         matrix: &[ResponsibilityWithOrganisation],
-        line: &[Place],
+        ancestors: &[Place],
         ctx: &RequestContext,
     ) -> Self {
         let w = ctx.locale();
         let name = |of: &ResponsibilityWithOrganisation| {
-            of.name.clone().unwrap_or_else(|| place_governing_body_name(line, &w))
+            of.name.clone().unwrap_or_else(|| place_governing_body_name(ancestors, &w))
         };
         let before = matrix.iter().find(|other| Some(other.line.id) == one.line.follows);
         let follows = before.map(|before| w.t1("matrix-follows", "who", name(before))).unwrap_or_default();
         let contact = match one.line.organisation {
             Some(_) => one.contact.clone(),
-            None => line.iter().find_map(|place| place.phone.clone()),
+            None => ancestors.iter().find_map(|place| place.phone.clone()),
         };
         Self {
             id: one.line.id,
@@ -87,7 +87,7 @@ impl ResponsibilityView {
 /// Groups the open responsibilities by role, oldest first.
 pub fn group_by_role(
     matrix: &[ResponsibilityWithOrganisation],
-    line: &[Place],
+    ancestors: &[Place],
     ctx: &RequestContext,
 ) -> Vec<(ResponsibilityRole, Vec<ResponsibilityView>)> {
     let mut open: Vec<&ResponsibilityWithOrganisation> =
@@ -96,7 +96,7 @@ pub fn group_by_role(
     let of = |role: ResponsibilityRole| {
         open.iter()
             .filter(|one| one.line.role == role)
-            .map(|one| ResponsibilityView::build(one, matrix, line, ctx))
+            .map(|one| ResponsibilityView::build(one, matrix, ancestors, ctx))
             .collect()
     };
     ResponsibilityRole::ALL.iter().map(|role| (*role, of(*role))).collect()
@@ -115,7 +115,7 @@ pub async fn render_matrix_section(
     ctx: &RequestContext,
     (kind, id): (ResponsibilitySubjectKind, Uuid),
     key: &str,
-    line: &[Place],
+    ancestors: &[Place],
 ) -> Result<String> {
     let matrix = ctx
         .read_transaction(move |tx| {
@@ -123,12 +123,12 @@ pub async fn render_matrix_section(
             Ok(load_if(may_have, || responsibility::list_with_organisations(tx, id))?)
         })
         .await?;
-    let path: Vec<PlaceId> = line.iter().map(|place| place.id).collect();
+    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     if matrix.is_empty() && !ctx.is_allowed(Action::KeepMatrix, &path) {
         return Ok(String::new());
     }
     let w = ctx.locale();
-    let roles = group_by_role(&matrix, line, ctx).into_iter().filter(|(_, lines)| !lines.is_empty());
+    let roles = group_by_role(&matrix, ancestors, ctx).into_iter().filter(|(_, lines)| !lines.is_empty());
     let roles = roles
         .map(|(role, lines)| (w.enum_label(role), lines.iter().map(|one| one.display_name(&w)).collect()))
         .collect();

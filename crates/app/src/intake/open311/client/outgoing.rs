@@ -29,9 +29,9 @@ pub(super) fn build_outgoing_request(
     request: &OutboundRequest,
     ticket: &Ticket,
 ) -> Result<OutgoingRequest> {
-    let (zh, line) = (app.locale(Lang::Zh), place::ancestors(tx, ticket.place)?);
+    let (zh, ancestors) = (app.locale(Lang::Zh), place::ancestors(tx, ticket.place)?);
     let base = app.absolute_url_for_tx_county(tx, "")?;
-    let (mut lines, mut place, mut media) = (Vec::new(), format_full_place_name(&line), String::new());
+    let (mut lines, mut place, mut media) = (Vec::new(), format_full_place_name(&ancestors), String::new());
     if let Some(danger) =
         store::intake::danger::find_by_need_or_fault(tx, request.about.uuid())?.filter(|one| one.is_open())
     {
@@ -65,7 +65,7 @@ pub(super) fn build_outgoing_request(
     let reason = ticket.last.as_ref().filter(|step| step.public).and_then(|step| step.reason.as_ref());
     lines.extend(reason.map(|text| zh.t1("matter-reason", "text", text)));
     lines.extend(ticket.due.map(|day| zh.t1("open311-due", "day", zh.format_full_day(&day))));
-    let phone = find_village(&line).and_then(|village| village.phone.as_ref());
+    let phone = find_village(&ancestors).and_then(|village| village.phone.as_ref());
     lines.extend(phone.map(|phone| zh.t1("open311-out-phone", "phone", phone)));
     lines.push(zh.t1("open311-out-page", "url", format!("{base}/referrals/{}", request.about.uuid())));
     lines.push(zh.t1("open311-number", "id", request.id.to_string()));
