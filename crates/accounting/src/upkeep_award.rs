@@ -33,12 +33,12 @@ pub struct UpkeepAward {
 
 impl UpkeepAward {
     /// Approves the claim or passes it on to the county. With a reason, refuses it.
-    pub fn decide(self, post: StaffRole, reason: Option<String>, today: Day) -> Result<Self, ClaimRefusal> {
+    pub fn decide(self, role: StaffRole, reason: Option<String>, today: Day) -> Result<Self, ClaimRefusal> {
         let state = match self.state {
             state @ (ClaimState::Approved | ClaimState::Refused) => return Err(ClaimRefusal::State { state }),
-            ClaimState::Reviewed if post != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
+            ClaimState::Reviewed if role != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
             _ if reason.is_some() => ClaimState::Refused,
-            ClaimState::Claimed if self.township_first && post == StaffRole::County => {
+            ClaimState::Claimed if self.township_first && role == StaffRole::County => {
                 return Err(ClaimRefusal::TownshipFirst);
             }
             ClaimState::Claimed if self.township_first => ClaimState::Reviewed,
@@ -62,14 +62,14 @@ impl UpkeepAward {
 impl Waits for UpkeepAward {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
-        let (kind, post) = match self.state {
+        let (kind, role) = match self.state {
             ClaimState::Claimed => (PendingTaskKind::UpkeepAwardDecide, StaffRole::Township),
             ClaimState::Reviewed => (PendingTaskKind::UpkeepAwardDecide, StaffRole::County),
             _ if self.outstanding() > Fen::default() => (PendingTaskKind::UpkeepAwardReceive, StaffRole::Committee),
             _ => return Vec::new(),
         };
         let task = PendingTask { amount: Some(self.award), ..PendingTask::new_staff_task(kind, self.village) };
-        vec![task.with_addressee(PendingTaskAddressee::Post(post)).with_pending_since_day(self.moved_on)]
+        vec![task.with_addressee(PendingTaskAddressee::Post(role)).with_pending_since_day(self.moved_on)]
     }
 }
 

@@ -61,7 +61,7 @@ pub fn drop_redundant_pending_tasks(waits: &[ListedPendingTask], today: Day) -> 
             _ if other.kind != one.kind => false,
             PendingTaskKind::RosterTurn => other.of == one.of && !other.took_part && !one.took_part,
             _ => {
-                one.post.is_some()
+                one.role.is_some()
                     && (&other.number, &other.title, &other.about) == (&one.number, &one.title, &one.about)
             }
         };

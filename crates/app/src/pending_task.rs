@@ -13,7 +13,7 @@ use uuid::Uuid;
 /// its own.
 pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String {
     let (own, matter) = (wait.title.as_ref(), wait.matter_title.as_ref());
-    let title = if wait.post.is_some() { matter.or(own) } else { own.or(matter) };
+    let title = if wait.role.is_some() { matter.or(own) } else { own.or(matter) };
     title.cloned().unwrap_or_else(|| {
         w.t(match wait.kind {
             PendingTaskKind::NeedSort => "work-title-new",
@@ -57,11 +57,11 @@ pub fn format_task_step_label(wait: &ListedPendingTask, w: &Locale) -> String {
 
 /// Names the body responsible for a staff task. Empty if the item only invites residents to take part.
 pub fn format_responsible_body(wait: &ListedPendingTask, w: &Locale) -> String {
-    let Some(post) = wait.post else { return String::new() };
+    let Some(role) = wait.role else { return String::new() };
     if let Some(office) = &wait.office {
         return office.clone();
     }
-    w.t(match (wait.kind, post) {
+    w.t(match (wait.kind, role) {
         (PendingTaskKind::MeetingKeep | PendingTaskKind::KitEnter, _) | (_, StaffRole::Facilitator) => {
             "work-who-keepers"
         }

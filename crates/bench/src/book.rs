@@ -65,7 +65,7 @@ pub fn list_villages_without_book(db: &Db, county: &County, body: LegalBody) -> 
             let member =
                 standing::list_by_place_and_role(uow.tx, village.id, StaffRole::Committee, 1)?.pop().filter(|_| free);
             found.extend(
-                member.map(|one| (village.id, Actor { account: Some(one.account), post: Some(StaffRole::Committee) })),
+                member.map(|one| (village.id, Actor { account: Some(one.account), role: Some(StaffRole::Committee) })),
             );
         }
         Ok(found)

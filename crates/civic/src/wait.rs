@@ -92,10 +92,10 @@ impl PendingTask {
     pub fn new_staff_task(kind: PendingTaskKind, place: PlaceId) -> Self {
         let may = roles_permitted_for_action(kind.required_permission());
         // Skip the facilitator role: it only helps with the committee's tasks and is never responsible for one.
-        let post = may.iter().copied().find(|post| *post != StaffRole::Facilitator);
+        let role = may.iter().copied().find(|role| *role != StaffRole::Facilitator);
         Self {
             kind,
-            whom: post.map_or(PendingTaskAddressee::Office, PendingTaskAddressee::Post),
+            whom: role.map_or(PendingTaskAddressee::Office, PendingTaskAddressee::Post),
             place,
             audience: PendingTaskVisibility::Public,
             matter: None,

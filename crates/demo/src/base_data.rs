@@ -264,7 +264,7 @@ fn activate_demo_rules(
 fn create_staff_member(
     book: &mut WriteQueue,
     login: &str,
-    post: StaffRole,
+    role: StaffRole,
     place: &Place,
     title: Option<&str>,
     by: Option<&StaffMember>,
@@ -286,13 +286,13 @@ fn create_staff_member(
         account: account.id,
         place: place.id,
         organisation: None,
-        post,
+        role,
         from: day,
         until: None,
         document: title.map(str::to_owned),
     };
     book.queue_insert(&standing, AuditVerb::Create, actor, at);
-    Ok(StaffMember { account: account.id, name, post })
+    Ok(StaffMember { account: account.id, name, role })
 }
 
 struct VillageStaff {
@@ -313,7 +313,7 @@ impl VillageStaff {
         at: Timestamp,
     ) -> Result<Self> {
         let letters = abbreviation.to_ascii_lowercase();
-        let mut fill = |what: &str, post, fits: &dyn Fn(&&corpus::body::VillagePosition) -> bool| {
+        let mut fill = |what: &str, role, fits: &dyn Fn(&&corpus::body::VillagePosition) -> bool| {
             let mut first = None;
             let mut number = 0;
             for kind in VILLAGE_POSITIONS.iter().filter(fits) {
@@ -328,7 +328,7 @@ impl VillageStaff {
                         PlaceKind::Community => kind.title.replace('村', "居"),
                         _ => kind.title.to_owned(),
                     };
-                    let holder = create_staff_member(book, &login, post, village, Some(&title), Some(by), day, at)?;
+                    let holder = create_staff_member(book, &login, role, village, Some(&title), Some(by), day, at)?;
                     first.get_or_insert(holder);
                     if !shown {
                         break;
@@ -593,7 +593,7 @@ fn issue_sign_in_cards(
     book.queue_update(
         &mut used,
         AuditVerb::Change,
-        Actor { account: Some(account.id), post: None },
+        Actor { account: Some(account.id), role: None },
         when.timestamp_capped_at_now(day, 19, 20),
     );
     let elders = village.hamlets.iter().flat_map(|hamlet| &hamlet.homes).filter_map(|home| home.people.first());

@@ -54,13 +54,13 @@ fn load_rules(uow: &mut UnitOfWork<'_, '_>) -> Result<Rules, Error> {
 }
 
 /// Makes the holder of a staff role at the cash book's village the current actor.
-pub(super) fn act_as_role(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, post: StaffRole) -> Result<(), Error> {
+pub(super) fn act_as_role(uow: &mut UnitOfWork<'_, '_>, book: CashbookId, role: StaffRole) -> Result<(), Error> {
     let village = uow.get(book)?.village;
     let ancestors = place::ancestors(uow.tx, village)?;
     uow.actor = find_staff_actor(
         uow.tx,
-        ancestors.get(usize::from(post == StaffRole::Township)).ok_or(Error::NotFound)?,
-        post,
+        ancestors.get(usize::from(role == StaffRole::Township)).ok_or(Error::NotFound)?,
+        role,
     )?;
     Ok(())
 }

@@ -213,7 +213,7 @@ fn generate_project_up_to_state(
         return Ok(());
     }
     // A matter that gets a project is reclassified as works.
-    if let Ok(works) = course.matter.change_kind(MatterKind::Works, course.village.committee.post, &[], &[]) {
+    if let Ok(works) = course.matter.change_kind(MatterKind::Works, course.village.committee.role, &[], &[]) {
         course.matter = works;
         let (actor, at) = (course.committee_actor(), course.last_event_at());
         book.run_with_isolated_rng_and_state(|book| {
@@ -394,7 +394,7 @@ pub(super) fn generate_flooded_lane_project(
         let form = ContributionForm { amount: "300", ..cash };
         let made = contribution::create_pledge(&project, (Giver::Resident(resident), false), &form, &with)
             .allowed("a promise")?;
-        let actor = civic::record::Actor { account: Some(account), post: None };
+        let actor = civic::record::Actor { account: Some(account), role: None };
         book.queue_insert(&made, AuditVerb::Create, actor, at);
         course.update_last_activity_time(book, at);
     }
@@ -469,7 +469,7 @@ fn begin_construction(
         let name = format!("{} 副镇长", officer.name);
         let reason = "奖补批文下月到，雨季等不得，先开工，批文到了补上。";
         let form = WaiverForm { stage: Stage::Build, condition: StageCondition::Funding, name: &name, reason };
-        let with = (book.new_id(at), officer.post, at, today);
+        let with = (book.new_id(at), officer.role, at, today);
         let waiver = stage::waive_condition(&course.matter, &form, &met, &[], with).allowed("a waiver")?;
         book.queue_insert(&waiver, AuditVerb::Waive, officer.to_audit_actor(), at);
         waivers.push(waiver);
@@ -551,7 +551,7 @@ fn enter_contribution(
         let supervision = &course.village.supervision;
         let second = ContributionConfirmer {
             account: supervision.account,
-            post: supervision.post,
+            role: supervision.role,
             residents: &[],
             households: &[],
         };

@@ -134,7 +134,7 @@ pub(super) fn generate_danger_reports(db: &Db, county: CountyId, seed: u64, when
         publish_need(uow, &main, &wire, TriageDecision::AtOnce, "电线断了掉在路上")?;
         uow.now = when.timestamp_capped_at_now(day, 7, 5);
         let account = term::list_active_accounts(uow.tx, power.id, day)?.first().copied();
-        uow.actor = Actor { account, post: Some(StaffRole::Organisation) };
+        uow.actor = Actor { account, role: Some(StaffRole::Organisation) };
         let reply = "收到短信就拉了闸，七点接好了线，路可以走了。";
         let form = AnswerForm { reply, adoption: Some(AdoptionDecision::Adopted), reason: "" };
         referral::answer_need_as_handler(uow, HandlingParty::Organisation(power.id), wire.id, &form)?

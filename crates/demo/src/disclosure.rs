@@ -85,7 +85,7 @@ impl DisclosureContext {
         let since = county::load_as_domain_type(tx, county)?.created;
         let path: Vec<PlaceId> = place::ancestors(tx, village)?.iter().map(|place| place.id).collect();
         let held = standing::list_by_place_and_role(tx, village, StaffRole::Committee, 1)?;
-        let committee = Actor { account: held.first().map(|one| one.account), post: Some(StaffRole::Committee) };
+        let committee = Actor { account: held.first().map(|one| one.account), role: Some(StaffRole::Committee) };
         let mut entries = 0;
         for (kind, period, rule) in list_missing_disclosures(tx, &self.rules, village, since, when.today)? {
             let at = when.timestamp_capped_at_now(period.until.plus_days(1), 0, 10);
@@ -107,7 +107,7 @@ impl DisclosureContext {
             let said = NewAnnouncementInput {
                 place: village,
                 level: PlaceLevel::Village,
-                post: committee.post,
+                role: committee.role,
                 title: made.title,
                 plain: made.plain,
                 original: made.details,

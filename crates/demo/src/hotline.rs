@@ -43,7 +43,7 @@ pub(super) fn generate_hotline(db: &Db, county: CountyId, seed: u64, when: &Time
             standing::list_by_place_and_role(tx, root, StaffRole::County, 1)?.first().map(|held| held.account);
         let mut uow = UnitOfWork::new(
             tx,
-            Actor { account, post: Some(StaffRole::County) },
+            Actor { account, role: Some(StaffRole::County) },
             when.timestamp_capped_at_now(day, 10, 0),
             day,
             draw,
@@ -59,7 +59,7 @@ pub(super) fn generate_hotline(db: &Db, county: CountyId, seed: u64, when: &Time
         let sender = partner::find_by_organisation(uow.tx, hotline.id)?.ok_or(Error::NotFound)?;
         for (ago, category, address, description, reply) in HOTLINE_TICKETS {
             let day = when.days_ago(ago);
-            let actor = Actor { account: None, post: Some(StaffRole::Organisation) };
+            let actor = Actor { account: None, role: Some(StaffRole::Organisation) };
             (uow.today, uow.now, uow.actor) = (day, when.timestamp_capped_at_now(day, 9, 0), actor);
             let ticket = TicketSubmission {
                 category,

@@ -48,15 +48,15 @@ pub(super) fn generate_offline_informal_meeting(
             (&mut SeededRng::new(seed ^ 0x0325), when.days_ago(5), when.days_ago(3), when.days_ago(2));
         let place = matter::get_by_number(tx, &number)?.place;
         let mut keepers = Vec::new();
-        for (post, points) in RECORDED_POINTS {
+        for (role, points) in RECORDED_POINTS {
             for at in place::ancestor_ids(tx, place)? {
                 keepers.extend(
-                    standing::list_by_place_and_role(tx, at, post, 1)?.first().map(|held| (held.account, post, points)),
+                    standing::list_by_place_and_role(tx, at, role, 1)?.first().map(|held| (held.account, role, points)),
                 );
             }
         }
-        keepers.dedup_by_key(|(_, post, _)| *post);
-        let desk = keepers.last().map(|(account, post, _)| Actor { account: Some(*account), post: Some(*post) });
+        keepers.dedup_by_key(|(_, role, _)| *role);
+        let desk = keepers.last().map(|(account, role, _)| Actor { account: Some(*account), role: Some(*role) });
         let mut uow = UnitOfWork::new(
             tx,
             desk.ok_or(Error::NotFound)?,
@@ -76,8 +76,8 @@ pub(super) fn generate_offline_informal_meeting(
         .refuse()?;
         uow.insert(&talk, AuditVerb::Create)?;
         let mut settlement = MergeDecisions::default();
-        for (keeper, post, points) in keepers {
-            let bare = OfflineKit::issue(uow.new_id(), (talk.id, place), (keeper, post), uow.chance.token(), called);
+        for (keeper, role, points) in keepers {
+            let bare = OfflineKit::issue(uow.new_id(), (talk.id, place), (keeper, role), uow.chance.token(), called);
             let own = OfflineKit { until: day.plus_days(UPLOAD_TOKEN_VALID_DAYS), ..bare };
             uow.insert(&own, AuditVerb::Create)?;
             let mut noted: Vec<(i64, Value)> = Vec::new();

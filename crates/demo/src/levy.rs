@@ -65,15 +65,15 @@ struct LevyContext<'a> {
 }
 
 impl LevyContext<'_> {
-    /// Makes the holder of the staff role `post` the unit of work's actor, and sets its date to `days_ago` days ago.
-    fn act_as_staff_role(&self, uow: &mut UnitOfWork<'_, '_>, post: StaffRole, days_ago: i32) -> Result<(), Error> {
+    /// Makes the holder of the staff role `role` the unit of work's actor, and sets its date to `days_ago` days ago.
+    fn act_as_staff_role(&self, uow: &mut UnitOfWork<'_, '_>, role: StaffRole, days_ago: i32) -> Result<(), Error> {
         let ancestors = place::ancestors(uow.tx, self.village.id)?;
-        let seat = match post {
+        let seat = match role {
             StaffRole::County => ancestors.last(),
             StaffRole::Township => ancestors.get(1),
             _ => ancestors.first(),
         };
-        uow.actor = find_staff_actor(uow.tx, seat.ok_or(Error::NotFound)?, post)?;
+        uow.actor = find_staff_actor(uow.tx, seat.ok_or(Error::NotFound)?, role)?;
         uow.today = self.when.days_ago(days_ago);
         uow.now = self.when.timestamp_capped_at_now(uow.today, 10, 0).min(self.when.now);
         Ok(())

@@ -173,7 +173,7 @@ pub(super) fn generate_map(db: &Db, county: CountyId, seed: u64, when: &Timeline
                 reading.clone(),
             );
             if let Ok((layer, pieces)) = &made {
-                let actor = Actor { account: None, post: Some(StaffRole::County) };
+                let actor = Actor { account: None, role: Some(StaffRole::County) };
                 store::map::insert_layer(&mut UnitOfWork::new(tx, actor, now, today, draw), layer, pieces)?;
             }
             Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, made.map(drop)))
@@ -202,7 +202,7 @@ pub(super) fn generate_map(db: &Db, county: CountyId, seed: u64, when: &Timeline
             }
             // Backdate the write, so that the matter keeps its position in lists ordered by last activity.
             uow.now = line.moved_at.plus_millis(1).min(now);
-            uow.actor = Actor { account: first.and_then(|one| one.owner), post: Some(StaffRole::Committee) };
+            uow.actor = Actor { account: first.and_then(|one| one.owner), role: Some(StaffRole::Committee) };
             uow.update(&Matter { point, ..old.clone() }, AuditVerb::Change)?;
         }
         Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))

@@ -406,7 +406,7 @@ impl<'w> MatterSimulation<'w> {
         let need = need::raise_need(id, matter, code, &intake, due, at, today).allowed("a need")?;
         let actor = match (helped, phoned) {
             (true, _) => helper.to_audit_actor(),
-            (false, Some((account, _))) => Actor { account: Some(account), post: None },
+            (false, Some((account, _))) => Actor { account: Some(account), role: None },
             (false, None) => Actor::ANONYMOUS_OR_SYSTEM,
         };
         book.queue_insert(matter, AuditVerb::Create, Actor::ANONYMOUS_OR_SYSTEM, at);

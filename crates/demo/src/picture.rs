@@ -84,7 +84,7 @@ fn set_matter_pictures(
     uow.update(&first, AuditVerb::Change)?;
     // Backdate the write, so that the matter keeps its position in lists ordered by last activity.
     uow.now = line.moved_at.plus_millis(1).min(uow.now);
-    uow.actor = Actor { account: first.owner, post: Some(StaffRole::Committee) };
+    uow.actor = Actor { account: first.owner, role: Some(StaffRole::Committee) };
     let before = Some(Picture { file: insert_photo_file(uow, before)?, on: first.raised, need: Some(first.id) });
     let after = (old.stages.build == StageState::Done).then(|| insert_photo_file(uow, after)).transpose()?;
     let after = after.map(|file| Picture { file, on: CountyTimeZone::china().local_day_of(uow.now), need: None });

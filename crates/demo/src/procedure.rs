@@ -34,17 +34,17 @@ type StoredPicture = ([u8; 32], i64);
 const TENDER_OFFERS: [(&str, i64, &str, &str); 3] =
     [("青渡县宏达建筑队", 96, "20", "24"), ("周家施工队", 93, "35", "6"), ("青渡县路桥公司", 99, "18", "12")];
 
-/// Sets the unit of work's time (days ago, hour), and makes the holder of the staff role `post` its actor.
+/// Sets the unit of work's time (days ago, hour), and makes the holder of the staff role `role` its actor.
 fn act_as_role_at(
     uow: &mut UnitOfWork<'_, '_>,
     when: &Timeline,
     (days, hour): (i32, i8),
     at: &Place,
-    post: StaffRole,
+    role: StaffRole,
 ) -> Result<(), Error> {
     uow.today = when.days_ago(days);
     uow.now = when.timestamp_capped_at_now(uow.today, hour, 0);
-    uow.actor = find_staff_actor(uow.tx, at, post)?;
+    uow.actor = find_staff_actor(uow.tx, at, role)?;
     Ok(())
 }
 
@@ -167,14 +167,14 @@ fn run_tender(
     let at = |level: PlaceLevel| ancestors.iter().find(|place| place.kind.level() == level).ok_or(Error::NotFound);
     let Some(mut offers) = tender::find_by_project(uow.tx, one.id)? else { return Ok(()) };
     let mut asked = appraisal::list_by_project(uow.tx, one.id)?.pop().ok_or(Error::NotFound)?;
-    for (days, level, post, said) in [
+    for (days, level, role, said) in [
         (4, PlaceLevel::Township, StaffRole::Township, "到现场看过，数量对得上。"),
         (3, PlaceLevel::County, StaffRole::County, ""),
     ] {
-        if asked.pending_office() == Some(post) {
-            act_as_role_at(uow, when, (days, 15), at(level)?, post)?;
+        if asked.pending_office() == Some(role) {
+            act_as_role_at(uow, when, (days, 15), at(level)?, role)?;
             asked =
-                uow.update(&asked.record_answer(one, post, (true, said), uow.today).refuse()?, AuditVerb::Answer)?;
+                uow.update(&asked.record_answer(one, role, (true, said), uow.today).refuse()?, AuditVerb::Answer)?;
         }
     }
     act_as_role_at(uow, when, (2, 10), at(PlaceLevel::Village)?, StaffRole::Committee)?;

@@ -66,7 +66,7 @@ fn generate_announcement(book: &mut WriteQueue, world: &CountyModel, one: &Annou
     let typed = announcement::NewAnnouncementInput {
         place: speaker.path.first().copied().context("the place of an announcement")?,
         level: speaker.level,
-        post: Some(speaker.holder.post),
+        role: Some(speaker.holder.role),
         title: one.title.to_owned(),
         plain: one.plain.replace("{day}", &format_spoken_day(about.plus_days(later.saturating_neg()))),
         original: one.original.to_owned(),

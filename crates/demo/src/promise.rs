@@ -63,10 +63,10 @@ fn generate_promise_outcome(tx: &mut Tx<'_>, row: &ListedPromise, seed: u64, whe
             ResidentVerdictOnPromise::NotYet
         }
     });
-    let account = standing::list_by_place_and_role(tx, row.circle, one.post, 1)?.first().map(|held| held.account);
+    let account = standing::list_by_place_and_role(tx, row.circle, one.role, 1)?.first().map(|held| held.account);
     let mut uow = UnitOfWork::new(
         tx,
-        Actor { account, post: Some(one.post) },
+        Actor { account, role: Some(one.role) },
         when.timestamp_capped_at_now(day, 16, 0),
         day,
         draw,

@@ -98,10 +98,10 @@ pub(super) fn generate_referrals(db: &Db, county: CountyId, seed: u64, when: &Ti
     written.map_err(|error| anyhow!("the offices of the demo county: {error:?}"))
 }
 
-pub(super) fn find_staff_actor(tx: &mut Tx<'_>, place: &Place, post: StaffRole) -> Result<Actor, Error> {
+pub(super) fn find_staff_actor(tx: &mut Tx<'_>, place: &Place, role: StaffRole) -> Result<Actor, Error> {
     Ok(Actor {
-        account: standing::list_by_place_and_role(tx, place.id, post, 1)?.first().map(|held| held.account),
-        post: Some(post),
+        account: standing::list_by_place_and_role(tx, place.id, role, 1)?.first().map(|held| held.account),
+        role: Some(role),
     })
 }
 
@@ -169,7 +169,7 @@ fn simulate_referral(
         if ticket.must_escalate(uow.today) {
             referral::escalate_ticket(uow, &ticket, rules)?;
         }
-        uow.actor = Actor { account, post: Some(StaffRole::Organisation) };
+        uow.actor = Actor { account, role: Some(StaffRole::Organisation) };
         match fate {
             OfficeResponse::Answered(after, reply) if after == passed => {
                 let form = AnswerForm { reply, adoption: Some(AdoptionDecision::Adopted), reason: "" };

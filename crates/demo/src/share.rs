@@ -284,7 +284,7 @@ pub(super) fn generate_benefit_sharing_stage(
     let met = [StageCondition::Acceptance];
     let reason = "决算还在墙上公示，先把哪些人家受益写出来，账目有变再更正。";
     let form = WaiverForm { stage: Stage::Share, condition: StageCondition::Account, name: &name, reason };
-    let with = (book.new_id(at), officer.post, at, today);
+    let with = (book.new_id(at), officer.role, at, today);
     let waiver = stage::waive_condition(&course.matter, &form, &met, &[], with).allowed("a waiver")?;
     book.queue_insert(&waiver, AuditVerb::Waive, officer.to_audit_actor(), at);
     let (at, _) = course.advance_clock_to(on, 9, 40);

@@ -251,7 +251,7 @@ pub(super) fn ledger_totals(given: Fen) -> ConfirmedProjectTotals {
 }
 
 fn account_and_role(holder: &StaffMember) -> (AccountId, StaffRole) {
-    (holder.account, holder.post)
+    (holder.account, holder.role)
 }
 
 /// Claims the award under the scheme in force when the plan was published. Returns `None` if a condition does not hold.

@@ -87,13 +87,13 @@ pub(super) struct HouseholdWithMembers {
 pub(super) struct StaffMember {
     pub(super) account: AccountId,
     pub(super) name: String,
-    pub(super) post: StaffRole,
+    pub(super) role: StaffRole,
 }
 
 impl StaffMember {
     /// The staff member as an audit log actor.
     pub(super) fn to_audit_actor(&self) -> Actor {
-        Actor { account: Some(self.account), post: Some(self.post) }
+        Actor { account: Some(self.account), role: Some(self.role) }
     }
 }
 

@@ -17,7 +17,7 @@ entity_table! {
         stage: fixed as token,
         condition: fixed as token,
         name: fixed,
-        post: fixed as token,
+        role: fixed "post" as token,
         reason: fixed,
         waived_on: fixed,
         recorded_at: fixed,

@@ -116,7 +116,7 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
     /// Writes the audit entry immediately, so that a later erasure in the same unit of work finds its salts.
     #[doc(hidden)]
     pub fn write_audit_entry<R: Auditable>(&mut self, one: &R, verb: AuditVerb) -> Result<()> {
-        let account = self.actor.account.filter(|_| self.actor.post == Some(StaffRole::Organisation));
+        let account = self.actor.account.filter(|_| self.actor.role == Some(StaffRole::Organisation));
         let made = match account.map(|id| term::find_by_account(self.tx, id)).transpose()?.flatten() {
             Some(term) => AuditEntry::from_entity_write(
                 &WithActingOrganisation(one, term.organisation),

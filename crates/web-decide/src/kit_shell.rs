@@ -195,7 +195,7 @@ pub fn render_unscheduled_kit_offer(ctx: &RequestContext, at: Option<(&str, &[Pl
     if !keeps {
         return Ok(String::new());
     }
-    let unasked = standings.iter().any(|one| one.post == StaffRole::Facilitator);
+    let unasked = standings.iter().any(|one| one.role == StaffRole::Facilitator);
     let at = at.map_or("", |(code, _)| code);
     Ok(KitDownloadOfferPartial { layout: PageLayout::new(ctx), meeting: None, at, names: false, unasked }.render()?)
 }

@@ -130,7 +130,7 @@ async fn show_office_routing(ctx: RequestContext, asked: FormState) -> Result<Re
 
 async fn set_office_for_category(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let table = load_routing_table(&ctx, &form).await?;
-    let post = ctx.authorise(&table.path, Visibility::Public)?;
+    let role = ctx.authorise(&table.path, Visibility::Public)?;
     let (w, ends) = (ctx.locale(), form.value("office") == INHERIT_OFFICE_FORM_VALUE);
     let office = if ends { None } else { parse_office_field(&mut form, &table.offices, &w).map(|one| one.id) };
     let category = form.parse_enum::<Category>("category", &w);
@@ -138,7 +138,7 @@ async fn set_office_for_category(ctx: RequestContext, mut form: FormState) -> Re
         return build_office_routing_page(&ctx, &table, form, false)?.render_unprocessable();
     };
     let (place, code) = table.ancestors.first().map(|own| (own.id, own.code)).ok_or(Error::NotFound)?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         if !ends {
             remit::upsert_routing_rule(uow, place, category, office)?;
         } else if !remit::end_own_routing_rule(uow, place, category)? {

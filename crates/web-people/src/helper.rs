@@ -148,7 +148,7 @@ pub(crate) async fn switch_without_new_consent(ctx: &RequestContext, next: Optio
 async fn start_helping(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
     let id = ResidentId::parse(&id).ok_or(Error::NotFound)?;
     let person = load_resident_to_help(&ctx, id).await?;
-    let post = ctx.authorise(&person.home, Visibility::Draft)?;
+    let role = ctx.authorise(&person.home, Visibility::Draft)?;
     let w = ctx.locale();
     // A form of an earlier release does not ask for the task.
     let errand = if fields.value("errand").is_empty() && !fields.has_value("asks", "errand") {
@@ -183,7 +183,7 @@ async fn start_helping(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         // Set the audit log's staff role only after ending the previous tasks, so that only the new consent is logged
         // with the helper's role.
         switch_helped_resident(uow, &own, Some(id))?;
-        uow.actor.post = post;
+        uow.actor.role = role;
         consent::insert(uow, &consent, &wording)?;
         if lasting {
             notify_resident(uow.tx, &own, id, ActionOnBehalfKind::Consent)?;

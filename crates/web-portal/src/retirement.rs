@@ -88,13 +88,13 @@ async fn show_manage_page(ctx: RequestContext) -> Result<Response> {
 }
 
 async fn announce_feature_retirement(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (post, w) = (ctx.authorise_at_any_place()?, ctx.locale());
+    let (role, w) = (ctx.authorise_at_any_place()?, ctx.locale());
     let (function, until) = (form.parse_enum::<RetirableFeature>("function", &w), form.parse_day("until", &w));
     let [reason, alternative] =
         ["reason", "alternative"].map(|name| form.parse_multiline_text(name, law::NOTICE_TEXT_CHARS_MAX, &w));
     if let (Some(function), Some(until), Some(reason), Some(alternative)) = (function, until, reason, alternative) {
         let place = ctx.authorised_place().ok_or(Error::Forbidden)?;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let (id, standing) = (uow.new_id(), retirement::list_active(uow.tx)?);
             let one =
                 law::announce_retirement((id, place), function, until, (&reason, &alternative), &standing, uow.today)?;
@@ -111,9 +111,9 @@ async fn announce_feature_retirement(ctx: RequestContext, mut form: FormState) -
 }
 
 async fn cancel_feature_retirement(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let post = ctx.authorise_at_any_place()?;
+    let role = ctx.authorise_at_any_place()?;
     let id = RetirementId::parse(form.value("retirement")).ok_or(Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?.cancel_retirement(uow.today).refuse()?;
         uow.update(&one, AuditVerb::Cancel)?;
         Ok("/retirements".to_owned())

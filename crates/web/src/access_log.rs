@@ -70,7 +70,7 @@ pub const ALWAYS_LOGGED_ROUTES: &[(&str, AccessedDataKind)] = &[
 #[derive(Clone, Debug, Default)]
 pub struct AuthorisedAccess {
     pub action: Option<Action>,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     pub place: Option<PlaceId>,
     /// The ids of the people or records whose data a list page shows, as reported by its handler.
     pub subjects: Option<Vec<Uuid>>,
@@ -115,7 +115,7 @@ pub(super) fn log_access_for_redisplayed_form(ctx: &RequestContext, route: &str)
 /// Logs the personal data access of a served page, if there is any.
 pub(super) fn log_personal_data_access(ctx: &RequestContext, route: &str) {
     let let_in = ctx.let_in.lock().map(|let_in| let_in.clone()).unwrap_or_default();
-    let (Some(action), Some(post), Some(signed)) = (let_in.action, let_in.post, &ctx.signed) else { return };
+    let (Some(action), Some(role), Some(signed)) = (let_in.action, let_in.role, &ctx.signed) else { return };
     // If the handler reported whose data the page shows, log the access regardless of the route lists above.
     let Some(kind) =
         classify_accessed_personal_data(action, route).or(let_in.subjects.as_ref().map(|_| AccessedDataKind::Other))
@@ -132,7 +132,7 @@ pub(super) fn log_personal_data_access(ctx: &RequestContext, route: &str) {
     };
     let secret = ctx.app.code_hashing_secret(ctx.county.id);
     let actor = hmac_length_prefixed_parts(&secret, "wugong.opening.1", &[signed.account.uuid().as_bytes()]);
-    let rows = subjects.into_iter().map(|subject| PersonalDataAccess { subject, day: ctx.today, kind, post, actor });
+    let rows = subjects.into_iter().map(|subject| PersonalDataAccess { subject, day: ctx.today, kind, role, actor });
     ctx.app.access_log_buffer().push_all(ctx.county.id, rows);
 }
 

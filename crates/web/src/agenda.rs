@@ -148,10 +148,10 @@ impl Agenda {
             let near = one.due.is_some_and(|due| (0..DUE_SOON_DAYS).contains(&today.days_until(due)));
             let elsewhere = !home.is_empty() && one.path.first().is_some_and(|place| !home.contains(place));
             let list = match one.kind {
-                kind if one.post.is_some() && (near || one.is_overdue(today) || kind.owes_an_answer()) => {
+                kind if one.role.is_some() && (near || one.is_overdue(today) || kind.owes_an_answer()) => {
                     &mut agenda.owed
                 }
-                _ if one.post.is_some() => continue,
+                _ if one.role.is_some() => continue,
                 _ if one.audience == PendingTaskVisibility::Addressee => &mut agenda.asked,
                 PendingTaskKind::AnnouncementRead if !near => continue,
                 PendingTaskKind::Pledge => &mut agenda.open,

@@ -174,18 +174,18 @@ impl DuplicateSubmissionKey {
 /// Runs a form's write once per idempotency key. A repeated form gets the same response. The same key with different
 /// content shows what was saved and keeps the new input.
 ///
-/// `post` is the staff role in which the user acts; `None` for a resident. `f` returns the path to redirect to. It may
+/// `role` is the staff role in which the user acts; `None` for a resident. `f` returns the path to redirect to. It may
 /// run more than once, so it must generate its ids inside.
 pub async fn idempotent_write<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     fields: &FormState,
     f: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    run_idempotent(ctx, ctx.audit_actor(post), fields, None, None, Box::new(f)).await
+    run_idempotent(ctx, ctx.audit_actor(role), fields, None, None, Box::new(f)).await
 }
 
 /// Like `idempotent_write`, for the fixed set of writes (`UnauditedWriteReason`) that have no audit entry. `f` returns the
@@ -217,7 +217,7 @@ type EntityExistsCallback = Box<dyn Fn(&mut Tx<'_>, &str) -> Result<bool> + Send
 /// exists; if it was withdrawn, the text is not a duplicate.
 pub async fn write_unless_duplicate_text<S, F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     named: bool,
     fields: &FormState,
     stands: S,
@@ -230,7 +230,7 @@ where
     let told = DuplicateSubmissionKey::for_submission(ctx, fields)
         .map(|told| -> (DuplicateSubmissionKey, EntityExistsCallback) { (told, Box::new(stands)) });
     let ctx = if named { ctx } else { &ctx.to_anonymous() };
-    run_idempotent(ctx, ctx.audit_actor(post), fields, told, None, Box::new(f)).await
+    run_idempotent(ctx, ctx.audit_actor(role), fields, told, None, Box::new(f)).await
 }
 
 async fn run_idempotent(
@@ -246,7 +246,7 @@ async fn run_idempotent(
     let digest = cover.keyed_digest(form_digest(&ctx.path, fields));
     let owner = ctx.idempotency_key_owner();
     let (app, now, today) = (ctx.app.clone(), ctx.now, ctx.today);
-    let staff = actor.post.map(|_| ctx.clone());
+    let staff = actor.role.map(|_| ctx.clone());
     let gate = FormModerationCheck::for_request(ctx, fields);
     let written = ctx
         .app

@@ -117,7 +117,7 @@ impl PageLayout {
             Theme::Light => class.push_str(" light"),
             Theme::Dark => class.push_str(" dark"),
         }
-        let post = ctx.signed.as_ref().and_then(|s| s.standings.first()).map(|s| s.post);
+        let role = ctx.signed.as_ref().and_then(|s| s.standings.first()).map(|s| s.role);
         let signed = ctx.signed.as_deref();
         let resident = signed.and_then(|s| s.resident.as_ref().or(s.helped.as_ref().map(|helped| &helped.resident)));
         Self {
@@ -136,7 +136,7 @@ impl PageLayout {
                     .or_else(|| s.shown_name.clone())
                     .unwrap_or_else(|| w.t("nav-mine"))
             }),
-            staff: post.is_some(),
+            staff: role.is_some(),
             acting_for: resident.filter(|r| !r.own).and_then(|r| r.name.clone()),
             register_names: ctx.register_names.clone(),
             organisation: ctx.acting_organisation().map(|own| own.name.clone()),
@@ -507,9 +507,9 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
 }
 
 /// Returns the label of a staff role.
-pub fn staff_role_label(w: &Locale, post: Option<StaffRole>) -> String {
-    match post {
-        Some(post) => w.enum_label(post),
+pub fn staff_role_label(w: &Locale, role: Option<StaffRole>) -> String {
+    match role {
+        Some(role) => w.enum_label(role),
         None => w.t("post-none"),
     }
 }

@@ -11,7 +11,7 @@ pub fn can_user_act_on_task(wait: &ListedPendingTask, ctx: &RequestContext) -> b
     // A higher office may also fulfil promises, close programmes and host surveys, but only those that belong to that office.
     let own = !(matches!(wait.kind, PendingTaskKind::PromiseKeep | PendingTaskKind::ProgrammeClose)
         || wait.kind.required_permission() == Action::HostSurvey)
-        || ctx.principal().standings.iter().any(|one| Some(one.post) == wait.post);
+        || ctx.principal().standings.iter().any(|one| Some(one.role) == wait.role);
     own && !barred && ctx.is_allowed(wait.kind.required_permission(), &wait.path)
 }
 

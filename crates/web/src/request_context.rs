@@ -224,13 +224,13 @@ impl RequestContext {
             _ => decide_access(&self.principal(), action, path, visibility, self.today),
         };
         match permit {
-            AccessDecision::Yes(post) => {
-                if let (Some(_), Ok(mut let_in)) = (post, self.let_in.lock()) {
+            AccessDecision::Yes(role) => {
+                if let (Some(_), Ok(mut let_in)) = (role, self.let_in.lock()) {
                     let_in.action = Some(action);
-                    let_in.post = post;
+                    let_in.role = role;
                     let_in.place = path.first().copied();
                 }
-                Ok(post)
+                Ok(role)
             }
             AccessDecision::Forbidden => Err(Error::Forbidden),
             AccessDecision::Hidden => Err(Error::NotFound),
@@ -262,14 +262,14 @@ impl RequestContext {
     ) {
         let subjects: Vec<uuid::Uuid> =
             subjects.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect();
-        let AccessDecision::Yes(Some(post)) =
+        let AccessDecision::Yes(Some(role)) =
             decide_access(&self.principal(), action, path, Visibility::Public, self.today)
         else {
             return;
         };
         if let Ok(mut let_in) = self.let_in.lock() {
             let place = path.first().copied();
-            *let_in = AuthorisedAccess { action: Some(action), post: Some(post), place, subjects: Some(subjects) };
+            *let_in = AuthorisedAccess { action: Some(action), role: Some(role), place, subjects: Some(subjects) };
         }
     }
 
@@ -297,8 +297,8 @@ impl RequestContext {
     }
 
     /// The acting account and role, for the audit log.
-    pub fn audit_actor(&self, post: Option<StaffRole>) -> Actor {
-        Actor { account: self.signed.as_ref().map(|s| s.account), post }
+    pub fn audit_actor(&self, role: Option<StaffRole>) -> Actor {
+        Actor { account: self.signed.as_ref().map(|s| s.account), role }
     }
 
     /// Returns a copy of the context without the signed-in user. Use it to store the idempotency key of an anonymous

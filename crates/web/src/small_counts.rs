@@ -25,12 +25,12 @@ pub async fn load_matter_with_audience(
     number: &str,
     form: &FormState,
 ) -> Result<(MatterWithPlace, Option<StaffRole>)> {
-    let (mut about, post) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
+    let (mut about, role) = crate::parts::matter::load_authorised_matter(ctx, number).await?;
     let circle = about.ancestors.iter().position(|place| form.has_value("circle", &place.code.to_string()));
-    let Some(wider) = circle.filter(|at| *at > 0) else { return Ok((about, post)) };
+    let Some(wider) = circle.filter(|at| *at > 0) else { return Ok((about, role)) };
     about.ancestors.drain(..wider);
-    let post = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;
-    Ok((about, post))
+    let role = ctx.authorise(&about.place_and_ancestor_ids(), Visibility::Public)?;
+    Ok((about, role))
 }
 
 /// The place whose residents are polled.

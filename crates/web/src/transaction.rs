@@ -28,7 +28,7 @@ impl RequestContext {
     /// if the write produces no audit entry.
     pub fn write_transaction<T, F>(
         &self,
-        post: Option<StaffRole>,
+        role: Option<StaffRole>,
         quiet: UnauditedWriteReason,
         f: F,
     ) -> impl Future<Output = Result<T>>
@@ -37,7 +37,7 @@ impl RequestContext {
         T: Send + 'static,
     {
         let (app, occasion) =
-            (self.app.clone(), WriteContext { actor: self.audit_actor(post), now: self.now, today: self.today, quiet });
+            (self.app.clone(), WriteContext { actor: self.audit_actor(role), now: self.now, today: self.today, quiet });
         self.app.db().write(self.county.id, occasion.into_transaction_closure(move || app.entropy(), f))
     }
 }

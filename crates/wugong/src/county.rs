@@ -222,7 +222,7 @@ fn insert_county_with_officer(
         account: id,
         place: founding.root,
         organisation: None,
-        post: StaffRole::County,
+        role: StaffRole::County,
         from: today,
         until: None,
         document: None,

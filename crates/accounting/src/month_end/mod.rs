@@ -548,7 +548,7 @@ impl Auditable for MonthEnd {
         }
         if let Some(review) = &self.review {
             sheet.write_day("reviewed_on", review.on);
-            sheet.write_enum("review_post", review.post);
+            sheet.write_enum("review_post", review.role);
             sheet.write_text_digest("review", &review.finding);
         }
     }

@@ -15,7 +15,7 @@ const DIFFERENCE_DAYS: u16 = 45;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfficeReview {
     pub on: Day,
-    pub post: StaffRole,
+    pub role: StaffRole,
     pub finding: String,
 }
 
@@ -35,13 +35,13 @@ impl MonthEnd {
             && (self.find_doubt_day().is_some() || self.list_lasting_differences().next().is_some())
     }
 
-    pub fn record_review(self, finding: &str, post: StaffRole, on: Day) -> Result<Self, MonthEndRefusal> {
+    pub fn record_review(self, finding: &str, role: StaffRole, on: Day) -> Result<Self, MonthEndRefusal> {
         if !self.awaits_review() {
             return Err(MonthEndRefusal::NothingToReview);
         }
         let finding = civic::text::parse_multiline_text(finding, CHECK_REMARK_CHARS_MAX)
             .map_err(TextFieldError::for_field("finding"))?;
-        Ok(Self { review: Some(OfficeReview { on, post, finding }), ..self })
+        Ok(Self { review: Some(OfficeReview { on, role, finding }), ..self })
     }
 
     /// A difference that still stands is in the latest closed month too, and raises its task there.

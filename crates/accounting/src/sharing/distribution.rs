@@ -196,12 +196,12 @@ impl Distribution {
     }
 
     /// The board cannot take back what the members decided, and nobody can once money has left.
-    pub fn can_be_withdrawn_by(&self, post: StaffRole) -> bool {
-        if post == StaffRole::Township { self.is_decided_and_unpaid() } else { self.is_undecided() }
+    pub fn can_be_withdrawn_by(&self, role: StaffRole) -> bool {
+        if role == StaffRole::Township { self.is_decided_and_unpaid() } else { self.is_undecided() }
     }
 
-    pub fn withdraw(self, reason: String, post: StaffRole, today: Day) -> Result<Self, SharingRefusal> {
-        Ok(Self { reason: Some(reason), ..self.move_to(State::Withdrawn, |it| it.can_be_withdrawn_by(post), today)? })
+    pub fn withdraw(self, reason: String, role: StaffRole, today: Day) -> Result<Self, SharingRefusal> {
+        Ok(Self { reason: Some(reason), ..self.move_to(State::Withdrawn, |it| it.can_be_withdrawn_by(role), today)? })
     }
 }
 

@@ -34,7 +34,7 @@ fn promise_to_json(row: ListedPromise, today: Day) -> Promise {
         source: one.source.kind().as_str().to_owned(),
         matter: row.number,
         place: row.official_place_name,
-        post: one.post.as_str().to_owned(),
+        post: one.role.as_str().to_owned(),
         made_on: one.made.to_string(),
         due_on: format_day(one.due),
         expected_on: format_day(one.expected),

@@ -73,7 +73,7 @@ fn stage_waiver_to_json(line: WaiverListRow) -> Waiver {
         stage: one.stage.as_str().to_owned(),
         condition: one.condition.as_str().to_owned(),
         name: one.name,
-        post: one.post.as_str().to_owned(),
+        post: one.role.as_str().to_owned(),
         reason: one.reason,
         day: one.waived_on.to_string(),
     }

@@ -165,9 +165,9 @@ pub fn withdraw(
     uow: &mut UnitOfWork<'_, '_>,
     one: Distribution,
     reason: &str,
-    post: StaffRole,
+    role: StaffRole,
 ) -> Result<Distribution> {
-    let one = one.withdraw(reason.to_owned(), post, uow.today).refuse()?;
+    let one = one.withdraw(reason.to_owned(), role, uow.today).refuse()?;
     if let Some(id) = one.bill
         && uow.get(id).map(|bill| bill.state != BillState::Withdrawn && bill.paid.is_none())?
     {

@@ -75,7 +75,7 @@ pub fn is_account_named_in_text(tx: &mut Tx<'_>, account: Option<AccountId>, tex
     }
     let Some(account) = account.filter(|_| find_named_post(text, &[]).is_some()) else { return Ok(false) };
     for post in
-        standing::list_valid_by_account(tx, account, today)?.iter().filter(|one| cues::names_title_of(text, one.post))
+        standing::list_valid_by_account(tx, account, today)?.iter().filter(|one| cues::names_title_of(text, one.role))
     {
         let village = find_village(&place::ancestors(tx, post.place)?).map_or(post.place, |village| village.id);
         if !standing::list_village_staff_names(tx, village, today)?.iter().any(|name| cues::contains_name(text, name)) {

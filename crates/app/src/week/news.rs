@@ -112,7 +112,7 @@ impl WeeklyNews {
     pub fn format_upcoming_events(&self, w: &Locale) -> Vec<String> {
         self.format_pending_task_lines(w, |one| {
             let near = one.due.is_some_and(|due| (0..=DUE_SOON_DAYS).contains(&self.today.days_until(due)));
-            one.post.is_none()
+            one.role.is_none()
                 && !matches!(one.kind, PendingTaskKind::RosterTurn | PendingTaskKind::Pledge)
                 && (near || !is_dated_by_event(one.kind))
         })
@@ -121,7 +121,7 @@ impl WeeklyNews {
     /// Events and participation deadlines that fall on today or the next `days` days.
     pub fn format_events_within_days(&self, w: &Locale, days: i32) -> Vec<String> {
         self.format_pending_task_lines(w, |one| {
-            one.post.is_none()
+            one.role.is_none()
                 && one.kind != PendingTaskKind::RosterTurn
                 && one.due.is_some_and(|due| (0..=days).contains(&self.today.days_until(due)))
         })

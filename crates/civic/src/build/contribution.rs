@@ -508,7 +508,7 @@ pub fn create_received_contribution(
 #[derive(Clone, Copy, Debug)]
 pub struct ContributionConfirmer<'a> {
     pub account: AccountId,
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// The residents linked to the confirming account.
     pub residents: &'a [ResidentId],
     pub households: &'a [HouseholdId],
@@ -592,7 +592,7 @@ impl Contribution {
         }
         Ok(Self {
             state: ContributionState::Confirmed,
-            confirmed_by: Some((second.account, second.post)),
+            confirmed_by: Some((second.account, second.role)),
             confirmed_on: Some(today),
             ..self.clone()
         })
@@ -765,7 +765,7 @@ impl Auditable for Contribution {
         sheet.write_optional_enum("account", self.account.as_ref().map(|(account, _)| *account));
         sheet.write_optional_text_digest("account_name", self.account.as_ref().map(|(_, name)| name.as_str()));
         sheet.write_enum("state", self.state);
-        sheet.write_optional_enum("confirmed_post", self.confirmed_by.map(|(_, post)| post));
+        sheet.write_optional_enum("confirmed_post", self.confirmed_by.map(|(_, role)| role));
         sheet.write_optional_day("confirmed_on", self.confirmed_on);
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_optional_day("ended_on", self.ended_on);
@@ -838,7 +838,7 @@ mod tests {
         residents: &'a [ResidentId],
         households: &'a [HouseholdId],
     ) -> ContributionConfirmer<'a> {
-        ContributionConfirmer { account: id(account), post: StaffRole::Supervision, residents, households }
+        ContributionConfirmer { account: id(account), role: StaffRole::Supervision, residents, households }
     }
     fn fields(refused: &[ContributionRefusal]) -> Vec<&'static str> {
         refused.iter().filter_map(Refuse::field).collect()

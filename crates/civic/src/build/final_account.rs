@@ -419,7 +419,7 @@ impl FinalAccount {
     /// require.
     pub fn approve_and_publish(
         &self,
-        (by, post): (AccountId, StaffRole),
+        (by, role): (AccountId, StaffRole),
         opinion: &str,
         rules: &RulesInForce<'_>,
         today: Day,
@@ -431,7 +431,7 @@ impl FinalAccount {
         let until = today.period_end(days.value);
         Ok(Self {
             state: FinalAccountState::Checked,
-            checked_by: Some((by, post)),
+            checked_by: Some((by, role)),
             opinion,
             posted_on: Some(today),
             posted_until: Some(until),
@@ -446,13 +446,13 @@ impl FinalAccount {
         })
     }
     /// Records the supervision committee's rejection, with its reason.
-    pub fn reject(&self, (by, post): (AccountId, StaffRole), reason: &str) -> Result<Self, FinalAccountRefusal> {
+    pub fn reject(&self, (by, role): (AccountId, StaffRole), reason: &str) -> Result<Self, FinalAccountRefusal> {
         let reason =
             text::parse_multiline_text(reason, ACCOUNT_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("opinion"))?;
         self.check_reviewable_by(by)?;
         Ok(Self {
             state: FinalAccountState::Refused,
-            checked_by: Some((by, post)),
+            checked_by: Some((by, role)),
             opinion: Some(reason),
             ..self.clone()
         })
@@ -586,7 +586,7 @@ impl Auditable for FinalAccount {
             sheet.write_text_digest("givers", givers);
         }
         sheet.write_enum("state", self.state);
-        sheet.write_optional_enum("checked_post", self.checked_by.map(|(_, post)| post));
+        sheet.write_optional_enum("checked_post", self.checked_by.map(|(_, role)| role));
         sheet.write_optional_text_digest("opinion", self.opinion.as_deref());
         sheet.write_optional_day("posted_on", self.posted_on);
         sheet.write_optional_day("posted_until", self.posted_until);

@@ -233,10 +233,10 @@ impl Proposal {
             (GovernmentLevel::Township, StaffRole::Township),
             (GovernmentLevel::County, StaffRole::County),
         ];
-        let build = |((_, post), step): ((GovernmentLevel, StaffRole), i32)| {
+        let build = |((_, role), step): ((GovernmentLevel, StaffRole), i32)| {
             let from = since.plus_days(step * (REVIEW_DAYS + 1));
             PendingTask::new_staff_task(kind, self.place)
-                .with_addressee(PendingTaskAddressee::Post(post))
+                .with_addressee(PendingTaskAddressee::Post(role))
                 .with_visibility(PendingTaskVisibility::Staff)
                 .with_first_shown_day(from)
                 .with_due_day(from.plus_days(REVIEW_DAYS))

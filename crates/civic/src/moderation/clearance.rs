@@ -128,13 +128,13 @@ impl FindingClearance {
     pub fn check_may_be_reviewed_by(
         &self,
         held: &TextAwaitingClearance,
-        (account, post): (AccountId, StaffRole),
+        (account, role): (AccountId, StaffRole),
     ) -> Result<(), ClearanceRefusal> {
         if account == held.author {
             Err(ClearanceRefusal::Own)
         } else if self.state != ClearanceState::Waiting {
             Err(ClearanceRefusal::Settled)
-        } else if self.harm.is_penalty() && !matches!(post, StaffRole::Township | StaffRole::County) {
+        } else if self.harm.is_penalty() && !matches!(role, StaffRole::Township | StaffRole::County) {
             Err(ClearanceRefusal::Above)
         } else {
             Ok(())

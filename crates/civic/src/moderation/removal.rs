@@ -139,9 +139,9 @@ impl Waits for TakedownRequest {
     /// Whether the deciding office is the county.
     type Known = bool;
     fn waits(&self, by_county: &bool) -> Vec<PendingTask> {
-        let post = if *by_county { StaffRole::County } else { StaffRole::Township };
+        let role = if *by_county { StaffRole::County } else { StaffRole::Township };
         PendingTask::new_staff_task(PendingTaskKind::RemovalDecide, self.place)
-            .with_addressee(PendingTaskAddressee::Post(post))
+            .with_addressee(PendingTaskAddressee::Post(role))
             .with_visibility(PendingTaskVisibility::Addressee)
             .with_due_day(self.due)
             .into_vec_if(self.state == TakedownRequestState::Waiting)

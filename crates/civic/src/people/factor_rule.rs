@@ -27,9 +27,9 @@ const PERSONAL_DATA_ACTIONS: [Action; 12] = [
 
 /// Whether a staff role can see personal data. An organisation can, because it reads the original text of the needs
 /// assigned to it.
-pub fn can_see_personal_data(post: StaffRole) -> bool {
-    post == StaffRole::Organisation
-        || PERSONAL_DATA_ACTIONS.iter().any(|action| roles_permitted_for_action(*action).contains(&post))
+pub fn can_see_personal_data(role: StaffRole) -> bool {
+    role == StaffRole::Organisation
+        || PERSONAL_DATA_ACTIONS.iter().any(|action| roles_permitted_for_action(*action).contains(&role))
 }
 
 str_enum! {

@@ -240,7 +240,7 @@ pub struct Appointment {
     pub place: PlaceId,
     /// The organisation that the appointment is for, if any.
     pub organisation: Option<OrganisationId>,
-    pub post: StaffRole,
+    pub role: StaffRole,
     pub from: Day,
     /// The last day, or `None` if open-ended.
     pub until: Option<Day>,
@@ -300,20 +300,20 @@ pub const fn staff_roles_at_place_level(level: PlaceLevel) -> &'static [StaffRol
     }
 }
 
-/// Whether the role `giver` may grant or end the role `post`. Township officers manage village roles, and only the
+/// Whether the role `giver` may grant or end the role `role`. Township officers manage village roles, and only the
 /// county manages township and county roles.
-pub const fn can_grant_role(giver: StaffRole, post: StaffRole) -> bool {
+pub const fn can_grant_role(giver: StaffRole, role: StaffRole) -> bool {
     match giver {
         StaffRole::County => true,
-        StaffRole::Township => matches!(post, StaffRole::Facilitator | StaffRole::Committee | StaffRole::Supervision),
+        StaffRole::Township => matches!(role, StaffRole::Facilitator | StaffRole::Committee | StaffRole::Supervision),
         _ => false,
     }
 }
 
 /// Whether this role may add, rename and end places of this level. Places with an official code are reserved for the
 /// county.
-pub const fn can_manage_places(post: StaffRole, level: PlaceLevel) -> bool {
-    match post {
+pub const fn can_manage_places(role: StaffRole, level: PlaceLevel) -> bool {
+    match role {
         StaffRole::County => !matches!(level, PlaceLevel::County),
         StaffRole::Township | StaffRole::Committee => matches!(level, PlaceLevel::Hamlet),
         _ => false,
@@ -338,10 +338,10 @@ pub fn validate_new_appointment(
     giver: StaffRole,
     others: &[Appointment],
 ) -> Result<Appointment, AppointmentRefusal> {
-    if !staff_roles_at_place_level(level).contains(&standing.post) {
+    if !staff_roles_at_place_level(level).contains(&standing.role) {
         return Err(AppointmentRefusal::PostNotThere);
     }
-    if !can_grant_role(giver, standing.post) {
+    if !can_grant_role(giver, standing.role) {
         return Err(AppointmentRefusal::NotGiven);
     }
     let document = match &standing.document {
@@ -356,7 +356,7 @@ pub fn validate_new_appointment(
     let same = |other: &&Appointment| {
         other.account == standing.account
             && other.place == standing.place
-            && other.post == standing.post
+            && other.role == standing.role
             && other.until.is_none_or(|until| standing.from <= until)
             && standing.until.is_none_or(|until| other.from <= until)
     };
@@ -369,7 +369,7 @@ pub fn validate_new_appointment(
 impl Appointment {
     /// Ends the appointment on `until`. `ender` is the acting account and its role. Earlier actions remain valid.
     pub fn end(&self, until: Day, ender: (AccountId, StaffRole)) -> Result<Self, AppointmentRefusal> {
-        if !can_grant_role(ender.1, self.post) {
+        if !can_grant_role(ender.1, self.role) {
             return Err(AppointmentRefusal::NotGiven);
         }
         if ender.0 == self.account {
@@ -556,11 +556,11 @@ pub fn decide_access(
     today: Day,
 ) -> AccessDecision {
     let reaches = |s: &&Appointment| s.is_valid_on(today) && path.contains(&s.place);
-    let post = roles_permitted_for_action(action)
+    let role = roles_permitted_for_action(action)
         .iter()
-        .find_map(|post| asker.standings.iter().filter(reaches).find(|s| s.post == *post).map(|s| s.post));
-    if let Some(post) = post {
-        return AccessDecision::Yes(Some(post));
+        .find_map(|role| asker.standings.iter().filter(reaches).find(|s| s.role == *role).map(|s| s.role));
+    if let Some(role) = role {
+        return AccessDecision::Yes(Some(role));
     }
     match action {
         Action::EnterSite => return AccessDecision::Yes(None),
@@ -589,7 +589,7 @@ pub fn decide_access(
     }
     // Staff responsible for the place may learn that a draft exists, whatever their permissions. It is hidden from
     // everybody else.
-    let handles = asker.standings.iter().filter(reaches).any(|s| !matches!(s.post, StaffRole::Auditor));
+    let handles = asker.standings.iter().filter(reaches).any(|s| !matches!(s.role, StaffRole::Auditor));
     match (asker.signed_in, visibility) {
         (false, _) => AccessDecision::SignIn,
         (true, Visibility::Draft) if !handles => AccessDecision::Hidden,
@@ -613,7 +613,7 @@ impl Auditable for Appointment {
         sheet.write_text_digest("account", &self.account.to_string());
         sheet.write_id("place", self.place);
         sheet.write_optional_id("organisation", self.organisation);
-        sheet.write_enum("post", self.post);
+        sheet.write_enum("post", self.role);
         sheet.write_day("from", self.from);
         sheet.write_optional_day("until", self.until);
         sheet.write_optional_text_digest("document", self.document.as_deref());
@@ -636,7 +636,7 @@ mod tests {
             account: account(1),
             place: PlaceId::from(Uuid::from_u128(2)),
             organisation: None,
-            post: StaffRole::Committee,
+            role: StaffRole::Committee,
             from: day("2026-01-01"),
             until: None,
             document: Some(" 选举结果公告 ".into()),
@@ -653,7 +653,7 @@ mod tests {
                 Err(AppointmentRefusal::PostNotThere)
             );
         }
-        let officer = Appointment { post: StaffRole::Township, ..committee() };
+        let officer = Appointment { role: StaffRole::Township, ..committee() };
         assert_eq!(
             validate_new_appointment(officer.clone(), PlaceLevel::Township, StaffRole::Township, &[]),
             Err(AppointmentRefusal::NotGiven)
@@ -685,7 +685,7 @@ mod tests {
         assert_eq!(held, Err(AppointmentRefusal::Held { from: first.from }));
         let over = first.end(day("2026-04-30"), (account(9), StaffRole::County)).unwrap();
         assert!(validate_new_appointment(again, PlaceLevel::Village, StaffRole::County, &[over]).is_ok());
-        let other = Appointment { post: StaffRole::Facilitator, ..committee() };
+        let other = Appointment { role: StaffRole::Facilitator, ..committee() };
         assert!(validate_new_appointment(other, PlaceLevel::Village, StaffRole::County, &[first]).is_ok());
     }
 

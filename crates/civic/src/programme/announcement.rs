@@ -121,7 +121,7 @@ pub struct NewAnnouncementInput {
     pub place: PlaceId,
     pub level: PlaceLevel,
     /// The author's staff role.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     pub title: String,
     pub plain: String,
     /// The original text; empty when there is none.
@@ -140,8 +140,8 @@ pub fn create_announcement(
 ) -> Result<Announcement, Vec<AnnouncementRefusal>> {
     let mut faults = ValidationErrors::<AnnouncementRefusal>::default();
     if !said
-        .post
-        .is_some_and(|post| post == StaffRole::Organisation || Some(post) == role_representing_place_level(said.level))
+        .role
+        .is_some_and(|role| role == StaffRole::Organisation || Some(role) == role_representing_place_level(said.level))
     {
         faults.add(AnnouncementRefusal::NotInItsName);
     }
@@ -437,7 +437,7 @@ pub(super) mod tests {
         NewAnnouncementInput {
             place: PlaceId::from(Uuid::from_u128(1)),
             level: PlaceLevel::Village,
-            post: Some(StaffRole::Committee),
+            role: Some(StaffRole::Committee),
             title: "周三停水".into(),
             plain: "周三早上8点到下午5点停水。请先接好水。".into(),
             original: String::new(),
@@ -467,7 +467,7 @@ pub(super) mod tests {
     #[test]
     fn what_is_announced_is_announced_in_the_name_of_ones_own_place() {
         assert_eq!(announced().document.as_deref(), Some("水务函2026年12号"));
-        for (level, post) in [
+        for (level, role) in [
             (PlaceLevel::Village, Some(StaffRole::Township)),
             (PlaceLevel::Township, Some(StaffRole::Committee)),
             (PlaceLevel::County, Some(StaffRole::Township)),
@@ -475,7 +475,7 @@ pub(super) mod tests {
             (PlaceLevel::Hamlet, None),
             (PlaceLevel::Village, None),
         ] {
-            assert_eq!(refused(&NewAnnouncementInput { level, post, ..said() }), [AnnouncementRefusal::NotInItsName]);
+            assert_eq!(refused(&NewAnnouncementInput { level, role, ..said() }), [AnnouncementRefusal::NotInItsName]);
         }
     }
 

@@ -54,7 +54,7 @@ impl OldAuditLogDigest {
             verb: AuditVerb::Create,
             noun: EntityKind::Anchor,
             noun_id: county.uuid(),
-            post: None,
+            role: None,
             actor: None,
             matters: Vec::new(),
             facts: self.facts_json(),

@@ -273,12 +273,12 @@ pub struct Actor {
     /// `None` for an anonymous user and for the program.
     pub account: Option<AccountId>,
     /// The staff role, or `None` for a resident.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
 }
 
 impl Actor {
     /// Somebody who is not signed in, or the program itself.
-    pub const ANONYMOUS_OR_SYSTEM: Self = Self { account: None, post: None };
+    pub const ANONYMOUS_OR_SYSTEM: Self = Self { account: None, role: None };
 }
 
 /// Which of an entity's texts a dossier (a matter's verifiable archive) includes. Personal texts are left out, since
@@ -328,7 +328,7 @@ pub struct AuditEntry {
     pub noun: EntityKind,
     pub noun_id: Uuid,
     /// The actor's staff role.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     /// SHA-256 of tag, salt and account id, or `None` when nobody was signed in.
     pub actor: Option<[u8; 32]>,
     /// The matters that the entry belongs to.
@@ -364,7 +364,7 @@ impl AuditEntry {
             verb,
             noun: R::NOUN,
             noun_id: noun.noun_id(),
-            post: actor.post,
+            role: actor.role,
             actor: commitment,
             matters,
             facts: facts.canonical_json(),
@@ -406,8 +406,8 @@ impl AuditEntry {
         }
         use crate::token::StrEnum;
         let _ = write!(out, "],\"noun\":\"{}\",\"noun_id\":\"{}\",\"post\":", self.noun.as_str(), self.noun_id);
-        match self.post {
-            Some(post) => push_json_string(&mut out, post.as_str()),
+        match self.role {
+            Some(role) => push_json_string(&mut out, role.as_str()),
             None => out.push_str("null"),
         }
         let _ = write!(out, ",\"verb\":\"{}\"}}", self.verb.as_str());
@@ -493,7 +493,7 @@ mod tests {
     #[test]
     fn a_text_stands_in_the_record_by_its_digest_only() {
         let show = Show { id: CountId::from(Uuid::from_u128(9)), text: "怕水排到后墙".into(), votes: 35 };
-        let actor = Actor { account: Some(AccountId::from(Uuid::from_u128(3))), post: None };
+        let actor = Actor { account: Some(AccountId::from(Uuid::from_u128(3))), role: None };
         let entry =
             AuditEntry::from_entity_write(&show, AuditVerb::Count, actor, Timestamp::from_millis(1), &mut Counter(0));
         assert!(!entry.canonical_json().contains("后墙"));

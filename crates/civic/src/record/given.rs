@@ -113,10 +113,10 @@ pub fn classify_entry_visibility(entry: &AuditEntry) -> AuditEntryVisibility {
         EntityKind::Matter if parse_audit_fields_json(entry).get("number").is_none_or(Json::is_null) => {
             AuditEntryVisibility::Apart
         }
-        EntityKind::Facility if entry.verb == AuditVerb::Change && entry.post.is_none() => AuditEntryVisibility::Apart,
+        EntityKind::Facility if entry.verb == AuditVerb::Change && entry.role.is_none() => AuditEntryVisibility::Apart,
         // Withhold a resident's confirmation or dispute of a promise: its time would identify the resident who
         // reported the need.
-        EntityKind::Promise if matches!(entry.verb, AuditVerb::Confirm | AuditVerb::Object) && entry.post.is_none() => {
+        EntityKind::Promise if matches!(entry.verb, AuditVerb::Confirm | AuditVerb::Object) && entry.role.is_none() => {
             AuditEntryVisibility::Apart
         }
         // Withhold the ending of a matter and this erasure of a revision: both are written when a need's author is

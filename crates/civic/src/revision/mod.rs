@@ -87,7 +87,7 @@ pub struct Revision {
     /// `None` after an erasure, and if the change came from the entity's own edit form.
     pub reason: Option<String>,
     pub on: Day,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
 }
 
 refusals! {
@@ -131,7 +131,7 @@ impl Revision {
             field: kept.field,
             kind: kept.kind,
             on: kept.on,
-            post: kept.post,
+            role: kept.role,
         }
     }
 }
@@ -158,7 +158,7 @@ impl Auditable for Revision {
         sheet.write_optional_text_digest("after", self.after.as_deref());
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_day("on", self.on);
-        sheet.write_optional_enum("post", self.post);
+        sheet.write_optional_enum("post", self.role);
     }
     fn shown(&self) -> DossierTextVisibility {
         DossierTextVisibility::Texts(&["before", "after", "reason"])

@@ -148,7 +148,7 @@ pub struct StageConditionWaiver {
     /// Name and function of the responsible office holder, at most `WAIVER_NAME_CHARS_MAX` characters.
     pub name: String,
     /// The staff role in which the waiver was entered.
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// The reason for the waiver, at most `WAIVER_REASON_CHARS_MAX` characters.
     pub reason: String,
     pub waived_on: Day,
@@ -227,7 +227,7 @@ pub fn waive_condition(
     form: &WaiverForm<'_>,
     met: &[StageCondition],
     before: &[StageConditionWaiver],
-    (id, post, now, today): (WaiverId, StaffRole, Timestamp, Day),
+    (id, role, now, today): (WaiverId, StaffRole, Timestamp, Day),
 ) -> Result<StageConditionWaiver, Vec<StageRefusal>> {
     let mut faults = ValidationErrors::<StageRefusal>::default();
     let name = faults.take_value_or_add_error(
@@ -256,7 +256,7 @@ pub fn waive_condition(
             stage: form.stage,
             condition: form.condition,
             name: name?,
-            post,
+            role,
             reason: reason?,
             waived_on: today,
             recorded_at: now,
@@ -329,7 +329,7 @@ impl Auditable for StageConditionWaiver {
         sheet.write_enum("stage", self.stage);
         sheet.write_enum("condition", self.condition);
         sheet.write_text_digest("name", &self.name);
-        sheet.write_enum("post", self.post);
+        sheet.write_enum("post", self.role);
         sheet.write_text_digest("reason", &self.reason);
         sheet.write_day("waived_on", self.waived_on);
     }

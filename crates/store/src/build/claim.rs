@@ -67,7 +67,7 @@ entity_table! {
         },
         decided_by: {
             decided_by: mutable -> Option<AccountId> = one.decided_by.map(|(by, _)| by),
-            decided_post: mutable as token_or_none = one.decided_by.map(|(_, post)| post.as_str()),
+            decided_post: mutable as token_or_none = one.decided_by.map(|(_, role)| role.as_str()),
         } => decided_by.zip(decided_post),
         decided_on: mutable,
         reason: mutable,
@@ -104,7 +104,7 @@ entity_table! {
         entered_by: fixed,
         judged_by: {
             judged_by: mutable -> Option<AccountId> = one.judged_by.map(|(by, _)| by),
-            judged_post: mutable as token_or_none = one.judged_by.map(|(_, post)| post.as_str()),
+            judged_post: mutable as token_or_none = one.judged_by.map(|(_, role)| role.as_str()),
         } => judged_by.zip(judged_post),
         judged_on: mutable,
         refused_because: mutable,

@@ -74,7 +74,7 @@ entity_table! {
         entered_by: mutable,
         confirmed_by: {
             confirmed_by: mutable -> Option<AccountId> = one.confirmed_by.map(|(account, _)| account),
-            confirmed_post: mutable as token_or_none = one.confirmed_by.map(|(_, post)| post.as_str()),
+            confirmed_post: mutable as token_or_none = one.confirmed_by.map(|(_, role)| role.as_str()),
         } => confirmed_by.zip(confirmed_post),
         confirmed_on: mutable,
         reason: mutable,

@@ -31,7 +31,7 @@ entity_table! {
         entered_by: fixed,
         checked_by: {
             checked_by: mutable -> Option<AccountId> = one.checked_by.map(|(by, _)| by),
-            checked_post: mutable as token_or_none = one.checked_by.map(|(_, post)| post.as_str()),
+            checked_post: mutable as token_or_none = one.checked_by.map(|(_, role)| role.as_str()),
         } => checked_by.zip(checked_post),
         opinion: mutable,
         posted_on: mutable,

@@ -16,7 +16,7 @@ entity_table! {
         movements: fixed as int,
         bills: fixed as int,
         sums: fixed "sums_digest" as bytes,
-        post: fixed as token_or_none,
+        role: fixed "post" as token_or_none,
         taken_on: fixed,
         recorded_at: fixed,
     }

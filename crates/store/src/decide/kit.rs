@@ -14,7 +14,7 @@ entity_table! {
         meeting: fixed "meeting_id",
         place: fixed "place_id",
         keeper: fixed "account_id",
-        post: fixed as token,
+        role: fixed "post" as token,
         pass: fixed "pass_digest" as bytes,
         until: mutable "until_on",
         roll: mutable "roll_id",

@@ -126,7 +126,7 @@ impl TaskListQuery {
     fn is_kind_shared(&self, kind: PendingTaskKind) -> bool {
         roles_permitted_for_action(kind.required_permission())
             .iter()
-            .any(|post| self.posts.contains(post) && !matches!(post, StaffRole::Township | StaffRole::County))
+            .any(|role| self.posts.contains(role) && !matches!(role, StaffRole::Township | StaffRole::County))
     }
 
     /// Chooses the smaller index if the filters let through no need that a committee must sort or answer.
@@ -145,10 +145,10 @@ impl TaskListQuery {
         match (self.place.kind.level(), self.posts.as_slice()) {
             (PlaceLevel::Hamlet, _) => (choose(text::VILLAGE_TASK_LIST_SQL), self.place.parent.into()),
             (PlaceLevel::Village, _) => (choose(text::VILLAGE_TASK_LIST_SQL), self.place.id.into()),
-            (_, [post @ (StaffRole::Township | StaffRole::County | StaffRole::Auditor)])
+            (_, [role @ (StaffRole::Township | StaffRole::County | StaffRole::Auditor)])
                 if whose == AssigneeFilter::Mine =>
             {
-                (text::OFFICE_TASK_LIST_SQL, post.as_str().into())
+                (text::OFFICE_TASK_LIST_SQL, role.as_str().into())
             }
             (PlaceLevel::Township, _) => (choose(text::TOWNSHIP_TASK_LIST_SQL), self.place.id.into()),
             (PlaceLevel::County, _) => (choose(text::COUNTY_TASK_LIST_SQL), true.into()),
@@ -294,14 +294,14 @@ pub fn count_by_tab(tx: &mut Tx<'_>, asked: &TaskListQuery) -> Result<TaskListTa
 pub struct StaffMemberWithRole {
     pub account: AccountId,
     pub name: String,
-    pub post: StaffRole,
+    pub role: StaffRole,
     pub place: PlaceId,
 }
 
 impl FromRow for StaffMemberWithRole {
     const TABLE: &'static str = "standing";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { account: row.get()?, name: row.get()?, post: row.get_enum()?, place: row.get()? })
+        Ok(Self { account: row.get()?, name: row.get()?, role: row.get_enum()?, place: row.get()? })
     }
 }
 

@@ -90,8 +90,8 @@ pub fn list_authors(
     among: &[AccountId],
 ) -> Result<Vec<(Option<StaffRole>, Option<AccountId>)>> {
     let rows = author::list_staff_writes(tx, text.noun, text.id)?;
-    let writer = |(post, actor, salt): StaffWrite| {
-        (StaffRole::parse(&post), among.iter().copied().find(|account| actor == salted_actor_hash(&salt, *account)))
+    let writer = |(role, actor, salt): StaffWrite| {
+        (StaffRole::parse(&role), among.iter().copied().find(|account| actor == salted_actor_hash(&salt, *account)))
     };
     Ok(rows.into_iter().map(writer).collect())
 }

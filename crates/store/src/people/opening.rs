@@ -19,7 +19,7 @@ pub struct PersonalDataAccess {
     pub subject: Uuid,
     pub day: Day,
     pub kind: AccessedDataKind,
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// A keyed digest of the accessing account, under the county's secret.
     pub actor: [u8; 32],
 }
@@ -31,7 +31,7 @@ pub fn log_access(tx: &mut Tx<'_>, opening: &PersonalDataAccess) -> Result<()> {
             "INSERT INTO opening (county_id, subject_id, day, kind, post, actor, times) VALUES ($1, $2, $3, $4, $5, $6, 1)
              ON CONFLICT (county_id, subject_id, day, kind, post, actor) DO UPDATE SET times = opening.times + 1"
         ),
-        args![opening.subject, opening.day, opening.kind.as_str(), opening.post.as_str(), opening.actor],
+        args![opening.subject, opening.day, opening.kind.as_str(), opening.role.as_str(), opening.actor],
     )?;
     Ok(())
 }
@@ -41,7 +41,7 @@ pub fn log_access(tx: &mut Tx<'_>, opening: &PersonalDataAccess) -> Result<()> {
 pub struct AccessLogRow {
     pub day: Day,
     pub kind: AccessedDataKind,
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// Number of accesses on that day.
     pub times: i64,
 }
@@ -49,7 +49,7 @@ pub struct AccessLogRow {
 impl FromRow for AccessLogRow {
     const TABLE: &'static str = "opening";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { day: row.get()?, kind: row.get_enum()?, post: row.get_enum()?, times: row.get()? })
+        Ok(Self { day: row.get()?, kind: row.get_enum()?, role: row.get_enum()?, times: row.get()? })
     }
 }
 

@@ -172,7 +172,7 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         if row.has_appointments { standing::list_valid_by_account(tx, account.id, today)? } else { Vec::new() };
     let may_have_term = account.kind == AccountKind::Staff && standings.is_empty();
     let organisation = if may_have_term { term::find_organisation_of_account(tx, account.id, today)? } else { None };
-    let posts = standings.iter().map(|one| one.post).chain(organisation.as_ref().map(|_| StaffRole::Organisation));
+    let posts = standings.iter().map(|one| one.role).chain(organisation.as_ref().map(|_| StaffRole::Organisation));
     let owes_factor = account.kind == AccountKind::Staff
         && row.has_factor_rule
         && factor_rule::get_unmet_second_factor_requirement(tx, account.id)?.applies_to_roles(posts);

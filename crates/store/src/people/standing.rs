@@ -14,7 +14,7 @@ entity_table! {
         account: fixed "account_id",
         place: fixed "place_id",
         organisation: fixed "organisation_id",
-        post: fixed as token,
+        role: fixed "post" as token,
         from: fixed "from_day",
         until: mutable "until_day",
         document: fixed,
@@ -82,25 +82,25 @@ pub fn list_valid_by_account(tx: &mut Tx<'_>, account: AccountId, day: Day) -> R
 pub fn list_by_place_and_role(
     tx: &mut Tx<'_>,
     place: PlaceId,
-    post: StaffRole,
+    role: StaffRole,
     rows_max: u32,
 ) -> Result<Vec<Appointment>> {
     tx.fetch_all(
         sql!(Appointment, "SELECT {} FROM standing WHERE county_id = $1 AND place_id = $2 AND post = $3 ORDER BY from_day DESC, id DESC LIMIT $4"
         ),
-        args![place, post.as_str(), rows_max],
+        args![place, role.as_str(), rows_max],
     )
 }
 
-/// Lists the places in `path` at which somebody has the role `post` on `day`.
-pub fn list_places_with_role(tx: &mut Tx<'_>, path: &[PlaceId], post: StaffRole, day: Day) -> Result<Vec<PlaceId>> {
+/// Lists the places in `path` at which somebody has the role `role` on `day`.
+pub fn list_places_with_role(tx: &mut Tx<'_>, path: &[PlaceId], role: StaffRole, day: Day) -> Result<Vec<PlaceId>> {
     let [a, b, c, d] = crate::pad_id_list(path);
     let rows: Vec<(PlaceId,)> = tx.fetch_all(
         sql!(
             "SELECT DISTINCT place_id FROM standing WHERE county_id = $1 AND place_id IN ($2, $3, $4, $5) AND post = $6
                  AND from_day <= $7 AND COALESCE(until_day, $7) >= $7 LIMIT 4"
         ),
-        args![a, b, c, d, post.as_str(), day],
+        args![a, b, c, d, role.as_str(), day],
     )?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
 }
@@ -156,7 +156,7 @@ pub fn list_staff_names(
 }
 
 pub struct PostWithPlace {
-    pub post: StaffRole,
+    pub role: StaffRole,
     pub place_name: String,
     /// The place and its ancestors, innermost first.
     pub path: Vec<PlaceId>,
@@ -165,11 +165,11 @@ pub struct PostWithPlace {
 impl crate::FromRow for PostWithPlace {
     const TABLE: &'static str = "standing";
     fn from_row(row: &mut crate::RowReader<'_>) -> Result<Self> {
-        let (post, place_name) = (row.get_enum()?, super::place::read_short_name(row)?);
+        let (role, place_name) = (row.get_enum()?, super::place::read_short_name(row)?);
         let mut path: Vec<PlaceId> =
             [Some(row.get()?), row.get()?, row.get()?, row.get()?].into_iter().flatten().collect();
         path.dedup();
-        Ok(Self { post, place_name, path })
+        Ok(Self { role, place_name, path })
     }
 }
 
@@ -190,8 +190,8 @@ pub fn list_posts_by_account(
         args![within, today],
     )?;
     let mut posts = BTreeMap::<_, Vec<_>>::new();
-    for crate::RowWithExtraColumn(post, account) in rows {
-        posts.entry(account).or_default().push(post);
+    for crate::RowWithExtraColumn(role, account) in rows {
+        posts.entry(account).or_default().push(role);
     }
     Ok(posts)
 }

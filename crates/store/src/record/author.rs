@@ -44,13 +44,13 @@ pub(crate) fn list_staff_writes(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> 
         ),
         args![noun.as_str(), id],
     )?;
-    let signed = rows.into_iter().filter_map(|(post, actor, bytes, packed)| {
+    let signed = rows.into_iter().filter_map(|(role, actor, bytes, packed)| {
         let salt = if packed {
             salts::unpack_salts(&bytes)?.into_iter().find(|(field, _)| field == salts::ACTOR_SALT_FIELD)?.1
         } else {
             <[u8; 16]>::try_from(bytes).unwrap_or_default()
         };
-        Some((post, actor, salt))
+        Some((role, actor, salt))
     });
     Ok(signed.collect())
 }

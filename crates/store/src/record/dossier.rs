@@ -132,7 +132,7 @@ pub fn collect_dossier_contents(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result
         let (id, at, verb) = (entry.id, entry.at, entry.verb);
         collected
             .lines
-            .push((seq, ListedEntry { id, at, verb, noun: entry.noun, noun_id: entry.noun_id, post: entry.post }));
+            .push((seq, ListedEntry { id, at, verb, noun: entry.noun, noun_id: entry.noun_id, role: entry.role }));
         collected.record.push_str(&format_entry_line(&stored, Some(&before)));
         collected.record.push('\n');
     }
@@ -213,7 +213,7 @@ entity_table! {
         sums: fixed "sums_digest" as bytes,
         body: fixed "body_digest" as bytes,
         papers: fixed,
-        post: fixed as token_or_none,
+        role: fixed "post" as token_or_none,
         taken_on: fixed,
         recorded_at: fixed,
     }

@@ -42,7 +42,7 @@ pub(crate) fn insert_as_turn(tx: &mut Tx<'_>, entry: &AuditEntry, turn: i64, at:
             entry.verb.as_str(),
             entry.noun.as_str(),
             entry.noun_id,
-            entry.post.map(StrEnum::as_str),
+            entry.role.map(StrEnum::as_str),
             entry.actor.map(|a| a.to_vec()),
             entry.facts.as_str(),
         ],
@@ -168,12 +168,12 @@ impl FromRow for StoredEntry {
         let verb = row.get_enum::<AuditVerb>()?;
         let noun = row.get_enum::<EntityKind>()?;
         let noun_id: Uuid = row.get()?;
-        let post = row.get_enum_or_none::<StaffRole>()?;
+        let role = row.get_enum_or_none::<StaffRole>()?;
         let actor: Option<Vec<u8>> = row.get()?;
         let actor = actor.map(|a| <[u8; 32]>::try_from(a).map_err(|_| row.corrupt_error())).transpose()?;
         let facts = row.get()?;
         let entry =
-            AuditEntry { id, at, verb, noun, noun_id, post, actor, matters: Vec::new(), facts, salts: Vec::new() };
+            AuditEntry { id, at, verb, noun, noun_id, role, actor, matters: Vec::new(), facts, salts: Vec::new() };
         Ok(Self { entry, turn, seq: row.get()?, hash_kind: row.get()?, hash: row.get()?, packed: None })
     }
 }
@@ -199,7 +199,7 @@ pub struct ListedEntry {
     pub verb: AuditVerb,
     pub noun: EntityKind,
     pub noun_id: Uuid,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
 }
 
 impl FromRow for ListedEntry {
@@ -211,7 +211,7 @@ impl FromRow for ListedEntry {
             verb: row.get_enum()?,
             noun: row.get_enum()?,
             noun_id: row.get()?,
-            post: row.get_enum_or_none()?,
+            role: row.get_enum_or_none()?,
         })
     }
 }

@@ -27,7 +27,7 @@ pub fn insert(
         verb: AuditVerb::Create,
         noun: EntityKind::Restore,
         noun_id: tx.county().uuid(),
-        post: None,
+        role: None,
         actor: None,
         matters: Vec::new(),
         facts: json!({ "backup_on": one.backup_on.to_string(), "moved": one.is_move, "on": one.on.to_string() })

@@ -178,7 +178,7 @@ fn upgrade_row(
         id: derive_entry_id(&seed),
         at: now,
         verb: AuditVerb::Change,
-        post: None,
+        role: None,
         actor: None,
         salts: texts.map(|(field, _)| AuditFieldSalt { field, salt: derive_salt(&seed, field) }).collect(),
         facts: facts.canonical_json(),

@@ -27,7 +27,7 @@ entity_table! {
         after: mutable "after_text",
         reason: mutable,
         on: fixed "revised_on",
-        post: fixed as token_or_none,
+        role: fixed "post" as token_or_none,
     }
 }
 

@@ -154,7 +154,7 @@ fn build_base_revision<K: Entity>(
         after: None,
         reason: reason.map(str::to_owned),
         on: uow.today,
-        post: uow.actor.post,
+        role: uow.actor.role,
     }
 }
 

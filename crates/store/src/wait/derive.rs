@@ -32,10 +32,10 @@ impl PlaceLineage {
     }
 }
 
-/// The values of the columns that say who a pending task is for: `post` (staff role) and `whom_id`.
+/// The values of the columns that say who a pending task is for: `role` (staff role) and `whom_id`.
 fn addressee_columns(wait: &PendingTask, own: PlaceLineage) -> (Option<StaffRole>, Option<Uuid>) {
     match wait.whom {
-        PendingTaskAddressee::Post(post) => (Some(post), None),
+        PendingTaskAddressee::Post(role) => (Some(role), None),
         PendingTaskAddressee::Office => (Some(own.office_role()), None),
         PendingTaskAddressee::Organisation(id) => (Some(own.office_role()), Some(id.uuid())),
         PendingTaskAddressee::Account(id) => (Some(own.office_role()), Some(id.uuid())),
@@ -67,7 +67,7 @@ fn build_rows<K: Entity>(tx: &mut Tx<'_>, one: &K, known: &K::Known) -> Result<V
                 own
             }
         };
-        let (post, whom) = addressee_columns(&wait, own);
+        let (role, whom) = addressee_columns(&wait, own);
         let row: &[Value] = args![
             one.noun_id(),
             nth,
@@ -75,7 +75,7 @@ fn build_rows<K: Entity>(tx: &mut Tx<'_>, one: &K, known: &K::Known) -> Result<V
             wait.kind.as_str(),
             wait.kind.effect_on_matter().as_str(),
             wait.audience.as_str(),
-            post.map(StrEnum::as_str),
+            role.map(StrEnum::as_str),
             whom,
             wait.barred,
             own.place,

@@ -56,7 +56,7 @@ pub fn claim_weekly_digest(tx: &mut Tx<'_>, account: AccountId, today: Day) -> R
         let asked = TaskListQuery {
             place: tx.get(one.place)?,
             reader: Some(account),
-            posts: vec![one.post],
+            posts: vec![one.role],
             only_mine: true,
             today,
             kinds: Vec::new(),

@@ -20,7 +20,7 @@ pub struct ListedPendingTask {
     pub kind: PendingTaskKind,
     pub audience: PendingTaskVisibility,
     /// The responsible staff role; `None` for an opportunity to take part.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     /// The id in the URL of the task's page.
     pub of: Uuid,
     /// The task's deadline, or the day of an event.
@@ -49,7 +49,7 @@ pub struct ListedPendingTask {
 impl ListedPendingTask {
     /// Whether this is a staff task whose deadline has passed.
     pub fn is_overdue(&self, today: Day) -> bool {
-        self.post.is_some() && self.due.is_some_and(|due| due < today)
+        self.role.is_some() && self.due.is_some_and(|due| due < today)
     }
 }
 
@@ -60,7 +60,7 @@ impl FromRow for ListedPendingTask {
             id: row.get()?,
             kind: row.get_enum()?,
             audience: row.get_enum()?,
-            post: row.get_enum_or_none()?,
+            role: row.get_enum_or_none()?,
             of: row.get()?,
             due: row.get()?,
             since: row.get()?,

@@ -414,7 +414,7 @@ fn a_helper_acts_while_consent_and_post_hold_and_not_an_instant_longer() {
             account: id(300),
             place: id(VILLAGE),
             organisation: None,
-            post: StaffRole::Facilitator,
+            role: StaffRole::Facilitator,
             from: today(),
             until: None,
             document: None,

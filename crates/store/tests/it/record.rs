@@ -131,7 +131,7 @@ const EDITS_WITH: &[(&str, &str)] = &[
 fn entry_at(tx: &mut store::Tx<'_>, i: u64) -> store::Result<store::WriteOutcome<()>> {
     let show = Show(CountId::from(Uuid::from_u128(u128::from(i % 3))));
     let account = civic::id::AccountId::from(Uuid::from_u128(8));
-    let actor = Actor { account: Some(account), post: None };
+    let actor = Actor { account: Some(account), role: None };
     deed(tx, |deed| {
         (deed.actor, deed.now) = (actor, NOW.plus_millis(i64::try_from(i).unwrap()));
         deed.write_audit_entry(&show, AuditVerb::Count)

@@ -58,8 +58,8 @@ async fn load_authorised_place(
 ) -> Result<(Place, Vec<Place>, Option<StaffRole>)> {
     let (ancestors, own) = read_at_requested_place(ctx, form, |_, own, _| Ok(own.clone())).await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok((own, ancestors, post))
+    let role = ctx.authorise(&path, Visibility::Public)?;
+    Ok((own, ancestors, role))
 }
 
 fn build_bundle_view(
@@ -68,7 +68,7 @@ fn build_bundle_view(
     seal: Option<(i64, civic::record::SealHash)>,
 ) -> BundleView {
     let w = ctx.locale();
-    let who = one.post.map_or_else(|| w.t("dossier-by-machine"), |post| w.enum_label(post));
+    let who = one.role.map_or_else(|| w.t("dossier-by-machine"), |role| w.enum_label(role));
     let days = app::cash::export::format_period(Period { from: one.from, until: one.until }, &w);
     let lists = [(AuditBundleListKind::Journal, one.movements), (AuditBundleListKind::Bills, one.bills)]
         .into_iter()
@@ -78,7 +78,7 @@ fn build_bundle_view(
         say: w.join_list(&[&who, &days, &w.t2("audit-bundle-holds", "movements", one.movements, "bills", one.bills)]),
         seal: seal.map(|(seq, hash)| (seq, crate::audit_bundle::split_hash_into_hex_groups(hash))),
         id: one.id,
-        href: (one.post.is_some() && one.taken_on.plus_days(DOWNLOAD_AVAILABLE_DAYS) >= ctx.today)
+        href: (one.role.is_some() && one.taken_on.plus_days(DOWNLOAD_AVAILABLE_DAYS) >= ctx.today)
             .then(|| format!("/audit-bundles/{}", one.id)),
         samples: lists
             .map(|(list, rows)| (format!("/sample?rows={rows}"), w.t1("sample-of", "list", w.enum_label(list))))
@@ -112,11 +112,11 @@ pub(super) async fn list_bundles(ctx: RequestContext, form: FormState) -> Result
 }
 
 pub(super) async fn create_bundle(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (own, ancestors, post) = load_authorised_place(&ctx, &form).await?;
+    let (own, ancestors, role) = load_authorised_place(&ctx, &form).await?;
     let Some(period) = params::parse_period(&ctx, &mut form) else {
         return build_bundles_page(&ctx, &own, &ancestors, form).await?.render_unprocessable();
     };
-    let written = write_and_seal_bundle(&ctx, &own, period, post, &form).await;
+    let written = write_and_seal_bundle(&ctx, &own, period, role, &form).await;
     form.respond_or_redisplay_form(written, "until", &ctx, |form| build_bundles_page(&ctx, &own, &ancestors, form))
         .await
 }
@@ -125,7 +125,7 @@ async fn write_and_seal_bundle(
     ctx: &RequestContext,
     own: &Place,
     period: Period,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: &FormState,
 ) -> Result<Response> {
     let turn = BUNDLE_WRITE_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
@@ -133,11 +133,11 @@ async fn write_and_seal_bundle(
     let made = run_blocking(move || {
         // Keep the permit in the blocking task, which continues after the client disconnects.
         let _turn = turn;
-        write_unsealed_bundle(&asker.app, &asker.county, (place, period), (post, WEB_BUNDLE_ROWS_MAX), &asker.locale())
+        write_unsealed_bundle(&asker.app, &asker.county, (place, period), (role, WEB_BUNDLE_ROWS_MAX), &asker.locale())
     });
     let made = made.await?;
     let (bundle, to) = (made.bundle.clone(), format!("/audit-bundles?at={}#taken", own.code));
-    let answer = idempotent_write(ctx, post, form, move |uow| {
+    let answer = idempotent_write(ctx, role, form, move |uow| {
         Ok(uow.insert(&bundle, AuditVerb::Create).map(|()| to.clone())?)
     })
     .await?;

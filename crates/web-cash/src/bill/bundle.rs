@@ -109,13 +109,13 @@ pub(super) async fn create_handover_batch(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let mut ids: Vec<BillId> = form.all_values("bill").filter_map(BillId::parse).collect();
     ids.sort_unstable();
     ids.dedup();
     if let Some(first) = ids.first().copied().filter(|_| ids.len() <= BILLS_PER_BUNDLE_MAX) {
         let (app, book) = (ctx.app.clone(), loaded.book.id);
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let number = bill::hand_bills_to_accounting_agency(uow, book, &ids)??;
             let handed = uow.get(first)?;
             notify_staff_of_next_step(uow, &app, &handed)?;

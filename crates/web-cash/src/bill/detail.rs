@@ -265,7 +265,7 @@ pub(super) struct BillWithCashbook {
     pub(super) loaded: CashbookWithPlace,
     pub(super) names: FundsAndAccounts,
     /// The staff role that allows the route's action.
-    pub(super) post: Option<StaffRole>,
+    pub(super) role: Option<StaffRole>,
 }
 
 /// Loads the bill with the id from the URL and authorises the request. An unapproved bill is for staff only.
@@ -277,8 +277,8 @@ pub(super) async fn load_authorised_bill(ctx: &RequestContext, id: &str) -> Resu
     });
     let (names, detail) = read.await?;
     // A write between the two reads ends their shared snapshot, so the bill that is shown decides.
-    let post = authorise_bill(ctx, &detail.bill, &loaded)?;
-    Ok(BillWithCashbook { detail, loaded, names, post })
+    let role = authorise_bill(ctx, &detail.bill, &loaded)?;
+    Ok(BillWithCashbook { detail, loaded, names, role })
 }
 
 /// Like `load_authorised_bill`, without what only its signers need.
@@ -292,8 +292,8 @@ pub(super) async fn load_authorised_bill_without_detail(
         Ok((load_cashbook_with_place(tx, bill.cashbook)?, bill))
     });
     let (loaded, bill) = read.await?;
-    let post = authorise_bill(ctx, &bill, &loaded)?;
-    Ok((bill, loaded, post))
+    let role = authorise_bill(ctx, &bill, &loaded)?;
+    Ok((bill, loaded, role))
 }
 
 fn authorise_bill(ctx: &RequestContext, bill: &Bill, loaded: &CashbookWithPlace) -> Result<Option<StaffRole>> {

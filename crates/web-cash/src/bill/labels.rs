@@ -10,7 +10,7 @@ pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Da
         Some(body) => w.enum_label(body),
         // An automatic referral has no author.
         None if note.kind == civic::cash::bill::BillHistoryEntryKind::Referred && note.words.is_none() => String::new(),
-        None => w.enum_label(note.post),
+        None => w.enum_label(note.role),
     };
     w.join_list(&[&w.format_day(&note.on, &today), &who, &w.enum_label(note.kind)])
 }

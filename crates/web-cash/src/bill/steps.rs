@@ -41,14 +41,14 @@ where
     F: Fn(&mut UnitOfWork<'_, '_>, &BillStepContext) -> Result<Bill> + Send + 'static,
 {
     if form.is_valid() {
-        let (app, by) = (ctx.app.clone(), (found.post.ok_or(Error::Forbidden)?, ctx.today));
+        let (app, by) = (ctx.app.clone(), (found.role.ok_or(Error::Forbidden)?, ctx.today));
         let with = BillStepContext {
             id: found.detail.bill.id,
             rules: app.rules(ctx.county.id).await?,
             typed: form.clone(),
             by,
         };
-        let written = idempotent_write(ctx, found.post, &form, move |uow| {
+        let written = idempotent_write(ctx, found.role, &form, move |uow| {
             let after = step(uow, &with)?;
             notify_staff_of_next_step(uow, &app, &after)?;
             if with.typed.has_value("then", "list") {

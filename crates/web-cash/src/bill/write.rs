@@ -202,12 +202,12 @@ pub(super) async fn show_new_bill_form(
 }
 
 pub(super) async fn create_bill(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let (about, book, papers) = (parse_target_from_url(&ctx)?, loaded.book.id, read_uploads(&ctx, &mut f).await?);
     let forms = split_between_purses(&mut f, &ctx.locale());
     if f.is_valid() {
         let (app, rules) = (ctx.app.clone(), ctx.app.rules(ctx.county.id).await?);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let mut next = bill_list_url(book);
             for form in &forms {
                 let files = insert_upload_rows(uow, &papers)?;
@@ -264,13 +264,13 @@ pub(super) async fn show_rewrite_form(ctx: RequestContext, Path(id): Path<String
 }
 
 pub(super) async fn rewrite_bill(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (old, loaded, post) = load_authorised_bill_without_detail(&ctx, &id).await?;
+    let (old, loaded, role) = load_authorised_bill_without_detail(&ctx, &id).await?;
     let (one, papers) = (&old, read_uploads(&ctx, &mut f).await?);
     if f.is_valid() {
         let (app, rules, form, id) = (ctx.app.clone(), ctx.app.rules(ctx.county.id).await?, read_bill_form(&f), one.id);
         let ticked = (1_usize..).zip(&one.papers).filter(|(n, _)| f.has_value("strike", &n.to_string()));
         let struck: Vec<FileId> = ticked.map(|(_, paper)| paper.file).collect();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let files = insert_upload_rows(uow, &papers)?;
             let made = bill::rewrite_unapproved_bill(uow, &rules, id, &form, (&struck, &files))??;
             notify_staff_of_next_step(uow, &app, &made)?;

@@ -242,11 +242,11 @@ pub(super) async fn create_movement(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let day: Option<Day> = form.parse_day("day", &ctx.locale());
     let Some(day) = day else { return build_form_page(&ctx, &loaded, form).await?.render_unprocessable() };
     let (book, typed) = (loaded.book.clone(), form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let line = build_movement_draft(uow, &book, &typed)?;
         if let Some(reference) = &line.reference {
             law::check_reference_not_booked(&line, &movement::list_by_reference(uow.tx, book.id, reference)?)

@@ -110,9 +110,9 @@ pub(super) async fn apply_settings_change(
     fallback: &str,
     change: SettingsChangeFn,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, id).await?;
     let (id, typed) = (loaded.book.id, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let book = uow.get(id)?;
         change(uow, &book, &typed)?;
         Ok(format!("{}/keep?done=1", cashbook_href(id)))

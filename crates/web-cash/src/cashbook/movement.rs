@@ -70,14 +70,14 @@ async fn load_authorised_movement(ctx: &RequestContext, id: &str) -> Result<(Mov
             })
         })
         .await?;
-    let post = ctx.authorise(&found.loaded.place_and_ancestor_ids(), Visibility::Public)?;
+    let role = ctx.authorise(&found.loaded.place_and_ancestor_ids(), Visibility::Public)?;
     if !crate::load::can_read_payment_documents(&found.loaded, ctx) {
         if found.one.is_household_levy_movement() {
             return Err(Error::NotFound);
         }
         found.related.retain(|other| !other.is_household_levy_movement());
     }
-    Ok((found, post))
+    Ok((found, role))
 }
 
 #[derive(Template)]
@@ -182,9 +182,9 @@ pub(super) async fn reverse_movement(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_movement(&ctx, &id).await?;
+    let (found, role) = load_authorised_movement(&ctx, &id).await?;
     let (one, words) = (found.one.clone(), form.value("words").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         typed::check_reversible(&one, movement::find_reversal(uow.tx, one.id)?.is_some()).refuse()?;
         let words = validate_public_text_line(&words, DESCRIPTION_CHARS_MAX, "words").refuse()?;
         let last =

@@ -28,9 +28,9 @@ const LOADED_STAFF_APPOINTMENTS_MAX: u32 = 100;
 pub(super) fn list_eligible_reporters(tx: &mut Tx<'_>, village: PlaceId, today: Day) -> Result<Vec<(String, String)>> {
     let mut held = standing::list_with_holders(tx, village, today, LOADED_STAFF_APPOINTMENTS_MAX)?;
     held.retain(|one| one.standing.is_valid_on(today));
-    let holds = |account, post| held.iter().any(|one| one.standing.account == account && one.standing.post == post);
+    let holds = |account, role| held.iter().any(|one| one.standing.account == account && one.standing.role == role);
     let fit = held.iter().filter(|one| {
-        one.standing.post == StaffRole::Committee && !holds(one.standing.account, StaffRole::Supervision)
+        one.standing.role == StaffRole::Committee && !holds(one.standing.account, StaffRole::Supervision)
     });
     Ok(fit.filter_map(|one| Some((one.standing.account.to_string(), one.name.clone()?))).collect())
 }
@@ -57,8 +57,8 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Pl
         })
         .await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
-    if own.kind.level() == PlaceLevel::Village { Ok((own, ancestors, post)) } else { Err(Error::NotFound) }
+    let role = ctx.authorise(&path, Visibility::Public)?;
+    if own.kind.level() == PlaceLevel::Village { Ok((own, ancestors, role)) } else { Err(Error::NotFound) }
 }
 
 #[derive(Template)]
@@ -106,7 +106,7 @@ pub(super) async fn open_cashbook(
     Path(code): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (own, ancestors, post) = load_authorised_village(&ctx, &code).await?;
+    let (own, ancestors, role) = load_authorised_village(&ctx, &code).await?;
     let w = ctx.locale();
     let (body, day) = (form.parse_enum::<LegalBody>("body", &w), form.parse_day("day", &w));
     let amount = Fen::parse_yuan(form.value("amount"));
@@ -117,7 +117,7 @@ pub(super) async fn open_cashbook(
         return build_form_page(&ctx, &own, &ancestors, form).await?.render_unprocessable();
     };
     let (village, typed) = (own.id, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let reporter = parse_reporter_field(uow.tx, village, uow.today, &typed)?;
         // Limit how far back the book can start: every month since then must be closed in turn, so a typo in the year
         // could not be undone.

@@ -47,13 +47,13 @@ async fn change_book(
     verb: AuditVerb,
     change: fn(&mut store::Tx<'_>, Cashbook, &FormState) -> Result<Cashbook>,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(ctx, id).await?;
+    let (loaded, role) = load_authorised_cashbook(ctx, id).await?;
     // Somebody with two posts is not their own second person.
     if ctx.is_allowed(Action::KeepCash, &loaded.place_and_ancestor_ids()) {
         return Err(Error::Forbidden);
     }
     let (id, typed) = (loaded.book.id, form.clone());
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
         let changed = change(uow.tx, old, &typed)?;
         uow.update(&changed, verb)?;

@@ -165,7 +165,7 @@ pub(super) async fn submit_import(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, BILL_COLUMNS).await?);
     let table =
         match web::parts::import_upload::parse_upload(&ctx, text, BILL_COLUMNS, |table, _| Ok(table.clone())).await? {
@@ -178,7 +178,7 @@ pub(super) async fn submit_import(
         let plan = ctx.read_transaction(move |tx| VoucherImportPlan::from_table(tx, &sender, book, &table)).await;
         plan.and_then(|plan| render_preview(&ctx, &loaded, plan, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &form, move |uow| {
+        idempotent_write(&ctx, role, &form, move |uow| {
             let plan = VoucherImportPlan::from_table(uow.tx, &sender, book, &table)?;
             if plan.confirmation_value() != take || !plan.faults.is_empty() {
                 return Err(Error::refused(&RowError::new(0, 0, "ledger-import-changed", "")));

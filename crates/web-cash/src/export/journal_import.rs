@@ -182,7 +182,7 @@ pub(super) async fn submit_import(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, JOURNAL_COLUMNS).await?);
     let read = web::parts::import_upload::parse_upload(&ctx, text, JOURNAL_COLUMNS, |table, words| {
         Ok((law::read_rows(table, words)?, table.header.columns.iter().map(|at| at.map_or(0, |at| at + 1)).collect()))
@@ -204,7 +204,7 @@ pub(super) async fn submit_import(
         let planned = ctx.read_transaction(move |tx| import.build_plan(tx)).await;
         planned.and_then(|planned| render_preview(&ctx, &loaded, &planned, sent))
     } else {
-        idempotent_write(&ctx, post, &form, move |uow| import.apply_import(uow, &sent)).await
+        idempotent_write(&ctx, role, &form, move |uow| import.apply_import(uow, &sent)).await
     };
     super::respond_or_show_errors(answer, build_import_pages(&loaded, &w), &ctx, form)
 }

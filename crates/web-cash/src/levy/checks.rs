@@ -84,9 +84,9 @@ pub(super) async fn confirm_or_void_receipt(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
     let (id, typed) = (loaded.levy.id, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let confirmed = ReceiptId::parse(typed.value("confirm"));
         let named =
             confirmed.or_else(|| ReceiptId::parse(typed.value("step"))).map(|id| uow.tx.find(id)).transpose()?;

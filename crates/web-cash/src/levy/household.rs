@@ -295,7 +295,7 @@ pub(super) async fn update_household(
     Path((id, household)): Path<(String, String)>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
     let (id, household) = (loaded.levy.id, HouseholdId::parse(&household).ok_or(Error::NotFound)?);
     let (rules, step, to) =
         (ctx.app.rules(ctx.county.id).await?, form.value("step").to_owned(), format!("{}?saved=1", ctx.path));
@@ -312,7 +312,7 @@ pub(super) async fn update_household(
     let (typed, draft) = (form.clone(), loaded.levy.state == LevyState::Draft);
     let written = if step == "marks" {
         // Saving the same flags again changes nothing, so this form needs no idempotency key.
-        ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
+        ctx.write_transaction(role, store::UnauditedWriteReason::Nothing, move |uow| {
             app::cash::levy::operations::set_labourers_and_exemptions(uow, &rules, id, |of, head| {
                 if of == household { read_labourer_and_exemption(&typed, head, draft) } else { head }
             })?;
@@ -320,7 +320,7 @@ pub(super) async fn update_household(
         })
         .await
     } else {
-        idempotent_write(&ctx, post, &form, move |uow| {
+        idempotent_write(&ctx, role, &form, move |uow| {
             let wanted = photo.as_ref().filter(|_| on.is_some() || kind.is_some());
             let photo =
                 wanted.map(|one| one.insert_row(uow.tx, FileKind::Scan, uow.now, &mut *uow.chance)).transpose()?;

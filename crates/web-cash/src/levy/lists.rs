@@ -155,10 +155,10 @@ pub(super) async fn show_labourers(ctx: RequestContext, Path(id): Path<String>, 
 
 /// Marks the labourers of the households on one page.
 pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
     let (id, rules, typed, to) =
         (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, form.clone(), build_url_with_saved_flag(&ctx, &form));
-    let written = ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
+    let written = ctx.write_transaction(role, store::UnauditedWriteReason::Nothing, move |uow| {
         uow.get(id)?.check_state(&[LevyState::Draft]).refuse()?;
         let shown: Vec<HouseholdId> = typed.all_values("household").filter_map(HouseholdId::parse).collect();
         let ticked: Vec<_> = typed.all_values("labourer").filter_map(civic::id::ResidentId::parse).collect();
@@ -269,7 +269,7 @@ pub(super) async fn enter_signatures(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_levy(&ctx, &id).await?, ctx.locale());
     let said = |(name, value): &(String, String)| {
         let household = HouseholdId::parse(name.strip_prefix("opinion-")?)?;
         let opinion = HouseholdLevyOpinion::parse(value);
@@ -287,7 +287,7 @@ pub(super) async fn enter_signatures(
         return build_households_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, to, own) = (loaded.levy.id, build_url_with_saved_flag(&ctx, &form), ctx.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?;
         for (household, opinion) in &chosen {
             let signature = opinion.map(|opinion| HouseholdSignature {
@@ -349,7 +349,7 @@ pub(super) async fn print_signature_sheet(
 
 /// Loads the levy to which a batch of scanned signature sheets belongs.
 pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatchTarget> {
-    let (loaded, post) = load_authorised_levy(ctx, id).await?;
+    let (loaded, role) = load_authorised_levy(ctx, id).await?;
     let (one, href) = (&loaded.levy, loaded.href());
     let open = one.state == LevyState::Posted;
     let mut units: Vec<_> = load_dues_with_household_names(ctx, one.id)
@@ -368,6 +368,6 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
         shut: (!open).then(|| ctx.locale().t("levy-signing-over")),
         kind: ScanBatchKind::Signatures(LevyHouseholdList { levy: one.id, units }),
         ancestors: loaded.ancestors.clone(),
-        post,
+        role,
     })
 }

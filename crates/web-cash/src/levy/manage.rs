@@ -128,7 +128,7 @@ pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>
 }
 
 pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
     let (id, rules, zh) = (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, ctx.app.locale(Lang::Zh));
     let use_of =
         if form.has_value("step", "rest") { form.parse_enum::<SurplusUse>("use", &ctx.locale()) } else { None };
@@ -142,7 +142,7 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
         return build_manage_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let typed = form.clone();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let resolution = || ResolutionId::parse(typed.value("resolution")).ok_or(LevyRefusal::Resolution).refuse();
         let project = || ProjectId::parse(typed.value("project")).ok_or(LevyRefusal::Project).refuse();
         match (typed.value("step"), use_of) {
@@ -206,10 +206,10 @@ pub(super) async fn record_office_decision(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
     let (id, state, rules, typed) =
         (loaded.levy.id, levy_state_awaiting_this_office(&ctx), ctx.app.rules(ctx.county.id).await?, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         load_levy_with_matter_and_place(uow.tx, id)?.levy.check_state(&[state]).refuse()?;
         match (typed.has_value("step", "pass"), state) {
             (true, LevyState::Adopted) => app::cash::levy::operations::review_levy(uow, &rules, id),

@@ -71,11 +71,11 @@ async fn load_authorised_levy(ctx: &RequestContext, id: &str) -> Result<(LevyWit
     let id = LevyId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_levy_with_matter_and_place(tx, id)).await?;
     // Only the committee may see a draft, even on public routes.
-    let post = ctx.authorise(&loaded.place_and_ancestor_ids(), loaded.visibility())?;
+    let role = ctx.authorise(&loaded.place_and_ancestor_ids(), loaded.visibility())?;
     if loaded.visibility() == Visibility::Draft && !ctx.is_allowed(Action::KeepLevy, &loaded.place_and_ancestor_ids()) {
         return Err(Error::NotFound);
     }
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 /// The header data shared by all pages of a levy.

@@ -38,8 +38,8 @@ pub(super) async fn load_matter_levies(
             Ok((competence::load_context(tx, id)?, levy::list_by_matter(tx, id)?))
         })
         .await?;
-    let post = ctx.authorise(&matter_place_path(&case), Visibility::Public)?;
-    Ok((case, levies, post))
+    let role = ctx.authorise(&matter_place_path(&case), Visibility::Public)?;
+    Ok((case, levies, role))
 }
 
 pub(super) fn matter_place_path(case: &DecidingBodyContext) -> Vec<PlaceId> {

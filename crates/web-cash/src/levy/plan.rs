@@ -141,7 +141,7 @@ pub(super) async fn create_levy(
     Path(number): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((case, _, post), w) = (load_matter_levies(&ctx, &number).await?, ctx.locale());
+    let ((case, _, role), w) = (load_matter_levies(&ctx, &number).await?, ctx.locale());
     let (back, id) = ((format!("/m/{number}/levies"), true), case.matter.id);
     let at = PlaceId::parse(form.value("place")).filter(|at| matter_place_path(&case).contains(at));
     if at.is_none() {
@@ -151,7 +151,7 @@ pub(super) async fn create_levy(
         return build_plan_page(&ctx, &case.ancestors, back, form).await?.render_unprocessable();
     };
     let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         Ok(format!(
             "/levies/{}/keep",
             app::cash::levy::operations::create_draft(uow, &rules, (id, at), &build_plan_input(&typed, chosen))?
@@ -179,13 +179,13 @@ pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<Stri
 }
 
 pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_levy(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
     let (back, id) = ((format!("{}/keep", loaded.href()), false), loaded.levy.id);
     let Some(chosen) = parse_choices(&mut form, &ctx.locale()) else {
         return build_plan_page(&ctx, &loaded.ancestors, back, form).await?.render_unprocessable();
     };
     let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         operations::update_draft(uow, &rules, id, &build_plan_input(&typed, chosen))?;
         Ok(format!("/levies/{id}/keep"))
     })

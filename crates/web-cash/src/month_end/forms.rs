@@ -97,7 +97,7 @@ pub(super) async fn add_difference(
     Path(ids): Path<(String, String)>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till) = (found.end.id, found.compared.till.id);
     let typed = DifferenceExplanationForm {
         kind: DifferenceKind::parse(form.value("kind")),
@@ -105,7 +105,7 @@ pub(super) async fn add_difference(
         name: form.value("name").to_owned(),
         line: form.value("line").parse().ok(),
     };
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
         let next = end.add_difference(&month_end::reconcile_one_account(uow.tx, &end, till)?, &typed)?;
         uow.update(&next, AuditVerb::Change)?;
@@ -148,12 +148,12 @@ pub(super) async fn book_missing_bank_line(
     Path(ids): Path<(String, String)>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till) = (found.end.id, found.compared.till.id);
     if let Some(day) = form.parse_day("day", &ctx.locale()) {
         let (amount, words) = (form.value("amount").to_owned(), form.value("words").to_owned());
         let typed = MissingBankLineForm { item: CashCategory::parse(form.value("item")), amount, day, words };
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             month_end::book_missing_bank_transaction(uow, id, till, &typed)??;
             Ok(account_reconciliation_href(id, till))
         })

@@ -96,10 +96,10 @@ async fn load_authorised_month<T: Send + 'static>(
             Ok((end, loaded))
         })
         .await?;
-    let post = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
+    let role = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
     let own = end.clone();
     let compared = ctx.read_transaction(move |tx| Ok(compare(tx, &own)?)).await?;
-    Ok((MonthEndData { end, loaded, compared }, post))
+    Ok((MonthEndData { end, loaded, compared }, role))
 }
 
 /// Like `load_authorised_month`, for a single account. Returns 404 for an account of another cash book.

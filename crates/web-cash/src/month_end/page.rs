@@ -135,9 +135,9 @@ pub(super) async fn show_month(ctx: RequestContext, Path(id): Path<String>) -> R
 /// Closes the month. The transaction reconciles every account again, because a movement may have been booked since the
 /// page was shown.
 pub(super) async fn close_month(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
     let id = found.end.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
         month_end::close_month(uow, &end)??;
         Ok(month_end_href(id))
@@ -155,13 +155,13 @@ pub(super) async fn record_verdict(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
     let verdict = form.parse_enum::<SupervisionVerdict>("verdict", &ctx.locale());
     if let Some(verdict) =
         form.parse_optional_multiline_text("remark", CHECK_REMARK_CHARS_MAX, &ctx.locale()).and(verdict)
     {
         let (id, remark) = (found.end.id, form.value("remark").to_owned());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             month_end::record_supervision_verdict(uow, id, verdict, &remark)??;
             Ok(monthly_statement_url(id))
         })
@@ -174,9 +174,9 @@ pub(super) async fn record_verdict(
 }
 
 pub(super) async fn record_review(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
-    let (id, finding, office) = (found.end.id, form.value("finding").to_owned(), post.ok_or(app::Error::Forbidden)?);
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (id, finding, office) = (found.end.id, form.value("finding").to_owned(), role.ok_or(app::Error::Forbidden)?);
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let reviewed = uow.get(id)?.record_review(&finding, office, uow.today).refuse()?;
         uow.update(&reviewed, AuditVerb::Answer)?;
         Ok(month_end_href(id))

@@ -92,9 +92,9 @@ pub(super) async fn decide_pair(
     Path(ids): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till, by, typed) = (found.end.id, found.compared.till.id, ctx.account()?, form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (end, keys): (_, Vec<&str>) =
             (uow.get(id)?, typed.all_values("lines").flat_map(str::split_whitespace).collect());
         let compared = month_end::reconcile_one_account(uow.tx, &end, till)?;

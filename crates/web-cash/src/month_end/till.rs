@@ -194,9 +194,9 @@ pub(super) async fn save_closing_balance(
     Path(ids): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till, typed) = (found.end.id, found.compared.till.id, Fen::parse_yuan(form.value("balance")));
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let balance = typed.ok_or(MonthEndRefusal::Balance).refuse()?;
         let old = uow.get(id)?;
         let next = old.with_closing_balance(till, balance, uow.today).refuse()?;
@@ -223,7 +223,7 @@ pub(super) async fn import_bank_export(
     Path(ids): Path<(String, String)>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let text = read_reviewed_table_upload(
         &ctx,
         &mut form,
@@ -244,7 +244,7 @@ pub(super) async fn import_bank_export(
         Err(problems) => return build_reconciliation_page(&ctx, &found, form, problems).await?.render_unprocessable(),
     };
     let (id, till, anew) = (found.end.id, found.compared.till.clone(), form.has_value("anew", "1"));
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
         let (next, merged) = end.with_bank_export((&uow.get(end.cashbook)?, &till), &read, anew).refuse()?;
         let alarms = if anew { month_end::reconcile_one_account(uow.tx, &end, till.id)?.conflicts } else { Vec::new() };
@@ -278,10 +278,10 @@ pub(super) async fn remove_explained_difference(
     Path(ids): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_reconciliation(&ctx, &ids).await?;
+    let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
     let (id, till, version) = (found.end.id, found.compared.till.id, form.value("version").to_owned());
     let at: usize = form.value("at").parse().map_err(|_| Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
         let next = end.remove_difference(at).refuse()?;
         if end.version.to_string() != version || end.differences_for_account(till).all(|(own, _)| own != at) {

@@ -101,11 +101,11 @@ pub(super) async fn begin_distribution(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_cashbook(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let (placed, chosen) = (loaded.clone(), form.value("matter").to_owned());
     let year = civic::text::parse_count(form.value("year"), 9999).unwrap_or(0);
     let title = ctx.app.locale(app::Lang::Zh).t1("sharing-matter-title", "year", year.to_string());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let matter = if chosen == NEW_MATTER {
             create_matter(uow, &placed, &title)?
         } else {

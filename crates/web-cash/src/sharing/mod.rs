@@ -52,7 +52,7 @@ struct DistributionData {
     number: String,
     title: String,
     href: String,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     objections: Option<ObjectionStatus>,
     other_motions: Vec<String>,
     /// How many certificates changed in the past year, and when last.
@@ -124,11 +124,11 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
                 number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),
                 title: format_title(&one, &w),
                 href: format!("/distributions/{id}"),
-                post: None,
+                role: None,
                 changes: store::cash::holding::count_changes(tx, one.cashbook, one.moved_on.plus_days(-366))?,
                 one,
             })
         })
         .await?;
-    Ok(DistributionData { post: ctx.authorise(&data.loaded.place_and_ancestor_ids(), Visibility::Public)?, ..data })
+    Ok(DistributionData { role: ctx.authorise(&data.loaded.place_and_ancestor_ids(), Visibility::Public)?, ..data })
 }

@@ -121,7 +121,7 @@ pub(super) async fn import_register(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_cashbook(&ctx, &id).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_cashbook(&ctx, &id).await?, ctx.locale());
     let owner = ctx.authorised_place().map(|id| id.uuid()).unwrap_or_default();
     let text =
         read_reviewed_table_upload(&ctx, &mut form, REGISTER_COLUMNS, owner, |table, _| keep_register_warnings(table))
@@ -145,7 +145,7 @@ pub(super) async fn import_register(
             .await
             .and_then(|changes| show_preview(&ctx, &loaded, &rows, &changes, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &form, move |uow| {
+        idempotent_write(&ctx, role, &form, move |uow| {
             let changes = Some(plan_changes(uow.tx, &book, &own, days)?).filter(|now| hash_changes(now) == seen);
             holding::save_changes(
                 uow,

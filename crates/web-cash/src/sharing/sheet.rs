@@ -98,6 +98,6 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
         }),
         title: data.title,
         ancestors: data.loaded.ancestors,
-        post: data.post,
+        role: data.role,
     })
 }

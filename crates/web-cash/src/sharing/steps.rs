@@ -33,7 +33,7 @@ pub(super) async fn save_step<T: Clone + Send + 'static>(
         return build_manage_page(ctx, data, form).await?.render_unprocessable();
     };
     let (id, seen) = (data.one.id, form.value("version").parse().ok());
-    let written = idempotent_write(ctx, data.post, &form, move |uow| {
+    let written = idempotent_write(ctx, data.role, &form, move |uow| {
         let old = uow.get(id)?;
         // Nobody checks, shows or adopts figures that changed after they looked.
         if old.is_undecided() && seen != Some(old.version) {
@@ -103,10 +103,10 @@ fn parse_batch(form: &mut FormState, one: &Distribution, w: &Locale, today: Day)
 async fn withdraw(
     at @ (ctx, _): (&RequestContext, &DistributionData),
     mut form: FormState,
-    post: StaffRole,
+    role: StaffRole,
 ) -> Result<Response> {
     let reason = form.parse_multiline_text("reason", BILL_REASON_CHARS_MAX, &ctx.locale());
-    save_step(at, (reason, form), move |uow, one, reason| sharing::withdraw(uow, one, &reason, post)).await
+    save_step(at, (reason, form), move |uow, one, reason| sharing::withdraw(uow, one, &reason, role)).await
 }
 
 pub(super) async fn take_board_step(

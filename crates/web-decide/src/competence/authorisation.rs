@@ -138,7 +138,7 @@ pub(super) async fn create_authorisation(
     mut form: FormState,
 ) -> Result<Response> {
     let village = load_village_by_code(&ctx, &code).await?;
-    let post = ctx.authorise(&village.path, Visibility::Public)?;
+    let role = ctx.authorise(&village.path, Visibility::Public)?;
     let w = ctx.locale();
     let affairs: Vec<DecisionSubject> = form.all_values("affairs").filter_map(DecisionSubject::parse).collect();
     if affairs.is_empty() {
@@ -159,7 +159,7 @@ pub(super) async fn create_authorisation(
         let Some(id) = to.rsplit_once("#a-").and_then(|(_, id)| AuthorisationId::parse(id)) else { return Ok(false) };
         Ok(tx.get(id)?.withdrawn_on.is_none())
     };
-    let written = write_unless_duplicate_text(&ctx, post, true, &form, stands, move |uow| {
+    let written = write_unless_duplicate_text(&ctx, role, true, &form, stands, move |uow| {
         let given = law::grant_authorisation(uow.new_id(), place, grant.clone(), &may, uow.today).refuse()?;
         uow.insert(&given, AuditVerb::Create)?;
         Ok(format!("/p/{code}/authorisations#a-{}", given.id))
@@ -184,7 +184,7 @@ pub(super) async fn withdraw_authorisation(
             load_village_authorisations(tx, own)
         })
         .await?;
-    let post = ctx.authorise(&village.path, Visibility::Public)?;
+    let role = ctx.authorise(&village.path, Visibility::Public)?;
     let w = ctx.locale();
     let (Some(on), Some(reason)) =
         (form.parse_day("withdrawn_on", &w), form.parse_single_line_text("reason", WITHDRAWAL_REASON_CHARS_MAX, &w))
@@ -192,7 +192,7 @@ pub(super) async fn withdraw_authorisation(
         return build_authorisations_page(&ctx, &village, Some((Some(id), form))).await?.render_unprocessable();
     };
     let code = village.own.code;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let ended = uow.get(id)?.withdraw(on, reason.clone(), uow.today).refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("/p/{code}/authorisations#a-{id}"))

@@ -201,7 +201,7 @@ pub(super) async fn save_deciding_body_answers(
     mut form: FormState,
 ) -> Result<Response> {
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
-    let post = ctx.authorise(&path, Visibility::Public)?;
+    let role = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     let mut affair = form.parse_enum::<DecisionSubject>("affair", &w);
     // A form of an earlier release does not ask for the owner, and means the village's collective.
@@ -221,7 +221,7 @@ pub(super) async fn save_deciding_body_answers(
         return build_deciding_body_page(&ctx, &case, &path, form).await?.render_unprocessable();
     };
     let (rules, id, within) = (ctx.app.rules(ctx.county.id).await?, case.matter.id, path.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let case = competence::load_context(uow.tx, id)?;
         let answers = DecidingBodyAnswers { affair, whole_village, levy };
         let round = case

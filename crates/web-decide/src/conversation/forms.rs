@@ -62,13 +62,13 @@ pub(super) async fn create_conversation(
     Path(number): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (about, post) = load_matter_with_audience(&ctx, &number, &f).await?;
+    let (about, role) = load_matter_with_audience(&ctx, &number, &f).await?;
     let circle = web::small_counts::polled_place_id(&about);
     let w = ctx.locale();
     if let Some([until]) = parse_date_fields(&mut f, ["until"], &w) {
         let id = about.matter.id;
         let sent = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = uow.get(id)?;
             let with = (uow.new_id(), uow.now, uow.today);
             let form = (sent.value("title"), sent.value("statements"), until);

@@ -65,6 +65,6 @@ async fn load_authorised_conversation(
 ) -> Result<(ConversationWithStatements, Option<StaffRole>)> {
     let id = ConversationId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| Ok(load_conversation(tx, id)?)).await?;
-    let post = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
+    Ok((loaded, role))
 }

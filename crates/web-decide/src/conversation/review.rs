@@ -72,7 +72,7 @@ pub(super) async fn review_statement(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_conversation(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_conversation(&ctx, &id).await?;
     let (own, confirms) = (loaded.one.id, is_confirmation(&ctx));
     let position: i64 = form.value("position").parse().map_err(|_| Error::Malformed)?;
     let found = match form.value("find") {
@@ -83,7 +83,7 @@ pub(super) async fn review_statement(
         form.add_error("find", ctx.locale().t("field-choose"));
         return build_review_page(&ctx, &loaded, form).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let of = uow.get(own)?;
         of.check_accepts_answers(uow.today).refuse()?;
         let statements = conversation::list_statements(uow.tx, own)?;

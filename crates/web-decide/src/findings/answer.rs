@@ -150,10 +150,10 @@ pub(super) async fn answer_finding(
     Path((number, key)): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let ((about, post), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
+    let ((about, role), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
     let mut page = build_page(&ctx, &about, &key, form).await?;
     let Some(answer) = parse_answer(&mut page.0, &w) else { return page.render_unprocessable() };
-    let written = idempotent_write(&ctx, post, &page.0.form, move |uow| {
+    let written = idempotent_write(&ctx, role, &page.0.form, move |uow| {
         let found = load_findings(uow.tx, about.matter.id, &w, uow.today)?
             .into_iter()
             .find(|one| one.key == key && one.awaits_answer);

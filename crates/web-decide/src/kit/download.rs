@@ -26,7 +26,7 @@ use web::{FormState, RequestContext};
 #[derive(Clone, Copy)]
 struct KitDownloadRequest {
     keeper: AccountId,
-    post: StaffRole,
+    role: StaffRole,
     place: PlaceId,
     offset: i64,
     /// The id and upload token of the offline kit that the phone has already downloaded.
@@ -35,10 +35,10 @@ struct KitDownloadRequest {
 
 impl KitDownloadRequest {
     fn authorise(ctx: &RequestContext, fields: &FormState, path: &[PlaceId], seen: Visibility) -> Result<Self> {
-        let post = ctx.authorise(path, seen)?.ok_or(Error::Forbidden)?;
+        let role = ctx.authorise(path, seen)?.ok_or(Error::Forbidden)?;
         Ok(Self {
             keeper: ctx.account()?,
-            post,
+            role,
             place: *path.first().ok_or(Error::NotFound)?,
             offset: fields.value("now").parse().map_or(0, |phone| law::compute_clock_offset(ctx.now, phone)),
             held: KitId::parse(fields.value("kit")).zip(decode_hex_exact(fields.value("pass"))),
@@ -62,7 +62,7 @@ impl KitDownloadRequest {
         let bare = OfflineKit::issue(
             uow.new_id(),
             (meeting, self.place),
-            (self.keeper, self.post),
+            (self.keeper, self.role),
             hash_token(&pass),
             uow.today,
         );
@@ -108,7 +108,7 @@ pub(super) async fn issue_meeting_kit(
         .await?;
     let seen = if state == MeetingState::Draft { Visibility::Draft } else { Visibility::Public };
     let taker = KitDownloadRequest::authorise(&ctx, &fields, &path, seen)?;
-    let taken = ctx.write_transaction(Some(taker.post), UnauditedWriteReason::Nothing, move |uow| {
+    let taken = ctx.write_transaction(Some(taker.role), UnauditedWriteReason::Nothing, move |uow| {
         let meeting = uow.get(id)?;
         let units = meeting.roll.map(|roll| uow.get(roll)).transpose()?.map_or(0, |roll| roll.size.units);
         law::check_can_download_kit(&meeting, units).refuse()?;
@@ -134,7 +134,7 @@ pub(super) async fn issue_kit_for_unscheduled_meeting(ctx: RequestContext, field
         .principal()
         .standings
         .iter()
-        .find(|one| roles_permitted_for_action(Action::KeepMeeting).contains(&one.post))
+        .find(|one| roles_permitted_for_action(Action::KeepMeeting).contains(&one.role))
         .map(|one| one.place);
     let (code, today) = (PlaceCode::parse(fields.value("at")), ctx.today);
     let path = ctx
@@ -144,7 +144,7 @@ pub(super) async fn issue_kit_for_unscheduled_meeting(ctx: RequestContext, field
         })
         .await?;
     let taker = KitDownloadRequest::authorise(&ctx, &fields, &path, Visibility::Public)?;
-    let taken = ctx.write_transaction(Some(taker.post), UnauditedWriteReason::Nothing, move |uow| {
+    let taken = ctx.write_transaction(Some(taker.role), UnauditedWriteReason::Nothing, move |uow| {
         let until = today.plus_days(2 * UPLOAD_TOKEN_VALID_DAYS);
         match taker
             .find_existing_kit(uow)?

@@ -194,7 +194,7 @@ pub(super) async fn save_merged_meeting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (id, post) = authorise_meeting(&ctx, &id).await?;
+    let (id, role) = authorise_meeting(&ctx, &id).await?;
     let (w, before) = (ctx.locale(), build_merge_preview(&ctx, id, &form).await?);
     for one in before
         .merged
@@ -230,7 +230,7 @@ pub(super) async fn save_merged_meeting(
     // The closure must return an error to roll back, so it passes the refusals out through this mutex.
     let found = Arc::new(Mutex::new(None));
     let slot = found.clone();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         match replay::apply_offline_events(uow, &rules, &zone, id, &said)? {
             ReplayOutcome::Entered(to) => Ok(to),
             ReplayOutcome::Refused(refused) => {
@@ -264,9 +264,9 @@ pub(super) async fn report_phone_lost(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (id, post) = authorise_meeting(&ctx, &id).await?;
+    let (id, role) = authorise_meeting(&ctx, &id).await?;
     let kit = KitId::parse(form.value("kit")).ok_or(Error::Malformed)?;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let before = Some(uow.get(kit)?).filter(|own| own.meeting == id).ok_or(Error::NotFound)?;
         uow.update(&OfflineKit { lost_after: before.lost_after.or(Some(before.upto)), ..before }, AuditVerb::End)?;
         Ok(format!("/meetings/{id}/join"))

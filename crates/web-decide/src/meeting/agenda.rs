@@ -214,7 +214,7 @@ pub(super) async fn update_agenda(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, numbers) = (ctx.locale(), parse_matter_numbers(&form));
     let matters = ctx.read_transaction(move |tx| load_chosen_matters(tx, &numbers)).await?;
     if let Some(hamlet) = loaded.ancestors.first().filter(|at| at.kind.level() == PlaceLevel::Hamlet)
@@ -253,7 +253,7 @@ pub(super) async fn update_agenda(
         return build_agenda_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let sender = ctx.clone();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (before, force) = (uow.get(id)?, rules.rules_in_force_at(&path, uow.today));
         let changed = law::change_agenda(&before, &ids, &force, uow.today).refuse()?;
         for added in changed.matters.iter().filter(|one| !before.matters.contains(one)) {

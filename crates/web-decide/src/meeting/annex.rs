@@ -40,10 +40,10 @@ fn build_section_href(id: MeetingId, kind: AnnexKind) -> String {
 }
 
 async fn add_observer(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let id = loaded.meeting.id;
     if let Some(name) = form.parse_single_line_text("observer", OBSERVER_NAME_CHARS_MAX, &ctx.locale()) {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             if !writes::add_observer(uow, id, name.clone())? {
                 return Err(Error::refused(&AnnexRefusal::Twice));
             }
@@ -58,7 +58,7 @@ async fn add_observer(ctx: RequestContext, Path(id): Path<String>, mut form: For
 }
 
 async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, id) = (ctx.locale(), loaded.meeting.id);
     let motion = MotionId::parse(form.value("against")).filter(|id| loaded.motions.iter().any(|one| one.id == *id));
     if motion.is_none() {
@@ -66,7 +66,7 @@ async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut form: Fo
     }
     if let (Some(name), Some(motion)) = (form.parse_single_line_text("dissenter", OFFICER_NAME_CHARS_MAX, &w), motion) {
         let who = DissenterInput { name, own_wish: form.has_value("own_wish", "1") };
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let (held, motion, before) = (uow.get(id)?, uow.get(motion)?, annex::list_by_meeting(uow.tx, id)?);
             let count = motion.count.map(|last| uow.get(last)).transpose()?;
             let against = count.map_or(0, |count| count.counting.tally.against.units);
@@ -84,7 +84,7 @@ async fn add_dissenter(ctx: RequestContext, Path(id): Path<String>, mut form: Fo
 }
 
 async fn upload_signed_paper(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, id) = (ctx.locale(), loaded.meeting.id);
     let kind = match form.parse_enum::<AnnexKind>("paper", &w) {
         Some(AnnexKind::Observer | AnnexKind::Dissenter) => return Err(Error::Malformed),
@@ -92,7 +92,7 @@ async fn upload_signed_paper(ctx: RequestContext, Path(id): Path<String>, mut fo
     };
     let photos = save_photos(&ctx, &mut form, "pages", (1, PHOTOS_PER_FORM_MAX)).await?;
     if let Some(kind) = kind.filter(|_| form.is_valid()) {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             for photo in &photos {
                 let file = photo.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?;
                 writes::attach_signed_document_photo(uow, id, kind, file)?;
@@ -129,9 +129,9 @@ async fn remove_annex(
     Path((id, annex)): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let id = load_annex(&ctx, loaded.meeting.id, &annex).await?.id;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         uow.save_erased_entity(&before.erase_name_and_photo())?;
         if let Some(file) = before.file {

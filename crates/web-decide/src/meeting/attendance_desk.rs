@@ -320,7 +320,7 @@ async fn render_attendance_page(
 
 /// Opens the meeting, recording its chair and recorder.
 async fn open_meeting(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let chair = fields.parse_single_line_text("chair", OFFICER_NAME_CHARS_MAX, &w);
     let recorder = fields.parse_single_line_text("recorder", OFFICER_NAME_CHARS_MAX, &w);
@@ -328,7 +328,7 @@ async fn open_meeting(ctx: RequestContext, Path(id): Path<String>, mut fields: F
         return render_attendance_page(&ctx, loaded, &FormState::default(), Some(fields), None).await;
     };
     let own = loaded.meeting.id;
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         writes::start_meeting(uow, own, (chair.clone(), recorder.clone()), uow.today, uow.now)?;
         Ok(format!("/meetings/{own}/roll"))
     })
@@ -341,7 +341,7 @@ async fn open_meeting(ctx: RequestContext, Path(id): Path<String>, mut fields: F
 
 /// Checks in one voter: a household, represented by one of its adults, or an individual resident.
 async fn record_attendance(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let unit = Uuid::try_parse(fields.value("unit")).map_err(|_| Error::Malformed)?;
     loaded.roll.as_ref().ok_or(Error::NotFound)?;
@@ -370,7 +370,7 @@ async fn record_attendance(ctx: RequestContext, Path(id): Path<String>, fields: 
     }
     let meeting_id = loaded.meeting.id;
     let stay = build_return_query_string(&fields);
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         writes::record_arrival(uow, &rules.rules_in_force_at(&path, day), meeting_id, came, uow.now)?;
         Ok(format!("/meetings/{meeting_id}/roll{stay}#u-{unit}"))
     })
@@ -401,7 +401,7 @@ async fn update_attendance(
     Path((id, attendance_id)): Path<(String, String)>,
     fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let attendance_id = AttendanceId::parse(&attendance_id).ok_or(Error::NotFound)?;
     let left = match fields.value("what") {
         "left" => true,
@@ -415,7 +415,7 @@ async fn update_attendance(
         return Err(Error::NotFound);
     }
     let (unit, stay) = (known.unit, build_return_query_string(&fields));
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         writes::record_departure(uow, meeting_id, unit, left.then_some(uow.now))?;
         Ok(format!("/meetings/{meeting_id}/roll{stay}#u-{unit}"))
     })
@@ -425,12 +425,12 @@ async fn update_attendance(
 
 /// Closes the meeting, or marks it as failed if too few came.
 async fn close_meeting(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let own_roll = loaded.roll.as_ref().ok_or(Error::NotFound)?.id;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
     let meeting_id = loaded.meeting.id;
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         web::parts::pile::check_no_pending_scans(uow.tx, own_roll.uuid())?;
         let closed = writes::close_meeting(uow, &rules.rules_in_force_at(&path, day), meeting_id, uow.now)?;
         // A meeting may put a matter off. Once it decides one, the residents' own option gets its vote too.

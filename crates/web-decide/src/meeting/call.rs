@@ -507,7 +507,7 @@ pub(super) async fn new(
     mut form: FormState,
 ) -> Result<Response> {
     let heard = load_agenda_selection(&ctx, &FormState::from_pairs(query)).await?;
-    let post = ctx.authorise(&heard.place_path(), Visibility::Public)?;
+    let role = ctx.authorise(&heard.place_path(), Visibility::Public)?;
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let choices = load_deciding_body_choices(&ctx, &rules, &heard).await?;
@@ -529,7 +529,7 @@ pub(super) async fn new(
             let Some(id) = id else { return Ok(false) };
             Ok(tx.get(id)?.state != MeetingState::Cancelled)
         };
-        let written = write_unless_duplicate_text(&ctx, post, true, &form, stands, move |uow| {
+        let written = write_unless_duplicate_text(&ctx, role, true, &form, stands, move |uow| {
             let fresh = uow.new_id();
             let sort = (choice.body, choice.mode);
             let draft = meeting_law::draft_formal_meeting(
@@ -662,13 +662,13 @@ pub(super) async fn call_meeting_again(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let short = form.value("short") == "1";
     if let Some(call) = parse_call_meeting_form(&mut form, &w) {
         let rules: Arc<Rules> = ctx.app.rules(ctx.county.id).await?;
         let (id, path, sender) = (loaded.meeting.id, loaded.place_path(), ctx.clone());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let draft = uow.get(id)?;
             competence::check_body_may_decide_agenda(
                 uow.tx,

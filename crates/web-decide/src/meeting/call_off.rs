@@ -88,7 +88,7 @@ pub(super) async fn postpone_or_cancel_meeting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let way = PostponeOrCancelAction::ALL.into_iter().find(|off| off.form_value_and_label_key().0 == form.value("way"));
     if way.is_none() {
@@ -98,7 +98,7 @@ pub(super) async fn postpone_or_cancel_meeting(
     if let (Some(way), Some(reason)) = (way, reason) {
         let id = loaded.meeting.id;
         let (told, sender) = (!loaded.calls.is_empty(), ctx.clone());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let before = uow.get(id)?;
             let (after, verb) = match way {
                 PostponeOrCancelAction::Postpone => {
@@ -138,9 +138,9 @@ pub(super) async fn reconvene_meeting(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (id, path, rules) = (loaded.meeting.id, loaded.place_path(), ctx.app.rules(ctx.county.id).await?);
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let failed = uow.get(id)?;
         let draft = law::reconvene_meeting(&failed, uow.new_id(), uow.now).refuse()?;
         crate::competence::check_body_may_decide_agenda(uow.tx, &rules.rules_in_force_at(&path, uow.today), &draft)?;

@@ -83,8 +83,8 @@ pub(super) async fn load_authorised_meeting(
         return Err(Error::NotFound);
     };
     let loaded = ctx.read_transaction(move |tx| load_meeting(tx, id)).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    Ok((loaded, role))
 }
 
 /// Redirects to the page of an informal meeting (talk). Needed because task lists link to meetings without knowing

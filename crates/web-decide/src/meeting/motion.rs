@@ -30,7 +30,7 @@ pub(super) fn routes() -> Vec<Route> {
 }
 
 async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let only = match loaded.meeting.matters.as_slice() {
         [only] => Some(*only),
@@ -80,7 +80,7 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         let Some(id) = to.rsplit_once("#m-").and_then(|(_, id)| MotionId::parse(id)) else { return Ok(false) };
         Ok(tx.get(id)?.state != MotionState::Withdrawn)
     };
-    let done = write_unless_duplicate_text(&ctx, post, true, &fields, stands, move |uow| {
+    let done = write_unless_duplicate_text(&ctx, role, true, &fields, stands, move |uow| {
         if app::decide::reach::has_unlisted_proposal(uow.tx, own, day)? {
             return Err(Error::invalid("proposal-list-first", None));
         }
@@ -129,7 +129,7 @@ async fn amend_motion(
     Path((id, motion_id)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, motion) = (ctx.locale(), find_meeting_motion(&loaded, &motion_id)?);
     if let (Some(text), Some((mover, seconder))) =
         (fields.parse_multiline_text("text", MOTION_TEXT_CHARS_MAX, &w), parse_mover_and_seconder(&mut fields, &w))
@@ -148,7 +148,7 @@ async fn amend_motion(
         };
         let (rules, path, day) =
             (ctx.app.rules(ctx.county.id).await?, loaded.place_path(), loaded.rules_effective_day(ctx.today));
-        let done = idempotent_write(&ctx, post, &fields, move |uow| {
+        let done = idempotent_write(&ctx, role, &fields, move |uow| {
             let put =
                 writes::propose_motion(uow, &rules.rules_in_force_at(&path, day), meeting, wording.clone(), uow.now)?;
             Ok(format!("/meetings/{meeting}/motions#m-{}", put.id))
@@ -171,10 +171,10 @@ async fn withdraw_motion(
     Path((id, motion_id)): Path<(String, String)>,
     fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let own = find_meeting_motion(&loaded, &motion_id)?.id;
     let meeting_id = loaded.meeting.id;
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         writes::withdraw_motion(uow, own)?;
         Ok(format!("/meetings/{meeting_id}/motions"))
     })
@@ -203,11 +203,11 @@ async fn record_recusal(
     Path((id, motion_id)): Path<(String, String)>,
     fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let own = find_meeting_motion(&loaded, &motion_id)?.id;
     let unit = Uuid::try_parse(fields.value("unit")).map_err(|_| Error::Malformed)?;
     let meeting_id = loaded.meeting.id;
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         writes::recuse_voter(uow, own, unit)?;
         Ok(format!("/meetings/{meeting_id}/motions#m-{own}"))
     })

@@ -23,7 +23,7 @@ pub(super) async fn submit_vote_count(
     Path((id, motion_id)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let own = find_meeting_motion(&loaded, &motion_id)?.id;
     let (_, mode) = loaded.body_and_mode()?;
@@ -65,7 +65,7 @@ pub(super) async fn submit_vote_count(
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
     let meeting_id = loaded.meeting.id;
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         // The first count freezes the attendance, so no scanned sign-in sheets may still await confirmation.
         if uow.get(own)?.count.is_none()
             && let Some(roll) = uow.get(meeting_id)?.roll

@@ -219,7 +219,7 @@ async fn show_notes(ctx: RequestContext, Path(id): Path<String>, asked: FormStat
 
 /// Records a discussion point. The form then preselects the same matter or motion for the next point.
 async fn add_point(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, meeting) = (ctx.locale(), loaded.meeting.clone());
     if !meeting.has_begun() {
         return Err(Error::refused(&civic::decide::annex::AnnexRefusal::NotHeld { state: meeting.state }));
@@ -233,7 +233,7 @@ async fn add_point(ctx: RequestContext, Path(id): Path<String>, mut form: FormSt
     let text = form.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &w).flatten().unwrap_or_default();
     let media = DiscussionPointMedia::from_form(&ctx, &mut form).await?;
     if form.is_valid() {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let said = media.attach_to_point_input(
                 uow,
                 DiscussionPointInput { text: text.clone(), matter, motion, ..DiscussionPointInput::default() },
@@ -261,7 +261,7 @@ async fn correct_discussion_point(
     Path((id, point)): Path<(String, String)>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let before = load_discussion_point(&ctx, &loaded, &point).await?;
     let (id, strike) = (before.id, form.has_value("do", "strike"));
     let text = if strike {
@@ -270,7 +270,7 @@ async fn correct_discussion_point(
         form.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &ctx.locale()).flatten()
     };
     if form.is_valid() {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             if strike {
                 commands::delete_discussion_point(uow, id)?;
             } else {

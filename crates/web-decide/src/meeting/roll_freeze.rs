@@ -149,10 +149,10 @@ pub(super) async fn freeze_voter_list(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let kind = get_membership_kind(&loaded)?;
     let id = loaded.meeting.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let called = uow.get(id)?;
         let fresh = uow.new_id();
         let (called, frozen) = compute_voter_list(uow.tx, &called, kind, fresh, uow.now)?.refuse()?;

@@ -115,7 +115,7 @@ pub(super) async fn record_sign_in_sheet_page(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_meeting(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (mut rows, n, pages) = load_page_rows(&ctx, &loaded, &form).await?;
     for row in &mut rows {
         row.on = form.all_values("unit").any(|ticked| Uuid::try_parse(ticked) == Ok(row.unit));
@@ -129,7 +129,7 @@ pub(super) async fn record_sign_in_sheet_page(
     }
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let force = rules.rules_in_force_at(&path, day);
         for unit in &ticked {
             let came = AttendanceInput { unit: *unit, who: None, mandate: false, presence: AttendanceMode::There };

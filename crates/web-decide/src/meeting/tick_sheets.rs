@@ -86,7 +86,7 @@ pub(super) async fn print_sign_in_sheet(
 
 /// Loads the meeting to which a batch of scanned sign-in sheets belongs.
 pub async fn load_sign_in_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatchTarget> {
-    let (loaded, post) = load_authorised_meeting(ctx, id).await?;
+    let (loaded, role) = load_authorised_meeting(ctx, id).await?;
     let (w, meeting, mut units) = (ctx.locale(), loaded.meeting.id, load_voter_names(ctx, &loaded).await?);
     units.sort_unstable();
     Ok(ScanBatchTarget {
@@ -108,7 +108,7 @@ pub async fn load_sign_in_scan_target(ctx: &RequestContext, id: &str) -> Result<
             day: loaded.rules_effective_day(ctx.today),
         }),
         ancestors: loaded.ancestors,
-        post,
+        role,
     })
 }
 
@@ -154,7 +154,7 @@ pub(super) async fn print_ballot(
 
 /// Loads the motion to which a batch of scanned secret ballots belongs.
 pub async fn load_motion_scan_target(ctx: &RequestContext, id: &str, motion: &str) -> Result<ScanBatchTarget> {
-    let (loaded, post) = load_authorised_meeting(ctx, id).await?;
+    let (loaded, role) = load_authorised_meeting(ctx, id).await?;
     let (w, motion) = (ctx.locale(), find_secret_ballot_motion(&loaded, motion)?);
     let tally = loaded.counts.iter().find(|count| Some(count.id) == motion.count).map(|count| &count.counting.tally);
     let own = format!("/meetings/{}/motion/{}", loaded.meeting.id, motion.id);
@@ -174,6 +174,6 @@ pub async fn load_motion_scan_target(ctx: &RequestContext, id: &str, motion: &st
             handed: None,
         }),
         ancestors: loaded.ancestors.clone(),
-        post,
+        role,
     })
 }

@@ -237,7 +237,7 @@ pub(super) async fn record_objection<T: ObjectionTargetId>(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (hung, post) = load_authorised_target::<T>(&ctx, &id).await?;
+    let (hung, role) = load_authorised_target::<T>(&ctx, &id).await?;
     let w = ctx.locale();
     let text = form.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w);
     let received_on = form.parse_day("received_on", &w);
@@ -249,7 +249,7 @@ pub(super) async fn record_objection<T: ObjectionTargetId>(
         let objected = ObjectionInput { resident: None, channel, received_on, text, audio: None };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let (what, page) = (hung.hanging.what, hung.page_href());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let made = save_objection(uow, &rules, what, objected.clone())?;
             Ok(format!("{page}?objected={}", made.id))
         })
@@ -286,7 +286,7 @@ struct ObjectionAnswerContext {
     hung: ObjectionTargetData,
     name: Option<String>,
     names_user: bool,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<ObjectionAnswerContext> {
@@ -309,14 +309,14 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<Objection
         .await?;
     // An objection's existence is public, but only the staff who answer it may see its text and author.
     // If it names staff, the offices above may answer too, without learning the author. They also answer for their selections.
-    let post = if names_staff || hung.matter.is_none() {
+    let role = if names_staff || hung.matter.is_none() {
         hung.authorise(&ctx.with_checked_action(Action::StepIn))?
     } else {
         hung.authorise(ctx)?
     };
-    let name = name.filter(|_| post == Some(StaffRole::Committee));
+    let name = name.filter(|_| role == Some(StaffRole::Committee));
     ctx.set_access_log_subjects([id.uuid()]);
-    Ok(ObjectionAnswerContext { objection, hung, name, names_user, post })
+    Ok(ObjectionAnswerContext { objection, hung, name, names_user, role })
 }
 
 fn build_answer_page(
@@ -380,7 +380,7 @@ pub(super) async fn download_voice_note(
 pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let id = answering.objection.id;
-    transcript::save_transcript(&ctx, answering.post, form, format!("/objections/{id}"), move |uow, heard| {
+    transcript::save_transcript(&ctx, answering.role, form, format!("/objections/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let text =
             civic::transcript::append_transcript(&one.text, one.audio, heard, OBJECTION_TEXT_CHARS_MAX).refuse()?;
@@ -419,7 +419,7 @@ pub(super) async fn submit_answer(
             answering.hung.project_id(),
         );
         let names_user = answering.names_user;
-        let written = idempotent_write(&ctx, answering.post, &form, move |uow| {
+        let written = idempotent_write(&ctx, answering.role, &form, move |uow| {
             let waiting = uow.get(id)?;
             // The person named may still give in.
             // "Changed" alone changes no posting, so there only a new meeting counts as giving in.

@@ -129,8 +129,8 @@ pub(super) async fn load_authorised_target<T: ObjectionTargetId>(
 ) -> Result<(ObjectionTargetData, Option<StaffRole>)> {
     let what = T::read(id).ok_or(Error::NotFound)?;
     let hung = ctx.read_transaction(move |tx| load_objection_target(tx, what)).await?;
-    let post = hung.authorise(ctx)?;
-    Ok((hung, post))
+    let role = hung.authorise(ctx)?;
+    Ok((hung, role))
 }
 
 impl ObjectionTargetData {

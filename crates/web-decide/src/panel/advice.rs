@@ -31,7 +31,7 @@ pub(super) async fn is_member(ctx: &RequestContext, one: &Panel) -> Result<bool>
 /// The committee receives the advice, so none of its members writes it down.
 pub(super) fn is_facilitator(ctx: &RequestContext, loaded: &PanelData) -> bool {
     let holds =
-        |post| ctx.principal().standings.iter().any(|one| one.post == post && loaded.place_path().contains(&one.place));
+        |role| ctx.principal().standings.iter().any(|one| one.role == role && loaded.place_path().contains(&one.place));
     holds(StaffRole::Facilitator) && !holds(StaffRole::Committee)
 }
 
@@ -54,8 +54,8 @@ async fn load_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PanelData, O
         ctx.read_transaction(move |tx| check_sign_in_predates_draw(tx, &reader, &one)).await?;
         return Ok((loaded, None, ctx.to_anonymous()));
     }
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    if is_facilitator(ctx, &loaded) { Ok((loaded, post, ctx.clone())) } else { Err(Error::Forbidden) }
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    if is_facilitator(ctx, &loaded) { Ok((loaded, role, ctx.clone())) } else { Err(Error::Forbidden) }
 }
 
 #[derive(Template)]
@@ -112,7 +112,7 @@ pub(super) async fn record_sitting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post, writer), w) = (load_for_keeper(&ctx, &id).await?, ctx.locale());
+    let ((loaded, role, writer), w) = (load_for_keeper(&ctx, &id).await?, ctx.locale());
     let delegates =
         parse_ticked_organisations(&mut form, "delegates", &load_delegates(&ctx, &loaded.panel).await?, &w).len();
     let parse_row = |(text, kind): (String, String)| {
@@ -131,7 +131,7 @@ pub(super) async fn record_sitting(
         return build_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, matter, to) = (loaded.panel.id, loaded.about.matter.id, format!("/m/{}/findings", loaded.about.number()));
-    let written = idempotent_write(&writer, post, &form, move |uow| {
+    let written = idempotent_write(&writer, role, &form, move |uow| {
         if point::list_advice(uow.tx, matter)?.len() + points.len() > ADVICE_PER_MATTER_MAX {
             return Err(Error::invalid("panel-advice-enough", None));
         }
@@ -148,11 +148,11 @@ pub(super) async fn object_to_point(
     Path((id, chosen)): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post, writer) = load_for_keeper(&ctx, &id).await?;
+    let (loaded, role, writer) = load_for_keeper(&ctx, &id).await?;
     if loaded.panel.state != PanelState::Drawn {
         return Err(PanelRefusal::State { state: loaded.panel.state }).refuse();
     }
-    idempotent_write(&writer, post, &form, move |uow| {
+    idempotent_write(&writer, role, &form, move |uow| {
         let one = list_common_ground(uow.tx, loaded.panel.id, loaded.about.matter.id)?
             .into_iter()
             .find(|one| one.id.to_string() == chosen)

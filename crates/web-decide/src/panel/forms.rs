@@ -57,7 +57,7 @@ pub(super) async fn create_panel(
     Path(number): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let w = ctx.locale();
     let (seats, given) =
         (f.parse_count("seats", SEAT_COUNT_BOUNDS.1.into(), &w), parse_date_fields(&mut f, ["until", "draw_on"], &w));
@@ -66,7 +66,7 @@ pub(super) async fn create_panel(
     if let (Some(seats), Some([until, draw_on]), true) = (seats, given, f.is_valid()) {
         let id = about.matter.id;
         let (sent, seats) = (f.clone(), u16::try_from(seats).unwrap_or(u16::MAX));
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = uow.get(id)?;
             let (title, task, draw_by) = (sent.value("title"), sent.value("task"), sent.value("draw_by"));
             let form = PanelForm { title, task, seats, until, draw_on, draw_by };

@@ -130,11 +130,11 @@ async fn respond_or_show_errors(
 
 /// Records a resident who volunteered by phone, on paper or in person.
 pub(super) async fn record_volunteer(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_panel(&ctx, &id).await?;
     let own = loaded.panel.id;
     let keeper = ctx.clone();
     let who = ResidentId::parse(form.value("resident")).ok_or(Error::Malformed)?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(own)?;
         let asked = survey::find_respondent_id(uow.tx, (one.place, SamplingFrame::Person), who, uow.today)?.is_some();
         one.check_can_volunteer((asked, panel::find_volunteer(uow.tx, own, who)?.is_some()), uow.today).refuse()?;
@@ -154,13 +154,13 @@ pub(super) async fn extend_volunteering_period(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_panel(&ctx, &id).await?;
     let w = ctx.locale();
     let Some([until, draw_on]) = web::parts::matter::parse_date_fields(&mut form, ["until", "draw_on"], &w) else {
         return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     };
     let own = loaded.panel.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let later = uow.get(own)?.extend_volunteering_period(until, draw_on, uow.today).refuse()?;
         uow.update(&later, AuditVerb::Postpone)?;
         Ok(format!("/panels/{own}/keep?done=1"))
@@ -175,7 +175,7 @@ pub(super) async fn publish_candidate_lists(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_panel(&ctx, &id).await?;
     let today = ctx.today;
     let (one, own) = (loaded.panel.clone(), loaded.panel.id);
     let read = one.clone();
@@ -204,7 +204,7 @@ pub(super) async fn publish_candidate_lists(
                 // No valid panel exists, for example with enough volunteers but too few households.
                 None => Err(Error::refused(&PanelRefusal::TooFew { people, seats: one.seats })),
                 Some(made) => {
-                    idempotent_write(&ctx, post, &form, move |uow| {
+                    idempotent_write(&ctx, role, &form, move |uow| {
                         made.publish(uow, &one)?;
                         Ok(format!("/panels/{own}"))
                     })
@@ -221,10 +221,10 @@ pub(super) async fn record_drawn_number(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_panel(&ctx, &id).await?;
     let own = loaded.panel.id;
     let typed = form.value("number").to_owned();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let drawn = uow.get(own)?.record_drawn_number(&typed, uow.today).refuse()?;
         uow.update(&drawn, AuditVerb::Close)?;
         let living = matter::get_following_merge(uow.tx, drawn.matter)?.id;
@@ -264,7 +264,7 @@ pub(super) async fn record_dropout(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_panel(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_panel(&ctx, &id).await?;
     if !form.has_value("asked", "1") {
         form.add_error("asked", ctx.locale().t("panel-gone-ask"));
         return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
@@ -272,7 +272,7 @@ pub(super) async fn record_dropout(
     let own = loaded.panel.id;
     let keeper = ctx.clone();
     let number = form.value("gone").parse().unwrap_or(0);
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         replace_dropout(uow, own, number)?;
         if let Some((_, member, ..)) =
             panel::list_numbered_volunteers(uow.tx, own)?.iter().find(|(listed, ..)| *listed == number)

@@ -76,8 +76,8 @@ fn load_panel(tx: &mut Tx<'_>, id: PanelId) -> store::Result<PanelData> {
 async fn load_authorised_panel(ctx: &RequestContext, id: &str) -> Result<(PanelData, Option<StaffRole>)> {
     let id = PanelId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| Ok(load_panel(tx, id)?)).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, role))
 }
 
 /// The resident who is signed in, or in whose name a helper acts, if any.

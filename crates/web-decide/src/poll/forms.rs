@@ -77,7 +77,7 @@ fn build_options_from_typed_lines(tx: &mut Tx<'_>, typed: &[ParsedOptionLine]) -
 }
 
 pub(super) async fn create_poll(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
-    let (about, post) = load_matter_with_audience(&ctx, &number, &f).await?;
+    let (about, role) = load_matter_with_audience(&ctx, &number, &f).await?;
     let circle = web::small_counts::polled_place_id(&about);
     let w = ctx.locale();
     let (frame, given) = (f.parse_enum::<SamplingFrame>("frame", &w), parse_date_fields(&mut f, ["from", "until"], &w));
@@ -88,7 +88,7 @@ pub(super) async fn create_poll(ctx: RequestContext, Path(number): Path<String>,
     if let (Some(frame), Some([from, until]), Ok(typed)) = (frame, given, typed) {
         let id = about.matter.id;
         let sent = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = uow.get(id)?;
             let form = PollForm {
                 title: sent.value("title"),

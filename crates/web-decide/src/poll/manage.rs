@@ -169,13 +169,13 @@ pub(super) async fn enter_paper_ballots(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
-    let written = sheets::save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Keeper, &form).await;
+    let (loaded, role) = load_authorised_poll(&ctx, &id).await?;
+    let written = sheets::save_typed_ballots(&ctx, role, loaded.poll.id, BallotCounterRole::Keeper, &form).await;
     respond_or_show_errors(&ctx, &loaded, form, (written, "sheets")).await
 }
 
 pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_poll(&ctx, &id).await?;
     let today = ctx.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, own)?)).await?;
@@ -186,7 +186,7 @@ pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut 
     let ballots = ctx.read_transaction(move |tx| Ok(poll::list_online_ballots(tx, own)?)).await?;
     let ancestors = loaded.about.ancestors.clone();
     let counted = run_blocking(move || UnsavedVoteCount::compute(one, &ancestors, &ballots, &papers)).await?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         counted.save(uow)?;
         Ok(format!("/polls/{own}"))
     })
@@ -196,7 +196,7 @@ pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut 
 
 /// Breaks a tie by recounting with a publicly drawn number.
 pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_poll(&ctx, &id).await?;
     let today = ctx.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
     let drawn = match one.parse_tie_break_number(form.value("lot")) {
@@ -211,7 +211,7 @@ pub(super) async fn break_tie(ctx: RequestContext, Path(id): Path<String>, mut f
     let (ballots, by) = (file.clone(), drawn.clone());
     let result = run_blocking(move || tally::count_budget_ballots(&ballots, Some(&by))).await?;
     let chosen = tally::parse_option_positions(&tally::parse_budget_result(&result)?.selected);
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let closed = one.record_tie_break(drawn.clone(), chosen.clone()).refuse()?;
         uow.update(&closed, AuditVerb::Close)?;
         if closed.are_ballots_published() {

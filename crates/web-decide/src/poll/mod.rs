@@ -70,6 +70,6 @@ fn load_poll(tx: &mut Tx<'_>, id: PollId) -> store::Result<PollData> {
 async fn load_authorised_poll(ctx: &RequestContext, id: &str) -> Result<(PollData, Option<StaffRole>)> {
     let id = PollId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| Ok(load_poll(tx, id)?)).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, role))
 }

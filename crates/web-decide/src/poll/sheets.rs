@@ -107,13 +107,13 @@ fn finish_vote_counter_write(uow: &mut UnitOfWork<'_, '_>, one: &Poll, teller: B
 /// Stores the paper ballots that one teller typed.
 pub(super) async fn save_typed_ballots(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     id: PollId,
     teller: BallotCounterRole,
     form: &FormState,
 ) -> Result<Response> {
     let (own, lines, anew) = (ctx.clone(), form.value("sheets").to_owned(), form.has_value("anew", "1"));
-    idempotent_write(ctx, post, form, move |uow| {
+    idempotent_write(ctx, role, form, move |uow| {
         let one = load_poll_and_register_counter(uow.tx, &own, id, teller)?;
         let cleared = anew && poll_paper::delete_typed_ballots(uow.tx, id, teller)? > 0;
         let papers = poll_paper::load_paper_ballots(uow.tx, id)?;
@@ -189,7 +189,7 @@ pub(super) async fn record_witnessed_ballot_counts(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_poll(&ctx, &id).await?;
     let (w, own, id) = (ctx.locale(), ctx.clone(), loaded.poll.id);
     let (out, back) = (
         form.parse_count("went_out", PAPER_BALLOTS_MAX, &w),
@@ -199,7 +199,7 @@ pub(super) async fn record_witnessed_ballot_counts(
         form.add_error("present", w.t("poll-present-missing"));
     }
     if let (Some(out), Some(back), true) = (out, back, form.is_valid()) {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let one = load_poll_and_register_counter(uow.tx, &own, id, BallotCounterRole::Checker)?;
             let count = poll_paper::load_paper_ballots(uow.tx, id)?
                 .with_witnessed_counts(out.into(), back.map(i64::from))
@@ -219,8 +219,8 @@ pub(super) async fn submit_checker_ballots(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_poll(&ctx, &id).await?;
-    let written = save_typed_ballots(&ctx, post, loaded.poll.id, BallotCounterRole::Checker, &form).await;
+    let (loaded, role) = load_authorised_poll(&ctx, &id).await?;
+    let written = save_typed_ballots(&ctx, role, loaded.poll.id, BallotCounterRole::Checker, &form).await;
     let Err(error) = written else { return written };
     form.attach_refusal_or_propagate(error, "sheets", &ctx.locale(), &ctx.today)?;
     build_paper_check_page(&ctx, &loaded, form).await?.render_unprocessable()

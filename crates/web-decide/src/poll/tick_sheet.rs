@@ -39,7 +39,7 @@ pub(super) async fn print_ballot(ctx: RequestContext, Path(id): Path<String>, as
 /// Loads the vote to which a batch of scanned paper ballots belongs, with its manual count: the ballots that both
 /// tellers typed identically.
 pub async fn load_poll_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatchTarget> {
-    let (loaded, post) = load_authorised_poll(ctx, id).await?;
+    let (loaded, role) = load_authorised_poll(ctx, id).await?;
     let (one, id, here) = (&loaded.poll, loaded.poll.id, loaded.href());
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, id)?)).await?;
     let agreed = papers.ballots_entered_identically();
@@ -65,6 +65,6 @@ pub async fn load_poll_scan_target(ctx: &RequestContext, id: &str) -> Result<Sca
             handed: Some(papers.count.handed),
         }),
         ancestors: loaded.about.ancestors.clone(),
-        post,
+        role,
     })
 }

@@ -39,8 +39,8 @@ async fn load_authorised_resolution(
 ) -> Result<(ResolutionId, ResolutionData, Option<StaffRole>)> {
     let id = ResolutionId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_resolution_data(tx, id)).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    Ok((id, loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    Ok((id, loaded, role))
 }
 
 async fn build_post_resolution_page(
@@ -79,7 +79,7 @@ pub(super) async fn create_posting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (id, loaded, post) = load_authorised_resolution(&ctx, &id).await?;
+    let (id, loaded, role) = load_authorised_resolution(&ctx, &id).await?;
     let w = ctx.locale();
     let text = form.parse_multiline_text("text", NOTICE_TEXT_CHARS_MAX, &w);
     let hangs_at = parse_hangs_at(&mut form, &w);
@@ -87,7 +87,7 @@ pub(super) async fn create_posting(
     if let (Some(text), Some(hangs_at), Some(posted_on), true) = (text, hangs_at, posted_on, form.is_valid()) {
         let hung = PublicNoticeInput { text, hangs_at, posted_on };
         let rules = ctx.app.rules(ctx.county.id).await?;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let made = uow.get(id)?;
             // Marks count too: a comma can turn the sense, and a point a sum.
             if !hung.text.split_whitespace().eq(made.text.split_whitespace()) {
@@ -138,8 +138,8 @@ async fn load_authorised_posting(
 ) -> Result<(PublicNotice, ResolutionData, Option<StaffRole>)> {
     let id = parse_posting_id(id)?;
     let (hung, loaded) = ctx.read_transaction(move |tx| load_posting(tx, id)).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    Ok((hung, loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    Ok((hung, loaded, role))
 }
 
 #[derive(Template)]
@@ -210,7 +210,7 @@ pub(super) async fn submit_correction(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (hung, loaded, post) = load_authorised_posting(&ctx, &id).await?;
+    let (hung, loaded, role) = load_authorised_posting(&ctx, &id).await?;
     let w = ctx.locale();
     let id = hung.id;
     let recounted = ctx.read_transaction(move |tx| {
@@ -233,7 +233,7 @@ pub(super) async fn submit_correction(
         let rules = ctx.app.rules(ctx.county.id).await?;
         let (id, path) = (hung.id, loaded.place_path());
         let missing = w.t("field-choose");
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
             if loaded.status == ResolutionStatus::Reopened && !recounted {
@@ -339,11 +339,11 @@ pub(super) async fn record_posting_take_down_day(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (hung, loaded, post) = load_authorised_posting(&ctx, &id).await?;
+    let (hung, loaded, role) = load_authorised_posting(&ctx, &id).await?;
     let w = ctx.locale();
     if let Some(on) = form.parse_day("on", &w) {
         let id = hung.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let hung = uow.get(id)?;
             let down = law::take_down_public_notice(&hung, on, uow.today).refuse()?;
             uow.update(&down, AuditVerb::End)?;

@@ -42,7 +42,7 @@ pub(super) fn can_hand_back(one: &Promise, ctx: &RequestContext) -> bool {
 /// A promise, with the current user's staff role that is responsible for fulfilling it.
 struct PromiseWithResponsibleRole {
     placed: EntityWithPlace<Promise>,
-    post: StaffRole,
+    role: StaffRole,
 }
 
 impl PromiseWithResponsibleRole {
@@ -50,16 +50,16 @@ impl PromiseWithResponsibleRole {
         let placed = load_promise(ctx, id).await?;
         let owes = matrix_permissions::can_report_promise_progress(ctx, &placed.noun).await?;
         let holder = ctx.acting_organisation().map(|own| own.id).filter(|_| owes);
-        let post =
+        let role =
             ctx.authorise_with_owning_organisation(holder, &placed.place_path(), Visibility::Public)?.filter(|_| owes);
-        let post = post
+        let role = role
             .or_else(|| find_role_responsible_for_promise(&placed.noun, ctx, &placed.place_path()))
             .ok_or(Error::Forbidden)?;
-        Ok(Self { placed, post })
+        Ok(Self { placed, role })
     }
 
     fn made_it(&self) -> bool {
-        self.post != StaffRole::Organisation || self.placed.noun.post == StaffRole::Organisation
+        self.role != StaffRole::Organisation || self.placed.noun.role == StaffRole::Organisation
     }
 
     fn build_page(&self, ctx: &RequestContext, form: FormState) -> Page<PromiseReportPage> {
@@ -93,7 +93,7 @@ impl PromiseWithResponsibleRole {
     {
         if form.is_valid() {
             let (id, typed) = (self.placed.noun.id, form.clone());
-            let written = idempotent_write(ctx, Some(self.post), &form, move |uow| {
+            let written = idempotent_write(ctx, Some(self.role), &form, move |uow| {
                 let before = uow.get(id)?;
                 let after = step(uow, &before, &typed)?;
                 uow.update(&after, if after.is_open() { AuditVerb::Postpone } else { AuditVerb::End })?;

@@ -47,7 +47,7 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
                 Visibility::Public,
                 ctx.today,
             ) {
-                AccessDecision::Yes(post) => Some(ctx.audit_actor(post)),
+                AccessDecision::Yes(role) => Some(ctx.audit_actor(role)),
                 _ => None,
             },
         );

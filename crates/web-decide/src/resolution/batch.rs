@@ -90,7 +90,7 @@ pub(super) async fn resolve_and_post_motions(
     mut form: FormState,
 ) -> Result<Response> {
     let (id, w) = (MeetingId::parse(&id).ok_or(Error::NotFound)?, ctx.locale());
-    let (loaded, post) = load_authorised_entity(&ctx, id, load_passed_motions).await?;
+    let (loaded, role) = load_authorised_entity(&ctx, id, load_passed_motions).await?;
     let mut chosen = Vec::new();
     // A motion whose fields stay empty waits, so that one refused motion does not hold back the others.
     for one in &loaded.noun {
@@ -115,7 +115,7 @@ pub(super) async fn resolve_and_post_motions(
         // The transaction returns only the refusal, so it notes here which motion it had reached.
         let reached = std::sync::Arc::new(std::sync::Mutex::new(None));
         let noted = reached.clone();
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             for (motion, terms) in &chosen {
                 if let Ok(mut noted) = noted.lock() {
                     *noted = Some(*motion);

@@ -225,7 +225,7 @@ pub(super) async fn create_resolution(
 ) -> Result<Response> {
     let passed = load_authorised_motions(&ctx, &number).await?;
     let path: Vec<PlaceId> = passed.ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
+    let role = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     // Older clients send the words. They must be the voted ones.
     let text = form.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
@@ -242,7 +242,7 @@ pub(super) async fn create_resolution(
     {
         let rules = ctx.app.rules(ctx.county.id).await?;
         let living = passed.matter.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let put = uow.get(motion)?;
             let of = uow.get(put.matter)?;
             if of.merge_target_or_own_id() != living {
@@ -308,10 +308,10 @@ pub(super) async fn upload_signed_sheet_photos(
             Ok((loaded.place_path(), loaded.visibility()))
         })
         .await?;
-    let post = ctx.authorise(&path, visibility)?;
+    let role = ctx.authorise(&path, visibility)?;
     let photos = save_photos(&ctx, &mut form, "photo", (1, SIGNED_SHEET_PHOTOS_MAX)).await?;
     if form.is_valid() {
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             attach_signed_sheets(uow, id, &photos)?;
             Ok(format!("/r/{id}"))
         })

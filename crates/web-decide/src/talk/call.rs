@@ -200,7 +200,7 @@ pub(super) async fn schedule_informal_meeting(ctx: RequestContext, mut f: FormSt
         return build_schedule_meeting_page(&ctx, &ground, f).await?.render_unprocessable();
     };
     let (place, host, sender) = (ground.place()?.id, ground.host, ctx.clone());
-    let written = load::write_new_informal_meeting(&ctx, ground.post, &f, move |uow| {
+    let written = load::write_new_informal_meeting(&ctx, ground.role, &f, move |uow| {
         let draft = law::draft_informal_meeting(uow.new_id(), place, matters.clone(), form, uow.now);
         let draft = assign_host(uow.tx, Meeting { title: title.clone(), form_name: form_name.clone(), ..draft }, host)?;
         let called = law::announce_informal_meeting(&draft, day, Some(at), Some(venue.clone()), uow.today).refuse()?;
@@ -238,13 +238,13 @@ pub(super) async fn reschedule_informal_meeting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let Some((day, at, venue)) = parse_schedule(&ctx, &mut form).filter(|_| form.is_valid()) else {
         return build_reschedule_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, sender) = (loaded.meeting.id, ctx.clone());
     let limited = !ctx.is_allowed(Action::HoldTalk, &loaded.path);
-    let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
+    let written = load::write_as_organiser(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let called = law::announce_informal_meeting(&before, day, Some(at), Some(venue.clone()), uow.today).refuse()?;
         uow.update(&called, AuditVerb::Convene)?;

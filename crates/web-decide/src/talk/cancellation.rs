@@ -56,7 +56,7 @@ pub(super) async fn postpone_or_cancel_meeting(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, cancels) = (ctx.locale(), form.has_value("way", "cancel"));
     if !cancels && !form.has_value("way", "postpone") {
         form.add_error("way", w.t("field-choose"));
@@ -65,7 +65,7 @@ pub(super) async fn postpone_or_cancel_meeting(
         form.parse_single_line_text("reason", MEETING_REASON_CHARS_MAX, &w).filter(|_| form.is_valid())
     {
         let (id, sender) = (loaded.meeting.id, ctx.clone());
-        let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
+        let written = load::write_as_organiser(&ctx, role, &form, move |uow| {
             let before = uow.get(id)?;
             let (after, verb) = match cancels {
                 true => (law::cancel_meeting(&before, reason.clone()), AuditVerb::Cancel),

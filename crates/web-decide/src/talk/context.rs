@@ -38,7 +38,7 @@ pub(super) struct NewInformalMeetingContext {
     pub matters: Vec<Matter>,
     /// Talks at this place or about this matter that have not ended.
     running: Vec<Meeting>,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     pub host: Option<InformalMeetingHost>,
     /// The village's own names for forms of talk, as options.
     pub own_forms: Vec<(String, String)>,
@@ -148,8 +148,8 @@ pub(super) async fn load_new_meeting_context(
         organisation = ctx.acting_organisation().map(|one| one.id);
         matters.truncate(1);
     }
-    let post = ctx.authorise_with_owning_organisation(organisation, &path, Visibility::Public)?;
-    let host = match post {
+    let role = ctx.authorise_with_owning_organisation(organisation, &path, Visibility::Public)?;
+    let host = match role {
         Some(_) => organisation.map(InformalMeetingHost::Organisation),
         None if is_village_or_hamlet(&ancestors) => {
             Some(InformalMeetingHost::Resident(ctx.signed_in_resident_id()?.ok_or(Error::Forbidden)?))
@@ -160,12 +160,12 @@ pub(super) async fn load_new_meeting_context(
         .into_iter()
         .chain(names.into_iter().map(|name| (name.clone(), name)))
         .collect();
-    Ok(NewInformalMeetingContext { own_forms, ancestors, matter, matters, running, post, host })
+    Ok(NewInformalMeetingContext { own_forms, ancestors, matter, matters, running, role, host })
 }
 
 impl NewInformalMeetingContext {
     pub fn asks_for_keeper(&self, ctx: &RequestContext) -> bool {
-        self.post.is_some() && ctx.acting_organisation().is_none_or(|own| own.kind.can_store_contact_person())
+        self.role.is_some() && ctx.acting_organisation().is_none_or(|own| own.kind.can_store_contact_person())
     }
 
     pub fn place(&self) -> Result<&Place> {

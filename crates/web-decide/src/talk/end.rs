@@ -45,7 +45,7 @@ fn build_end_meeting_page(
 }
 
 pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let day = loaded.meeting.held_on.filter(|_| loaded.meeting.state != MeetingState::Postponed);
     let name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.clone()).unwrap_or_default();
     let day = day.unwrap_or(ctx.today).min(ctx.today);
@@ -57,7 +57,7 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>, a
         .find(|(word, _)| asked.has_value("done", word));
     Page(EndInformalMeetingPage {
         done: done.map(|(_, key)| ctx.locale().t(key)),
-        ..build_end_meeting_page(&ctx, &loaded, post.is_some(), form)
+        ..build_end_meeting_page(&ctx, &loaded, role.is_some(), form)
     })
     .render_ok()
 }
@@ -67,16 +67,16 @@ pub(super) async fn submit_end_form(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, id, agreed) = (ctx.locale(), loaded.meeting.id, form.has_value("agreed", "1"));
-    let asks_name = post.is_some() && loaded.meeting.kept_by.is_none();
+    let asks_name = role.is_some() && loaded.meeting.kept_by.is_none();
     let kept_by = if asks_name {
         form.parse_single_line_text("kept_by", OFFICER_NAME_CHARS_MAX, &w).map(Some)
     } else {
         Some(None)
     };
     if let (Some(day), Some(kept_by)) = (form.parse_day("held_on", &w), kept_by) {
-        let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
+        let written = load::write_as_organiser(&ctx, role, &form, move |uow| {
             commands::end_informal_meeting(uow, id, day, kept_by.clone(), agreed)?;
             Ok(format!("/talks/{id}?done=ended"))
         })
@@ -85,5 +85,5 @@ pub(super) async fn submit_end_form(
             return Ok(done);
         }
     }
-    Page(build_end_meeting_page(&ctx, &loaded, post.is_some(), form)).render_unprocessable()
+    Page(build_end_meeting_page(&ctx, &loaded, role.is_some(), form)).render_unprocessable()
 }

@@ -68,7 +68,7 @@ pub(super) async fn load_meeting_for_organiser(
 ) -> Result<(InformalMeetingData, Option<StaffRole>)> {
     let loaded = load_informal_meeting(ctx, id).await?;
     let (path, seen) = (&loaded.path, loaded.visibility());
-    let post = match loaded.host {
+    let role = match loaded.host {
         Some(InformalMeetingHost::Organisation(id)) => ctx.authorise_with_owning_organisation(Some(id), path, seen),
         Some(InformalMeetingHost::Resident(_)) if loaded.is_hosted_by_current_user(ctx) => {
             ctx.with_checked_action(Action::CallTalk).authorise(path, seen)
@@ -79,29 +79,29 @@ pub(super) async fn load_meeting_for_organiser(
     if loaded.meeting.panel.is_some() {
         return Err(Error::Forbidden);
     }
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 /// Runs a write submitted by the meeting's organiser. If the organiser is a resident, the write is anonymous: nothing
 /// links it to their account.
 pub(super) async fn write_as_organiser<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: &FormState,
     act: F,
 ) -> Result<Response>
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    let writer = if post.is_some() { ctx.clone() } else { ctx.to_anonymous() };
-    idempotent_write(&writer, post, form, act).await
+    let writer = if role.is_some() { ctx.clone() } else { ctx.to_anonymous() };
+    idempotent_write(&writer, role, form, act).await
 }
 
 /// Like `write_as_organiser`, for a form that creates a talk. Resubmitting the same text leads to the same talk, unless
 /// that was cancelled.
 pub(super) async fn write_new_informal_meeting<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: &FormState,
     act: F,
 ) -> Result<Response>
@@ -112,7 +112,7 @@ where
         let Some(id) = to.split(['/', '?']).find_map(MeetingId::parse) else { return Ok(false) };
         Ok(tx.get(id)?.state != MeetingState::Cancelled)
     };
-    write_unless_duplicate_text(ctx, post, post.is_some(), form, stands, act).await
+    write_unless_duplicate_text(ctx, role, role.is_some(), form, stands, act).await
 }
 
 impl InformalMeetingData {

@@ -175,7 +175,7 @@ pub(super) async fn submit_discussion_point(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let w = ctx.locale();
     let media = DiscussionPointMedia::from_form(&ctx, &mut form).await?;
     let said = parse_point_fields(&mut form, "", media.has_voice(), &w);
@@ -203,7 +203,7 @@ pub(super) async fn submit_discussion_point(
         let one = tx.get(id)?;
         Ok(one != one.clear_content())
     };
-    let written = write_unless_duplicate_text(&ctx, post, post.is_some(), &form, stands, move |uow| {
+    let written = write_unless_duplicate_text(&ctx, role, role.is_some(), &form, stands, move |uow| {
         let said = media.attach_to_point_input(uow, said.clone())?;
         let one = commands::add_discussion_point(uow, &talk, said)?;
         // The yard did not hear this point when the others were read back.

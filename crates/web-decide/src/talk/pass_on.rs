@@ -53,7 +53,7 @@ pub(super) fn convert_and_note_keeper(
     due: Option<ReplyDeadline>,
 ) -> Result<Option<ReceiptCode>> {
     let slip = convert_discussion_point(uow, id, became, due)?;
-    if let Some(account) = uow.actor.account.filter(|_| slip.is_some() && uow.actor.post.is_some()) {
+    if let Some(account) = uow.actor.account.filter(|_| slip.is_some() && uow.actor.role.is_some()) {
         store::decide::point::insert_keeper(uow.tx, id, account)?;
     }
     Ok(slip)

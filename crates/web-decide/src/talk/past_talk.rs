@@ -89,7 +89,7 @@ pub(super) async fn record_past_informal_meeting(ctx: RequestContext, mut f: For
     };
     let (place, heard, host) = (ground.place()?.id, ground.matter.as_ref().map(|one| one.id), ground.host);
     let subject = new_meeting_rate_limit_key(&ctx, place);
-    let written = write_new_informal_meeting(&ctx, ground.post, &f, move |uow| {
+    let written = write_new_informal_meeting(&ctx, ground.role, &f, move |uow| {
         let draft = law::draft_informal_meeting(uow.new_id(), place, heard.into_iter().collect(), form, uow.now);
         let draft = assign_host(uow.tx, Meeting { venue: venue.clone(), form_name: form_name.clone(), ..draft }, host)?;
         let kept =

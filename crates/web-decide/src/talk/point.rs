@@ -125,7 +125,7 @@ pub(super) async fn submit_correction(
     Path((id, point)): PointPathParams,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, found) = (ctx.locale(), loaded.find_discussion_point(&point)?);
     let (talk, id) = (loaded.meeting.id, found.1.id);
     let to = if form.has_value("then", "end") {
@@ -138,7 +138,7 @@ pub(super) async fn submit_correction(
         let Some(said) = said else {
             return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
         };
-        load::write_as_organiser(&ctx, post, &form, move |uow| {
+        load::write_as_organiser(&ctx, role, &form, move |uow| {
             commands::correct_point(uow, id, said.text.clone(), said.taken_by.clone(), said.due_on).map(|_| to.clone())
         })
         .await
@@ -149,7 +149,7 @@ pub(super) async fn submit_correction(
         ) else {
             return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
         };
-        load::write_as_organiser(&ctx, post, &form, move |uow| {
+        load::write_as_organiser(&ctx, role, &form, move |uow| {
             commands::assign_discussion_point(uow, id, by.clone(), due).map(|_| to.clone())
         })
         .await
@@ -162,13 +162,13 @@ pub(super) async fn submit_point_deletion(
     Path((id, point)): PointPathParams,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     // Parse the id instead of looking the point up: after a double click the point is already deleted, and the
     // response must still redirect.
     let id = PointId::parse(&point).ok_or(Error::NotFound)?;
     let talk = loaded.meeting.id;
     let to = format!("{}/{}?done=struck", loaded.url(), if form.has_value("then", "end") { "end" } else { "note" });
-    load::write_as_organiser(&ctx, post, &form, move |uow| {
+    load::write_as_organiser(&ctx, role, &form, move |uow| {
         if uow.get(id)?.meeting != talk {
             return Err(Error::NotFound);
         }
@@ -182,7 +182,7 @@ pub(super) async fn submit_point_conversion(
     Path((id, point)): PointPathParams,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (found, offered) =
         (loaded.find_discussion_point(&point)?, pass_on::list_conversion_targets(&ctx, &loaded).await?);
     let (talk, id, due) = (loaded.meeting.id, found.1.id, pass_on::load_answer_deadline(&ctx, &loaded).await?);
@@ -190,7 +190,7 @@ pub(super) async fn submit_point_conversion(
         let act = move |uow: &mut store::UnitOfWork<'_, '_>| {
             Ok(url_after_saving_point(talk, id, convert_and_note_keeper(uow, id, became, due.clone())?))
         };
-        let written = load::write_as_organiser(&ctx, post, &form, act).await;
+        let written = load::write_as_organiser(&ctx, role, &form, act).await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "kind", &ctx)? {
             return Ok(done);
         }
@@ -213,7 +213,7 @@ pub(super) async fn submit_point_outcome(
     Path((id, point)): PointPathParams,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load::load_meeting_for_organiser(&ctx, &id).await?;
+    let (loaded, role) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let (w, found) = (ctx.locale(), loaded.find_discussion_point(&point)?);
     let (Some(outcome), Some(reason)) = (
         form.parse_enum::<DiscussionPointOutcome>("outcome", &w),
@@ -222,7 +222,7 @@ pub(super) async fn submit_point_outcome(
         return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
     };
     let (talk, id) = (loaded.meeting.id, found.1.id);
-    let written = load::write_as_organiser(&ctx, post, &form, move |uow| {
+    let written = load::write_as_organiser(&ctx, role, &form, move |uow| {
         let settled = law::record_point_outcome(&uow.get(id)?, outcome, reason.clone()).refuse()?;
         if settled.is_settled_as_need() {
             return Err(Error::invalid("point-settled-as-need", Some("outcome")));

@@ -84,7 +84,7 @@ pub(super) async fn show_options(ctx: RequestContext, Path(number): Path<String>
 }
 
 pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mut form: FormState) -> Result<Response> {
-    let ((about, post), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
+    let ((about, role), w) = (load_authorised_matter(&ctx, &number).await?, ctx.locale());
     let own = ctx.acting_organisation().ok_or(Error::Forbidden)?;
     let (Some(verdict), Some(text)) =
         (form.parse_enum("verdict", &w), form.parse_multiline_text("text", OPTION_TEXT_CHARS_MAX, &w))
@@ -94,7 +94,7 @@ pub(super) async fn add_note(ctx: RequestContext, Path(number): Path<String>, mu
     let note = AdviserNote { organisation: own.id, name: own.name.clone(), verdict, text, written: ctx.today };
     let (id, chosen, to) =
         (about.matter.id, OptionId::parse(form.value("option")), format!("/m/{}/options", about.number()));
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (options, is_open) = list_current_options(uow.tx, id)?;
         let one =
             options.iter().find(|one| Some(one.id) == chosen).ok_or_else(|| Error::invalid("field-choose", None))?;

@@ -150,9 +150,9 @@ async fn load_authorised_topic_data(
 ) -> Result<(PrepareTopicData, Option<StaffRole>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_prepare_data(tx, &number)).await?;
-    let post = authorise_by_responsibility_role(ctx, loaded.matter.id.uuid(), &loaded.place_path(), Visibility::Public)
+    let role = authorise_by_responsibility_role(ctx, loaded.matter.id.uuid(), &loaded.place_path(), Visibility::Public)
         .await?;
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 impl PrepareTopicData {
@@ -300,11 +300,11 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
 
 /// Creates and publishes the topic, or edits the current one.
 async fn save_topic(ctx: RequestContext, Path(number): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_topic_data(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_topic_data(&ctx, &number).await?;
     let id = loaded.matter.id;
     let typed = fields.clone();
     let to = format!("/m/{number}/prepare");
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let own = uow.get(id)?;
         let form = TopicForm {
             title: typed.value("title"),
@@ -351,7 +351,7 @@ async fn save_topic(ctx: RequestContext, Path(number): Path<String>, mut fields:
 
 /// Adds an option to the current topic.
 async fn add_option(ctx: RequestContext, Path(number): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_topic_data(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_topic_data(&ctx, &number).await?;
     let standing = loaded.topic.map(|t| t.id).ok_or(Error::NotFound)?;
     let typed = fields.clone();
     let to = format!("/m/{number}/prepare#options");
@@ -361,7 +361,7 @@ async fn add_option(ctx: RequestContext, Path(number): Path<String>, mut fields:
             Ok(option::list_by_topic(tx, standing)?.iter().any(|other| other.is_active() && other.title == title))
         }
     };
-    let done = write_unless_duplicate_text(&ctx, post, true, &fields, stands, move |uow| {
+    let done = write_unless_duplicate_text(&ctx, role, true, &fields, stands, move |uow| {
         let own = uow.get(standing)?;
         let others = option::list_by_topic(uow.tx, standing)?;
         let form = OptionForm {
@@ -391,13 +391,13 @@ async fn withdraw_option(
     Path((number, id)): Path<(String, String)>,
     fields: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_topic_data(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_topic_data(&ctx, &number).await?;
     let id = OptionId::parse(&id).ok_or(Error::NotFound)?;
     if !loaded.options.iter().any(|o| o.id == id) {
         return Err(Error::NotFound);
     }
     let to = format!("/m/{number}/prepare#options");
-    idempotent_write(&ctx, post, &fields, move |uow| {
+    idempotent_write(&ctx, role, &fields, move |uow| {
         let standing = uow.get(id)?;
         let own = uow.get(standing.topic)?;
         if list_backed_options(uow.tx, standing.matter)?.contains(&id) {
@@ -412,7 +412,7 @@ async fn withdraw_option(
 
 /// Records a prior step for this matter and for the other selected matters.
 async fn record_prior_step(ctx: RequestContext, Path(number): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_topic_data(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_topic_data(&ctx, &number).await?;
     let w = ctx.locale();
     let body = fields.parse_enum::<PreliminaryStepBody>("body", &w);
     let on = fields.parse_day("on", &w);
@@ -444,7 +444,7 @@ async fn record_prior_step(ctx: RequestContext, Path(number): Path<String>, mut 
     let to = format!("/m/{number}/prepare#steps");
     let done = write_unless_duplicate_text(
         &ctx,
-        post,
+        role,
         true,
         &fields,
         |_, _| Ok(true),

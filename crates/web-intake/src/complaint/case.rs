@@ -189,7 +189,7 @@ where
     let (id, own, typed) = (authorise_and_parse_id(ctx, typed_id)?, ctx.clone(), fields.clone());
     let done = idempotent_write(ctx, None, &fields, move |uow| {
         let need = find_accessible_complaint(uow.tx, &own, id)?.ok_or(Error::NotFound)?;
-        uow.actor.post = Some(need.desk.staff_role());
+        uow.actor.role = Some(need.desk.staff_role());
         write(uow, &own, &need, &typed)
     })
     .await;

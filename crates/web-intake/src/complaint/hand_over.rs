@@ -54,7 +54,7 @@ pub(crate) fn save_hand_over(
     };
     let before = uow.get(old.matter)?;
     let (new, after) = record_hand_over(old, &before, &form, ctx.today).map_err(|faults| refusals_to_error(&faults))?;
-    uow.actor.post = Some(old.desk.staff_role());
+    uow.actor.role = Some(old.desk.staff_role());
     uow.update(&new, AuditVerb::Change)?;
     if after != before {
         uow.update(&after, AuditVerb::Sort)?;

@@ -35,5 +35,5 @@ pub fn routes() -> Vec<Route> {
 
 /// Whether the current user holds the staff role of the handling office `desk` at one of the places in `path`.
 fn is_officer_of_handling_level(ctx: &RequestContext, desk: GovernmentLevel, path: &[PlaceId]) -> bool {
-    ctx.principal().standings.iter().any(|one| one.post == desk.staff_role() && path.contains(&one.place))
+    ctx.principal().standings.iter().any(|one| one.role == desk.staff_role() && path.contains(&one.place))
 }

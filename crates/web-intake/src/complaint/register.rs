@@ -100,7 +100,7 @@ pub(super) async fn take_over_complaint(
     idempotent_write(&ctx, None, &fields, move |uow| {
         let line = complaint::find_visible_to_account(uow.tx, own.account()?, own.today, id)?.ok_or(Error::NotFound)?;
         let to = find_office_that_may_take_over(&own, &line).ok_or(Error::Forbidden)?;
-        uow.actor.post = Some(to.staff_role());
+        uow.actor.role = Some(to.staff_role());
         pass::save_escalation(uow, &rules, &line.need, to)?;
         Ok("/complaints?done=taken".to_owned())
     })

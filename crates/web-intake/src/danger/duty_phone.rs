@@ -27,7 +27,7 @@ struct DutyPhoneOwner {
 
 struct DutyPhoneData {
     ancestors: Vec<Place>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     /// The body whose number the form sets.
     own: DutyPhoneOwner,
     others: Vec<DutyPhoneOwner>,
@@ -46,7 +46,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
     ancestors.retain(|place| place.kind.level() != PlaceLevel::Hamlet);
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let office = ctx.acting_organisation().filter(|_| ancestors.is_empty());
-    let post = ctx.authorise_with_owning_organisation(office.map(|own| own.id), &path, Visibility::Public)?;
+    let role = ctx.authorise_with_owning_organisation(office.map(|own| own.id), &path, Visibility::Public)?;
     if let Some(office) = office {
         let id = office.id.uuid();
         let phones = ctx
@@ -60,7 +60,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
             href: "/duty-phones?at=".to_owned(),
             takes_phone: office.kind.can_store_contact_person(),
         };
-        return Ok(DutyPhoneData { ancestors, post, own, others: Vec::new(), phones });
+        return Ok(DutyPhoneData { ancestors, role, own, others: Vec::new(), phones });
     }
     let seat = ancestors.first().cloned().ok_or(Error::NotFound)?;
     let (id, today) = (seat.id, ctx.today);
@@ -91,7 +91,7 @@ async fn load_duty_phones(ctx: &RequestContext, asked: &FormState) -> Result<Dut
     };
     let own = others.remove(chosen);
     others.extend(below.iter().filter(|one| one.kind.level() != PlaceLevel::Hamlet).map(of_place));
-    Ok(DutyPhoneData { ancestors, post, own, others, phones })
+    Ok(DutyPhoneData { ancestors, role, own, others, phones })
 }
 
 #[derive(Template)]
@@ -163,7 +163,7 @@ pub(super) async fn save_duty_phone(ctx: RequestContext, mut form: FormState) ->
         return build_duty_phone_page(&ctx, &loaded, form, false).render_unprocessable();
     }
     let (body, public, to) = (loaded.own.id, form.has_value("public", "1"), format!("{}&done=1", loaded.own.href));
-    idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    idempotent_write(&ctx, loaded.role, &form, move |uow| {
         duty_phone::upsert(uow, body, phone.clone(), public)?;
         Ok(to.clone())
     })

@@ -43,8 +43,8 @@ async fn load_authorised_place(
     let today = ctx.today;
     let ancestors = ctx.read_transaction(move |tx| Ok(place::get_with_ancestors_by_code(tx, code, today)?)).await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Draft)?;
-    Ok((ancestors.first().cloned().ok_or(Error::NotFound)?, ancestors, post))
+    let role = ctx.authorise(&path, Visibility::Draft)?;
+    Ok((ancestors.first().cloned().ok_or(Error::NotFound)?, ancestors, role))
 }
 
 pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -75,12 +75,12 @@ pub(super) async fn list_follow_ups(ctx: RequestContext, asked: FormState) -> Re
 
 /// Records the answer that a resident gave to the committee.
 pub(super) async fn record_verdict_for_resident(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let (own, _, post) = load_authorised_place(&ctx, &form).await?;
+    let (own, _, role) = load_authorised_place(&ctx, &form).await?;
     let (id, said) = FollowUpId::parse(form.value("one"))
         .zip(ResidentVerdictOnPromise::parse(form.value("is")))
         .ok_or(Error::Malformed)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let all = follow_up::list_manual_follow_ups(uow.tx, own.id, uow.today)?;
         let one = all.iter().find(|one| one.follow_up.id == id).ok_or(FollowUpRefusal::NotNow).refuse()?;
         verdict::save_verdict(uow, &rules, &one.follow_up, said, true)?;

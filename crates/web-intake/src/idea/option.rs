@@ -58,8 +58,8 @@ async fn load_authorised_idea(ctx: &RequestContext, id: &str) -> Result<(IdeaDat
     let id = NeedId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_idea(tx, id)).await?;
     let path: Vec<PlaceId> = loaded.ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Draft)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&path, Visibility::Draft)?;
+    Ok((loaded, role))
 }
 
 #[derive(Template)]
@@ -107,13 +107,13 @@ pub(super) async fn create_option_from_idea(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_idea(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_idea(&ctx, &id).await?;
     let Some(topic) = loaded.topics.iter().map(|one| one.id).find(|one| one.to_string() == f.value("topic")) else {
         f.add_error("topic", ctx.locale().t("field-choose"));
         return build_option_page(&ctx, &loaded, f).render_unprocessable();
     };
     let (id, typed) = (loaded.need.id, f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         check_idea_can_become_option(&uow.get(id)?, idea::list_related_ideas(uow.tx, id.uuid())?.first())?;
         if idea::find_by_need(uow.tx, id)?.is_some_and(|one| one.proposal.is_some()) {
             return Err(Error::invalid("proposal-keeps-title", None));

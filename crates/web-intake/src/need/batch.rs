@@ -51,7 +51,7 @@ fn list_sortings() -> Vec<TriageDecision> {
 /// Loads the untriaged needs of the village on whose committee the user sits.
 async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> {
     ctx.authorise_at_any_place()?;
-    let seat = ctx.principal().standings.into_iter().find(|one| one.post == StaffRole::Committee);
+    let seat = ctx.principal().standings.into_iter().find(|one| one.role == StaffRole::Committee);
     let (village, today) = (seat.ok_or(Error::Forbidden)?.place, ctx.today);
     ctx.authorise(&[village], Visibility::Draft)?;
     let read = ctx.read_transaction(move |tx| {

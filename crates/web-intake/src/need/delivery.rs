@@ -152,7 +152,7 @@ pub(super) async fn print_delivery_list(ctx: RequestContext, fields: FormState) 
 /// Marks each ticked answer as delivered orally or on paper.
 pub(super) async fn record_deliveries(ctx: RequestContext, fields: FormState) -> Result<Response> {
     let ground = load_list_context(&ctx, fields.value("v")).await?;
-    let post = ctx.authorise(&ground.path, Visibility::Draft)?;
+    let role = ctx.authorise(&ground.path, Visibility::Draft)?;
     let w = ctx.locale();
     let mut form = fields.clone();
     let day = form.parse_day("day", &w);
@@ -170,7 +170,7 @@ pub(super) async fn record_deliveries(ctx: RequestContext, fields: FormState) ->
     let by = ctx.account()?;
     let own = ctx.clone();
     let handed = fields.has_value("how", "handed");
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         for id in &ids {
             let one = uow.get(*id)?;
             let raised_at = need::get_excluding_complaints(uow.tx, one.need)?.place;

@@ -159,11 +159,11 @@ fn can_merge(own: &Matter) -> bool {
 /// Authorises access for the staff of the need's place. A private need is visible only to the committee.
 pub(super) fn authorise_need(ctx: &RequestContext, loaded: &NeedData) -> Result<Option<StaffRole>> {
     let path = loaded.place_path();
-    let post = ctx.authorise(&path, Visibility::Draft)?;
+    let role = ctx.authorise(&path, Visibility::Draft)?;
     if loaded.need.is_private() && !ctx.is_allowed(Action::HandleNeeds, &path) {
         return Err(Error::NotFound);
     }
-    Ok(post)
+    Ok(role)
 }
 
 struct VoiceNoteView {

@@ -36,8 +36,8 @@ use web::{FormState, RequestContext, idempotent_write};
 
 pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
-    let post = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
-    web::parts::transcript::save_transcript(&ctx, post, form, format!("/needs/{id}"), move |uow, heard| {
+    let role = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
+    web::parts::transcript::save_transcript(&ctx, role, form, format!("/needs/{id}"), move |uow, heard| {
         let one = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &one)?;
         let said = one.what.as_deref().unwrap_or_default();
@@ -58,7 +58,7 @@ fn parse_checkboxes<T: StrEnum>(fields: &FormState, name: &str) -> Vec<T> {
 pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
-    let post = authorise_need(&ctx, &loaded)?;
+    let role = authorise_need(&ctx, &loaded)?;
     let w = ctx.locale();
     let mut f = fields.clone();
     let chosen = filing::parse_place_and_kind(&ctx, &mut f, &loaded.places, &loaded.ancestors);
@@ -81,7 +81,7 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
     };
     let owner = ctx.account()?;
     let (typed, handed) = (fields.clone(), hand_over::parse_hand_over_day(&ctx, &loaded.need, &fields));
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
         let own = uow.get(need.matter)?;
@@ -149,9 +149,9 @@ pub(super) async fn escalate_to_higher_office(
     let id = parse_need_id(&id)?;
     let path =
         ctx.read_transaction(move |tx| Ok(tx.get(id).and_then(|need| place::ancestor_ids(tx, need.place))?)).await?;
-    let post = ctx.authorise(&path, Visibility::Draft)?;
+    let role = ctx.authorise(&path, Visibility::Draft)?;
     let (own, typed, rules) = (ctx.clone(), fields.clone(), ctx.app.rules(ctx.county.id).await?);
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         if need.is_private() && !own.is_allowed(Action::HandleNeeds, &path) {
             return Err(Error::NotFound);
@@ -176,9 +176,9 @@ pub(super) async fn hand_over_private_case(
     fields: FormState,
 ) -> Result<Response> {
     let id = parse_need_id(&id)?;
-    let post = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
+    let role = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
     let (own, typed) = (ctx.clone(), fields.clone());
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
         hand_over::save_hand_over(uow, &own, &need, &typed)?;
@@ -232,7 +232,7 @@ fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> R
 pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
-    let post = authorise_need(&ctx, &loaded)?;
+    let role = authorise_need(&ctx, &loaded)?;
     let typed = [fields.value("number"), fields.value("into")].into_iter().find(|v| !v.trim().is_empty());
     let number = match typed.map(PublicNumber::parse) {
         Some(Ok(number)) => number,
@@ -258,7 +258,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
         }
     };
     let (own, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
         let into = find_matter_following_merge(uow.tx, &number)?
@@ -309,7 +309,7 @@ fn save_answer(
 pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
-    let post = authorise_need(&ctx, &loaded)?;
+    let role = authorise_need(&ctx, &loaded)?;
     let app = ctx.app.clone();
     let mut typed = fields.clone();
     let Some(due) = typed.parse_optional_day("due", &ctx.locale()) else {
@@ -322,7 +322,7 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, f
         )
         .await;
     };
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         save_answer(uow, &app, id, &typed, due)?;
         Ok(format!("/needs/{id}?done=answered"))
     })
@@ -343,7 +343,7 @@ pub(super) async fn record_answer_delivery(
 ) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
-    let post = authorise_need(&ctx, &loaded)?;
+    let role = authorise_need(&ctx, &loaded)?;
     let mut form = fields.clone();
     let day = form.parse_day("day", &ctx.locale());
     let Some(day) = day else {
@@ -358,7 +358,7 @@ pub(super) async fn record_answer_delivery(
     };
     let by = ctx.account()?;
     let handed = fields.has_value("how", "handed");
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         need::get_excluding_complaints(uow.tx, id)?;
         let one = answer::find_by_need(uow.tx, id)?.ok_or(Error::NotFound)?;
         save_manual_answer_delivery(uow, &one, handed, by, day)?;

@@ -180,12 +180,12 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     let fields = super::prompts::apply_shortcut_button(fields);
     let code = PlaceCode::parse(fields.value("at")).filter(is_village_or_hamlet_code).ok_or(Error::Malformed)?;
     let ground = load_need_context(&ctx, code).await?;
-    let post = ctx.authorise(&ground.path, Visibility::Public)?;
+    let role = ctx.authorise(&ground.path, Visibility::Public)?;
     let raiser = NeedReporter::from_request(&ctx, help)?;
     let (w, today) = (ctx.locale(), ctx.today);
     let mut form = fields.clone();
     // Only staff receive needs on paper, so a relative cannot date one back.
-    if post.is_none() {
+    if role.is_none() {
         form = form.with_replaced_value("via", SubmissionChannel::Site.as_str()).with_replaced_value("raised", "");
     }
     if fields.value("for") != raiser.resident_id_field_value() {
@@ -222,7 +222,7 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
         }
     }
     match draft.filter(|_| form.is_valid()) {
-        Some(draft) => save_need(&ctx, &fields, draft, post, before).await,
+        Some(draft) => save_need(&ctx, &fields, draft, role, before).await,
         None => {
             let same = same.and_then(|matter| SimilarMatterView::new(matter, &w, true));
             build_form_page(&ctx, &raiser, &ground, form, same).render_unprocessable()
@@ -344,14 +344,14 @@ async fn save_need(
     ctx: &RequestContext,
     fields: &FormState,
     draft: NeedDraft,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     before: NeedSubmissionData,
 ) -> Result<Response> {
     let w = ctx.locale();
     let actor = match draft.who {
         // Do not record the account of an anonymous resident in the audit log.
         NameDisclosure::Anonymous if draft.helper.is_none() => Actor::ANONYMOUS_OR_SYSTEM,
-        _ => ctx.audit_actor(post),
+        _ => ctx.audit_actor(role),
     };
     let subject = ctx.user_write_rate_limit_key("need");
     let wordings =

@@ -38,7 +38,7 @@ pub(super) async fn load_list_context(ctx: &RequestContext, typed: &str) -> Resu
     let asked = PlaceCode::parse(typed);
     let standings = ctx.principal().standings;
     let reads =
-        standings.iter().filter(|s| roles_permitted_for_action(Action::ReadNeeds).contains(&s.post)).map(|s| s.place);
+        standings.iter().filter(|s| roles_permitted_for_action(Action::ReadNeeds).contains(&s.role)).map(|s| s.place);
     let own: Vec<PlaceId> = reads.collect();
     let first = own.first().copied();
     let today = ctx.today;

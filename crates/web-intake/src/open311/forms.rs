@@ -35,7 +35,7 @@ where
         return build_partner_page(ctx, loaded, form.clone()).render_unprocessable();
     }
     let id = loaded.organisation.id;
-    idempotent_write(ctx, loaded.post, form, move |uow| {
+    idempotent_write(ctx, loaded.role, form, move |uow| {
         partner::upsert_partner_settings(uow, id, &change)?;
         outbound::schedule_immediate_retry(uow.tx, id, uow.now)?;
         Ok(format!("/partners/{id}?done={done}"))

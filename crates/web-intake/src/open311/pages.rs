@@ -26,8 +26,8 @@ const ORGANISATION_OPTIONS_MAX: u32 = 500;
 /// Authorises the request at county level, because Open311 partners apply to the whole county.
 async fn authorise_at_county(ctx: &RequestContext) -> Result<(Place, Option<StaffRole>)> {
     let root = ctx.read_transaction(|tx| Ok(place::get_root(tx)?)).await?;
-    let post = ctx.authorise(&[root.id], Visibility::Public)?;
-    Ok((root, post))
+    let role = ctx.authorise(&[root.id], Visibility::Public)?;
+    Ok((root, role))
 }
 
 /// Describes a problem in one sentence, with the partner's error message.
@@ -81,7 +81,7 @@ pub(super) struct PartnerData {
     pub(super) partner: Option<Partner>,
     /// The id and the name of each village.
     pub(super) villages: Vec<(String, String)>,
-    pub(super) post: Option<StaffRole>,
+    pub(super) role: Option<StaffRole>,
     requests: Vec<OutboundRequest>,
 }
 
@@ -92,7 +92,7 @@ impl PartnerData {
 }
 
 pub(super) async fn load_partner(ctx: &RequestContext, id: &str) -> Result<PartnerData> {
-    let ((_, post), today) = (authorise_at_county(ctx).await?, ctx.today);
+    let ((_, role), today) = (authorise_at_county(ctx).await?, ctx.today);
     let id = OrganisationId::parse(id).ok_or(Error::NotFound)?;
     ctx.read_transaction(move |tx| {
         let mut places = place::list_all_including_ended(tx)?;
@@ -106,7 +106,7 @@ pub(super) async fn load_partner(ctx: &RequestContext, id: &str) -> Result<Partn
             partner: partner::find_by_organisation(tx, id)?,
             villages: places.iter().filter(|one| one.kind.level() == PlaceLevel::Village).map(named).collect(),
             requests: outbound::list_active_by_partner(tx, id)?,
-            post,
+            role,
         })
     })
     .await

@@ -18,8 +18,8 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 const TWIN_OPTIONS_MAX: u32 = 100;
 
-const fn level_of(post: Option<StaffRole>) -> GovernmentLevel {
-    match post {
+const fn level_of(role: Option<StaffRole>) -> GovernmentLevel {
+    match role {
         Some(StaffRole::County) => GovernmentLevel::County,
         Some(StaffRole::Township) => GovernmentLevel::Township,
         _ => GovernmentLevel::Village,
@@ -69,20 +69,20 @@ async fn build_page(
 }
 
 pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, post) =
+    let (loaded, role) =
         load_authorised_entity(&ctx, IdeaId::parse(&id).ok_or(Error::NotFound)?, load_proposal).await?;
-    build_page(&ctx, &loaded, level_of(post), FormState::empty(&ctx.app)).await?.render_ok()
+    build_page(&ctx, &loaded, level_of(role), FormState::empty(&ctx.app)).await?.render_ok()
 }
 
 pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let id = IdeaId::parse(&id).ok_or(Error::NotFound)?;
-    let (loaded, post) = load_authorised_entity(&ctx, id, load_proposal).await?;
-    let (level, choice, twin) = (level_of(post), form.value("find").to_owned(), IdeaId::parse(form.value("twin")));
+    let (loaded, role) = load_authorised_entity(&ctx, id, load_proposal).await?;
+    let (level, choice, twin) = (level_of(role), form.value("find").to_owned(), IdeaId::parse(form.value("twin")));
     let fault = StatementDeclineReason::parse(&choice);
     if fault.is_some() && level == GovernmentLevel::Village {
         return Err(Error::Forbidden);
     }
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (idea, one) = load_proposal(uow.tx, id)?.noun;
         let after = match (choice.as_str(), fault) {
             ("show", _) => one.show(level, uow.today),

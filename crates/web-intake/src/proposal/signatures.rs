@@ -49,9 +49,9 @@ pub(super) async fn confirm_signatures(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), rules) = (load_authorised_proposal(&ctx, &id).await?, ctx.app.rules(ctx.county.id).await?);
+    let ((loaded, role), rules) = (load_authorised_proposal(&ctx, &id).await?, ctx.app.rules(ctx.county.id).await?);
     let (id, typed) = (loaded.noun.0.id, form.clone());
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let ((idea, one), mut valid, mut struck) = (load_shown_proposal(uow.tx, id)?.noun, 0, 0);
         for (who, ..) in proposal::list_signers(uow.tx, id)? {
             if typed.has_value("struck", &who.to_string()) {

@@ -91,9 +91,9 @@ pub(super) async fn show_form(ctx: RequestContext, Path(id): Path<String>) -> Re
 }
 
 pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_proposal(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_proposal(&ctx, &id).await?;
     let (id, typed, owner) = (loaded.noun.0.id, f.clone(), ctx.account()?);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         let loaded = load_shown_proposal(uow.tx, id)?;
         let (mut idea, one) = loaded.noun.clone();
         if store::intake::proposal::is_taken_up(uow.tx, &idea)? {

@@ -54,7 +54,7 @@ pub(super) struct AuthorisedTicket {
     pub(super) ancestors: Vec<Place>,
     pub(super) offices: Vec<Organisation>,
     pub(super) party: HandlingParty,
-    pub(super) post: Option<StaffRole>,
+    pub(super) role: Option<StaffRole>,
     /// Whether the user may note progress. For a danger this outlasts the answer.
     pub(super) reports_progress: bool,
     /// HTML of the map that shows the report's location.
@@ -127,8 +127,8 @@ pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Re
         })
         .await?;
     let own = thing.trail.find_office(ctx.acting_organisation().map(|own| own.id)).map(|own| own.id);
-    let post = ctx.authorise_with_owning_organisation(own, &path, Visibility::Draft)?;
-    let party = match (own, post) {
+    let role = ctx.authorise_with_owning_organisation(own, &path, Visibility::Draft)?;
+    let party = match (own, role) {
         (Some(own), _) => HandlingParty::Organisation(own),
         (None, Some(StaffRole::Township)) => HandlingParty::Desk(GovernmentLevel::Township),
         (None, Some(StaffRole::County)) => HandlingParty::Desk(GovernmentLevel::County),
@@ -146,5 +146,5 @@ pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Re
         }
     }
     let map = web::map::figure::render_small_map(ctx, thing.report.point).await?;
-    Ok(AuthorisedTicket { about, ticket, thing, ancestors, offices, party, post, map, reports_progress: acts })
+    Ok(AuthorisedTicket { about, ticket, thing, ancestors, offices, party, role, map, reports_progress: acts })
 }

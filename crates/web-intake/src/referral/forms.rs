@@ -48,7 +48,7 @@ where
     if acts && !form.is_valid() {
         return build_referral_page(ctx, held, form)?.render_unprocessable();
     }
-    let written = idempotent_write(ctx, held.post, &form, move |uow| {
+    let written = idempotent_write(ctx, held.role, &form, move |uow| {
         let mut ticket = referral::load_ticket(uow.tx, about)?;
         ticket.open |=
             outlasts_answer && danger::find_by_need_or_fault(uow.tx, about.uuid())?.is_some_and(|one| one.is_open());

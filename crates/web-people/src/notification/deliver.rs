@@ -41,7 +41,7 @@ fn load_deliverable_notifications(tx: &mut Tx<'_>, ctx: &RequestContext) -> Resu
         .principal()
         .standings
         .iter()
-        .filter(|one| roles_permitted_for_action(Action::DeliverNotifications).contains(&one.post))
+        .filter(|one| roles_permitted_for_action(Action::DeliverNotifications).contains(&one.role))
     {
         all.extend(notification::list_undelivered(
             tx,

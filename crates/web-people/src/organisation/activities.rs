@@ -54,12 +54,12 @@ async fn load_authorised_organisation(
             Ok((loaded, places))
         })
         .await?;
-    let post = ctx.authorise_with_owning_organisation(
+    let role = ctx.authorise_with_owning_organisation(
         find_activity_keeper(ctx, &loaded.noun),
         &loaded.place_path(),
         Visibility::Public,
     )?;
-    Ok((loaded, places, post))
+    Ok((loaded, places, role))
 }
 
 fn build_activity_page(
@@ -110,7 +110,7 @@ fn parse_turnout(form: &mut FormState, ctx: &RequestContext) -> Option<ActivityT
 
 /// Creates an activity.
 pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, places, post) = load_authorised_organisation(&ctx, &id).await?;
+    let (loaded, places, role) = load_authorised_organisation(&ctx, &id).await?;
     let w = ctx.locale();
     let kind = f.parse_enum::<ActivityKind>("kind", &w);
     let open_to = f.parse_enum::<ActivityAudience>("open_to", &w);
@@ -141,7 +141,7 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
     if let (Some(kind), Some(open_to), Some(held), Some(place), true) = (kind, open_to, held, at, f.is_valid()) {
         let form = ActivityForm { kind, held, place, purpose: f.value("purpose").to_owned(), open_to, matter, came };
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let organisation = uow.get(id)?;
             if matter.map(|id| uow.get(id)).transpose()?.is_some_and(|one| held < one.created) {
                 return Err(Error::invalid("activity-before-matter", Some("matter")));
@@ -189,12 +189,12 @@ async fn load_authorised_activity(
             Ok((activity, loaded))
         })
         .await?;
-    let post = ctx.authorise_with_owning_organisation(
+    let role = ctx.authorise_with_owning_organisation(
         find_activity_keeper(ctx, &loaded.noun),
         &loaded.place_path(),
         Visibility::Public,
     )?;
-    Ok((activity, loaded, post))
+    Ok((activity, loaded, role))
 }
 
 fn build_manage_activity_page(
@@ -235,10 +235,10 @@ pub(super) async fn record_turnout(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (activity, loaded, post) = load_authorised_activity(&ctx, &id).await?;
+    let (activity, loaded, role) = load_authorised_activity(&ctx, &id).await?;
     if let Some(came) = parse_turnout(&mut form, &ctx) {
         let (id, back) = (activity.id, activity.organisation);
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let new = uow.get(id)?.mark_held(came, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/organisations/{back}"))
@@ -253,9 +253,9 @@ pub(super) async fn record_turnout(
 }
 
 pub(super) async fn cancel_activity(ctx: RequestContext, Path(id): Path<String>, mut g: FormState) -> Result<Response> {
-    let (activity, loaded, post) = load_authorised_activity(&ctx, &id).await?;
+    let (activity, loaded, role) = load_authorised_activity(&ctx, &id).await?;
     let (id, back, reason) = (activity.id, activity.organisation, g.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &g, move |uow| {
+    let written = idempotent_write(&ctx, role, &g, move |uow| {
         let new = uow.get(id)?.cancel(&reason).refuse()?;
         uow.update(&new, AuditVerb::Cancel)?;
         Ok(format!("/organisations/{back}"))

@@ -312,10 +312,10 @@ pub(super) async fn record_association_need_assessment(ctx: RequestContext, mut 
             None
         }
     };
-    if let (Some((place, post)), Some(kind), Some(should)) = (chosen, kind, should) {
+    if let (Some((place, role)), Some(kind), Some(should)) = (chosen, kind, should) {
         let reason = form.value("reason").to_owned();
         let to = format!("/coverage?at={}", place.code);
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let made =
                 law::create_association_judgement(uow.new_id(), place.id, kind, should, &reason, uow.today, uow.now)?;
             uow.insert(&made, AuditVerb::Create)?;

@@ -103,8 +103,8 @@ pub(crate) async fn authorise_chosen_place(
             Ok((own, path))
         })
         .await?;
-    let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok(Some((own, post)))
+    let role = ctx.authorise(&path, Visibility::Public)?;
+    Ok(Some((own, role)))
 }
 
 fn load_parent_organisation(tx: &mut Tx<'_>, typed: &str) -> Result<Option<Organisation>> {
@@ -120,11 +120,11 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
     let w = ctx.locale();
     let chosen = authorise_chosen_place(&ctx, &mut f).await?;
     let kind = f.parse_enum::<OrganisationKind>("kind", &w);
-    if let (Some((place, post)), Some(kind)) = (chosen, kind) {
+    if let (Some((place, role)), Some(kind)) = (chosen, kind) {
         let (name, contact) = (f.value("name").to_owned(), f.value("contact").to_owned());
         let document = f.value("document").to_owned();
         let (parent, branch) = (f.value("parent").to_owned(), f.has_value("branch", "1"));
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let parent = load_parent_organisation(uow.tx, &parent)?;
             let form = OrganisationForm {
                 kind,
@@ -205,13 +205,13 @@ pub(super) async fn update_organisation(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
+    let (loaded, role) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
     let id = loaded.noun.id;
     // Older clients do not send the document.
     let document =
         form.all_values("document").next().or(loaded.noun.document.as_deref()).unwrap_or_default().to_owned();
     let (name, contact) = (form.value("name").to_owned(), form.value("contact").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
         let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
         uow.update(&new, AuditVerb::Change)?;
@@ -230,13 +230,13 @@ pub(super) async fn change_organisation_state(
     Path(id): Path<String>,
     mut g: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
+    let (loaded, role) = load_authorised_entity(&ctx, parse_organisation_id(&id)?, load_organisation).await?;
     let w = ctx.locale();
     let to = g.parse_enum::<OrganisationState>("state", &w);
     let since = g.parse_day("since", &w);
     if let (Some(to), Some(since)) = (to, since) {
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &g, move |uow| {
+        let written = idempotent_write(&ctx, role, &g, move |uow| {
             let new = uow.get(id)?.transition_to(to, since, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/organisations/{id}"))

@@ -84,7 +84,7 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
 pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let (ancestors, w, today) = (super::load_place_choices(&ctx, "").await?.ancestors, ctx.locale(), ctx.today);
     let (scope, mut page) = (ancestors.first().cloned().ok_or(Error::NotFound)?, configure_page(&ancestors));
-    let (at, post) = (scope.id, ctx.authorise(&[scope.id], Visibility::Public)?);
+    let (at, role) = (scope.id, ctx.authorise(&[scope.id], Visibility::Public)?);
     let to = format!("/organisations?at={}", scope.code);
     let places = crate::place::load_current_places(&ctx).await?;
     let register = ctx.read_transaction(|tx| Ok(organisation::list_top_level_associations(tx)?)).await?;
@@ -144,7 +144,7 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormStat
     let texts: Vec<_> =
         rows.iter().filter(|row| row.kind.is_some()).flat_map(|row| [row.name.as_str(), &row.contact]).collect();
     let checked = form.clone().with_replaced_value("rows", texts.join("\n"));
-    let written = idempotent_write(&ctx, post, &checked, move |uow| {
+    let written = idempotent_write(&ctx, role, &checked, move |uow| {
         let (new, _) = partition_new_rows(uow.tx, at, &rows)?;
         insert_rows(uow, &new).map(|()| to.clone())
     })

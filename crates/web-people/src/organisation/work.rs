@@ -38,8 +38,8 @@ async fn load_own_organisation(ctx: &RequestContext) -> Result<(OrganisationWith
     ctx.account()?;
     let id = ctx.acting_organisation().ok_or(Error::Forbidden)?.id;
     let loaded = ctx.read_transaction(move |tx| load_organisation(tx, id)).await?;
-    let post = ctx.authorise_with_owning_organisation(Some(id), &loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise_with_owning_organisation(Some(id), &loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, role))
 }
 
 struct TaskView {
@@ -174,9 +174,9 @@ pub(super) async fn show_contact_form(ctx: RequestContext) -> Result<Response> {
 }
 
 pub(super) async fn update_contact(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let (loaded, post) = load_own_organisation(&ctx).await?;
+    let (loaded, role) = load_own_organisation(&ctx).await?;
     let (id, contact) = (loaded.noun.id, form.value("contact").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
         uow.update(&old.update_name_and_contact(&old.name, &contact)?, AuditVerb::Change)?;
         Ok(format!("{WORK_LIST_PATH}?saved=1"))

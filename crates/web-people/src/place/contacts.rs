@@ -50,19 +50,19 @@ struct ContactsPage {
 fn build_staff_role_contact(
     ctx: &RequestContext,
     ancestors: &[Place],
-    (place, post): (&Place, StaffRole),
+    (place, role): (&Place, StaffRole),
     offices: &[Organisation],
 ) -> ContactView {
     let supervises = |one: &&Organisation| one.place == place.id && one.kind == OrganisationKind::SupervisionCommittee;
-    let contact = match post {
+    let contact = match role {
         StaffRole::Supervision => offices.iter().find(supervises).and_then(|one| one.contact.clone()),
         StaffRole::County => ctx.county.phone.clone(),
         StaffRole::Township => None,
         _ => ancestors.iter().find_map(|place| place.phone.clone()),
     };
     let w = ctx.locale();
-    let name = w.t1(&format!("contacts-{}", post.as_str()), "place", &place.name);
-    ContactView::new(name, None, w.t(&format!("contacts-{}-about", post.as_str())), contact)
+    let name = w.t1(&format!("contacts-{}", role.as_str()), "place", &place.name);
+    ContactView::new(name, None, w.t(&format!("contacts-{}-about", role.as_str())), contact)
 }
 
 /// Lists the contacts of the organisations to which needs are routed, then of other active organisations that have a
@@ -108,12 +108,12 @@ pub(super) async fn show_contacts(ctx: RequestContext, asked: FormState) -> Resu
     .await?;
     let mut posts = Vec::new();
     for place in &ancestors {
-        let shown = |post: &&StaffRole| match post {
+        let shown = |role: &&StaffRole| match role {
             StaffRole::Facilitator => helped.contains(&place.id) && place.kind.level() != PlaceLevel::Township,
-            _ => **post != StaffRole::Auditor,
+            _ => **role != StaffRole::Auditor,
         };
         let own = staff_roles_at_place_level(place.kind.level()).iter().filter(shown);
-        posts.extend(own.map(|post| build_staff_role_contact(&ctx, &ancestors, (place, *post), &offices)));
+        posts.extend(own.map(|role| build_staff_role_contact(&ctx, &ancestors, (place, *role), &offices)));
     }
     let w = ctx.locale();
     let (name, at) = ancestors.first().map(|own| (own.name.clone(), own.code.to_string())).unwrap_or_default();

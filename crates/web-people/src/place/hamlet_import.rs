@@ -70,7 +70,7 @@ pub(super) async fn import_hamlets(ctx: RequestContext, mut form: FormState) -> 
         return page.show_report(&ctx, form, Vec::new(), sections, confirm);
     }
     new.retain(|row| !row.is_doubtful || RowQuestion::read_answer(&form, row.number) == "add");
-    let written = idempotent_write(&ctx, Some(seat.post), &form, move |uow| {
+    let written = idempotent_write(&ctx, Some(seat.role), &form, move |uow| {
         if new.is_empty() {
             return Err(Error::invalid("setup-import-nothing-new", None));
         }

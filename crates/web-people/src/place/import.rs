@@ -40,8 +40,8 @@ impl ImportPage {
 async fn authorise_county_officer(ctx: &RequestContext) -> Result<Place> {
     ctx.authorise_at_any_place()?;
     let root: Place = ctx.read_transaction(|tx| Ok(place::get_root(tx)?)).await?;
-    let post = ctx.authorise(&[root.id], Visibility::Public)?;
-    if post == Some(StaffRole::County) { Ok(root) } else { Err(Error::Forbidden) }
+    let role = ctx.authorise(&[root.id], Visibility::Public)?;
+    if role == Some(StaffRole::County) { Ok(root) } else { Err(Error::Forbidden) }
 }
 
 /// Joins the place names that will become public. The form posts them back, so that moderation checks them and a stale

@@ -35,7 +35,7 @@ pub fn routes() -> Vec<Route> {
 pub(super) struct ParentPlace {
     pub(super) ancestors: Vec<Place>,
     pub(super) own: Place,
-    pub(super) post: StaffRole,
+    pub(super) role: StaffRole,
     /// All past and present child places.
     pub(super) below: Vec<Place>,
 }
@@ -51,7 +51,7 @@ impl ParentPlace {
         }
     }
     fn can_manage_children(&self) -> bool {
-        self.child_level().is_some_and(|level| can_manage_places(self.post, level))
+        self.child_level().is_some_and(|level| can_manage_places(self.role, level))
     }
     /// The URL to redirect to after a change.
     fn success_url(&self) -> String {
@@ -68,9 +68,9 @@ pub(super) async fn load_authorised_parent(ctx: &RequestContext, code: &str) -> 
         })
         .await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-    let post = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
+    let role = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
     let own = ancestors.first().cloned().ok_or(Error::NotFound)?;
-    Ok(ParentPlace { ancestors, own, post, below })
+    Ok(ParentPlace { ancestors, own, role, below })
 }
 
 struct ChildPlaceView {
@@ -206,7 +206,7 @@ async fn create_place(ctx: RequestContext, fields: FormState) -> Result<Response
     }
     let [name, letters, code] = ["name", "letters", "code"].map(|name| fields.value(name).to_owned());
     let there = above.clone();
-    let done = idempotent_write(&ctx, Some(above.post), &fields, move |uow| {
+    let done = idempotent_write(&ctx, Some(above.role), &fields, move |uow| {
         // Re-read inside the transaction, so that concurrently added hamlets get different codes.
         let below = place::list_children_including_ended(uow.tx, there.own.id)?;
         let new = there.own.create_child(
@@ -238,7 +238,7 @@ async fn rename_place(ctx: RequestContext, Path(id): Path<String>, fields: FormS
     let (above, id) = authorise_child_place(&ctx, &id).await?;
     let [name, letters] = ["name", "letters"].map(|name| fields.value(name).to_owned());
     let there = above.clone();
-    let done = idempotent_write(&ctx, Some(above.post), &fields, move |uow| {
+    let done = idempotent_write(&ctx, Some(above.role), &fields, move |uow| {
         let named = build_place_name_input(uow.tx, &name, &letters)?;
         let after = uow.get(id)?.rename(named, &there.below, uow.today)?;
         uow.update(&after, AuditVerb::Change)?;
@@ -256,7 +256,7 @@ async fn end_place(ctx: RequestContext, Path(id): Path<String>, fields: FormStat
         other => Some(above.below.iter().find(|p| p.id.to_string() == other).ok_or(Error::Malformed)?.id),
     };
     let there = above.clone();
-    let done = idempotent_write(&ctx, Some(above.post), &fields, move |uow| {
+    let done = idempotent_write(&ctx, Some(above.role), &fields, move |uow| {
         let held = |one: &AppointmentWithHolder| one.standing.until.is_none_or(|until| uow.today < until);
         let left = PlaceDependentCounts {
             places: usize_to_i64_saturating(place::list_children(uow.tx, id, uow.today, "", 100)?.len()),

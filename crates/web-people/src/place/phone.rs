@@ -64,7 +64,7 @@ async fn update_office_phone(ctx: RequestContext, mut form: FormState) -> Result
         return Err(Error::NotFound);
     }
     let (id, typed) = (at.own.id, form.value("office").to_owned());
-    let written = idempotent_write(&ctx, Some(at.post), &form, move |uow| {
+    let written = idempotent_write(&ctx, Some(at.role), &form, move |uow| {
         let after = uow.get(id)?.with_phone(&typed).refuse()?;
         uow.update(&after, AuditVerb::Change)?;
         Ok(format!("/places/phone?at={}&done=1", after.code))

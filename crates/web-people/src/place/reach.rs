@@ -14,7 +14,7 @@ pub fn list_ancestors_allowing_action<'l>(
     let standings = ctx.principal().standings;
     let reach = |p: &&Place| {
         let path: Vec<PlaceId> = ancestors.iter().skip_while(|q| q.id != p.id).map(|q| q.id).collect();
-        standings.iter().any(|s| roles_permitted_for_action(action).contains(&s.post) && path.contains(&s.place))
+        standings.iter().any(|s| roles_permitted_for_action(action).contains(&s.role) && path.contains(&s.place))
     };
     ancestors.iter().skip(1).filter(reach).collect()
 }

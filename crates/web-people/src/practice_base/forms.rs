@@ -104,8 +104,8 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
         f.add_error("host", w.t("field-choose"));
     }
     let form = parse_base_form(&ctx, &mut f).await?;
-    if let (Some((at, post)), Some(host), Some(form)) = (chosen, host, form) {
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+    if let (Some((at, role)), Some(host), Some(form)) = (chosen, host, form) {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let host = uow.get(host)?;
             let id = uow.new_id();
             let made = law::create_practice_base(id, at.id, &host, &form, uow.today)?;
@@ -193,10 +193,10 @@ pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>
 }
 
 pub(super) async fn update_base(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_base_for_keeper(&ctx, &id).await?;
+    let (loaded, role) = load_base_for_keeper(&ctx, &id).await?;
     if let Some(form) = parse_base_form(&ctx, &mut f).await? {
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let new = uow.get(id)?.update(&form)?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/bases/{id}"))
@@ -216,13 +216,13 @@ pub(super) async fn change_practice_base_state(
     Path(id): Path<String>,
     mut g: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_base_for_keeper(&ctx, &id).await?;
+    let (loaded, role) = load_base_for_keeper(&ctx, &id).await?;
     let w = ctx.locale();
     let to = g.parse_enum::<PracticeBaseState>("state", &w);
     let since = g.parse_day("since", &w);
     if let (Some(to), Some(since)) = (to, since) {
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &g, move |uow| {
+        let written = idempotent_write(&ctx, role, &g, move |uow| {
             let new = uow.get(id)?.transition_to(to, since, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/bases/{id}"))
@@ -240,7 +240,7 @@ pub(super) async fn change_practice_base_state(
 async fn load_base_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PracticeBaseWithPlace, Option<StaffRole>)> {
     let id = parse_base_id(id)?;
     let loaded = ctx.read_transaction(move |tx| load_base(tx, id)).await?;
-    let post =
+    let role =
         ctx.authorise_with_owning_organisation(Some(loaded.noun.host), &loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    Ok((loaded, role))
 }

@@ -19,7 +19,7 @@ struct ResponsibilityData {
     own: ResponsibilityWithOrganisation,
     about: SubjectWithResponsibilities,
     candidates: Vec<Organisation>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_responsibility(ctx: &RequestContext, id: &str) -> Result<ResponsibilityData> {
@@ -32,9 +32,9 @@ async fn load_authorised_responsibility(ctx: &RequestContext, id: &str) -> Resul
             Ok((about, candidates))
         })
         .await?;
-    let post = ctx.authorise(&about.place_path(), Visibility::Public)?;
+    let role = ctx.authorise(&about.place_path(), Visibility::Public)?;
     let own = about.matrix.iter().find(|one| one.line.id == id).cloned().ok_or(Error::NotFound)?;
-    Ok(ResponsibilityData { own, about, candidates, post })
+    Ok(ResponsibilityData { own, about, candidates, role })
 }
 
 #[derive(Template)]
@@ -81,7 +81,7 @@ pub(super) async fn hand_over_responsibility(
     let office = parse_office_field(&mut form, &loaded.candidates, &ctx.locale()).map(|one| one.id);
     if let (Some(day), true) = (form.parse_day("day", &ctx.locale()), form.is_valid()) {
         let (id, here) = (loaded.own.line.id, loaded.about.url());
-        let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
+        let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
             let (line, body) = (uow.get(id)?, office.map(|id| uow.get(id)).transpose()?);
             let matrix = responsibility::list_by_subject(uow.tx, line.subject.id)?;
             let (ended, next) = line.hand_over(uow.new_id(), body.as_ref(), day, &matrix, uow.today).refuse()?;
@@ -105,7 +105,7 @@ pub(super) async fn end_responsibility(
     let loaded = load_authorised_responsibility(&ctx, &id).await?;
     if let Some(day) = g.parse_day("day", &ctx.locale()) {
         let (id, here) = (loaded.own.line.id, loaded.about.url());
-        let written = idempotent_write(&ctx, loaded.post, &g, move |uow| {
+        let written = idempotent_write(&ctx, loaded.role, &g, move |uow| {
             let line = uow.get(id)?;
             let matrix = responsibility::list_by_subject(uow.tx, line.subject.id)?;
             let ended = line.end_without_successor(day, uow.today).refuse()?;

@@ -21,7 +21,7 @@ struct ResponsibilityMatrixData {
     about: SubjectWithResponsibilities,
     /// The organisations that can be assigned a role; `None` if the user may not edit the matrix.
     candidates: Option<Vec<Organisation>>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_matrix(
@@ -37,8 +37,8 @@ async fn load_authorised_matrix(
             Ok((about, candidates))
         })
         .await?;
-    let post = ctx.authorise(&about.place_path(), Visibility::Public)?;
-    Ok(ResponsibilityMatrixData { about, candidates, post })
+    let role = ctx.authorise(&about.place_path(), Visibility::Public)?;
+    Ok(ResponsibilityMatrixData { about, candidates, role })
 }
 
 #[derive(Template)]
@@ -109,7 +109,7 @@ pub(super) async fn create_responsibility(
         return build_matrix_page(&ctx, &loaded, form, false).render_unprocessable();
     };
     let (subject, here) = (loaded.about.subject, loaded.about.url());
-    let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let (body, matrix) =
             (office.map(|id| uow.get(id)).transpose()?, responsibility::list_by_subject(uow.tx, subject.id)?);
         let line = law::assign_role(uow.new_id(), subject, (role, body.as_ref()), day, &matrix, uow.today).refuse()?;

@@ -27,7 +27,7 @@ struct SignInCardPage {
 }
 
 pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     if person.resident.name.is_empty() {
         return Err(Error::NotFound);
     }
@@ -51,7 +51,7 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
     // Like `idempotent_write`, except that the response cannot be replayed, because the card's code is not stored. A
     // repeated submission is told to issue another card.
     let issued = ctx
-        .write_transaction(post, UnauditedWriteReason::Nothing, move |uow| {
+        .write_transaction(role, UnauditedWriteReason::Nothing, move |uow| {
             let owner = own.idempotency_key_owner();
             if form_key::get_idempotency_key_status(uow.tx, &owner, key, digest)?
                 != form_key::IdempotencyKeyStatus::Fresh

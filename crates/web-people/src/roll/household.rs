@@ -20,7 +20,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 /// Creates a household in a village or one of its hamlets.
 pub(super) async fn create_household(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (village, post) = load_authorised_village(&ctx, fields.value("village")).await?;
+    let (village, role) = load_authorised_village(&ctx, fields.value("village")).await?;
     let w = ctx.locale();
     let chosen = PlaceId::parse(fields.value("place"));
     let chosen = chosen.filter(|id| *id == village.own.id || village.hamlets.iter().any(|h| h.id == *id));
@@ -32,7 +32,7 @@ pub(super) async fn create_household(ctx: RequestContext, mut fields: FormState)
     let (Some(place), Some(label), Some(from)) = (chosen, label, from) else {
         return rerender_household_list(&ctx, &village, fields).await;
     };
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let others = rows::list_by_label(uow.tx, place, &label)?;
         let new = create(uow.new_id(), place, &label, from, &others).refuse()?;
         uow.insert(&new, AuditVerb::Create)?;
@@ -84,8 +84,8 @@ async fn load_authorised_household(ctx: &RequestContext, id: &str) -> Result<(Ho
             Ok(HouseholdData { household, ancestors, members })
         })
         .await?;
-    let post = ctx.authorise(&home.place_path(), Visibility::Draft)?;
-    Ok((home, post))
+    let role = ctx.authorise(&home.place_path(), Visibility::Draft)?;
+    Ok((home, role))
 }
 
 struct MemberView {
@@ -162,7 +162,7 @@ pub(super) async fn show_household(ctx: RequestContext, Path(id): Path<String>) 
 /// Runs the write `f`, and renders the household page again with the errors if it is refused.
 async fn write_or_rerender<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     home: &HouseholdData,
     mut fields: FormState,
     fallback: &str,
@@ -171,7 +171,7 @@ async fn write_or_rerender<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    let written = idempotent_write(ctx, post, &fields, f).await;
+    let written = idempotent_write(ctx, role, &fields, f).await;
     if let Some(done) = fields.catch_refusal_as_field_error(written, fallback, ctx)? {
         return Ok(done);
     }
@@ -183,14 +183,14 @@ pub(super) async fn relabel_household(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (home, post) = load_authorised_household(&ctx, &id).await?;
+    let (home, role) = load_authorised_household(&ctx, &id).await?;
     // Validate the label before using it in a lookup. An invalid label cannot match another household's.
     let Some(label) = fields.parse_single_line_text("label", civic::people::household::LABEL_CHARS_MAX, &ctx.locale())
     else {
         return Page(build_household_page(&ctx, &home, fields)).render_unprocessable();
     };
     let id = home.household.id;
-    write_or_rerender(&ctx, post, &home, fields, "label", move |uow| {
+    write_or_rerender(&ctx, role, &home, fields, "label", move |uow| {
         let before = uow.get(id)?;
         let others = rows::list_by_label(uow.tx, before.place, &label)?;
         let after = before.relabel(&label, &others).refuse()?;
@@ -205,12 +205,12 @@ pub(super) async fn end_household(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (home, post) = load_authorised_household(&ctx, &id).await?;
+    let (home, role) = load_authorised_household(&ctx, &id).await?;
     let Some(until) = fields.parse_day("until", &ctx.locale()) else {
         return Page(build_household_page(&ctx, &home, fields)).render_unprocessable();
     };
     let id = home.household.id;
-    write_or_rerender(&ctx, post, &home, fields, "until", move |uow| {
+    write_or_rerender(&ctx, role, &home, fields, "until", move |uow| {
         let people = membership::count_household_members_after_day(uow.tx, id, until)?;
         let after = uow.get(id)?.end(until, people).refuse()?;
         uow.update(&after, AuditVerb::End)?;
@@ -220,7 +220,7 @@ pub(super) async fn end_household(
 }
 
 pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (home, post) = load_authorised_household(&ctx, &id).await?;
+    let (home, role) = load_authorised_household(&ctx, &id).await?;
     let w = ctx.locale();
     let adult = parse_coming_of_age_day(&mut fields, &ctx);
     let from = fields.parse_day("from", &w);
@@ -246,7 +246,7 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
     };
     let (household, place, kind) = (home.household.id, home.household.place, home.membership_kind());
     let another = fields.has_value("namesake", "1");
-    write_or_rerender(&ctx, post, &home, fields, "name", move |uow| {
+    write_or_rerender(&ctx, role, &home, fields, "name", move |uow| {
         let same = |one: &ResidentWithMembership| {
             one.membership.until.is_none() && civic::text::looks_same(&one.resident.name, &new.name)
         };

@@ -111,8 +111,8 @@ async fn read_register_upload(
         return Ok(text);
     }
     let path: Vec<_> = village.ancestors.iter().map(|one| one.id).collect();
-    let post = ctx.with_checked_action(Action::ArrangePlaces).authorise(&path, Visibility::Public)?;
-    let written = ctx.write_transaction(post, store::UnauditedWriteReason::Nothing, move |uow| {
+    let role = ctx.with_checked_action(Action::ArrangePlaces).authorise(&path, Visibility::Public)?;
+    let written = ctx.write_transaction(role, store::UnauditedWriteReason::Nothing, move |uow| {
         for name in &names {
             let siblings = store::people::place::list_children_including_ended(uow.tx, id)?;
             let hamlet = uow.get(id)?.create_child(
@@ -231,7 +231,7 @@ fn build_preview_page(
 /// Imports a previewed table. If the household register has changed since the preview, shows a new preview instead.
 pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (village, post) = load_authorised_village(&ctx, fields.value("village")).await?;
+    let (village, role) = load_authorised_village(&ctx, fields.value("village")).await?;
     let extent = fields.parse_enum::<ImportScope>("extent", &ctx.locale()).ok_or(Error::Malformed)?;
     let since = parse_registered_since_day(&ctx, &mut fields);
     let Some(source) = read_register_upload(&ctx, &village, &mut fields).await? else {
@@ -240,7 +240,7 @@ pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> 
     if !fields.is_valid() {
         return Page(build_import_page(&ctx, &village, fields, &[])).render_unprocessable();
     }
-    let done = save_imported_residents(&ctx, &village, post, &fields, source, extent, since).await;
+    let done = save_imported_residents(&ctx, &village, role, &fields, source, extent, since).await;
     match done {
         Err(Error::Refused(answer)) if answer.key == STALE_PREVIEW_MESSAGE_KEY => {
             fields.add_error("table", ctx.locale().t(STALE_PREVIEW_MESSAGE_KEY));
@@ -256,7 +256,7 @@ const STALE_PREVIEW_MESSAGE_KEY: &str = "import-changed";
 async fn save_imported_residents(
     ctx: &RequestContext,
     village: &VillageContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     fields: &FormState,
     source: String,
     extent: ImportScope,
@@ -264,7 +264,7 @@ async fn save_imported_residents(
 ) -> Result<Response> {
     let (id, shown) = (village.own.id, fields.value("digest").to_owned());
     let to = format!("/roll?village={}", village.own.code);
-    idempotent_write(ctx, post, fields, move |uow| {
+    idempotent_write(ctx, role, fields, move |uow| {
         let held = rows::load_snapshot(uow.tx, id, uow.today)?;
         let changed = || {
             let (kind, key) = (RefusalKind::Conflict, STALE_PREVIEW_MESSAGE_KEY);

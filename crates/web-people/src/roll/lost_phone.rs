@@ -53,11 +53,11 @@ pub(super) async fn detach_lost_phone(ctx: RequestContext, mut form: FormState) 
     if !form.has_value("seen", "1") {
         form.add_error("seen", w.t("lost-phone-unseen"));
     }
-    let Some((id, who, post)) = found.filter(|_| form.is_valid()) else {
+    let Some((id, who, role)) = found.filter(|_| form.is_valid()) else {
         return Page(LostPhonePage { layout: PageLayout::new(&ctx), form, done: false }).render_unprocessable();
     };
     let own = ctx.clone();
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         notify_resident(uow.tx, &own, who, ActionOnBehalfKind::PhoneLost)?;
         let links = account::list_links_by_account(uow.tx, id)?;
         let link =

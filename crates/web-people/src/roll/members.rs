@@ -553,7 +553,7 @@ fn insert_member(
 /// Adds the members of all lines, or none.
 pub(super) async fn add_members(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (village, post) = load_authorised_village(&ctx, fields.value("village")).await?;
+    let (village, role) = load_authorised_village(&ctx, fields.value("village")).await?;
     let kind = parse_list_kind(&village, &fields)?;
     let w = ctx.locale();
     let found = parse_member_lines(&mut fields, kind, &w, &ctx);
@@ -593,7 +593,7 @@ pub(super) async fn add_members(ctx: RequestContext, mut fields: FormState) -> R
         SharedMembershipInput { kind, basis, from, until, place: at, strangers: fields.has_value("strangers", "1") };
     let id = village.own.id;
     let to = format!("/roll/members?village={}&as={}&done=1", village.own.code, kind.as_str());
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let houses = found.iter().any(|(_, line)| !line.houses.is_empty());
         let homes = if houses { load_all_households(uow.tx, id)? } else { Vec::new() };
         let mut seated: Vec<Membership> = Vec::new();
@@ -633,7 +633,7 @@ pub(super) async fn end_membership(
     let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
     ctx.authorise(&path, Visibility::Draft)?;
     let code = find_village(&ancestors).map(|p| p.code.to_string());
-    let (village, post) = load_authorised_village(&ctx, &code.unwrap_or_default()).await?;
+    let (village, role) = load_authorised_village(&ctx, &code.unwrap_or_default()).await?;
     let kind = membership.kind;
     if !member_list_kinds(village.own.kind).contains(&kind) {
         return Err(Error::NotFound);
@@ -645,7 +645,7 @@ pub(super) async fn end_membership(
         return build_members_page(&ctx, &village, kind, fields, false).await?.render_unprocessable();
     };
     let to = format!("/roll/members?village={}&as={}&done=1", village.own.code, kind.as_str());
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let after = uow.get(id)?.end(until).refuse()?;
         uow.update(&after, AuditVerb::End)?;
         Ok(to.clone())

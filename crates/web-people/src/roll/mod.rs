@@ -96,8 +96,8 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Vi
     if village.own.code.level() != civic::people::place::PlaceLevel::Village {
         return Err(Error::NotFound);
     }
-    let post = ctx.authorise(&village.place_path(), Visibility::Draft)?;
-    Ok((village, post))
+    let role = ctx.authorise(&village.place_path(), Visibility::Draft)?;
+    Ok((village, role))
 }
 
 struct HouseholdView {
@@ -138,7 +138,7 @@ async fn list_readable_villages(ctx: &RequestContext) -> Result<Vec<Place>> {
         .principal()
         .standings
         .iter()
-        .filter(|s| roles_permitted_for_action(Action::ReadRoll).contains(&s.post))
+        .filter(|s| roles_permitted_for_action(Action::ReadRoll).contains(&s.role))
         .map(|s| s.place)
         .collect();
     ctx.read_transaction(move |tx| {

@@ -74,8 +74,8 @@ pub(super) async fn load_authorised_person(ctx: &RequestContext, id: &str) -> Re
             })
         })
         .await?;
-    let post = ctx.authorise(&person.place_path(), Visibility::Draft)?;
-    Ok((person, post))
+    let role = ctx.authorise(&person.place_path(), Visibility::Draft)?;
+    Ok((person, role))
 }
 
 /// Formats whether the person is an adult: for a long time, since a given day, or not yet.
@@ -193,7 +193,7 @@ pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fie
 /// Runs the write `f`, and renders the person's page again with the errors if it is refused.
 async fn write_or_rerender<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     person: &PersonData,
     mut fields: FormState,
     fallback: &str,
@@ -202,7 +202,7 @@ async fn write_or_rerender<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>) -> Result<String> + Send + 'static,
 {
-    let written = idempotent_write(ctx, post, &fields, f).await;
+    let written = idempotent_write(ctx, role, &fields, f).await;
     if let Some(done) = fields.catch_refusal_as_field_error(written, fallback, ctx)? {
         return Ok(done);
     }
@@ -232,7 +232,7 @@ pub(super) async fn correct_person(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     let w = ctx.locale();
     if let Some(day) = parse_coming_of_age_day(&mut fields, &ctx) {
         if let Err(refusals) = person.resident.correct_name_and_adulthood_date(fields.value("name"), day, ctx.today) {
@@ -249,7 +249,7 @@ pub(super) async fn correct_person(
     }
     let (id, name) = (person.resident.id, fields.value("name").to_owned());
     let day = parse_coming_of_age_day(&mut fields, &ctx).ok_or(Error::Malformed)?;
-    write_or_rerender(&ctx, post, &person, fields, "name", move |uow| {
+    write_or_rerender(&ctx, role, &person, fields, "name", move |uow| {
         let before = uow.get(id)?;
         let right = before.correct_name_and_adulthood_date(&name, day, uow.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
@@ -265,12 +265,12 @@ pub(super) async fn correct_membership_start_day(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     let Some(day) = fields.parse_day("since", &ctx.locale()) else {
         return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
     };
     let id = person.resident.id;
-    write_or_rerender(&ctx, post, &person, fields, "since", move |uow| {
+    write_or_rerender(&ctx, role, &person, fields, "since", move |uow| {
         if uow.get(id)?.name.is_empty() {
             return Err(Error::NotFound);
         }
@@ -294,12 +294,12 @@ pub(super) async fn record_departure(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     let Some(until) = fields.parse_day("until", &ctx.locale()) else {
         return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
     };
     let id = person.resident.id;
-    write_or_rerender(&ctx, post, &person, fields, "until", move |uow| {
+    write_or_rerender(&ctx, role, &person, fields, "until", move |uow| {
         // Also end fixed-term memberships that would run beyond the departure day.
         let holds = |m: &Membership| m.until.is_none_or(|last| until < last && m.from <= until);
         for before in membership::list_by_resident(uow.tx, id)?.into_iter().filter(holds) {
@@ -320,7 +320,7 @@ pub(super) async fn move_to_household(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     let w = ctx.locale();
     let day = fields.parse_day("day", &w);
     let label = fields.parse_single_line_text("to", LABEL_CHARS_MAX, &w);
@@ -341,7 +341,7 @@ pub(super) async fn move_to_household(
         return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
     };
     let id = person.resident.id;
-    write_or_rerender(&ctx, post, &person, fields, "day", move |uow| {
+    write_or_rerender(&ctx, role, &person, fields, "day", move |uow| {
         let memberships = membership::list_by_resident(uow.tx, id)?;
         // An owner's membership stays: moving household does not change who owns a home.
         let goes = |m: &&Membership| m.until.is_none() && m.household.is_some() && m.kind != MembershipKind::Owner;
@@ -375,7 +375,7 @@ pub(super) async fn set_sign_in_phone(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     if let Some(phone) = civic::text::parse_phone(fields.value("phone")) {
         let who = (person.resident.id, person.resident.name.clone());
         require_phone_approval(&ctx, &mut fields, who, ApprovedStep::AttachPhone(phone)).await?;
@@ -385,7 +385,7 @@ pub(super) async fn set_sign_in_phone(
     }
     let (own, id, typed) = (ctx.clone(), person.resident.id, fields.value("phone").to_owned());
     let place = person.ancestors.first().map(|p| p.id).ok_or(Error::NotFound)?;
-    write_or_rerender(&ctx, post, &person, fields, "phone", move |uow| {
+    write_or_rerender(&ctx, role, &person, fields, "phone", move |uow| {
         let new = create_account_for_phone(uow.new_id(), &typed, place, uow.today).refuse()?;
         let phone = new.phone.clone().unwrap_or_default();
         let account = match account::find_by_phone(uow.tx, &phone)? {
@@ -428,7 +428,7 @@ pub(super) async fn erase_person(
     Path(id): Path<String>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (person, post) = load_authorised_person(&ctx, &id).await?;
+    let (person, role) = load_authorised_person(&ctx, &id).await?;
     if !fields.has_value("wished", "1") {
         fields.add_error("wished", ctx.locale().t("roll-erase-wish-missing"));
     } else {
@@ -445,7 +445,7 @@ pub(super) async fn erase_person(
     }
     let code = find_village(&person.ancestors).map(|p| p.code.to_string());
     let (own, id) = (ctx.clone(), person.resident.id);
-    idempotent_write(&ctx, post, &fields, move |uow| {
+    idempotent_write(&ctx, role, &fields, move |uow| {
         notify_resident(uow.tx, &own, id, notification::ActionOnBehalfKind::Erased)?;
         // The committee must not be able to erase a complaint about itself.
         store::intake::need::detach_open_complaints(uow, id)?;

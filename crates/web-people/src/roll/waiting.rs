@@ -134,7 +134,7 @@ pub(super) async fn list_pending_requests(ctx: RequestContext, fields: FormState
 /// Links a registrant to a resident, or rejects them as unknown. Either way, an SMS notifies the registrant.
 pub(super) async fn decide_registration(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (village, post) = load_authorised_village(&ctx, fields.value("village")).await?;
+    let (village, role) = load_authorised_village(&ctx, fields.value("village")).await?;
     let id = AccountId::parse(fields.value("account")).ok_or(Error::Malformed)?;
     let w = ctx.locale();
     let yes = fields.has_value("do", "yes");
@@ -160,7 +160,7 @@ pub(super) async fn decide_registration(ctx: RequestContext, mut fields: FormSta
     let to = format!("/roll/waiting?village={}&done={}", village.own.code, if yes { "yes" } else { "no" });
     let (own, path, name) = (ctx.clone(), village.place_path(), village.own.name.clone());
     let village_id = village.own.id;
-    idempotent_write(&ctx, post, &fields, move |uow| {
+    idempotent_write(&ctx, role, &fields, move |uow| {
         let before = uow.get(id)?;
         // Only the registrant's own village may decide.
         if !store::people::place::ancestor_ids(uow.tx, before.place)?.contains(&village_id) {
@@ -197,7 +197,7 @@ pub(super) async fn decide_registration(ctx: RequestContext, mut fields: FormSta
 /// Accepts or rejects a name correction.
 pub(super) async fn decide_name_change_request(ctx: RequestContext, fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let (village, post) = load_authorised_village(&ctx, fields.value("village")).await?;
+    let (village, role) = load_authorised_village(&ctx, fields.value("village")).await?;
     let who = ResidentId::parse(fields.value("resident")).ok_or(Error::Malformed)?;
     let to = format!("/roll/waiting?village={}&done=name", village.own.code);
     let village_id = village.own.id;
@@ -214,7 +214,7 @@ pub(super) async fn decide_name_change_request(ctx: RequestContext, fields: Form
             .await?;
         return Ok(redirect_see_other(&to));
     }
-    idempotent_write(&ctx, post, &fields, move |uow| {
+    idempotent_write(&ctx, role, &fields, move |uow| {
         let asked =
             name_request::find_by_resident(uow.tx, who)?.filter(|a| a.village == village_id).ok_or(Error::NotFound)?;
         let before = uow.get(who)?;

@@ -48,7 +48,7 @@ pub(super) async fn sign_in_with_card(ctx: RequestContext, mut fields: FormState
                 Ok(used) => used,
                 Err(refusal) => return Ok(CardSignInOutcome::Refused(refusal)),
             };
-            uow.actor = Actor { account: Some(id), post: None };
+            uow.actor = Actor { account: Some(id), role: None };
             if before.is_none() {
                 let home = signed::find_name_and_home(uow.tx, found.resident, uow.today)?;
                 let home = home.and_then(|(_, home)| home.first().copied());

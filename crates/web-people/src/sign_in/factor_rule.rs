@@ -43,7 +43,7 @@ async fn build_second_factor_policy_page(
         .await?;
     let w = ctx.locale();
     let posts: Vec<String> =
-        StaffRole::ALL.iter().filter(|post| can_see_personal_data(**post)).map(|post| w.enum_label(*post)).collect();
+        StaffRole::ALL.iter().filter(|role| can_see_personal_data(**role)).map(|role| w.enum_label(*role)).collect();
     let required = rule.as_ref().map_or(SecondFactorRequirement::Nobody, |rule| rule.required);
     Ok(Page(SecondFactorPolicyPage {
         layout: PageLayout::new(ctx),
@@ -94,14 +94,14 @@ pub(super) async fn show_second_factor_policy(ctx: RequestContext, asked: FormSt
 }
 
 pub(super) async fn update_second_factor_policy(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
-    let post = ctx.authorise_at_any_place()?;
+    let role = ctx.authorise_at_any_place()?;
     let officer = ctx.account()?;
     let Some(required) = fields.parse_enum::<SecondFactorRequirement>("required", &ctx.locale()) else {
         return build_second_factor_policy_page(&ctx, fields).await?.render_unprocessable();
     };
     let written = async {
         factors::check_recently_reauthenticated(&ctx)?;
-        idempotent_write(&ctx, post, &fields, move |uow| {
+        idempotent_write(&ctx, role, &fields, move |uow| {
             let own = civic::people::credential::count_second_factors(&credential::list_active(uow.tx, officer)?);
             match factor_rule::find_second_factor_policy(uow.tx)? {
                 Some(before) => uow

@@ -150,7 +150,7 @@ pub(super) async fn remove_credential(ctx: RequestContext, fields: FormState) ->
             let posts = signed
                 .standings
                 .iter()
-                .map(|one| one.post)
+                .map(|one| one.role)
                 .chain(signed.organisation.as_ref().map(|_| StaffRole::Organisation));
             let required = factor_rule::find_second_factor_policy(uow.tx)?
                 .is_some_and(|rule| rule.required.applies_to_roles(posts));

@@ -281,7 +281,7 @@ fn start_session(
     };
     let token = begin_session(tx, id, resident, lasting, ctx.now, chance)?;
     let is_auditor =
-        |one: &civic::people::standing::Appointment| one.post == civic::people::standing::StaffRole::Auditor;
+        |one: &civic::people::standing::Appointment| one.role == civic::people::standing::StaffRole::Auditor;
     let back = match local_path_or_root(back) {
         // An auditor has no desk, and a relative no village.
         "/work"

@@ -35,8 +35,8 @@ async fn load_authorised_term(ctx: &RequestContext, id: &str) -> Result<(TermOfO
             Ok((term, path))
         })
         .await?;
-    let post = ctx.authorise(&path, Visibility::Draft)?;
-    Ok((term, post))
+    let role = ctx.authorise(&path, Visibility::Draft)?;
+    Ok((term, role))
 }
 
 pub(super) async fn show_reset_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
@@ -63,8 +63,8 @@ pub(super) async fn reset_term_account_factors(
     Path(id): Path<String>,
     fields: FormState,
 ) -> Result<Response> {
-    let (term, post) = load_authorised_term(&ctx, &id).await?;
-    idempotent_write(&ctx, post, &fields, move |uow| match credential::reset_all_credentials(uow, term.account)? {
+    let (term, role) = load_authorised_term(&ctx, &id).await?;
+    idempotent_write(&ctx, role, &fields, move |uow| match credential::reset_all_credentials(uow, term.account)? {
         0 => Err(Error::Store(store::Error::Clash)),
         _ => Ok(format!("/terms/{}/factors?done=reset", term.id)),
     })

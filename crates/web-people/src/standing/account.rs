@@ -50,7 +50,7 @@ async fn load_authorised_staff(ctx: &RequestContext, id: &str, hands_on: bool) -
         let now = standings.iter().filter(|(s, ..)| s.until.is_none_or(|until| ctx.today <= until));
         for (one, _, path) in now {
             let reaches = ctx.authorise(path, Visibility::Draft).is_ok();
-            if !reaches || !can_grant_role(giver, one.post) {
+            if !reaches || !can_grant_role(giver, one.role) {
                 return Err(Error::refused(&AppointmentRefusal::NotGiven));
             }
         }
@@ -99,7 +99,7 @@ fn build_account_page(
         .standings
         .iter()
         .map(|(s, place)| AppointmentView {
-            post: staff_role_label(&w, Some(s.post)),
+            post: staff_role_label(&w, Some(s.role)),
             place: place.clone(),
             time: format_period(&w, s),
             document: s.document.clone().unwrap_or_default(),

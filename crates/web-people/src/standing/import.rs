@@ -36,14 +36,14 @@ fn configure_page(seat: &PlaceAppointmentsContext) -> ImportPageConfig<'_> {
 /// Parts newcomers from people who hold any post there already. A second account would let one person sign twice.
 fn partition_new_staff(tx: &mut Tx<'_>, rows: &StaffRows, today: Day) -> Result<(StaffRows, StaffRows)> {
     let (mut new, mut old) = (Vec::new(), Vec::new());
-    for (row, post) in rows.iter().cloned() {
+    for (row, role) in rows.iter().cloned() {
         let holders = standing::list_with_holders(tx, row.place.id, today, LISTED_APPOINTMENTS_MAX)?;
         let held = holders
             .iter()
             .find(|one| one.name.as_ref() == Some(&row.name) && one.standing.until.is_none_or(|until| today <= until));
         match held {
-            Some(held) => old.push((row, Some(held.standing.post))),
-            None => new.push((row, post)),
+            Some(held) => old.push((row, Some(held.standing.role))),
+            None => new.push((row, role)),
         }
     }
     Ok((new, old))
@@ -72,7 +72,7 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         let (mut new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
         let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
         let describe = |row: &NamedRow| w.join_list(&[&row.label, &row.details]);
-        for (row, _) in new.extract_if(.., |(_, post)| post.is_none()) {
+        for (row, _) in new.extract_if(.., |(_, role)| role.is_none()) {
             page.questions.push(RowQuestion::new(
                 &w,
                 row.number,
@@ -82,28 +82,28 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         }
         let list = |rows: &StaffRows| {
             rows.iter()
-                .map(|(row, post)| (String::new(), format!("{} → {}", describe(row), staff_role_label(&w, *post))))
+                .map(|(row, role)| (String::new(), format!("{} → {}", describe(row), staff_role_label(&w, *role))))
                 .collect()
         };
         let sections =
             vec![(w.t1("staff-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
         return page.show_report(&ctx, form, notes, sections, confirm);
     }
-    for (row, post) in &mut rows {
-        *post = post.or(StaffRole::parse(RowQuestion::read_answer(&form, row.number)));
+    for (row, role) in &mut rows {
+        *role = role.or(StaffRole::parse(RowQuestion::read_answer(&form, row.number)));
     }
     let document = Some(ctx.app.locale(app::Lang::Zh).t("staff-import-document"));
     let written = idempotent_write(&ctx, Some(giver), &form, move |uow| {
         let (new, _) = partition_new_staff(uow.tx, &rows, today)?;
-        let new: Vec<_> = new.into_iter().filter_map(|(row, post)| Some((row, post?))).collect();
+        let new: Vec<_> = new.into_iter().filter_map(|(row, role)| Some((row, role?))).collect();
         if new.is_empty() {
             return Err(Error::invalid("setup-import-nothing-new", None));
         }
-        for (row, post) in new {
+        for (row, role) in new {
             let details = NewAppointmentDetails {
                 place: row.place,
                 giver,
-                post,
+                role,
                 from: today,
                 until: None,
                 document: document.clone(),

@@ -41,8 +41,8 @@ fn list_staff_needing_password_link(
     {
         let (mut posts, mut allowed) = (Vec::new(), account != own);
         for one in held.remove(&account).ok_or(Error::NotFound)? {
-            allowed &= can_grant_role(giver, one.post) && ctx.is_allowed(Action::GrantStanding, &one.path);
-            posts.push(format!("{} {}", one.place_name, staff_role_label(&w, Some(one.post))));
+            allowed &= can_grant_role(giver, one.role) && ctx.is_allowed(Action::GrantStanding, &one.path);
+            posts.push(format!("{} {}", one.place_name, staff_role_label(&w, Some(one.role))));
         }
         if allowed {
             found.push(OfficerWithoutPassword { account, posts: posts.join(&w.t("comma")), linked });

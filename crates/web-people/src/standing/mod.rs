@@ -171,11 +171,11 @@ fn build_list_page(
             id: s.id.to_string(),
             href: format!("/standings/account/{}", s.account),
             name: held.name.clone().unwrap_or_else(|| w.t("standing-closed")),
-            post: staff_role_label(&w, Some(s.post)),
+            post: staff_role_label(&w, Some(s.role)),
             time: format_period(&w, s),
             document: s.document.clone().unwrap_or_default(),
             holds: s.is_valid_on(ctx.today),
-            ends: can_grant_role(seat.giver, s.post) && ctx.account().ok() != Some(s.account),
+            ends: can_grant_role(seat.giver, s.role) && ctx.account().ok() != Some(s.account),
             no_password: !held.password_set,
         }
     };
@@ -184,15 +184,15 @@ fn build_list_page(
     let given: Vec<StaffRole> = staff_roles_at_place_level(seat.own.kind.level())
         .iter()
         .copied()
-        .filter(|post| can_grant_role(seat.giver, *post))
+        .filter(|role| can_grant_role(seat.giver, *role))
         .collect();
     let bodies = given
         .iter()
-        .filter(|post| matches!(post, StaffRole::Committee | StaffRole::Supervision))
-        .map(|post| {
-            let holders = seat.held.iter().filter(|h| h.standing.post == *post && !over(h));
+        .filter(|role| matches!(role, StaffRole::Committee | StaffRole::Supervision))
+        .map(|role| {
+            let holders = seat.held.iter().filter(|h| h.standing.role == *role && !over(h));
             let holders = holders.map(|h| (h.standing.id.to_string(), h.name.clone().unwrap_or_default())).collect();
-            (post.as_str().to_owned(), staff_role_label(&w, Some(*post)), holders)
+            (role.as_str().to_owned(), staff_role_label(&w, Some(*role)), holders)
         })
         .collect();
     AppointmentListPage {
@@ -206,7 +206,7 @@ fn build_list_page(
         below: seat.below.iter().map(link).collect(),
         now: seat.held.iter().filter(|h| !over(h)).map(view).collect(),
         past: seat.held.iter().filter(over).map(view).collect(),
-        posts: given.iter().map(|post| (post.as_str().to_owned(), staff_role_label(&w, Some(*post)))).collect(),
+        posts: given.iter().map(|role| (role.as_str().to_owned(), staff_role_label(&w, Some(*role)))).collect(),
         bodies,
         duties: seat.duties.clone(),
         layout: PageLayout::for_place(ctx, &seat.ancestors),
@@ -246,7 +246,7 @@ async fn export_appointments(
     let rows = held.into_iter().map(|held| {
         let one = held.standing;
         let name = held.name.unwrap_or_else(|| w.t("standing-closed"));
-        cells![name, staff_role_label(&w, Some(one.post)), one.from, one.until, one.document]
+        cells![name, staff_role_label(&w, Some(one.role)), one.from, one.until, one.document]
     });
     export_list(&w, file, &format!("posts-{}", seat.own.code), head, rows).await
 }
@@ -305,7 +305,7 @@ fn field_error(kind: RefusalKind, key: &'static str, field: &'static str) -> Err
 struct NewAppointmentDetails {
     place: Place,
     giver: StaffRole,
-    post: StaffRole,
+    role: StaffRole,
     from: Day,
     until: Option<Day>,
     document: Option<String>,
@@ -323,7 +323,7 @@ fn insert_appointment(
         account: account.id,
         place: what.place.id,
         organisation: None,
-        post: what.post,
+        role: what.role,
         from: what.from,
         until: what.until,
         document: what.document.clone(),
@@ -337,14 +337,14 @@ async fn create_appointment(ctx: RequestContext, mut fields: FormState) -> Resul
     ctx.authorise_at_any_place()?;
     let seat = load_authorised_place(&ctx, fields.value("at")).await?;
     let w = ctx.locale();
-    let post = fields.parse_enum::<StaffRole>("post", &w);
+    let role = fields.parse_enum::<StaffRole>("post", &w);
     let name = fields.parse_single_line_text("name", NAME_CHARS_MAX, &w);
     let login = fields.parse_optional_single_line_text("login", LOGIN_CHARS_MAX, &w);
     let from = fields.parse_day("from", &w);
     let until = fields.parse_optional_day("last", &w);
     let document = fields.parse_single_line_text("document", DOCUMENT_NAME_CHARS_MAX, &w);
-    let (Some(post), Some(name), Some(login), Some(from), Some(until), Some(document)) =
-        (post, name, login, from, until, document)
+    let (Some(role), Some(name), Some(login), Some(from), Some(until), Some(document)) =
+        (role, name, login, from, until, document)
     else {
         return rerender_with_errors(&ctx, &seat, CREATE_FORM_ID_PREFIX, fields);
     };
@@ -352,7 +352,7 @@ async fn create_appointment(ctx: RequestContext, mut fields: FormState) -> Resul
     let what = NewAppointmentDetails {
         place: seat.own.clone(),
         giver: seat.giver,
-        post,
+        role,
         from,
         until,
         document: Some(document),
@@ -454,7 +454,7 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
     let seat = load_authorised_place(&ctx, fields.value("at")).await?;
     let account = ctx.account()?;
     let w = ctx.locale();
-    let post = fields
+    let role = fields
         .parse_enum::<StaffRole>("post", &w)
         .filter(|p| matches!(p, StaffRole::Committee | StaffRole::Supervision));
     let from = fields.parse_day("from", &w);
@@ -464,16 +464,16 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
     if people.as_ref().is_some_and(|p| p.is_empty() && stays.is_empty()) {
         fields.add_error("people", w.t("standing-nobody"));
     }
-    let (Some(post), Some(from), Some(document), Some(people), true) =
-        (post, from, document, people, fields.is_valid())
+    let (Some(role), Some(from), Some(document), Some(people), true) =
+        (role, from, document, people, fields.is_valid())
     else {
-        let form = post.map_or(CREATE_FORM_ID_PREFIX, |post| post.as_str());
+        let form = role.map_or(CREATE_FORM_ID_PREFIX, |role| role.as_str());
         return rerender_with_errors(&ctx, &seat, form, fields);
     };
     let what = NewAppointmentDetails {
         place: seat.own.clone(),
         giver: seat.giver,
-        post,
+        role,
         from,
         until: None,
         document: Some(document),
@@ -484,7 +484,7 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
         for held in rows::list_with_holders(uow.tx, what.place.id, uow.today, LISTED_APPOINTMENTS_MAX)? {
             let before = held.standing;
             let over = before.until.is_some_and(|until| until <= last);
-            if before.post != what.post || over || stays.contains(&before.id.to_string()) {
+            if before.role != what.role || over || stays.contains(&before.id.to_string()) {
                 continue;
             }
             let after = before.end(last, (account, what.giver)).map_err(|refusal| match refusal {
@@ -505,5 +505,5 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
         Ok(to.clone())
     })
     .await;
-    respond_or_rerender(&ctx, &seat, post.as_str(), fields, done, "people")
+    respond_or_rerender(&ctx, &seat, role.as_str(), fields, done, "people")
 }

@@ -75,7 +75,7 @@ pub(super) fn default_term_form(ctx: &RequestContext, from: Day) -> FormState {
 struct AccountTermListData {
     placed: EntityWithPlace<Organisation>,
     holders: Vec<TermWithHolder>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_terms(ctx: &RequestContext, id: &str) -> Result<AccountTermListData> {
@@ -87,8 +87,8 @@ async fn load_authorised_terms(ctx: &RequestContext, id: &str) -> Result<Account
             Ok((EntityWithPlace::load(tx, one, place)?, term::list_with_holders(tx, id)?))
         })
         .await?;
-    let post = ctx.authorise(&placed.place_path(), Visibility::Public)?;
-    Ok(AccountTermListData { placed, holders, post })
+    let role = ctx.authorise(&placed.place_path(), Visibility::Public)?;
+    Ok(AccountTermListData { placed, holders, role })
 }
 
 #[derive(Template)]
@@ -156,7 +156,7 @@ pub(super) async fn create_account_term(
     let Some(newcomer) = NewAccountTermInput::from_form(&mut form, &loaded.placed.noun, &ctx.locale()) else {
         return build_account_term_list_page(&ctx, &loaded, form, false).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
         Ok(format!("/terms/{}?done=given", newcomer.insert_account_and_term(uow, of)?))
     })
     .await;

@@ -22,7 +22,7 @@ struct AccountTermData {
     term: TermOfOffice,
     account: Account,
     placed: EntityWithPlace<Organisation>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_term(ctx: &RequestContext, id: &str) -> Result<AccountTermData> {
@@ -35,8 +35,8 @@ async fn load_authorised_term(ctx: &RequestContext, id: &str) -> Result<AccountT
             Ok((term, account, placed))
         })
         .await?;
-    let post = ctx.authorise(&placed.place_path(), Visibility::Draft)?;
-    Ok(AccountTermData { term, account, placed, post })
+    let role = ctx.authorise(&placed.place_path(), Visibility::Draft)?;
+    Ok(AccountTermData { term, account, placed, role })
 }
 
 #[derive(Template)]
@@ -106,7 +106,7 @@ pub(super) async fn issue_password_link(ctx: RequestContext, Path(id): Path<Stri
     }
     let account = loaded.account.id;
     let token = ctx
-        .write_transaction(loaded.post, UnauditedWriteReason::Code, move |uow| {
+        .write_transaction(loaded.role, UnauditedWriteReason::Code, move |uow| {
             Ok(password_link::issue_link(uow.tx, account, uow.now, uow.chance)?)
         })
         .await?;
@@ -124,7 +124,7 @@ pub(super) async fn update_term_end_date(
     let loaded = load_authorised_term(&ctx, &id).await?;
     if let Some(day) = g.parse_day("until", &ctx.locale()) {
         let id = loaded.term.id;
-        let written = idempotent_write(&ctx, loaded.post, &g, move |uow| {
+        let written = idempotent_write(&ctx, loaded.role, &g, move |uow| {
             let term = uow.get(id)?.change_last_day(day, uow.today).refuse()?;
             uow.update(&term, AuditVerb::Change)?;
             Ok(format!("/terms/{id}?done=changed"))
@@ -145,7 +145,7 @@ pub(super) async fn hand_over_account_term(
     let loaded = load_authorised_term(&ctx, &id).await?;
     if let Some(newcomer) = NewAccountTermInput::from_form(&mut form, &loaded.placed.noun, &ctx.locale()) {
         let id = loaded.term.id;
-        let written = idempotent_write(&ctx, loaded.post, &form, move |uow| {
+        let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
             let term = uow.get(id)?.end_before_day(newcomer.from, uow.today).refuse()?;
             uow.update(&term, if term.closed { AuditVerb::End } else { AuditVerb::Change })?;
             Ok(format!("/terms/{}?done=handed", newcomer.insert_account_and_term(uow, term.organisation)?))
@@ -161,7 +161,7 @@ pub(super) async fn hand_over_account_term(
 pub(super) async fn end_account_term(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let loaded = load_authorised_term(&ctx, &id).await?;
     let id = loaded.term.id;
-    idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let term = uow.get(id)?.end_before_day(uow.today, uow.today).refuse()?;
         uow.update(&term, AuditVerb::End)?;
         Ok(format!("/organisations/{}/terms?ended=1", term.organisation))

@@ -104,7 +104,7 @@ async fn preview_or_save_chat_list(ctx: RequestContext, mut form: FormState) -> 
             review.confirmed.refuse().map(|()| redirect_see_other(&target.prefilled_vote_count_href(review.sums)))
         } else {
             let (own, sent, writer) = (Arc::clone(&target), form.clone(), ctx.clone());
-            idempotent_write(&ctx, target.post, &form, move |uow| {
+            idempotent_write(&ctx, target.role, &form, move |uow| {
                 let known = own.load_snapshot(uow.tx, purpose, uow.today)?;
                 let plan = known.build_preview(&list, &sent, &writer.locale());
                 plan.check_can_be_confirmed(seen).refuse()?;

@@ -45,7 +45,7 @@ pub(super) enum ChatListSubject {
 pub(super) struct ChatListTarget {
     pub thing: ChatListSubject,
     pub ancestors: Vec<Place>,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     /// The purposes for which a list can currently be used, or the reason why there are none.
     pub uses: std::result::Result<Vec<ChatListPurpose>, ChatListRefusal>,
     rules: Arc<Rules>,
@@ -119,13 +119,13 @@ async fn load_meeting_subject(
         Ok((place::ancestors(tx, one.place)?, motion.map(|id| tx.get(id)).transpose()?, one))
     });
     let (ancestors, motion, one) = read.await?;
-    let post = ctx.authorise(
+    let role = ctx.authorise(
         &place_path(&ancestors),
         if one.public().is_some() { Visibility::Public } else { Visibility::Draft },
     )?;
     match motion {
-        None => Ok((ChatListSubject::Meeting(one), ancestors, post)),
-        Some(motion) if motion.meeting == id => Ok((ChatListSubject::Motion(one, Box::new(motion)), ancestors, post)),
+        None => Ok((ChatListSubject::Meeting(one), ancestors, role)),
+        Some(motion) if motion.meeting == id => Ok((ChatListSubject::Motion(one, Box::new(motion)), ancestors, role)),
         Some(_) => Err(Error::NotFound),
     }
 }
@@ -134,18 +134,18 @@ impl ChatListTarget {
     /// Loads the meeting, motion, matter or project that the URL names, and authorises the request.
     pub async fn load_authorised(ctx: &RequestContext) -> Result<Self> {
         let steps: Vec<&str> = ctx.path.split('/').skip(1).collect();
-        let (thing, ancestors, post) = match *steps.as_slice() {
+        let (thing, ancestors, role) = match *steps.as_slice() {
             ["meetings", id, "motion", motion, _] => load_meeting_subject(ctx, id, Some(motion)).await?,
             ["meetings", id, _] => load_meeting_subject(ctx, id, None).await?,
             ["m", number, _] => {
-                let (about, post) = web::parts::matter::load_authorised_matter(ctx, number).await?;
+                let (about, role) = web::parts::matter::load_authorised_matter(ctx, number).await?;
                 let id = about.matter.id;
                 let options = ctx.read_transaction(move |tx| Ok(option::list_by_matter(tx, id)?)).await?;
-                (ChatListSubject::Matter(about.matter, options), about.ancestors, post)
+                (ChatListSubject::Matter(about.matter, options), about.ancestors, role)
             }
             ["projects", id, _] => {
-                let (loaded, post) = web_works::build::project::load_authorised_project(ctx, id).await?;
-                (ChatListSubject::Project(Box::new(loaded.project)), loaded.ancestors, post)
+                let (loaded, role) = web_works::build::project::load_authorised_project(ctx, id).await?;
+                (ChatListSubject::Project(Box::new(loaded.project)), loaded.ancestors, role)
             }
             _ => return Err(Error::NotFound),
         };
@@ -168,7 +168,7 @@ impl ChatListTarget {
             ChatListSubject::Project(one) if one.is_planned_or_under_way() => Ok(vec![ChatListPurpose::Giving]),
             ChatListSubject::Matter(..) | ChatListSubject::Project(_) => Err(ChatListRefusal::Over),
         };
-        Ok(Self { thing, ancestors, post, uses, rules })
+        Ok(Self { thing, ancestors, role, uses, rules })
     }
 
     /// The URL of the page of the meeting, matter or project that the list is for.

@@ -157,13 +157,13 @@ pub(super) async fn list_layers(ctx: RequestContext, asked: FormState) -> Result
 /// Saves a layer, ending the one that it replaces, and redirects to its summary.
 pub(super) async fn save_layer(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: FormState,
     layer: Layer,
     pieces: Vec<LayerGeometryPiece>,
 ) -> Result<Response> {
     let (chosen, field) = (LayerId::parse(form.value("replaces")), if pieces.is_empty() { "address" } else { "file" });
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         if let Some(old) = law::find_replaced_layer(&map::list_active_layers(uow.tx)?, layer.kind, chosen).refuse()? {
             map::deactivate_layer(uow, old)?;
         }
@@ -175,7 +175,7 @@ pub(super) async fn save_layer(
 }
 
 pub(super) async fn set_tile_server(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (post, w, today) = (authorise_at_county(&ctx).await?, ctx.locale(), ctx.today);
+    let (role, w, today) = (authorise_at_county(&ctx).await?, ctx.locale(), ctx.today);
     let source = form.value("address").trim().to_owned();
     if let Err(refusal) = law::parse_tile_origin(&source) {
         form.add_refusal_error(&refusal, "address", &w, &today);
@@ -217,13 +217,13 @@ pub(super) async fn set_tile_server(ctx: RequestContext, mut form: FormState) ->
         ended: false,
         version: 1,
     };
-    save_layer(&ctx, post, form, layer, Vec::new()).await
+    save_layer(&ctx, role, form, layer, Vec::new()).await
 }
 
 pub(super) async fn remove_layer(ctx: RequestContext, form: FormState) -> Result<Response> {
-    let post = authorise_at_county(&ctx).await?;
+    let role = authorise_at_county(&ctx).await?;
     let id = LayerId::parse(form.value("layer")).ok_or(Error::Malformed)?;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let layer = Some(uow.get(id)?).filter(|one| !one.ended).ok_or(store::Error::Clash)?;
         map::deactivate_layer(uow, &layer)?;
         Ok("/layers?done=removed".to_owned())

@@ -31,7 +31,7 @@ struct LocationFormData {
     href: String,
     point: Option<GeoPoint>,
     ancestors: Vec<Place>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_matter_location(ctx: &RequestContext, number: &str) -> Result<LocationFormData> {
@@ -43,19 +43,19 @@ async fn load_matter_location(ctx: &RequestContext, number: &str) -> Result<Loca
         Ok((place::ancestors(tx, living.place)?, living))
     });
     let (ancestors, one) = read.await?;
-    let post = ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
+    let role = ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
     Ok(LocationFormData {
         thing: LocatedEntityId::Matter(one.id),
         title: one.title.unwrap_or_default(),
         href,
         point: one.point,
         ancestors,
-        post,
+        role,
     })
 }
 
 async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<LocationFormData> {
-    let (loaded, post) = load_authorised_facility(ctx, number).await?;
+    let (loaded, role) = load_authorised_facility(ctx, number).await?;
     let (href, one) = (loaded.href(), loaded.facility);
     Ok(LocationFormData {
         thing: LocatedEntityId::Facility(one.id),
@@ -63,7 +63,7 @@ async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<Lo
         href,
         point: one.sheet.at,
         ancestors: loaded.ancestors,
-        post,
+        role,
     })
 }
 
@@ -118,7 +118,7 @@ async fn save_location(ctx: &RequestContext, loaded: LocationFormData, mut form:
         return build_location_form_page(ctx, &loaded, form).render_unprocessable();
     }
     let (thing, to) = (loaded.thing, loaded.href.clone());
-    let written = idempotent_write(ctx, loaded.post, &form, move |uow| {
+    let written = idempotent_write(ctx, loaded.role, &form, move |uow| {
         match thing {
             LocatedEntityId::Matter(id) => {
                 let living = matter::get_following_merge(uow.tx, id)?;

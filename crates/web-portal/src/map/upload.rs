@@ -168,7 +168,7 @@ fn list_columns(columns: &FileColumns, w: &Locale) -> Vec<(String, String)> {
 }
 
 pub(super) async fn upload_layer(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let (post, w) = (authorise_at_county(&ctx).await?, ctx.locale());
+    let (role, w) = (authorise_at_county(&ctx).await?, ctx.locale());
     let kind = LayerKind::parse(form.value("kind")).filter(|kind| *kind != LayerKind::Tiles);
     let new = form.uploads("file").next().map(|one| one.bytes.to_vec());
     let bytes = match new {
@@ -229,5 +229,5 @@ pub(super) async fn upload_layer(ctx: RequestContext, mut form: FormState) -> Re
         return if is_doubtful { Page(page).render_unprocessable() } else { Page(page).render_ok() };
     }
     web::save_choices(&ctx, &name_layout(kind, &columns), [("column".to_owned(), column)].into()).await?;
-    save_layer(&ctx, post, page.form, Layer { credit, ..layer }, pieces).await
+    save_layer(&ctx, role, page.form, Layer { credit, ..layer }, pieces).await
 }

@@ -148,7 +148,7 @@ async fn show_personal_page(ctx: RequestContext, fields: FormState) -> Result<Re
         posts: posts
             .iter()
             .map(|(standing, place)| AppointmentView {
-                post: staff_role_label(&w, Some(standing.post)),
+                post: staff_role_label(&w, Some(standing.role)),
                 place: place.clone(),
                 until: standing
                     .until

@@ -68,18 +68,18 @@ fn build_access_log_views(ctx: &RequestContext, seen: Vec<AccessLogRow>) -> Vec<
     let w = ctx.locale();
     let mut days = BTreeMap::new();
     for one in seen {
-        *days.entry((one.day, one.post, one.kind)).or_insert(0_i64) += one.times;
+        *days.entry((one.day, one.role, one.kind)).or_insert(0_i64) += one.times;
     }
     days.into_iter()
         .rev()
         .take(ACCESS_LOG_LINES_MAX)
-        .map(|((day, post, kind), times)| AccessLogLineView {
+        .map(|((day, role, kind), times)| AccessLogLineView {
             day: day.to_string(),
             when: w.format_full_day(&day),
             what: w.translate_with_args(
                 "openings-line",
                 &[
-                    ("post", staff_role_label(&w, Some(post)).into()),
+                    ("post", staff_role_label(&w, Some(role)).into()),
                     ("what", w.enum_label(kind).into()),
                     ("times", times.into()),
                 ],

@@ -32,8 +32,8 @@ async fn load_authorised_moderation_review(
         EntityWithPlace::load(tx, (one, held, name), place)
     };
     let loaded = ctx.read_transaction(read).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Draft)?.ok_or(Error::Forbidden)?;
-    Ok((loaded, (ctx.account()?, post)))
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Draft)?.ok_or(Error::Forbidden)?;
+    Ok((loaded, (ctx.account()?, role)))
 }
 
 #[derive(Template)]

@@ -35,11 +35,11 @@ async fn load_authorised_removal_request(
     };
     let loaded = ctx.read_transaction(read).await?;
     let path = loaded.place_path();
-    let post = ctx.authorise(&path, Visibility::Draft)?;
-    if path.last() == Some(&loaded.noun.office) && post != Some(StaffRole::County) {
+    let role = ctx.authorise(&path, Visibility::Draft)?;
+    if path.last() == Some(&loaded.noun.office) && role != Some(StaffRole::County) {
         return Err(Error::NotFound);
     }
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 struct MatchingSentenceView {
@@ -116,10 +116,10 @@ pub(super) async fn decide_removal_request(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_removal_request(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_removal_request(&ctx, &id).await?;
     let (id, granted, answer) = (loaded.noun.id, form.has_value("outcome", "granted"), form.value("answer").to_owned());
     let marks: Vec<String> = form.all_values("sentence").map(str::to_owned).collect();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?.record_answer(granted, &answer).refuse()?;
         uow.update(&one, AuditVerb::Answer)?;
         if granted {

@@ -89,7 +89,7 @@ fn list_role_holders(tx: &mut Tx<'_>, ancestors: &[Place], posts: &[StaffRole], 
     for at in ancestors {
         let held =
             standing::list_with_holders(tx, at.id, today, PLACE_QUERY_ROWS_MAX)?.into_iter().map(|held| held.standing);
-        accounts.extend(held.filter(|one| one.is_valid_on(today) && posts.contains(&one.post)).map(|one| one.account));
+        accounts.extend(held.filter(|one| one.is_valid_on(today) && posts.contains(&one.role)).map(|one| one.account));
     }
     Ok(accounts)
 }
@@ -123,8 +123,8 @@ fn choose_deciding_office(
     recused.retain(|account| officers.contains(account));
     let mut to_county = to_county;
     for text in &texts {
-        for (post, account) in published::list_authors(tx, text, &officers)? {
-            to_county |= matches!(post, Some(StaffRole::Township | StaffRole::County));
+        for (role, account) in published::list_authors(tx, text, &officers)? {
+            to_county |= matches!(role, Some(StaffRole::Township | StaffRole::County));
             recused.extend(account);
         }
     }

@@ -226,7 +226,7 @@ async fn try_service(
 }
 
 pub(super) async fn update_service(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let post = ctx.authorise_at_any_place()?;
+    let role = ctx.authorise_at_any_place()?;
     let (old, w, keeps) = (load_services(&ctx).await?, ctx.locale(), !form.has_value("step", "remove"));
     let (part, mut new) = (parse_part(&form, &old), old.clone());
     if form.has_value("step", "try") {
@@ -241,7 +241,7 @@ pub(super) async fn update_service(ctx: RequestContext, mut form: FormState) -> 
         return build_page(&ctx, old, part, form, None).render_unprocessable();
     }
     let key = ctx.app.code_hashing_secret(ctx.county.id);
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         if serde_json::json!(CountyServices::load(uow.tx, &key)?.unwrap_or_default()) != serde_json::json!(old) {
             return Err(store::Error::Clash.into());
         }

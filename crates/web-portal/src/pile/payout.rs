@@ -81,7 +81,7 @@ pub(super) async fn confirm_page(
     let Some(day) = form.parse_day("day", &ctx.locale()) else { return render_review(ctx, target, list, form).await };
     let (about, here, id, sent, rules) =
         (target.about, target.here.clone(), list.distribution, form.clone(), ctx.app.rules(ctx.county.id).await?);
-    let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
+    let written = ctx.write_transaction(target.role, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
         photos.retain(|photo| sent.has_value("page", &photo.id.to_string()));
         let Some(photo) = photos.first() else { return Ok(redirect_see_other(&here)) };

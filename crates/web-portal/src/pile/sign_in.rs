@@ -175,7 +175,7 @@ pub(super) async fn confirm_sign_in_page(
     // A refusal rolls back the transaction, so the failing row's name is passed out through shared state.
     let refused = Arc::new(Mutex::new(None::<String>));
     let at_row = refused.clone();
-    let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
+    let written = ctx.write_transaction(target.role, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
         photos.retain(|photo| sent.has_value("page", &photo.id.to_string()));
         let Some(photo) = photos.first() else { return Ok(redirect_see_other(&here)) };

@@ -135,7 +135,7 @@ pub(super) async fn confirm_signature_page(
     };
     let (about, here, own, sent) = (target.about, target.here.clone(), signers.clone(), form.clone());
     let sender = ctx.clone();
-    let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
+    let written = ctx.write_transaction(target.role, UnauditedWriteReason::Pile, move |uow| {
         let mut photos = pile::list_pending_photos(uow.tx, about)?;
         photos.retain(|photo| sent.has_value("page", &photo.id.to_string()));
         let Some(photo) = photos.first() else { return Ok(redirect_see_other(&here)) };

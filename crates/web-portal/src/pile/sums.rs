@@ -92,7 +92,7 @@ pub(super) async fn confirm_ballots(
 ) -> Result<Response> {
     let (about, here, sent) = (target.about, target.here.clone(), form.clone());
     let (vote, answers) = (ballots.vote, ballots.answers.len());
-    let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
+    let written = ctx.write_transaction(target.role, UnauditedWriteReason::Pile, move |uow| {
         let pile = ScanBatchState::load(uow.tx, about)?;
         if pile.photos.is_empty() {
             return Ok(redirect_see_other(&here));
@@ -152,7 +152,7 @@ pub(super) async fn confirm_questionnaires(
     (sheets, form): (u32, &FormState),
 ) -> Result<Response> {
     let (about, here, sent, id) = (target.about, target.here.clone(), form.clone(), asked.survey);
-    let written = ctx.write_transaction(target.post, UnauditedWriteReason::Pile, move |uow| {
+    let written = ctx.write_transaction(target.role, UnauditedWriteReason::Pile, move |uow| {
         let all = pile::list_pending_photos(uow.tx, about)?;
         if all.is_empty() {
             return Ok(redirect_see_other(&here));

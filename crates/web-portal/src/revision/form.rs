@@ -92,7 +92,7 @@ pub(super) async fn submit_correction(
     mut form: FormState,
 ) -> Result<Response> {
     let source = load_authorised_revisable_page(&ctx, &kind, key).await?;
-    let post = source.permitted_editor_role(&ctx).ok_or(Error::Forbidden)?;
+    let role = source.permitted_editor_role(&ctx).ok_or(Error::Forbidden)?;
     let reason = form.parse_single_line_text("reason", REASON_CHARS_MAX, &ctx.locale());
     let how = RevisionKind::parse(form.value("how"));
     let least = usize::from(how == Some(RevisionKind::Replaced));
@@ -103,7 +103,7 @@ pub(super) async fn submit_correction(
     };
     if let (Some(reason), true) = (reason, form.is_valid()) {
         let (kind, origin, typed, to) = (source.kind, source.origin, form.clone(), format!("{}?done=1", source.here));
-        let written = idempotent_write(&ctx, Some(post), &form, move |uow| {
+        let written = idempotent_write(&ctx, Some(role), &form, move |uow| {
             let item = get_revisable_item(uow.tx, kind, origin.page, typed.value("item"))?;
             let change = match (&item.content, new.first()) {
                 _ if item.fixed => return Err(Error::from_refusals(&[RevisionRefusal::Voted])),

@@ -49,7 +49,7 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
         label: format_field_label(w, one.noun, one.field.as_deref()),
         meta: w.join_list(&[
             &w.format_day(&one.on, &today),
-            &author.unwrap_or_else(|| staff_role_label(w, one.post)),
+            &author.unwrap_or_else(|| staff_role_label(w, one.role)),
             &w.enum_label(one.kind),
         ]),
         pieces: diff_texts(one.before.as_deref().unwrap_or_default(), one.after.as_deref().unwrap_or_default()),
@@ -83,7 +83,7 @@ pub(super) async fn show_history(
             let (rows, mut authors) =
                 (revision::list_by_page(tx, kind, id, before, REVISIONS_PER_PAGE + 1)?, Vec::new());
             for one in &rows {
-                let by_organisation = one.post == Some(StaffRole::Organisation);
+                let by_organisation = one.role == Some(StaffRole::Organisation);
                 authors.push(if by_organisation {
                     author::find_last_writing_organisation(tx, EntityKind::Revision, one.id.uuid())?
                 } else {

@@ -51,7 +51,7 @@ impl RevisablePageContext {
             ),
         ) {
             (Some(one), _) => find_role_responsible_for_promise(one, ctx, &self.place_path()),
-            (None, AccessDecision::Yes(post)) => post,
+            (None, AccessDecision::Yes(role)) => role,
             (None, _) => None,
         }
     }

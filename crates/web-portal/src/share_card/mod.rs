@@ -146,7 +146,7 @@ impl ShareCardData {
                 &w,
                 today,
             )];
-            if let Some(chance) = store::wait::list_by_matter(tx, id, today)?.iter().find(|wait| wait.post.is_none()) {
+            if let Some(chance) = store::wait::list_by_matter(tx, id, today)?.iter().find(|wait| wait.role.is_none()) {
                 lines.push(w.t1("week-loud-line", "text", describe_pending_task(chance, &w, today)));
             }
             let (ancestors, pair) =

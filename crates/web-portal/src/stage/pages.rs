@@ -73,8 +73,8 @@ async fn load_authorised_stage_entry(
         .filter(|stage| Stage::STAGES_WITH_ENTRY_CONDITIONS.contains(stage) || ctx.route.ends_with("{stage}"))
         .ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_stage_entry_data(tx, &number)).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, stage, post))
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, stage, role))
 }
 
 struct EntryConditionView {
@@ -247,10 +247,10 @@ async fn open_stage(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, at, post) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
     let id = loaded.matter.id;
     let to = format!("/m/{number}#{}", at.as_str());
-    let done = idempotent_write(&ctx, post, &fields, move |uow| {
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let own = uow.get(id)?;
         let met = load_matter_progress(uow.tx, id)?.met_conditions(&own, uow.today);
         let opened = own.open_stage(at, &met, &waivers::list_waivers_by_matter(uow.tx, id)?).refuse()?;
@@ -274,23 +274,23 @@ async fn waive_condition(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, at, post) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
     let w = ctx.locale();
     let Some(condition) = fields.parse_enum::<StageCondition>("condition", &w) else {
         return render_stage_entry_page(&ctx, &number, &stage, fields).await;
     };
-    let post = post.ok_or(Error::NotFound)?;
+    let role = role.ok_or(Error::NotFound)?;
     let id = loaded.matter.id;
     let to = entry_conditions_href(&number, at);
     let typed = fields.clone();
-    let done = idempotent_write(&ctx, Some(post), &fields, move |uow| {
+    let done = idempotent_write(&ctx, Some(role), &fields, move |uow| {
         let own = uow.get(id)?;
         let (met, before) = (
             load_matter_progress(uow.tx, id)?.met_conditions(&own, uow.today),
             waivers::list_waivers_by_matter(uow.tx, id)?,
         );
         let form = WaiverForm { stage: at, condition, name: typed.value("name"), reason: typed.value("reason") };
-        let with = (uow.new_id(), post, uow.now, uow.today);
+        let with = (uow.new_id(), role, uow.now, uow.today);
         let waiver = law::waive_condition(&own, &form, &met, &before, with)?;
         uow.insert(&waiver, AuditVerb::Waive)?;
         uow.touch_matter_last_activity(id)?;
@@ -309,11 +309,11 @@ async fn change_matter_kind(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, _, post) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, _, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
     if let Some(kind) = fields.parse_enum::<MatterKind>("kind", &ctx.locale()) {
         let (id, by, to) =
-            (loaded.matter.id, post.ok_or(Error::NotFound)?, entry_conditions_href(&number, Stage::Build));
-        let done = idempotent_write(&ctx, post, &fields, move |uow| {
+            (loaded.matter.id, role.ok_or(Error::NotFound)?, entry_conditions_href(&number, Stage::Build));
+        let done = idempotent_write(&ctx, role, &fields, move |uow| {
             let (resolutions, projects) =
                 (resolution::list_by_matter(uow.tx, id)?, project::list_by_matter(uow.tx, id)?);
             let changed = uow.get(id)?.change_kind(kind, by, &resolutions, &projects).refuse()?;

@@ -118,7 +118,7 @@ fn build_waiver_row(line: WaiverListRow, ctx: &RequestContext, w: &Locale) -> Wa
             w.enum_label(line.waiver.condition),
         ),
         matter: w.t3("waiver-matter", "number", line.number, "title", line.title, "place", line.place_name),
-        who: w.t2("waiver-who", "name", line.waiver.name, "post", w.enum_label(line.waiver.post)),
+        who: w.t2("waiver-who", "name", line.waiver.name, "post", w.enum_label(line.waiver.role)),
         reason: line.waiver.reason,
     }
 }
@@ -149,7 +149,7 @@ async fn export_waivers(
             w.enum_label(one.condition),
             w.enum_label(one.stage),
             one.name,
-            w.enum_label(one.post),
+            w.enum_label(one.role),
             one.reason,
             line.number,
             line.title,

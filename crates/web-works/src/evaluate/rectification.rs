@@ -71,13 +71,13 @@ async fn show_new_form(ctx: RequestContext, Path(number): Path<String>, asked: F
 }
 
 async fn create_rectification(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let w = ctx.locale();
     let (cause, given) = (f.parse_enum::<RectificationCause>("cause", &w), parse_date_fields(&mut f, ["due"], &w));
     if let (Some(cause), Some([due])) = (cause, given) {
         let id = about.matter.id;
         let typed = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = reopen_stage_if_done(uow, id, Stage::Evaluate)?;
             // Ignore a survey id that belongs to another matter.
             let wished = SurveyId::parse(typed.value("survey")).filter(|_| cause == RectificationCause::Survey);
@@ -117,8 +117,8 @@ async fn load_authorised_rectification(
             Ok(RectificationData { one, about: MatterWithPlace { matter, ancestors } })
         })
         .await?;
-    let post = ctx.authorise(&loaded.about.place_and_ancestor_ids(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.about.place_and_ancestor_ids(), Visibility::Public)?;
+    Ok((loaded, role))
 }
 
 #[derive(Template)]
@@ -186,11 +186,11 @@ async fn show_rectification(ctx: RequestContext, Path(id): Path<String>) -> Resu
 
 /// Records that the problem was fixed.
 async fn report_rectification_done(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_rectification(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_rectification(&ctx, &id).await?;
     let account = ctx.account()?;
     let (own, living) = (loaded.one.id, loaded.about.matter.id);
     let typed = form.clone();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let done = uow.get(own)?.mark_done(typed.value("evidence"), account, uow.today).refuse()?;
         uow.update(&done, AuditVerb::Change)?;
         uow.touch_matter_last_activity(living)?;
@@ -203,7 +203,7 @@ async fn report_rectification_done(ctx: RequestContext, Path(id): Path<String>, 
 
 /// Records the recheck, which closes or reopens the rectification.
 async fn recheck_rectification(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_rectification(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_rectification(&ctx, &id).await?;
     let w = ctx.locale();
     let mut number =
         |name: &str| form.parse_optional_count(name, FOLLOW_UP_POLL_PEOPLE_MAX, &w).flatten().map(i64::from);
@@ -220,7 +220,7 @@ async fn recheck_rectification(ctx: RequestContext, Path(id): Path<String>, mut 
         let account = ctx.account()?;
         let (own, living) = (loaded.one.id, loaded.about.matter.id);
         let typed = form.clone();
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let found = (typed.value("finding"), asked_again, right);
             let checked = uow.get(own)?.record_recheck(found, account, uow.today).refuse()?;
             uow.update(&checked, AuditVerb::Change)?;

@@ -64,7 +64,7 @@ async fn show_benefit_form(ctx: RequestContext, Path(number): Path<String>) -> R
 }
 
 async fn publish_benefit(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let w = ctx.locale();
     let roll = count_roll(&ctx, &about).await?;
     let ([households, persons], coverage) = parse_reach(&mut f, &roll, &w);
@@ -78,7 +78,7 @@ async fn publish_benefit(ctx: RequestContext, Path(number): Path<String>, mut f:
     {
         let id = about.matter.id;
         let (typed, to) = (f.clone(), format!("/m/{}#share", about.number()));
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = uow.get(id)?;
             let before = benefit::list_by_matter(uow.tx, id)?;
             let form = BeneficiaryCountsForm {

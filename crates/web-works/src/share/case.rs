@@ -93,7 +93,7 @@ async fn show_case_study_form(ctx: RequestContext, Path(number): Path<String>) -
 
 /// Creates a draft, edits it, or corrects the published edition, depending on what exists.
 async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let form = CaseStudyForm {
         title: f.value("title"),
         problem: f.value("problem"),
@@ -109,7 +109,7 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
         Ok(story) => {
             let id = about.matter.id;
             let (typed, to) = (f.clone(), format!("/m/{}/case", about.number()));
-            let written = idempotent_write(&ctx, post, &f, move |uow| {
+            let written = idempotent_write(&ctx, role, &f, move |uow| {
                 let own = uow.get(id)?;
                 let there = case::list_by_matter(uow.tx, id)?;
                 let fresh = uow.new_id();
@@ -124,7 +124,7 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                         uow.update(&edited, AuditVerb::Change)?;
                         Ok(to.clone())
                     }
-                    Some(_) if post == Some(StaffRole::Organisation) => {
+                    Some(_) if role == Some(StaffRole::Organisation) => {
                         Err(Error::invalid("case-committee-corrects", None))
                     }
                     Some(last) => {
@@ -149,9 +149,9 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
 
 /// Publishes the draft, which completes the matter's last stage.
 async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let id = about.matter.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let there = case::list_by_matter(uow.tx, id)?;
         let last = there.last().ok_or_else(|| Error::refused(&law::CaseStudyRefusal::NotDraft))?;
         let public = last.publish(uow.today).refuse()?;

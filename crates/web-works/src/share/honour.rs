@@ -148,14 +148,14 @@ fn find_resident_by_name(tx: &mut Tx<'_>, ancestors: &[Place], typed: &str, toda
 }
 
 async fn create_honour(ctx: RequestContext, Path(number): Path<String>, mut form: FormState) -> Result<Response> {
-    let (about, post) = load_authorised_matter(&ctx, &number).await?;
+    let (about, role) = load_authorised_matter(&ctx, &number).await?;
     let on_roll = form.value("whom") == "resident";
     if !on_roll && form.value("whom") != "organisation" {
         form.add_error("whom", ctx.locale().t("field-choose"));
         return build_form_page(&ctx, &about, form, None).await?.render_unprocessable();
     }
     let (id, ancestors, typed) = (about.matter.id, about.ancestors.clone(), form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (name, words) = (typed.value("name"), typed.value("words"));
         let who = if on_roll { find_resident_by_name(uow.tx, &ancestors, name, uow.today)? } else { None };
         let one = law::create_honour(&uow.get(id)?, who, (name, words), (uow.new_id(), uow.now, uow.today))?;
@@ -192,9 +192,9 @@ async fn run_committee_action<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>, &Honour) -> Result<()> + Send + 'static,
 {
-    let (about, post) = load_authorised_matter(ctx, &number).await?;
+    let (about, role) = load_authorised_matter(ctx, &number).await?;
     let (id, matter) = (HonourId::parse(id).ok_or(Error::NotFound)?, about.matter.id);
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let one = Some(uow.get(id)?).filter(|one| one.matter == matter).ok_or(Error::NotFound)?;
         step(uow, &one)?;
         Ok(format!("/m/{number}/honour"))

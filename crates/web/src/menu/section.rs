@@ -85,7 +85,7 @@ const AUDITOR: Sections = &[
 /// has the village's entries too.
 pub(super) fn find_staff_sections(ctx: &RequestContext) -> Option<Sections> {
     let signed = ctx.signed.as_deref().filter(|signed| signed.helped.is_none())?;
-    let holds = |roles: &[StaffRole]| signed.standings.iter().any(|one| roles.contains(&one.post));
+    let holds = |roles: &[StaffRole]| signed.standings.iter().any(|one| roles.contains(&one.role));
     if holds(&[StaffRole::Township, StaffRole::County]) {
         Some(GOVERNMENT)
     } else if holds(&[StaffRole::Committee, StaffRole::Facilitator, StaffRole::Supervision]) {

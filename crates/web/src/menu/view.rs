@@ -101,7 +101,7 @@ impl Menu {
         let is_association = self.ctx.acting_organisation().is_some_and(|own| own.kind.is_association());
         action == Action::ReadPublic
             || (action == Action::HostSurvey && is_association)
-            || posts.any(|one| roles_permitted_for_action(action).contains(&one.post))
+            || posts.any(|one| roles_permitted_for_action(action).contains(&one.role))
     }
 
     fn build_href(&self, entry: MenuEntry, place: &str) -> Option<String> {

@@ -16,8 +16,8 @@ pub async fn load_authorised_cashbook(
 ) -> Result<(CashbookWithPlace, Option<StaffRole>)> {
     let id = CashbookId::parse(id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_cashbook_with_place(tx, id)).await?;
-    let post = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_and_ancestor_ids(), Visibility::Public)?;
+    Ok((loaded, role))
 }
 
 /// URL of a movement's page.

@@ -105,7 +105,7 @@ pub async fn can_report_promise_progress(ctx: &RequestContext, promise: &Promise
     match (promise.source, promise.matter) {
         _ if ctx.acting_organisation().is_none() => Ok(false),
         _ if promise.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)) => Ok(true),
-        _ if promise.post == StaffRole::Organisation => Ok(false),
+        _ if promise.role == StaffRole::Organisation => Ok(false),
         (PromiseSource::Task(id), _) => {
             Ok(ctx.is_acting_for_organisation(ctx.read_transaction(move |tx| Ok(tx.get(id)?.owner)).await?))
         }

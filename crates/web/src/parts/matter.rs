@@ -26,14 +26,14 @@ pub async fn load_authorised_matter(
         Ok::<_, Error>(MatterWithPlace { matter, ancestors })
     };
     let about = ctx.read_transaction(read).await?;
-    let post = authorise_by_responsibility_role(
+    let role = authorise_by_responsibility_role(
         ctx,
         about.matter.id.uuid(),
         &about.place_and_ancestor_ids(),
         Visibility::Public,
     )
     .await?;
-    Ok((about, post))
+    Ok((about, role))
 }
 
 /// Parses date fields of a form. Returns `None` and attaches an error to the field if one is invalid.

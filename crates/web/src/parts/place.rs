@@ -54,8 +54,8 @@ where
     I: Copy + Send + 'static,
 {
     let placed = ctx.read_transaction(move |tx| load(tx, id)).await?;
-    let post = ctx.authorise(&placed.place_path(), Visibility::Public)?;
-    Ok((placed, post))
+    let role = ctx.authorise(&placed.place_path(), Visibility::Public)?;
+    Ok((placed, role))
 }
 
 /// Parses the `at` query parameter. Returns `None` if it is absent.
@@ -116,12 +116,12 @@ pub async fn list_own_appointment_places(
     ctx: &RequestContext,
     fits: fn(&Place, StaffRole) -> bool,
 ) -> Result<Vec<Place>> {
-    let held: Vec<(PlaceId, StaffRole)> = ctx.principal().standings.iter().map(|s| (s.place, s.post)).collect();
+    let held: Vec<(PlaceId, StaffRole)> = ctx.principal().standings.iter().map(|s| (s.place, s.role)).collect();
     ctx.read_transaction(move |tx| {
         let mut places: Vec<Place> = Vec::new();
-        for (id, post) in &held {
+        for (id, role) in &held {
             let one = tx.get(*id)?;
-            if fits(&one, *post) && places.iter().all(|known| known.id != one.id) {
+            if fits(&one, *role) && places.iter().all(|known| known.id != one.id) {
                 places.push(one);
             }
         }
@@ -139,7 +139,7 @@ pub fn format_letterhead(ancestors: &[Place]) -> String {
 /// Returns the place code from the query parameter `at`, or else the code of a place where the user's role allows
 /// `action`.
 pub async fn requested_or_own_place_code(ctx: &RequestContext, action: Action, asked: &FormState) -> Result<String> {
-    let own = ctx.principal().standings.into_iter().find(|s| roles_permitted_for_action(action).contains(&s.post));
+    let own = ctx.principal().standings.into_iter().find(|s| roles_permitted_for_action(action).contains(&s.role));
     Ok(match (asked.value("at"), own) {
         ("", Some(standing)) => {
             let read = move |tx: &mut Tx<'_>| tx.get(standing.place).map_err(Error::from);

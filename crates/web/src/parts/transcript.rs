@@ -19,7 +19,7 @@ struct TranscriptPage {
 /// The caller must authorise the request.
 pub async fn save_transcript<F>(
     ctx: &RequestContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: FormState,
     href: String,
     write: F,
@@ -28,7 +28,7 @@ where
     F: Fn(&mut UnitOfWork<'_, '_>, &str) -> Result<()> + Send + 'static,
 {
     let (heard, to) = (form.value("heard").to_owned(), href.clone());
-    let written = idempotent_write(ctx, post, &form, move |uow| write(uow, &heard).map(|()| to.clone())).await;
+    let written = idempotent_write(ctx, role, &form, move |uow| write(uow, &heard).map(|()| to.clone())).await;
     form.respond_or_redisplay_form(written, "heard", ctx, async |form| {
         Ok(Page(TranscriptPage { layout: PageLayout::new(ctx), form, href }))
     })

@@ -63,7 +63,7 @@ pub fn staff(deed: &mut UnitOfWork<'_, '_>, place: PlaceId, post: StaffRole, nam
         AuditVerb::Create,
     )?;
     let standing =
-        Appointment { id, account, place, organisation: None, post, from: today, until: None, document: None };
+        Appointment { id, account, place, organisation: None, role: post, from: today, until: None, document: None };
     deed.insert(&standing, AuditVerb::Create)?;
     Ok(account)
 }
@@ -113,9 +113,9 @@ pub fn checked_of(
             another: true,
             ..payee.clone()
         };
-        deed.actor = Actor { account: Some(own_handler.unwrap_or(handler)), post: Some(StaffRole::Committee) };
+        deed.actor = Actor { account: Some(own_handler.unwrap_or(handler)), role: Some(StaffRole::Committee) };
         let id = bill::insert_new_bill(deed, &rules, book, BillChargeTarget::Book, &form, &[file.id])?.unwrap().id;
-        deed.actor = Actor { account: Some(checker), post: Some(StaffRole::Supervision) };
+        deed.actor = Actor { account: Some(checker), role: Some(StaffRole::Supervision) };
         bill::sign_bill(deed, &rules, id, SignerRole::Checker)?.unwrap();
         bills.push(id);
     }

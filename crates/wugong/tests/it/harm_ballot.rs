@@ -159,7 +159,7 @@ fn my_sheet_counts_as_two_people_read_it() {
         // Holding both posts does not make two people.
         let account = town.staff_account(StaffRole::Committee, town.village);
         let first = town.read(move |tx| store::people::standing::list_all_by_account(tx, account)).remove(0);
-        let second = civic::people::standing::Appointment { id: town.id(), post: StaffRole::Supervision, ..first };
+        let second = civic::people::standing::Appointment { id: town.id(), role: StaffRole::Supervision, ..first };
         town.deed(move |deed| deed.insert(&second, AuditVerb::Create));
         let keeper = town.signed_in(account);
         type_in(&keeper, &poll, "5\n2 3\n0").is(303);

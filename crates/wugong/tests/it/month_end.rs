@@ -25,7 +25,7 @@ pub fn closed(town: &Town, cash: Cash, checked: bool) -> MonthEndId {
     if checked {
         let account = Some(town.staff_account(StaffRole::Supervision, town.village));
         town.deed(move |deed| {
-            deed.actor = Actor { account, post: Some(StaffRole::Supervision) };
+            deed.actor = Actor { account, role: Some(StaffRole::Supervision) };
             month_end::record_supervision_verdict(deed, id, SupervisionVerdict::Agreed, "").map(Result::unwrap)
         });
     }

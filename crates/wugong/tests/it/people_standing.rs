@@ -193,7 +193,7 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         });
         let mut committee: Vec<String> = held
             .iter()
-            .filter(|h| h.standing.post == StaffRole::Committee && h.standing.is_valid_on(town.today()))
+            .filter(|h| h.standing.role == StaffRole::Committee && h.standing.is_valid_on(town.today()))
             .map(|h| h.name.clone().unwrap())
             .collect();
         committee.sort();

@@ -113,7 +113,7 @@ pub fn lay_sent_batch(town: &Town, cash: Cash) -> (String, i64) {
             filed_on: Some(uow.today),
             ..one
         };
-        uow.actor = civic::record::Actor { account: Some(cash.reporter), post: Some(StaffRole::Committee) };
+        uow.actor = civic::record::Actor { account: Some(cash.reporter), role: Some(StaffRole::Committee) };
         let cell = AccountFundPair {
             till: cash.bank,
             purse: store::cash::purse::get_or_create_fund(uow, cash.id, FundPurpose::Distribution)?.id,

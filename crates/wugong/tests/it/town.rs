@@ -547,7 +547,7 @@ impl Town {
             account,
             place,
             organisation: None,
-            post,
+            role: post,
             from: Day::new(2026, 1, 1).unwrap(),
             until: None,
             document: None,

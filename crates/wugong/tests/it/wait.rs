@@ -26,7 +26,7 @@ fn own(who: &Visitor, kind: &str) -> Vec<String> {
 fn chances(town: &Town, place: PlaceId, resident: Option<ResidentId>) -> Vec<(PendingTaskKind, bool)> {
     let today = town.today();
     let waits = town.read(move |tx| store::wait::list_for_home_page(tx, place, resident, today));
-    waits.into_iter().filter(|wait| wait.post.is_none()).map(|wait| (wait.kind, wait.took_part)).collect()
+    waits.into_iter().filter(|wait| wait.role.is_none()).map(|wait| (wait.kind, wait.took_part)).collect()
 }
 
 #[test]

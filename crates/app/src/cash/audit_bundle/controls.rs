@@ -73,7 +73,7 @@ fn list_month_rows(tx: &mut Tx<'_>, labels: &CashbookExportLabels, period: Perio
             .iter()
             .for_each(|one| add(Some(one.till), w.enum_label(one.kind), one.day, Some(one.amount), Some(&one.name)));
         end.check.iter().for_each(|one| add(None, w.enum_label(one.verdict), one.on, None, one.remark.as_ref()));
-        end.review.iter().for_each(|one| add(None, w.enum_label(one.post), one.on, None, Some(&one.finding)));
+        end.review.iter().for_each(|one| add(None, w.enum_label(one.role), one.on, None, Some(&one.finding)));
     }
     Ok(rows)
 }

@@ -172,7 +172,7 @@ pub struct UnsealedBundle {
 }
 
 /// Writes the archive for the cash books of a place and its descendants, without the final hash chain proof (seal).
-/// `post` is the creator's staff role.
+/// `role` is the creator's staff role.
 ///
 /// # Errors
 ///
@@ -181,7 +181,7 @@ pub fn write_unsealed_bundle(
     app: &App,
     county: &County,
     (place, period): (PlaceId, Period),
-    (post, rows_max): (Option<StaffRole>, u32),
+    (role, rows_max): (Option<StaffRole>, u32),
     w: &Locale,
 ) -> Result<UnsealedBundle> {
     seal_pending_audit_entries(app, county)?;
@@ -276,7 +276,7 @@ pub fn write_unsealed_bundle(
     archive.write_all(sums.as_bytes())?;
     let (Period { from, until }, sums) = (period, Sha256::digest(&sums).into());
     let bundle =
-        AuditBundle { id, place, from, until, movements, bills, sums, post, taken_on: today, recorded_at: now };
+        AuditBundle { id, place, from, until, movements, bills, sums, role, taken_on: today, recorded_at: now };
     Ok(UnsealedBundle { bundle, archive, draft })
 }
 

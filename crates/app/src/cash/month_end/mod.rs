@@ -17,7 +17,7 @@ pub fn describe_review(end: &accounting::month_end::MonthEnd, w: &crate::Locale)
     Some(w.t3(
         "month-reviewed",
         "post",
-        w.enum_label(one.post),
+        w.enum_label(one.role),
         "day",
         w.format_full_day(&one.on),
         "finding",

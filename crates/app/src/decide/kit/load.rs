@@ -72,7 +72,7 @@ pub fn load_meeting_offline_kits(tx: &mut Tx<'_>, id: MeetingId, rules: &Rules) 
             phone.files = stored.iter().map(|one| one.sha256).collect();
             phone.jottings = kit::list_offline_events(tx, phone.kit.id)?;
             let held = standing::list_all_by_account(tx, phone.kit.keeper)?;
-            let ends = held.iter().filter(|one| one.post == phone.kit.post && path.contains(&one.place));
+            let ends = held.iter().filter(|one| one.role == phone.kit.role && path.contains(&one.place));
             let ends: Option<Vec<_>> = ends.map(|one| one.until).collect();
             phone.post_until = ends.and_then(|ends| ends.into_iter().max());
         }

@@ -79,7 +79,7 @@ struct OfflineMeetingReplayer<'r> {
 /// phone's events.
 fn find_kit_organiser_actor(loaded: &MeetingOfflineKits, merged: &MergedOfflineEvents, kit: KitId) -> Option<Actor> {
     let own = &loaded.phones.iter().find(|phone| phone.kit.id == kit && !merged.vouched.contains(&kit))?.kit;
-    Some(Actor { account: Some(own.keeper), post: Some(own.post) })
+    Some(Actor { account: Some(own.keeper), role: Some(own.role) })
 }
 
 /// Returns `noted`, the name entered on the phone, or else the name of the acting account.

@@ -21,7 +21,7 @@ pub fn backfill_promises(app: &App, county: &County) -> Result<()> {
 }
 
 pub fn responsible_body_name(one: &Promise, w: &Locale) -> String {
-    one.who.clone().unwrap_or_else(|| w.enum_label(one.post))
+    one.who.clone().unwrap_or_else(|| w.enum_label(one.role))
 }
 
 /// The responsible body, the due day and the state, in one line. `day` formats a day.

@@ -29,7 +29,7 @@ pub fn apply_partner_closing_note(
     if status == RemoteStatus::Open || !ticket.can_be_handled_by(by) {
         return Ok(());
     }
-    uow.actor = Actor { account: None, post: Some(StaffRole::Organisation) };
+    uow.actor = Actor { account: None, role: Some(StaffRole::Organisation) };
     let (zh, ancestors) = (app.locale(Lang::Zh), place::ancestors(uow.tx, ticket.place)?);
     // The note may become public and has no author to correct it, so mask whatever moderation would reject on a form.
     let note = sanitise_text(note, REQUEST_DESCRIPTION_CHARS_MAX);

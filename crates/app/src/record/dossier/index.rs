@@ -169,7 +169,7 @@ fn build_audit_entry_views(
             .authors
             .get(seq)
             .cloned()
-            .or_else(|| line.post.map(|post| w.enum_label(post)))
+            .or_else(|| line.role.map(|role| w.enum_label(role)))
             .unwrap_or_default(),
     };
     collected.lines.iter().map(view).collect()

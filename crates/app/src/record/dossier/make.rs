@@ -71,7 +71,7 @@ pub async fn build_dossier(
     app: &App,
     county: &County,
     number: &PublicNumber,
-    (post, papers): (Option<StaffRole>, &[AttachmentKind]),
+    (role, papers): (Option<StaffRole>, &[AttachmentKind]),
     w: &Locale,
 ) -> Result<UnrecordedDossier> {
     let _turn = ARCHIVE_BUILD_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
@@ -146,7 +146,7 @@ pub async fn build_dossier(
         sums,
         body,
         papers: !papers.is_empty(),
-        post,
+        role,
         taken_on: today,
         recorded_at: now,
     };

@@ -290,12 +290,12 @@ impl Claim {
     fn record_decision(
         &self,
         state: ClaimState,
-        (by, post): (AccountId, StaffRole),
+        (by, role): (AccountId, StaffRole),
         reason: Option<String>,
         today: Day,
     ) -> Result<Self, ClaimRefusal> {
         match self.state {
-            ClaimState::Reviewed if post != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
+            ClaimState::Reviewed if role != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
             // Only approval needs the township's review; either office may refuse at once.
             ClaimState::Claimed if self.township_first && state == ClaimState::Approved => {
                 return Err(ClaimRefusal::TownshipFirst);
@@ -310,7 +310,7 @@ impl Claim {
         if self.review.as_ref().is_some_and(|review| review.by == by) {
             return Err(ClaimRefusal::ReviewedByYou);
         }
-        Ok(Self { state, decided_by: Some((by, post)), decided_on: Some(today), reason, ..self.clone() })
+        Ok(Self { state, decided_by: Some((by, role)), decided_on: Some(today), reason, ..self.clone() })
     }
     /// Records the township's endorsement and passes the claim to the county, if the scheme requires both.
     pub fn record_township_review(&self, by: AccountId, opinion: &str, today: Day) -> Result<Self, ClaimRefusal> {
@@ -408,7 +408,7 @@ impl Auditable for Claim {
                 self.review.as_ref().and_then(|review| review.opinion.as_deref()),
             );
         }
-        sheet.write_optional_enum("decided_post", self.decided_by.map(|(_, post)| post));
+        sheet.write_optional_enum("decided_post", self.decided_by.map(|(_, role)| role));
         sheet.write_optional_day("decided_on", self.decided_on);
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_timestamp("recorded_at", self.recorded_at);

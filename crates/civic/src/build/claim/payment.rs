@@ -248,7 +248,7 @@ impl Payment {
     fn record_confirmation_or_dispute(
         &self,
         state: PaymentState,
-        (by, post): (AccountId, StaffRole),
+        (by, role): (AccountId, StaffRole),
         refused_because: Option<String>,
         today: Day,
     ) -> Result<Self, ClaimRefusal> {
@@ -258,7 +258,7 @@ impl Payment {
         if self.entered_by == Some(by) {
             return Err(ClaimRefusal::EnteredByYou);
         }
-        Ok(Self { state, judged_by: Some((by, post)), judged_on: Some(today), refused_because, ..self.clone() })
+        Ok(Self { state, judged_by: Some((by, role)), judged_on: Some(today), refused_because, ..self.clone() })
     }
     /// Confirms that the village saw the payment on its account.
     pub fn confirm(&self, by: (AccountId, StaffRole), today: Day) -> Result<Self, ClaimRefusal> {
@@ -305,7 +305,7 @@ impl Auditable for Payment {
         sheet.write_optional_int("corrects", self.corrects);
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_enum("state", self.state);
-        sheet.write_optional_enum("judged_post", self.judged_by.map(|(_, post)| post));
+        sheet.write_optional_enum("judged_post", self.judged_by.map(|(_, role)| role));
         sheet.write_optional_day("judged_on", self.judged_on);
         sheet.write_optional_text_digest("refused_because", self.refused_because.as_deref());
         sheet.write_timestamp("recorded_at", self.recorded_at);

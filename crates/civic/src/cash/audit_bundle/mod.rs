@@ -64,7 +64,7 @@ pub struct AuditBundle {
     /// SHA-256 of `SHA256SUMS`.
     pub sums: [u8; 32],
     /// The creator's staff role; `None` for the operator on the command line.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     pub taken_on: Day,
     pub recorded_at: Timestamp,
 }
@@ -98,7 +98,7 @@ impl Auditable for AuditBundle {
         sheet.write_int("movements", self.movements);
         sheet.write_int("bills", self.bills);
         sheet.write_unsalted_str("sums", &SealHash(self.sums).to_hex());
-        sheet.write_optional_enum("post", self.post);
+        sheet.write_optional_enum("post", self.role);
         sheet.write_day("taken_on", self.taken_on);
         sheet.write_timestamp("recorded_at", self.recorded_at);
     }

@@ -87,7 +87,7 @@ impl Bill {
     }
 
     /// Gives the township its task as soon as a bill that only it may approve is ready for that.
-    pub fn refer_if_past_threshold(mut self, limits: &SpendingLimits, (post, on): (StaffRole, Day)) -> Self {
+    pub fn refer_if_past_threshold(mut self, limits: &SpendingLimits, (role, on): (StaffRole, Day)) -> Self {
         if self.next_signer_role() == Some(SignerRole::Approver)
             && !self.is_referred_to_township()
             && self.notes.len() < super::BILL_HISTORY_ENTRIES_MAX
@@ -97,7 +97,7 @@ impl Bill {
                 kind: BillHistoryEntryKind::Referred,
                 body: None,
                 on,
-                post,
+                role,
                 words: None,
             });
         }

@@ -143,7 +143,7 @@ pub struct BillHistoryEntry {
     pub body: Option<ReviewingBody>,
     pub on: Day,
     /// The author's staff role.
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// A reason, an answer, or a reference to the minutes of an agreement.
     pub words: Option<String>,
 }
@@ -309,7 +309,7 @@ impl Bill {
         state: BillState,
         kind: BillHistoryEntryKind,
         words: &str,
-        (post, on): (StaffRole, Day),
+        (role, on): (StaffRole, Day),
     ) -> Result<Self, BillRefusal> {
         if self.notes.len() >= BILL_HISTORY_ENTRIES_MAX && kind != BillHistoryEntryKind::Withdrawn {
             return Err(BillRefusal::Full);
@@ -319,7 +319,7 @@ impl Bill {
                 .map_err(TextFieldError::for_field("reason"))?,
         );
         let mut next = Self { state, moved_on: on, ..self.clone() };
-        next.notes.push(BillHistoryEntry { kind, body: None, on, post, words });
+        next.notes.push(BillHistoryEntry { kind, body: None, on, role, words });
         Ok(next)
     }
 
@@ -458,7 +458,7 @@ impl Auditable for Bill {
         sheet.write_unsalted_str("paper_digests", &papers.join(","));
         let note = |one: &BillHistoryEntry| {
             let (body, words) = (one.body.map_or("", StrEnum::as_str), one.words.as_deref().unwrap_or_default());
-            format!("{} {} {} {body} {words}", one.on, one.post.as_str(), one.kind.as_str())
+            format!("{} {} {} {body} {words}", one.on, one.role.as_str(), one.kind.as_str())
         };
         sheet.write_text_digest("notes", &self.notes.iter().map(note).collect::<Vec<_>>().join("\u{1}"));
         if !says.payees.is_empty() {

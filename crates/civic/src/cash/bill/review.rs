@@ -86,7 +86,7 @@ impl Bill {
         &self,
         review: &RequiredReview,
         (bodies, day, minutes): (&[ReviewingBody], Option<Day>, &str),
-        (post, today): (StaffRole, Day),
+        (role, today): (StaffRole, Day),
     ) -> Result<Self, BillRefusal> {
         self.check_state(&[BillState::Signing])?;
         let new: Vec<ReviewingBody> =
@@ -104,7 +104,7 @@ impl Bill {
             kind: BillHistoryEntryKind::Agreed,
             body: Some(body),
             on,
-            post,
+            role,
             words: Some(words.clone()),
         };
         next.notes.extend(new.into_iter().map(note));

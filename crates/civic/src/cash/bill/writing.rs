@@ -342,7 +342,7 @@ pub fn create_bill(
 impl Bill {
     /// Replaces an unapproved bill with `fresh`, which `create_bill` made with the same id and number. All signers must
     /// sign again.
-    pub fn replace_with_revision(&self, fresh: Self, post: StaffRole) -> Result<Self, BillRefusal> {
+    pub fn replace_with_revision(&self, fresh: Self, role: StaffRole) -> Result<Self, BillRefusal> {
         self.check_state(&[BillState::Signing, BillState::Returned])?;
         if self.notes.len() >= BILL_HISTORY_ENTRIES_MAX {
             return Err(BillRefusal::Full);
@@ -352,7 +352,7 @@ impl Bill {
             kind: BillHistoryEntryKind::Rewritten,
             body: None,
             on: fresh.moved_on,
-            post,
+            role,
             words: None,
         });
         notes.extend(fresh.notes.iter().cloned());

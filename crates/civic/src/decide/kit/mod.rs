@@ -51,7 +51,7 @@ pub struct OfflineKit {
     pub place: PlaceId,
     pub keeper: AccountId,
     /// The staff role in which the organiser downloaded this offline copy.
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// The hash of the pass (upload token).
     pub pass: [u8; 32],
     /// The last day on which the upload token is valid.
@@ -133,7 +133,7 @@ impl OfflineKit {
     pub fn issue(
         id: KitId,
         (meeting, place): (MeetingId, PlaceId),
-        (keeper, post): (AccountId, StaffRole),
+        (keeper, role): (AccountId, StaffRole),
         pass: [u8; 32],
         today: Day,
     ) -> Self {
@@ -142,7 +142,7 @@ impl OfflineKit {
             meeting,
             place,
             keeper,
-            post,
+            role,
             pass,
             until: today.plus_days(UPLOAD_TOKEN_VALID_DAYS),
             roll: None,
@@ -195,7 +195,7 @@ impl Auditable for OfflineKit {
         sheet.write_id("meeting", self.meeting);
         sheet.write_id("place", self.place);
         sheet.write_salted_str("keeper", &self.keeper.to_string());
-        sheet.write_enum("post", self.post);
+        sheet.write_enum("post", self.role);
         sheet.write_day("until", self.until);
         sheet.write_optional_id("roll", self.roll);
         sheet.write_int("entered", self.entered);

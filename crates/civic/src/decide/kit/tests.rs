@@ -40,7 +40,7 @@ fn phone(number: u128, noted: &[(i64, Value)]) -> PhoneUpload {
         meeting: Uuid::nil().into(),
         place: Uuid::nil().into(),
         keeper: Uuid::nil().into(),
-        post: StaffRole::Committee,
+        role: StaffRole::Committee,
         pass: [0; 32],
         until: day(),
         roll: None,

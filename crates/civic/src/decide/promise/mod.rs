@@ -67,7 +67,7 @@ pub struct Promise {
     pub matter: Option<MatterId>,
     pub place: PlaceId,
     /// The staff role that owes the promise.
-    pub post: StaffRole,
+    pub role: StaffRole,
     /// The text of the promise, copied from the resolution, answer, meeting point or task that made it.
     pub what: String,
     /// The responsible body or role, as named where the promise was made.
@@ -197,16 +197,16 @@ impl Promise {
     pub fn can_be_confirmed_by(&self, mut posts: impl Iterator<Item = StaffRole>, slip: Option<&Need>) -> bool {
         // To detect a need entered by staff, check `via` as well as `helper`, because erasing personal data clears
         // `helper`.
-        !posts.any(|post| self.can_be_reported_on_by(post))
+        !posts.any(|role| self.can_be_reported_on_by(role))
             && slip.is_none_or(|need| need.helper.is_none() && need.via == SubmissionChannel::Site)
     }
 
     /// Whether this staff role may report on the promise. A facilitator runs informal meetings, and so may report on
     /// promises made there.
-    pub fn can_be_reported_on_by(&self, post: StaffRole) -> bool {
-        post == self.post
-            || (post == StaffRole::Facilitator
-                && self.post == StaffRole::Committee
+    pub fn can_be_reported_on_by(&self, role: StaffRole) -> bool {
+        role == self.role
+            || (role == StaffRole::Facilitator
+                && self.role == StaffRole::Committee
                 && matches!(self.source, PromiseSource::Point(_)))
     }
 
@@ -263,14 +263,14 @@ impl Promise {
 
     /// Whether somebody else made the promise in the organisation's name.
     pub fn was_given_to(&self, organisation: OrganisationId) -> bool {
-        self.organisation == Some(organisation) && self.post != StaffRole::Organisation
+        self.organisation == Some(organisation) && self.role != StaffRole::Organisation
     }
 
     /// Whether staff wrote down somebody else's word, also under a name that the register does not know.
     pub fn is_noted_for_another(&self) -> bool {
         let names_another = matches!(self.source, PromiseSource::Point(_))
             && self.who.as_ref().is_some_and(|who| !who.contains("村委"));
-        self.post != StaffRole::Organisation && (self.organisation.is_some() || names_another)
+        self.role != StaffRole::Organisation && (self.organisation.is_some() || names_another)
     }
 
     /// The post that gave the promise away may also have reported it as done or given up.
@@ -325,7 +325,7 @@ impl Waits for Promise {
             && self.organisation.is_none();
         let duty = PendingTask::new_staff_task(PendingTaskKind::PromiseKeep, self.place)
             .with_addressee(
-                self.organisation.map_or(PendingTaskAddressee::Post(self.post), PendingTaskAddressee::Organisation),
+                self.organisation.map_or(PendingTaskAddressee::Post(self.role), PendingTaskAddressee::Organisation),
             )
             .with_matter(self.matter)
             .with_title(&self.title());
@@ -353,7 +353,7 @@ impl Auditable for Promise {
         sheet.write_optional_unsalted_str("source_id", self.source.id().map(|id| id.to_string()).as_deref());
         sheet.write_optional_id("matter", self.matter);
         sheet.write_id("place", self.place);
-        sheet.write_enum("post", self.post);
+        sheet.write_enum("post", self.role);
         sheet.write_text_digest("what", &self.what);
         sheet.write_optional_text_digest("who_acts", self.who.as_deref());
         sheet.write_day("made", self.made);

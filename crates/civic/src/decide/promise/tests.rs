@@ -14,7 +14,7 @@ fn clause(state: PromiseState) -> PromiseTerms {
         source: PromiseSource::Resolution(Uuid::from_u128(3).into()),
         matter: None,
         place: Uuid::from_u128(1).into(),
-        post: StaffRole::Committee,
+        role: StaffRole::Committee,
         what: "拉两车碎石".to_owned(),
         who: None,
         made: may(1),

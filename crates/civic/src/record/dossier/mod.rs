@@ -77,7 +77,7 @@ pub struct Dossier {
     /// Whether the archive includes papers with names and signatures.
     pub papers: bool,
     /// The creator's staff role, or `None` for the system operator.
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     pub taken_on: Day,
     pub recorded_at: Timestamp,
 }
@@ -123,7 +123,7 @@ impl Auditable for Dossier {
         sheet.write_unsalted_str("sums", &SealHash(self.sums).to_hex());
         sheet.write_unsalted_str("body", &SealHash(self.body).to_hex());
         sheet.write_bool("papers", self.papers);
-        sheet.write_optional_enum("post", self.post);
+        sheet.write_optional_enum("post", self.role);
         sheet.write_day("taken_on", self.taken_on);
         sheet.write_timestamp("recorded_at", self.recorded_at);
     }

@@ -118,7 +118,7 @@ impl FromRow for BillHistoryEntry {
             kind: row.get_enum()?,
             body: row.get_enum_or_none()?,
             on: row.get()?,
-            post: row.get_enum()?,
+            role: row.get_enum()?,
             words: row.get()?,
         })
     }
@@ -194,7 +194,7 @@ fn insert_attachments_and_notes(tx: &mut Tx<'_>, bill: &Bill) -> Result<()> {
                 "INSERT INTO bill_note (county_id, bill_id, position, kind, body, noted_on, post, words)
                  VALUES ($1, $2, $3, $4, $5, $6, $7, $8)"
             ),
-            args![bill.id, position, kind, body, note.on, note.post.as_str(), note.words.as_deref()],
+            args![bill.id, position, kind, body, note.on, note.role.as_str(), note.words.as_deref()],
         )?;
     }
     Ok(())

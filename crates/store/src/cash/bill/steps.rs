@@ -42,7 +42,7 @@ fn load_acting_signer(uow: &mut UnitOfWork<'_, '_>, village: PlaceId) -> Result<
 }
 
 fn actor_role_and_day(uow: &UnitOfWork<'_, '_>) -> Result<(StaffRole, Day)> {
-    Ok((uow.actor.post.ok_or(Error::Missing)?, uow.today))
+    Ok((uow.actor.role.ok_or(Error::Missing)?, uow.today))
 }
 
 /// Appends the new files to the attachments in `kept`. A new file that duplicates one of them is deleted.

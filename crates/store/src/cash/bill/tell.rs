@@ -48,7 +48,7 @@ pub fn claim_phones_to_notify(
     for held in standing::list_with_holders(tx, at, today, STAFF_PER_PLACE_MAX)? {
         let one = held.standing;
         let may =
-            one.is_valid_on(today) && roles_permitted_for_action(wait.kind.required_permission()).contains(&one.post);
+            one.is_valid_on(today) && roles_permitted_for_action(wait.kind.required_permission()).contains(&one.role);
         if may && Some(one.account) != actor && !signed(one.account) {
             let row: Option<(String,)> = tx.fetch_optional(
                 sql!("UPDATE digest_phone SET bills_on = $4 WHERE county_id = $1 AND account_id = $2 AND bills_on <= $3 RETURNING phone"),

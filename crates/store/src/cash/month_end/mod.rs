@@ -68,9 +68,9 @@ entity_table! {
         pairs: { pairs: mutable -> String = one.serialise_pairs(), } => serde_json::from_str(&pairs).map_err(|_| row.corrupt_error())?,
         review: {
             on: mutable "reviewed_on" -> Option<Day> = one.review.as_ref().map(|it| it.on),
-            post: mutable "review_post" as token_or_none = one.review.as_ref().map(|it| it.post.as_str()),
+            role: mutable "review_post" as token_or_none = one.review.as_ref().map(|it| it.role.as_str()),
             finding: mutable "review" = one.review.as_ref().map(|it| it.finding.as_str()),
-        } => on.zip(post).zip(finding).map(|((on, post), finding)| law::review::OfficeReview { on, post, finding }),
+        } => on.zip(role).zip(finding).map(|((on, role), finding)| law::review::OfficeReview { on, role, finding }),
         tills: {} => Vec::new(),
         differences: {} => Vec::new(),
     }

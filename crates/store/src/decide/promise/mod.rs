@@ -23,7 +23,7 @@ entity_table! {
         } => PromiseSource::from_parts(source, source_id).ok_or_else(|| row.corrupt_error())?,
         matter: fixed "matter_id",
         place: fixed "place_id",
-        post: fixed as token,
+        role: fixed "post" as token,
         what: mutable,
         who: mutable "who_acts",
         made: fixed "made_on",

@@ -52,7 +52,7 @@ pub fn insert_promise(uow: &mut UnitOfWork<'_, '_>, mut new: Promise) -> Result<
     };
     match (host.map(|id| uow.get(id)).transpose()?, &new.who) {
         (Some(host), Some(who)) if host.is_called(who) => {
-            (new.organisation, new.post) = (Some(host.id), StaffRole::Organisation)
+            (new.organisation, new.role) = (Some(host.id), StaffRole::Organisation)
         }
         (Some(_), _) => return Ok(()),
         // A task has its owner already.

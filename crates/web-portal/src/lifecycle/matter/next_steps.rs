@@ -48,7 +48,7 @@ impl NextStepsView {
         // Hide the task "answer the need" from users who cannot do it, because the page already shows an outstanding
         // answer as a badge.
         waits.retain(|one| one.kind != PendingTaskKind::NeedAnswer || pending_task::can_user_act_on_task(one, ctx));
-        waits.sort_by_key(|one| match one.post {
+        waits.sort_by_key(|one| match one.role {
             Some(_) if pending_task::can_user_act_on_task(one, ctx) => 0,
             None if !one.took_part => 1,
             _ => 2,
@@ -66,6 +66,6 @@ impl NextStepsView {
         };
         let mut others: Vec<PendingTaskView> = waits.iter().map(view).collect();
         let first = others.iter().position(|one| !one.href.is_empty()).map(|at| others.remove(at));
-        Self { first, others, invites: waits.iter().any(|one| one.post.is_none()) }
+        Self { first, others, invites: waits.iter().any(|one| one.role.is_none()) }
     }
 }

@@ -21,7 +21,7 @@ struct PublishPhotoContext {
     need: Need,
     living: Matter,
     ancestors: Vec<Place>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     map: String,
     /// Whether the resident allows the publication.
     allowed: bool,
@@ -37,10 +37,10 @@ async fn load_publish_context(ctx: &RequestContext, id: &str) -> Result<PublishP
     let (path, ancestors, living, need) = read.await?;
     // After a merge, the matter may be at a different place than the need, so the user's role must cover both places.
     ctx.authorise(&path, Visibility::Draft)?;
-    let post = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Draft)?;
+    let role = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Draft)?;
     let map = web::map::figure::render_small_map(ctx, need.point.map(GeoPoint::rounded_for_public)).await?;
     let allowed = ctx.read_transaction(move |tx| Ok(need::find_media_consent(tx, id)?.is_some())).await?;
-    Ok(PublishPhotoContext { need, living, ancestors, post, map, allowed })
+    Ok(PublishPhotoContext { need, living, ancestors, role, map, allowed })
 }
 
 /// The matter's picture, if it came from this need.
@@ -115,7 +115,7 @@ pub(super) async fn publish_need_photo_and_location(
     if !form.is_valid() {
         return build_publish_page(&ctx, &loaded, form).render_unprocessable();
     }
-    idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let need = uow.get(id)?;
         let old = matter::get_following_merge(uow.tx, need.matter)?;
         if !old.can_publish_media_of_need(&need) {

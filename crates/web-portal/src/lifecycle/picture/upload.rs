@@ -19,7 +19,7 @@ struct PictureUploadContext {
     matter: Matter,
     ancestors: Vec<Place>,
     href: String,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_picture_context(ctx: &RequestContext, number: &str) -> Result<PictureUploadContext> {
@@ -31,8 +31,8 @@ async fn load_picture_context(ctx: &RequestContext, number: &str) -> Result<Pict
         Ok((place::ancestors(tx, living.place)?, living))
     });
     let (ancestors, matter) = read.await?;
-    let post = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Public)?;
-    Ok(PictureUploadContext { matter, ancestors, href, post })
+    let role = ctx.authorise(&ancestors.iter().map(|one| one.id).collect::<Vec<_>>(), Visibility::Public)?;
+    Ok(PictureUploadContext { matter, ancestors, href, role })
 }
 
 /// Serves one of the matter's pictures: photo 1 is "before", and photo 2 is "after".
@@ -102,7 +102,7 @@ pub(super) async fn upload_picture(
         return build_add_picture_page(&ctx, &loaded, form).render_unprocessable();
     };
     let (id, to) = (loaded.matter.id, loaded.href.clone());
-    idempotent_write(&ctx, loaded.post, &form, move |uow| {
+    idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let file = photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)?;
         picture::publish_before_or_after_photo(uow, id, side, file)?.refuse()?;
         Ok(to.clone())

@@ -110,7 +110,7 @@ pub(super) struct WorkListData {
 fn list_work_list_places(ctx: &RequestContext) -> Vec<PlaceId> {
     let may = roles_permitted_for_action(Action::ReadWork);
     let signed = ctx.signed.as_deref();
-    signed.map(|s| s.standings.iter().filter(|s| may.contains(&s.post)).map(|s| s.place).collect()).unwrap_or_default()
+    signed.map(|s| s.standings.iter().filter(|s| may.contains(&s.role)).map(|s| s.place).collect()).unwrap_or_default()
 }
 
 /// Loads a work list with a fixed number of SQL statements.
@@ -143,7 +143,7 @@ async fn load_work_list(
                 if with_filters { place::list_children(tx, top.id, today, "", FILTER_PLACES_MAX)? } else { Vec::new() };
             let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
             let standings = reader.principal().standings;
-            let holds = |post: &StaffRole| standings.iter().any(|one| one.post == *post && path.contains(&one.place));
+            let holds = |role: &StaffRole| standings.iter().any(|one| one.role == *role && path.contains(&one.place));
             let asked = TaskListQuery {
                 place: ancestors.first().cloned().ok_or(store::Error::Missing)?,
                 reader: reader.account().ok(),

@@ -120,20 +120,20 @@ fn format_possible_confirmers(
 ) -> Option<String> {
     let (barred, w) = (one.barred.filter(|_| one.kind != PendingTaskKind::TextClear)?, ctx.locale());
     let here: Vec<&StaffMemberWithRole> = holders.iter().filter(|holder| one.path.contains(&holder.place)).collect();
-    let in_village = |post: StaffRole| matches!(post, StaffRole::Committee | StaffRole::Supervision);
+    let in_village = |role: StaffRole| matches!(role, StaffRole::Committee | StaffRole::Supervision);
     // Name nobody if the village's staff were not loaded, as happens in the county-wide list.
-    if one.post.is_some_and(in_village) && !here.iter().any(|holder| in_village(holder.post)) {
+    if one.role.is_some_and(in_village) && !here.iter().any(|holder| in_village(holder.role)) {
         return None;
     }
     let mut may: Vec<&StaffMemberWithRole> = here
         .into_iter()
         .filter(|holder| {
             holder.account != barred
-                && roles_permitted_for_action(one.kind.required_permission()).contains(&holder.post)
+                && roles_permitted_for_action(one.kind.required_permission()).contains(&holder.role)
         })
         .collect();
-    if may.iter().any(|holder| in_village(holder.post)) {
-        may.retain(|holder| in_village(holder.post));
+    if may.iter().any(|holder| in_village(holder.role)) {
+        may.retain(|holder| in_village(holder.role));
     }
     may.dedup_by_key(|holder| holder.account);
     let me = ctx.account().ok();

@@ -73,8 +73,8 @@ async fn load_authorised_matter(ctx: &RequestContext, number: &str) -> Result<(M
         })
         .await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok((own, ancestors, post))
+    let role = ctx.authorise(&path, Visibility::Public)?;
+    Ok((own, ancestors, role))
 }
 
 async fn show_dossiers(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -104,7 +104,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState
         taken: taken
             .into_iter()
             .map(|(one, seal)| {
-                let who = one.post.map_or_else(|| w.t("dossier-by-machine"), |post| w.enum_label(post));
+                let who = one.role.map_or_else(|| w.t("dossier-by-machine"), |role| w.enum_label(role));
                 let here = one.taken_on.plus_days(ARCHIVE_DOWNLOAD_DAYS) >= ctx.today && can_download(&one, papers);
                 DossierRow {
                     when: w.format_day(&one.taken_on, &ctx.today),
@@ -132,21 +132,21 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState
 /// was built on the command line it is never offered, because it contains all signed documents and is only for its
 /// intended recipient.
 fn can_download(own: &Dossier, papers: bool) -> bool {
-    !own.papers || (papers && own.post.is_some())
+    !own.papers || (papers && own.role.is_some())
 }
 
 /// Builds the archive and redirects to the list of downloads.
 async fn create_dossier(ctx: RequestContext, Path(number): Path<String>, mut fields: FormState) -> Result<Response> {
-    let (own, ancestors, post) = load_authorised_matter(&ctx, &number).await?;
+    let (own, ancestors, role) = load_authorised_matter(&ctx, &number).await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
     let papers =
         if fields.has_value("papers", "yes") { list_visible_attachment_kinds(&ctx, &path) } else { Vec::new() };
     let shown = own.number.clone().ok_or(Error::NotFound)?;
     let done = async {
-        let made = build_dossier(&ctx.app, &ctx.county, &shown, (post, &papers), &ctx.locale()).await?;
+        let made = build_dossier(&ctx.app, &ctx.county, &shown, (role, &papers), &ctx.locale()).await?;
 
         let to = format!("/m/{shown}/dossier#taken");
-        idempotent_write(&ctx, post, &fields, move |uow| save_dossier_with_audit_entry(uow, &made).map(|()| to.clone()))
+        idempotent_write(&ctx, role, &fields, move |uow| save_dossier_with_audit_entry(uow, &made).map(|()| to.clone()))
             .await
     };
     match done.await {

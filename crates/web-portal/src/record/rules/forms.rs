@@ -37,7 +37,7 @@ pub(super) async fn activate_rule_pack(
         })
         .await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
+    let role = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
     let from = fields.parse_day("from", &w);
     if from.is_some_and(|from| from < ctx.today) {
@@ -58,7 +58,7 @@ pub(super) async fn activate_rule_pack(
     let packs = rules.packs().to_vec();
     let new = PackActivation { pack: name.clone(), version, place, from, until: None };
     let to = format!("/rules/{name}?v={version}&done=1");
-    let written = idempotent_write(&ctx, post, &fields, move |uow| {
+    let written = idempotent_write(&ctx, role, &fields, move |uow| {
         save_rule_pack_activation(uow, packs.clone(), &new)?;
         Ok(to.clone())
     })
@@ -119,7 +119,7 @@ pub(super) async fn end_rule_pack_activation(
         })
         .await?;
     let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
+    let role = ctx.authorise(&path, Visibility::Public)?;
     let until = fields.parse_day("until", &w);
     let reason = fields.parse_single_line_text("reason", END_REASON_CHARS_MAX, &w);
     let (Some(until), Some(reason)) = (until, reason) else {
@@ -130,7 +130,7 @@ pub(super) async fn end_rule_pack_activation(
     let packs = ctx.app.refresh_rules(ctx.county.id).await?.packs().to_vec();
     let to = format!("/rules/{name}?v={version}&done=end");
     let pack = name.clone();
-    let written = idempotent_write(&ctx, post, &fields, move |uow| {
+    let written = idempotent_write(&ctx, role, &fields, move |uow| {
         let before = uow.get(id)?;
         if (before.activation.pack.as_str(), before.activation.version) != (pack.as_str(), version) {
             return Err(Error::NotFound);

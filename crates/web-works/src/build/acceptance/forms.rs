@@ -107,16 +107,16 @@ pub(super) async fn build_form_page(
 
 /// Shows the acceptance form, with the planned figure beside each field.
 pub(super) async fn show_acceptance_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     if loaded.project.state == ProjectState::Stopped {
         return Ok(redirect_see_other(&format!("/projects/{id}")));
     }
-    build_form_page(&ctx, &loaded, default_form_state(&ctx, post)).await?.render_ok()
+    build_form_page(&ctx, &loaded, default_form_state(&ctx, role)).await?.render_ok()
 }
 
-/// The default form values for a user in the staff role `post`.
-pub(super) fn default_form_state(ctx: &RequestContext, post: Option<StaffRole>) -> FormState {
-    let level = match post {
+/// The default form values for a user in the staff role `role`.
+pub(super) fn default_form_state(ctx: &RequestContext, role: Option<StaffRole>) -> FormState {
+    let level = match role {
         Some(StaffRole::County) => AcceptanceLevel::County,
         Some(StaffRole::Township) => AcceptanceLevel::Town,
         _ => AcceptanceLevel::Village,
@@ -160,7 +160,7 @@ pub(super) async fn create_acceptance(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let w = ctx.locale();
     let level = f.parse_enum::<AcceptanceLevel>("level", &w);
     let verdict = f.parse_enum::<AcceptanceVerdict>("verdict", &w);
@@ -197,7 +197,7 @@ pub(super) async fn create_acceptance(
         if f.is_valid() {
             let id = loaded.project.id;
             let typed = f.clone();
-            let written = idempotent_write(&ctx, post, &f, move |uow| {
+            let written = idempotent_write(&ctx, role, &f, move |uow| {
                 let built = uow.get(id)?;
                 let before = acceptance::list_by_project(uow.tx, id)?;
                 let mut ids: Vec<FileId> = Vec::new();

@@ -21,7 +21,7 @@ pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>
 }
 
 pub(super) async fn preview_import(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let (text, lines) =
         (read_table_upload(&ctx, &mut f, law::FINAL_ACCOUNT_COLUMNS).await?, loaded.project.budget.lines.clone());
     let read = web::parts::import_upload::parse_upload(&ctx, text, law::FINAL_ACCOUNT_COLUMNS, move |table, words| {
@@ -42,7 +42,7 @@ pub(super) async fn preview_import(ctx: RequestContext, Path(id): Path<String>, 
         .then(|| w.t1("ledger-import-lacking", "names", w.join_list(&lacking)))
         .into_iter()
         .collect();
-    let mut form = upload::add_import_notes(default_form_state(&ctx, post), &f, &said, &w);
+    let mut form = upload::add_import_notes(default_form_state(&ctx, role), &f, &said, &w);
     for (n, typed) in (1_usize..).zip(figures.lines) {
         form =
             form.with_value(&format!("quantity-{n}"), typed.quantity).with_value(&format!("amount-{n}"), typed.amount);

@@ -37,9 +37,9 @@ where
     F: Fn(&Acceptance) -> std::result::Result<Acceptance, AcceptanceRefusal> + Send + 'static,
 {
     let (one, loaded) = load_acceptance_with_project(ctx, id).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     let (id, of) = (one.id, one.project);
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let after = step(&uow.get(id)?).refuse()?;
         uow.update(&after, verb)?;
         advance_project_after_acceptance(uow, &after)?;
@@ -87,10 +87,10 @@ where
             Ok((load_project_data(tx, defect.project)?, defect.project))
         })
         .await?;
-    let post =
+    let role =
         matrix_permissions::authorise_by_responsibility_role(ctx, of.uuid(), &loaded.place_path(), loaded.visibility())
             .await?;
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let judged = uow.get(before.acceptance)?;
         // A defect can change state only once its acceptance is confirmed.

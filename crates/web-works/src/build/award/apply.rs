@@ -40,7 +40,7 @@ struct NewClaimPage {
 
 struct ClaimFormContext {
     loaded: ProjectData,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     ruled: ValueWithRuleRef<AwardScheme>,
     known: AwardInputs,
     rules: Arc<Rules>,
@@ -68,8 +68,8 @@ async fn load_form_context(ctx: &RequestContext, id: &str, form: &FormState) -> 
             Ok((loaded, found))
         })
         .await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    Ok(found.map(|(ruled, known)| ClaimFormContext { loaded, post, ruled, known, rules }))
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    Ok(found.map(|(ruled, known)| ClaimFormContext { loaded, role, ruled, known, rules }))
 }
 
 fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, form: FormState) -> Page<NewClaimPage> {
@@ -111,7 +111,7 @@ pub(super) async fn create_claim(ctx: RequestContext, Path(id): Path<String>, f:
     let asked = load_form_context(&ctx, &id, &f).await?.ok_or(Error::NotFound)?;
     let of = asked.loaded.project.id;
     let (typed, ruled, rules) = (f.clone(), asked.ruled.clone(), asked.rules.clone());
-    let written = idempotent_write(&ctx, asked.post, &f, move |uow| {
+    let written = idempotent_write(&ctx, asked.role, &f, move |uow| {
         // Reload inside the transaction, so that two concurrent claims cannot exceed a cap.
         let loaded = load_project_data(uow.tx, of)?;
         let village = village_for_yearly_claim_cap(&loaded);

@@ -120,7 +120,7 @@ struct BridgeLoanPage {
 
 struct BridgeLoanFormContext {
     loaded: ProjectData,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     bridged: Option<BridgeLoanStatus>,
     resolutions: Vec<Resolution>,
     rules: Arc<Rules>,
@@ -140,8 +140,8 @@ async fn load_form_context(ctx: &RequestContext, id: &str) -> Result<BridgeLoanF
         ))
     });
     let (bridged, resolutions, loaded) = read.await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    Ok(BridgeLoanFormContext { loaded, post, bridged, resolutions, rules })
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    Ok(BridgeLoanFormContext { loaded, role, bridged, resolutions, rules })
 }
 
 fn build_bridge_loan_page(
@@ -194,7 +194,7 @@ pub(super) async fn create_bridge_loan(
     let chosen =
         ResolutionId::parse(form.value("resolution")).filter(|id| asked.resolutions.iter().any(|one| one.id == *id));
     let (of, rules, amount) = (asked.loaded.project.id, asked.rules.clone(), form.value("amount").to_owned());
-    let written = idempotent_write(&ctx, asked.post, &form, move |uow| {
+    let written = idempotent_write(&ctx, asked.role, &form, move |uow| {
         let loaded = load_project_data(uow.tx, of)?;
         if loaded.is_cause_overturned {
             return Err(Error::invalid("project-overturned", Some("resolution")));
@@ -224,7 +224,7 @@ pub(super) async fn repay_bridge_loan(
 ) -> Result<Response> {
     let asked = load_form_context(&ctx, &id).await?;
     let of = asked.loaded.project.id;
-    let written = idempotent_write(&ctx, asked.post, &form, move |uow| {
+    let written = idempotent_write(&ctx, asked.role, &form, move |uow| {
         if bridge::repay_bridge_financing(uow, of)?.refuse()? {
             Ok(bridge_loan_section_url(of))
         } else {

@@ -192,8 +192,8 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
             w.join_list(&[&w.format_day(&seen.on, &today), &w.enum_label(StaffRole::Township), said]),
         ));
     }
-    if let (Some(day), Some((_, post))) = (one.decided_on, one.decided_by) {
-        all.push((w.t("claim-decided"), w.join_list(&[&w.format_day(&day, &today), &w.enum_label(post)])));
+    if let (Some(day), Some((_, role))) = (one.decided_on, one.decided_by) {
+        all.push((w.t("claim-decided"), w.join_list(&[&w.format_day(&day, &today), &w.enum_label(role)])));
     }
     let waits = |payment: &&Payment| confirms && payment.state == PaymentState::Entered;
     let again = |known: &civic::build::award::AwardInputs| {
@@ -301,10 +301,10 @@ where
     F: Fn(&Claim, (AccountId, StaffRole), Day) -> std::result::Result<Claim, ClaimRefusal> + Send + 'static,
 {
     let found = load_claim_data(ctx, id).await?;
-    let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
-    let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
+    let role = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
+    let by = (ctx.account()?, role.ok_or(Error::Forbidden)?);
     let (id, rules) = (found.claim.id, found.rules.clone());
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let after = step(&uow.get(id)?, by, uow.today).refuse()?;
         uow.update(&after, verb)?;
         recalculate_project_claims(uow, &rules, after.project)?;

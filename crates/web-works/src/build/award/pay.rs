@@ -81,12 +81,12 @@ pub(super) async fn show_payment_form(ctx: RequestContext, Path(id): Path<String
 
 pub(super) async fn record_payment(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
     let found = load_claim_data(&ctx, &id).await?;
-    let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
+    let role = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let w = ctx.locale();
     if let Some(kind) = f.parse_enum::<PaymentKind>("kind", &w) {
         let (typed, id, of) = (f.clone(), found.claim.id, found.claim.project);
         let (scheme, rules) = (found.scheme.clone(), found.rules.clone());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             recalculate_project_claims(uow, &rules, of)?;
             let (one, project) = (uow.get(id)?, uow.get(of)?);
             let due =
@@ -129,12 +129,12 @@ where
     F: Fn(&Payment, (AccountId, StaffRole), Day) -> std::result::Result<Payment, ClaimRefusal> + Send + 'static,
 {
     let found = load_claim_data(ctx, id).await?;
-    let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
-    let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
+    let role = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
+    let by = (ctx.account()?, role.ok_or(Error::Forbidden)?);
     let position: Option<i64> = form.value("position").parse().ok();
     let entry = found.payments.iter().find(|one| Some(one.position) == position).map(|one| one.id);
     let of = found.claim.id;
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(entry.ok_or(ClaimRefusal::NoEntry).refuse()?)?;
         let after = step(&before, by, uow.today).refuse()?;
         store::cash::follow::book_award_payment(uow, &after)?.refuse()?;

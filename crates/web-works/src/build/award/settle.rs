@@ -44,9 +44,9 @@ pub(super) async fn recalculate_award_claim(
     mut form: FormState,
 ) -> Result<Response> {
     let found = load_claim_data(&ctx, &id).await?;
-    let post = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
+    let role = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let (rules, one) = (found.rules.clone(), found.claim.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         if !recalculate_project_claims(uow, &rules, one.project)? {
             return Err(Error::from_refusals(&[ClaimRefusal::Settled]));
         }

@@ -123,7 +123,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, form: FormState) 
         .await?;
     let [claims, decides, is_county] = [Action::ClaimAward, Action::DecideAward, Action::ApproveAward]
         .map(|action| ctx.is_allowed(action, &data.place_path()));
-    let post = if is_county { StaffRole::County } else { StaffRole::Township };
+    let role = if is_county { StaffRole::County } else { StaffRole::Township };
     let describe = |year: i64, cost: Fen, award: Fen| {
         w.t3(
             "upkeep-award-is",
@@ -166,7 +166,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, form: FormState) 
         awards: awards.iter().map(|one| (describe(one.year, one.cost, one.award), state(one))).collect(),
         to_decide: awards
             .iter()
-            .rfind(|one| decides && !claims && (*one).clone().decide(post, None, today).is_ok())
+            .rfind(|one| decides && !claims && (*one).clone().decide(role, None, today).is_ok())
             .map(|one| one.id),
         to_receive: stored.iter().rfind(|one| claims && one.outstanding() > Fen::default()).map(|one| one.id),
     }))
@@ -180,8 +180,8 @@ async fn load_by_award(ctx: &RequestContext, id: &str) -> Result<(UpkeepAwardId,
             load_facility_data_by_id(tx, facility)
         })
         .await?;
-    let post = ctx.authorise(&data.place_path(), Visibility::Public)?;
-    Ok((id, data, post))
+    let role = ctx.authorise(&data.place_path(), Visibility::Public)?;
+    Ok((id, data, role))
 }
 
 pub(super) async fn show_awards(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
@@ -193,10 +193,10 @@ pub(super) async fn show_award(ctx: RequestContext, Path(id): Path<String>) -> R
 }
 
 pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
-    let ((data, post), rules) = (load_authorised_facility(&ctx, &number).await?, ctx.app.rules(ctx.county.id).await?);
+    let ((data, role), rules) = (load_authorised_facility(&ctx, &number).await?, ctx.app.rules(ctx.county.id).await?);
     let (facility, key) = (data.facility.id, form.value("scheme").to_owned());
     let village = civic::people::place::find_village(&data.ancestors).ok_or(Error::NotFound)?.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let offer = list_offers(uow.tx, &rules, facility, uow.today, None)?
             .into_iter()
             .find(|(ruled, _)| scheme_url_key(&ruled.rule) == key);
@@ -230,9 +230,9 @@ pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>,
 }
 
 pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (id, data, post) = load_by_award(&ctx, &id).await?;
+    let (id, data, role) = load_by_award(&ctx, &id).await?;
     let rules = ctx.app.rules(ctx.county.id).await?;
-    let office = post.filter(|_| !ctx.is_allowed(Action::ClaimAward, &data.place_path())).ok_or(Error::Forbidden)?;
+    let office = role.filter(|_| !ctx.is_allowed(Action::ClaimAward, &data.place_path())).ok_or(Error::Forbidden)?;
     let reason = if form.has_value("step", "approve") {
         None
     } else {
@@ -241,7 +241,7 @@ pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mu
     if !form.is_valid() {
         return build_page(&ctx, &data, form).await?.render_unprocessable();
     }
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let decided = recalculate_award(uow.tx, &rules, id)?.decide(office, reason.clone(), uow.today).refuse()?;
         uow.update(&decided, AuditVerb::Answer)?;
         Ok(format!("/upkeep-awards/{id}"))
@@ -251,7 +251,7 @@ pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mu
 }
 
 pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let ((id, data, post), w) = (load_by_award(&ctx, &id).await?, ctx.locale());
+    let ((id, data, role), w) = (load_by_award(&ctx, &id).await?, ctx.locale());
     let Some((day, reference)) =
         form.parse_day("day", &w).zip(form.parse_single_line_text("reference", CLAIM_LINE_CHARS_MAX, &w))
     else {
@@ -259,7 +259,7 @@ pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mu
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (amount, facility) = (Fen::parse_positive_yuan(form.value("amount")), data.facility.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let now = recalculate_award(uow.tx, &rules, id)?;
         // An award that fell to nothing is settled by receiving nothing.
         if amount.is_none() && now.outstanding() == Fen::default() && now != uow.get(id)? {

@@ -267,7 +267,7 @@ pub(super) async fn submit_import(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let (w, only) = (ctx.locale(), ContributionKind::parse(form.value("kind")));
     let text = read_table_upload(&ctx, &mut form, law::GIFT_COLUMNS).await?;
     let mut rows = match web::parts::import_upload::parse_upload(&ctx, text, law::GIFT_COLUMNS, move |table, words| {
@@ -296,7 +296,7 @@ pub(super) async fn submit_import(
         let plan = ctx.read_transaction(move |tx| own.build_import_plan(tx)).await;
         plan.and_then(|plan| render_preview(&ctx, &loaded, &import, &plan, form.clone()))
     } else {
-        idempotent_write(&ctx, post, &form, move |uow| own.apply_import(uow, &sender)).await
+        idempotent_write(&ctx, role, &form, move |uow| own.apply_import(uow, &sender)).await
     };
     if let Some(done) = form.catch_refusal_as_field_error(answer, "table", &ctx)? {
         return Ok(done);

@@ -83,7 +83,7 @@ pub(super) fn format_entry_footnote(one: &Contribution, w: &Locale) -> String {
 /// The staff role that confirmed the contribution, and the day.
 pub(super) fn format_confirmed_by(one: &Contribution, w: &Locale) -> String {
     match (&one.confirmed_by, one.confirmed_on) {
-        (Some((_, post)), Some(day)) => w.join_list(&[&w.enum_label(*post), &day.to_string()]),
+        (Some((_, role)), Some(day)) => w.join_list(&[&w.enum_label(*role), &day.to_string()]),
         _ => String::new(),
     }
 }

@@ -215,7 +215,7 @@ pub(super) async fn create_contribution(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let w = ctx.locale();
     let kind = ContributionKind::parse(f.value("kind")).ok_or(Error::Malformed)?;
     let who = f.parse_enum::<GiverKind>("giver_kind", &w);
@@ -231,7 +231,7 @@ pub(super) async fn create_contribution(
     if let (Some(who), true) = (who, f.is_valid()) {
         let (own, id, sent) = (ctx.clone(), loaded.project.id, f.clone());
         let ancestors = loaded.ancestors.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let planned = uow.get(id)?;
             closing::check_no_final_account_published(&final_account::list_by_project(uow.tx, id)?)
                 .map_err(|late| vec![late])?;
@@ -278,7 +278,7 @@ pub(super) async fn create_contribution(
 struct ContributionData {
     shown: ContributionWithDonorName,
     loaded: ProjectData,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<ContributionData> {
@@ -290,9 +290,9 @@ async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<
             Ok((shown, loaded))
         })
         .await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     ctx.set_access_log_subjects(shown.contribution.giver.resident_or_household_id());
-    Ok(ContributionData { shown, loaded, post })
+    Ok(ContributionData { shown, loaded, role })
 }
 
 #[derive(Template)]
@@ -346,8 +346,8 @@ fn build_contribution_detail_rows(found: &ContributionData, w: &Locale, today: D
     if let ContributionContent::Thing { paper: Some(paper), .. } = &one.contributed {
         fact("gift-paper", paper.clone());
     }
-    if let (Some((_, post)), Some(on)) = (one.confirmed_by, one.confirmed_on) {
-        fact("gift-confirmed", w.join_list(&[&w.enum_label(post), &w.format_day(&on, &today)]));
+    if let (Some((_, role)), Some(on)) = (one.confirmed_by, one.confirmed_on) {
+        fact("gift-confirmed", w.join_list(&[&w.enum_label(role), &w.format_day(&on, &today)]));
     }
     fact("gift-reason", one.reason.clone().unwrap_or_default());
     fact("gift-ended-on", day(one.ended_on));
@@ -403,8 +403,8 @@ where
     F: Fn(&mut UnitOfWork<'_, '_>, &Contribution) -> Result<Contribution> + Send + 'static,
 {
     let found = load_authorised_contribution(ctx, id).await?;
-    let (id, post) = (found.shown.contribution.id, found.post);
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let (id, role) = (found.shown.contribution.id, found.role);
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let after = f_step(uow, &before)?;
         uow.update(&after, verb)?;
@@ -467,9 +467,9 @@ pub(super) async fn confirm_contribution(
     form: FormState,
 ) -> Result<Response> {
     apply_transition(&ctx, &id, form, AuditVerb::Confirm, "confirm", move |uow, before| {
-        let (account, post) = uow.actor.account.zip(uow.actor.post).ok_or(Error::Forbidden)?;
+        let (account, role) = uow.actor.account.zip(uow.actor.role).ok_or(Error::Forbidden)?;
         let (residents, households) = load_user_residents_and_households(uow.tx, account, uow.today)?;
-        let second = ContributionConfirmer { account, post, residents: &residents, households: &households };
+        let second = ContributionConfirmer { account, role, residents: &residents, households: &households };
         let confirmed = before.confirm(&second, uow.today).refuse()?;
         follow::book_gift(uow, &confirmed)?.refuse()?;
         Ok(confirmed)

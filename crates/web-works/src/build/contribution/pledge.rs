@@ -88,7 +88,7 @@ pub(super) async fn create_pledge(
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.clone());
     let kind = ContributionKind::parse(form.value("kind"));
     let organisation = ctx.acting_organisation().filter(|own| own.is_at_work());
-    let post = organisation.map(|_| StaffRole::Organisation);
+    let role = organisation.map(|_| StaffRole::Organisation);
     let giver = resident
         .as_ref()
         .map(|one| Giver::Resident(one.id))
@@ -103,7 +103,7 @@ pub(super) async fn create_pledge(
         let channel =
             if resident.is_none_or(|one| one.own) { ContributionChannel::Web } else { ContributionChannel::Helper };
         let limited = ctx.user_write_rate_limit_key("pledge");
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             if let Some(subject) = &limited
                 && !limit::try_consume_attempt(uow.tx, subject, uow.now, HOUR_MS, HOURLY_PLEDGES_MAX)?
             {

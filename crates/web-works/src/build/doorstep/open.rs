@@ -58,8 +58,8 @@ async fn load_new_household_works_context(
         })
         .await?;
     let path: Vec<PlaceId> = found.ancestors.iter().map(|place| place.id).collect();
-    let post = ctx.authorise(&path, Visibility::Public)?;
-    Ok((NewHouseholdWorksContext { rule: load_procurement_thresholds(ctx, &path).await?, ..found }, post))
+    let role = ctx.authorise(&path, Visibility::Public)?;
+    Ok((NewHouseholdWorksContext { rule: load_procurement_thresholds(ctx, &path).await?, ..found }, role))
 }
 
 #[derive(Template)]
@@ -115,12 +115,12 @@ pub(super) async fn create_household_works(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (ground, post) = load_new_household_works_context(&ctx, &id).await?;
+    let (ground, role) = load_new_household_works_context(&ctx, &id).await?;
     let due = f.parse_optional_day("due", &ctx.locale()).flatten();
     let photo = save_photos(&ctx, &mut f, "before", (0, 1)).await?.pop();
     if f.is_valid() {
         let (id, rule, typed) = (ground.talk.id, ground.rule.clone(), f.clone());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let (talk, made) = (uow.get(id)?, doorstep::list_by_informal_meeting(uow.tx, id)?);
             let before = photo
                 .as_ref()

@@ -18,15 +18,15 @@ async fn load_authorised_household_works(
     id: String,
 ) -> Result<(HouseholdWorksData, Option<StaffRole>)> {
     let loaded = ctx.read_transaction(move |tx| load_household_works(tx, &id)).await?;
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    Ok((loaded, role))
 }
 
 /// Applies `step` to the job and saves the result, or shows the page again with the error. An error that names no field
 /// is shown at the field `fallback`.
 async fn apply_transition<F>(
     ctx: &RequestContext,
-    (loaded, post): (HouseholdWorksData, Option<StaffRole>),
+    (loaded, role): (HouseholdWorksData, Option<StaffRole>),
     mut form: FormState,
     (verb, fallback): (AuditVerb, &str),
     step: F,
@@ -36,7 +36,7 @@ where
 {
     if form.is_valid() {
         let (id, living, typed) = (loaded.job.id, loaded.matter.as_ref().map(|matter| matter.id), form.clone());
-        let written = idempotent_write(ctx, post, &form, move |uow| {
+        let written = idempotent_write(ctx, role, &form, move |uow| {
             let before = uow.get(id)?;
             let after = step(uow, &before, &typed)?;
             uow.update(&after, verb)?;

@@ -92,8 +92,8 @@ pub(super) async fn load_form_data(
             })
         })
         .await?;
-    let post = ctx.authorise(&known.loaded.place_path(), known.loaded.visibility())?;
-    Ok((known, post))
+    let role = ctx.authorise(&known.loaded.place_path(), known.loaded.visibility())?;
+    Ok((known, role))
 }
 
 pub(super) fn build_form_page(
@@ -186,11 +186,11 @@ pub(super) async fn create_final_account(
     Path(id): Path<String>,
     f: FormState,
 ) -> Result<Response> {
-    let (known, post) = load_form_data(&ctx, &id).await?;
+    let (known, role) = load_form_data(&ctx, &id).await?;
     let (of, typed) = (known.loaded.project.id, f.clone());
     let chosen = ResolutionId::parse(f.value("resolution"));
     let decided = known.resolutions.iter().find(|one| Some(one.id) == chosen).cloned();
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         let built = uow.get(of)?;
         let books = final_account::load_confirmed_project_totals(uow.tx, of)?;
         let before = final_account::list_by_project(uow.tx, of)?;
@@ -226,8 +226,8 @@ pub(super) async fn approve_final_account(
     mut form: FormState,
 ) -> Result<Response> {
     let (one, loaded) = load_final_account_with_project(&ctx, &id).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    let by = (ctx.account()?, role.ok_or(Error::Forbidden)?);
     // Validate the note here. The account stores it in `opinion`, so an error would otherwise appear on the `opinion`
     // field of the rejection form.
     if form.parse_optional_multiline_text("note", law::ACCOUNT_TEXT_CHARS_MAX, &ctx.locale()).is_none() {
@@ -235,7 +235,7 @@ pub(super) async fn approve_final_account(
     }
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (id, of, path, opinion) = (one.id, one.project, loaded.place_path(), form.value("note").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let force = rules.rules_in_force_at(&path, uow.today);
         let after = uow.get(id)?.approve_and_publish(by, &opinion, &force, uow.today).refuse()?;
         let built = uow.get(of)?;
@@ -267,10 +267,10 @@ pub(super) async fn reject_final_account(
     mut form: FormState,
 ) -> Result<Response> {
     let (one, loaded) = load_final_account_with_project(&ctx, &id).await?;
-    let post = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
-    let by = (ctx.account()?, post.ok_or(Error::Forbidden)?);
+    let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
+    let by = (ctx.account()?, role.ok_or(Error::Forbidden)?);
     let (id, of, reason) = (one.id, one.project, form.value("opinion").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let after = uow.get(id)?.reject(by, &reason).refuse()?;
         uow.update(&after, AuditVerb::End)?;
         uow.touch_matter_last_activity(after.matter)?;

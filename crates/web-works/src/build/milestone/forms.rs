@@ -18,7 +18,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 struct MilestoneData {
     row: MilestoneDetails,
     loaded: ProjectData,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<MilestoneData> {
@@ -29,14 +29,14 @@ async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<Mil
         Ok((row.ok_or(Error::NotFound)?, load_project_data(tx, project)?))
     });
     let (row, loaded) = read.await?;
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         loaded.project.id.uuid(),
         &loaded.place_path(),
         loaded.visibility(),
     )
     .await?;
-    Ok(MilestoneData { row, loaded, post })
+    Ok(MilestoneData { row, loaded, role })
 }
 
 #[derive(Template)]
@@ -82,7 +82,7 @@ where
     F: Fn(&Milestone, Day) -> std::result::Result<Milestone, MilestoneRefusal> + Send + 'static,
 {
     let id = found.row.milestone.id;
-    let written = idempotent_write(ctx, found.post, &form, move |uow| {
+    let written = idempotent_write(ctx, found.role, &form, move |uow| {
         let after = step(&uow.get(id)?, uow.today).refuse()?;
         uow.update(&after, verb)?;
         uow.touch_matter_last_activity(after.matter)?;
@@ -141,7 +141,7 @@ pub(super) async fn inspect_milestone(
         );
         return build_milestone_page(&ctx, &found, form).render_unprocessable();
     }
-    let checker = ctx.acting_organisation().map(|own| own.id).filter(|_| found.post == Some(StaffRole::Organisation));
+    let checker = ctx.acting_organisation().map(|own| own.id).filter(|_| found.role == Some(StaffRole::Organisation));
     let (remark, verb) = (form.value("remark").to_owned(), if sound { AuditVerb::Confirm } else { AuditVerb::Object });
     apply_transition(&ctx, &found, form, (verb, "verdict"), move |one, today| {
         if builds { Err(MilestoneRefusal::Own) } else { one.record_inspection(sound, &remark, checker, today) }

@@ -178,12 +178,12 @@ pub(super) async fn create_milestone(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let Some(day) = form.parse_day("day", &ctx.locale()) else {
         return build_list_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
     let (id, what) = (loaded.project.id, form.value("what").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (project, others) = (uow.get(id)?, milestone::list_by_project(uow.tx, id)?);
         let one = law::plan_milestone(&project, &others, (&what, day), (uow.new_id(), uow.today))?;
         uow.insert(&one, AuditVerb::Create)?;

@@ -51,7 +51,7 @@ async fn run_procedure_step(
     [fallback, anchor]: [&'static str; 2],
     act: ProcedureStepHandler,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(ctx, id).await?;
+    let (loaded, role) = load_authorised_project(ctx, id).await?;
     let (id, living, rule) =
         (loaded.project.id, loaded.matter.id, load_procurement_thresholds(ctx, &loaded.place_path()).await?);
     let days: Vec<(&'static str, Day)> = DATE_FIELD_NAMES
@@ -60,7 +60,7 @@ async fn run_procedure_step(
         .collect();
     if form.is_valid() {
         let typed = form.clone();
-        let written = idempotent_write(ctx, post, &form, move |uow| {
+        let written = idempotent_write(ctx, role, &form, move |uow| {
             let (project, procedure) = (uow.get(id)?, procedure::load_project_procedure(uow.tx, living, Some(id))?);
             act(
                 uow,
@@ -108,7 +108,7 @@ pub(super) async fn answer_appraisal_request(
     }
     run_procedure_step(&ctx, &id, form, ["opinion", "appraisals"], |uow, step| {
         let named = step.procedure.appraisals.iter().find(|one| step.form.has_value("appraisal", &one.id.to_string()));
-        let (one, by) = named.zip(uow.actor.post).ok_or(Error::NotFound)?;
+        let (one, by) = named.zip(uow.actor.role).ok_or(Error::NotFound)?;
         let said = (step.form.has_value("verdict", "agree"), step.form.value("opinion"));
         uow.update(&one.record_answer(step.project, by, said, uow.today).refuse()?, AuditVerb::Answer)?;
         Ok(())

@@ -88,8 +88,8 @@ pub(super) async fn load_matter_context(
             Ok(NewProjectContext { matter, ancestors, resolutions, waivers })
         })
         .await?;
-    let post = ctx.authorise(&about.place_path(), Visibility::Public)?;
-    Ok((about, post))
+    let role = ctx.authorise(&about.place_path(), Visibility::Public)?;
+    Ok((about, role))
 }
 
 /// The total money of the budget rows in the form; `None` if any row is invalid.
@@ -202,7 +202,7 @@ pub(super) async fn create_project(
     Path(number): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (about, post) = load_matter_context(&ctx, &number).await?;
+    let (about, role) = load_matter_context(&ctx, &number).await?;
     if !form.value("more").is_empty() {
         return build_form_page(&ctx, &about, form, None).await?.render_ok();
     }
@@ -212,7 +212,7 @@ pub(super) async fn create_project(
     let cause = ResolutionId::parse(form.value("resolution"));
     if let (Some(plan), Some(budget), true) = (plan, budget, form.is_valid()) {
         let id = about.matter.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let own = uow.get(id)?;
             let made = list_valid_resolutions(uow.tx, id)?;
             // A resolution of another matter is treated as missing.
@@ -282,7 +282,7 @@ pub(super) async fn update_project_draft(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     if !form.value("more").is_empty() {
         return build_edit_page(&ctx, &loaded, form).await?.render_ok();
     }
@@ -293,7 +293,7 @@ pub(super) async fn update_project_draft(
     if let (Some(plan), Some(budget), true) = (plan, budget, form.is_valid()) {
         let id = loaded.project.id;
         let living = loaded.matter.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let kept = uow.get(id)?;
             let made = list_valid_resolutions(uow.tx, living)?;
             let cause = made.iter().find(|one| Some(one.id) == cause);
@@ -378,7 +378,7 @@ pub(super) async fn create_change_order(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     if !f.value("more").is_empty() {
         return build_change_order_page(&ctx, &loaded, f).await?.render_ok();
     }
@@ -389,7 +389,7 @@ pub(super) async fn create_change_order(
         let id = loaded.project.id;
         let (typed, living, rule) =
             (f.clone(), loaded.matter.id, load_procurement_thresholds(&ctx, &loaded.place_path()).await?);
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let form = ChangeOrderForm {
                 reason: typed.value("reason"),
                 approved_by: typed.value("approved_by"),

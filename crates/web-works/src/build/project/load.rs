@@ -11,8 +11,8 @@ use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 pub async fn load_authorised_project(ctx: &RequestContext, id: &str) -> Result<(ProjectData, Option<StaffRole>)> {
     let id = parse_project_id(id)?;
     let loaded = ctx.read_transaction(move |tx| load_project_data(tx, id)).await?;
-    let post =
+    let role =
         matrix_permissions::authorise_by_responsibility_role(ctx, id.uuid(), &loaded.place_path(), loaded.visibility())
             .await?;
-    Ok((loaded, post))
+    Ok((loaded, role))
 }

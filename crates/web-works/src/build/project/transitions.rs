@@ -97,10 +97,10 @@ async fn apply_transition<F>(
 where
     F: Fn(&mut store::Tx<'_>, &Project, &Matter) -> Result<Project> + Send + 'static,
 {
-    let (loaded, post) = load_authorised_project(ctx, id).await?;
+    let (loaded, role) = load_authorised_project(ctx, id).await?;
     let id = loaded.project.id;
     let living = loaded.matter.id;
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let own = uow.get(living)?;
         let after = step(uow.tx, &before, &own)?;
@@ -113,10 +113,10 @@ where
 }
 
 pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let (id, living, rule) =
         (loaded.project.id, loaded.matter.id, load_procurement_thresholds(&ctx, &loaded.place_path()).await?);
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         civic::build::project::check_matter_is_construction(&uow.get(living)?).refuse()?;
         let cause = list_valid_resolutions(uow.tx, living)?.into_iter().find(|one| Some(one.id) == before.resolution);

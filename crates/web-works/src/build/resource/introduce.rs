@@ -212,12 +212,12 @@ pub(super) async fn act_on_want(ctx: RequestContext, Path(id): Path<String>, for
     let id = ResourceId::parse(&id).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_resource(tx, id)).await?;
     let (path, owns, typed, app) = (loaded.place_path(), owns_want(&ctx, &loaded), form.clone(), ctx.app.clone());
-    let post = ctx.authorise_with_owning_organisation(
+    let role = ctx.authorise_with_owning_organisation(
         find_organiser(&ctx, &path).map(|own| own.id).or(loaded.noun.organisation),
         &path,
         Visibility::Public,
     )?;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (want, today) = (uow.get(id)?, uow.today);
         let offer = ResourceId::parse(typed.value("offer")).map(|offer| uow.get(offer)).transpose()?;
         match (typed.value("step"), offer) {

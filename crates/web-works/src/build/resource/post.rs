@@ -135,7 +135,7 @@ pub(super) fn find_committee_place(ctx: &RequestContext) -> Option<PlaceId> {
 /// for a budget line `project:id:line`.
 async fn list_targets(ctx: &RequestContext, form: &FormState) -> Result<(Options, Option<StaffRole>)> {
     let (host, village, w) = (ctx.acting_organisation().map(|own| own.id), find_committee_place(ctx), ctx.locale());
-    let (post, project) = (
+    let (role, project) = (
         ctx.authorise_with_owning_organisation(host, village.as_slice(), Visibility::Public)?,
         ProjectId::parse(form.value("project")),
     );
@@ -181,7 +181,7 @@ async fn list_targets(ctx: &RequestContext, form: &FormState) -> Result<(Options
             )
             .collect())
     });
-    Ok((read.await?, post))
+    Ok((read.await?, role))
 }
 
 fn create_want(uow: &mut UnitOfWork<'_, '_>, target: &str, terms: (Trade, i64, Day)) -> Result<Resource> {
@@ -212,11 +212,11 @@ pub(super) async fn show_want_form(ctx: RequestContext, asked: FormState) -> Res
 }
 
 pub(super) async fn post_want(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let ((options, post), target) = (list_targets(&ctx, &form).await?, form.value("target").to_owned());
+    let ((options, role), target) = (list_targets(&ctx, &form).await?, form.value("target").to_owned());
     let Some(terms) = parse_terms(&mut form, "target", &options, &ctx.locale()) else {
         return build_page(&ctx, false, options, form).render_unprocessable();
     };
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let made = create_want(uow, &target, terms)?;
         insert_within_limit(uow, &made).map(|()| format!("/offers/{}", made.id))
     })

@@ -241,7 +241,7 @@ pub(super) async fn create_diary_note(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_project(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let w = ctx.locale();
     let on = f.parse_optional_day("day", &w).flatten();
     // Map a non-numeric value to budget line 0, so that validation reports an unknown line.
@@ -290,7 +290,7 @@ pub(super) async fn create_diary_note(
     if f.is_valid() {
         let id = loaded.project.id;
         let typed = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let built = uow.get(id)?;
             closing::check_no_final_account_published(&final_account::list_by_project(uow.tx, id)?)
                 .map_err(|late| vec![late])?;

@@ -23,14 +23,14 @@ async fn load_authorised_note(
         Ok((load_project_data(tx, note.project)?, note))
     });
     let (loaded, note) = read.await?;
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         note.project.uuid(),
         &loaded.place_path(),
         loaded.visibility(),
     )
     .await?;
-    Ok((note, loaded, post))
+    Ok((note, loaded, role))
 }
 
 fn diary_url(note: &WorksDiaryNote) -> String {
@@ -83,9 +83,9 @@ pub(super) async fn download_voice_recording(
 }
 
 pub(super) async fn transcribe_note(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (note, loaded, post) = load_authorised_note(&ctx, &id).await?;
+    let (note, loaded, role) = load_authorised_note(&ctx, &id).await?;
     let (id, heard) = (note.id, form.value("heard").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         uow.update(&before.with_transcript(&heard).refuse()?, AuditVerb::Change)?;
         if let Some(file) = before.audio {

@@ -200,7 +200,7 @@ pub(super) async fn show_paper_form(ctx: RequestContext, Path(id): Path<String>,
 pub(super) async fn enter_one_sheet(
     ctx: &RequestContext,
     data: &SurveyData,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     mut form: FormState,
 ) -> Result<Response> {
     let views = QuestionView::list_as_printed(&data.survey, &ctx.locale());
@@ -215,7 +215,7 @@ pub(super) async fn enter_one_sheet(
     }
     sums.add_sheet(&data.survey.questionnaire(), &answers);
     let (id, area) = (data.survey.id, data.parse_area(&form));
-    let written = idempotent_write(ctx, post, &keep_only_form_key(&form), move |uow| {
+    let written = idempotent_write(ctx, role, &keep_only_form_key(&form), move |uow| {
         let area = area.ok_or_else(|| Error::invalid("field-choose", Some("area")))?;
         answers.iter().find(|one| one.is_valid()).ok_or(SurveyRefusal::Nothing).refuse()?;
         record_paper_sheets(uow, id, area, &sums)?;

@@ -66,7 +66,7 @@ fn load_choices(tx: &mut Tx<'_>, village: PlaceId, today: Day) -> Result<(Vec<Me
     });
     let holders = standing::list_with_holders(tx, village, today, 100)?
         .into_iter()
-        .filter(|one| one.standing.post == StaffRole::Committee && one.standing.is_valid_on(today));
+        .filter(|one| one.standing.role == StaffRole::Committee && one.standing.is_valid_on(today));
     Ok((
         meetings,
         holders

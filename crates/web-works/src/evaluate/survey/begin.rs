@@ -55,9 +55,9 @@ pub(super) async fn list_hosts(ctx: &RequestContext) -> Result<Vec<Host>> {
         .principal()
         .standings
         .into_iter()
-        .filter(|one| roles_permitted_for_action(Action::HostSurvey).contains(&one.post));
+        .filter(|one| roles_permitted_for_action(Action::HostSurvey).contains(&one.role));
     let seats: Vec<_> = posts
-        .map(|one| (one.place, one.post))
+        .map(|one| (one.place, one.role))
         .chain(own.as_ref().map(|it| (it.place, StaffRole::Organisation)))
         .collect();
     ctx.read_transaction(move |tx| {

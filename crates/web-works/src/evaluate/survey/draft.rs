@@ -213,10 +213,10 @@ pub(super) async fn replace_questions(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (data, post) = load_for_host(&ctx, &id).await?;
+    let (data, role) = load_for_host(&ctx, &id).await?;
     let written = async {
         let (id, (imported, source)) = (data.survey.id, read_questions(&form, Some(&data.survey)).await?);
-        idempotent_write(&ctx, post, &form, move |uow| {
+        idempotent_write(&ctx, role, &form, move |uow| {
             let draft = uow.get(id)?.with_questions(&imported, &source).refuse()?;
             uow.update(&draft, AuditVerb::Change)?;
             Ok(format!("/surveys/{id}/keep"))
@@ -228,7 +228,7 @@ pub(super) async fn replace_questions(
 }
 
 pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let ((data, post), w) = (load_for_host(&ctx, &id).await?, ctx.locale());
+    let ((data, role), w) = (load_for_host(&ctx, &id).await?, ctx.locale());
     let size = if form.has_value("coverage", "sample") { form.parse_count("size", SAMPLE_SIZE_MAX, &w) } else { None };
     if !matches!(form.value("coverage"), "all" | "sample") {
         form.add_error("coverage", w.t("field-choose"));
@@ -238,7 +238,7 @@ pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut
     };
     let (id, limit, method) =
         (data.survey.id, load_survey_limit(&ctx, &data).await?, form.value("lot_method").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let draft = uow.get(id)?.with_days(from, until, uow.today).refuse()?;
         open_questionnaire(uow, draft, size.map(|n| (n, method.as_str())), limit.as_ref())?;
         Ok(format!("/surveys/{id}"))

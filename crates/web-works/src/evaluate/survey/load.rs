@@ -75,7 +75,7 @@ impl SurveyData {
     }
 
     pub fn is_held_by(&self, ctx: &RequestContext, role: StaffRole) -> bool {
-        ctx.principal().standings.iter().any(|one| one.post == role && self.place_path().contains(&one.place))
+        ctx.principal().standings.iter().any(|one| one.role == role && self.place_path().contains(&one.place))
     }
 
     pub fn is_hosted_by(&self, ctx: &RequestContext) -> bool {
@@ -123,5 +123,5 @@ pub(super) async fn load_public_survey(ctx: &RequestContext, id: &str) -> Result
 
 pub(super) async fn load_for_host(ctx: &RequestContext, id: &str) -> Result<(SurveyData, Option<StaffRole>)> {
     let data = load_survey(ctx, id).await?;
-    data.authorise_only(ctx, data.survey.host, data.survey.organisation).map(|post| (data, post))
+    data.authorise_only(ctx, data.survey.host, data.survey.organisation).map(|role| (data, role))
 }

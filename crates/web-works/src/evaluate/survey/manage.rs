@@ -116,9 +116,9 @@ pub(super) async fn show_manage_page(
 }
 
 pub(super) async fn draw_sample(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (data, post) = load_for_host(&ctx, &id).await?;
+    let (data, role) = load_for_host(&ctx, &id).await?;
     let (id, text) = (data.survey.id, form.value("lot_text").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         draw_households(uow, id, &text).map(|()| format!("/surveys/{id}"))
     })
     .await;
@@ -162,12 +162,12 @@ pub(super) async fn enter_paper_questionnaires(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (data, post) = load_for_host(&ctx, &id).await?;
+    let (data, role) = load_for_host(&ctx, &id).await?;
     if form.has_value("single", "1") {
-        return answer::enter_one_sheet(&ctx, &data, post, form).await;
+        return answer::enter_one_sheet(&ctx, &data, role, form).await;
     }
     let (id, area, typed) = (data.survey.id, data.parse_area(&form), form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?;
         one.check_accepts_paper_sheets(uow.today).refuse()?;
         let sums = one.parse_typed_sheets(typed.value("sheets"), typed.value("words")).refuse()?;
@@ -182,13 +182,13 @@ pub(super) async fn enter_paper_questionnaires(
 }
 
 pub(super) async fn close_survey(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (data, post) = load_for_host(&ctx, &id).await?;
+    let (data, role) = load_for_host(&ctx, &id).await?;
     let id = match data.survey.template {
         SurveyTemplate::Satisfaction | SurveyTemplate::Field => data.survey.id,
         SurveyTemplate::Appraisal => return appraisal::record_votes(&ctx, &data, form).await,
         _ => return selection::count_sheets(&ctx, &data, form).await,
     };
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         web::parts::pile::check_no_pending_scans(uow.tx, id.uuid())?;
         count_and_close_survey(uow, id)?;
         Ok(format!("/surveys/{id}"))

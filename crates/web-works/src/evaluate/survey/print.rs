@@ -169,7 +169,7 @@ pub(super) async fn print_sheet(ctx: RequestContext, Path(id): Path<String>, ask
 
 /// Loads the survey to which a batch of scanned questionnaires belongs.
 pub async fn load_questionnaire_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatchTarget> {
-    let (data, post) = load_for_host(ctx, id).await?;
+    let (data, role) = load_for_host(ctx, id).await?;
     let (w, one, id) = (ctx.locale(), &data.survey, data.survey.id);
     Ok(ScanBatchTarget {
         about: id.uuid(),
@@ -184,6 +184,6 @@ pub async fn load_questionnaire_scan_target(ctx: &RequestContext, id: &str) -> R
             questionnaire: localise_questionnaire(one, &w),
         }),
         ancestors: data.ancestors.clone(),
-        post,
+        role,
     })
 }

@@ -65,7 +65,7 @@ pub(super) async fn create_survey(
     Path(number): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (about, post) = load_matter_with_audience(&ctx, &number, &f).await?;
+    let (about, role) = load_matter_with_audience(&ctx, &number, &f).await?;
     let circle = web::small_counts::polled_place_id(&about);
     let w = ctx.locale();
     let (frame, given) =
@@ -77,7 +77,7 @@ pub(super) async fn create_survey(
         let rules = ctx.app.rules(ctx.county.id).await?;
         let limit = rules.rules_in_force_at(&about.place_and_ancestor_ids(), ctx.today).max_surveys_per_quarter();
         let typed = f.clone();
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let own = reopen_stage_if_done(uow, id, Stage::Evaluate)?;
             let form = SurveyForm {
                 frame,

@@ -61,7 +61,7 @@ pub(super) async fn list_usable_seats(ctx: &RequestContext, data: &SurveyData) -
 async fn load_for_judge(ctx: &RequestContext, id: &str) -> Result<(SurveyData, Vec<Seat>, Option<StaffRole>)> {
     let data = load_survey(ctx, id).await?;
     let (seats, path) = (list_usable_seats(ctx, &data).await?, data.place_path());
-    let post = match seats.first().map(|seat| (seat.judge.identity, seat.is_typed)) {
+    let role = match seats.first().map(|seat| (seat.judge.identity, seat.is_typed)) {
         None => return ctx.authorise(&[], Visibility::Public).and(Err(Error::Forbidden)),
         Some((JudgeIdentity::Organisation(own), _)) => {
             ctx.authorise_with_owning_organisation(Some(own), &path, Visibility::Public)?
@@ -77,7 +77,7 @@ async fn load_for_judge(ctx: &RequestContext, id: &str) -> Result<(SurveyData, V
         }
         Some(_) => ctx.with_checked_action(Action::ReadWork).authorise_at_any_place()?,
     };
-    Ok((data, seats, post))
+    Ok((data, seats, role))
 }
 
 /// Whether a judge of a selection holds a post in the entry's place, or is an organisation of it.
@@ -218,7 +218,7 @@ fn parse_marks(form: &mut FormState, criteria: usize, is_typed: bool, w: &Locale
 }
 
 pub(super) async fn save_sheet(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let ((data, seats, post), w) = (load_for_judge(&ctx, &id).await?, ctx.locale());
+    let ((data, seats, role), w) = (load_for_judge(&ctx, &id).await?, ctx.locale());
     let (seat, (at, subject, _)) = find_sheet(&data, &seats, &form, &w).ok_or(Error::Malformed)?;
     let (one, is_report) = (&data.survey, data.survey.template == SurveyTemplate::ThirdParty);
     let (mut sheet, mut visit) = (ScoreSheet::StandsBack, None);
@@ -239,8 +239,8 @@ pub(super) async fn save_sheet(ctx: RequestContext, Path(id): Path<String>, mut 
         return build_page(&ctx, &data, &seats, form).await?.render_unprocessable();
     }
     // The record names no resident.
-    let (id, seat, writer) = (one.id, seat.clone(), if post.is_some() { ctx.clone() } else { ctx.to_anonymous() });
-    let written = idempotent_write(&writer, post, &form, move |uow| {
+    let (id, seat, writer) = (one.id, seat.clone(), if role.is_some() { ctx.clone() } else { ctx.to_anonymous() });
+    let written = idempotent_write(&writer, role, &form, move |uow| {
         let (one, today) = (uow.get(id)?, uow.today);
         let changed = match (visit.clone(), &finding) {
             (Some(visit), Some(finding)) => one.sign_report(sheet.clone(), visit, finding, today),

@@ -55,13 +55,13 @@ fn can_take_up_again(ctx: &RequestContext, data: &SurveyData, one: &RemarkRow) -
 async fn load_for_reader(ctx: &RequestContext, id: &str) -> Result<(SurveyData, Option<StaffRole>, Vec<RemarkRow>)> {
     let data = load_survey(ctx, id).await?;
     let (one, id, readable @ [_, oversees]) = (&data.survey, data.survey.id, find_readable(ctx, &data));
-    let post = if oversees {
+    let role = if oversees {
         data.authorise_only(ctx, one.overseer(), None)?
     } else {
         data.authorise_only(ctx, one.host, one.organisation)?
     };
     let rows_max = if one.public_outcome().is_some() { REMARKS_PER_PAGE } else { 0 };
-    Ok((data, post, ctx.read_transaction(move |tx| Ok(survey::list_remarks(tx, id, readable, rows_max)?)).await?))
+    Ok((data, role, ctx.read_transaction(move |tx| Ok(survey::list_remarks(tx, id, readable, rows_max)?)).await?))
 }
 
 /// A need belongs to a village or hamlet, and remarks have no area, so the reader names it.
@@ -140,7 +140,7 @@ pub(super) async fn show_remarks(ctx: RequestContext, Path(id): Path<String>) ->
 }
 
 pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let ((data, post, remarks), w) = (load_for_reader(&ctx, &id).await?, ctx.locale());
+    let ((data, role, remarks), w) = (load_for_reader(&ctx, &id).await?, ctx.locale());
     let mut ticked: Vec<RemarkRow> =
         remarks.iter().filter(|one| form.has_value("remark", &one.id.to_string())).cloned().collect();
     let is_settled = ticked.iter().any(|one| one.theme.is_some() && !can_take_up_again(&ctx, &data, one));
@@ -190,7 +190,7 @@ pub(super) async fn record_group(ctx: RequestContext, Path(id): Path<String>, mu
         form.clone(),
     );
     let written =
-        idempotent_write(&ctx, post, &form.clone().with_replaced_value("summary", &public.summary), move |uow| {
+        idempotent_write(&ctx, role, &form.clone().with_replaced_value("summary", &public.summary), move |uow| {
             if ticked.is_empty() || is_settled {
                 return Err(Error::invalid("survey-remarks-choose", Some("remark")));
             }

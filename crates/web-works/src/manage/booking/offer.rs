@@ -74,7 +74,7 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
 
 async fn save_bookable(
     ctx: &RequestContext,
-    (loaded, post): (FacilityData, Option<StaffRole>),
+    (loaded, role): (FacilityData, Option<StaffRole>),
     own: Option<BookableId>,
     mut form: FormState,
 ) -> Result<Response> {
@@ -84,7 +84,7 @@ async fn save_bookable(
         return build_bookable_form_page(ctx, &loaded, own, form).render_unprocessable();
     };
     let (facility, typed) = (loaded.facility.id, form.clone());
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let [name, keeper, contact, rules] = ["name", "keeper", "contact", "rules"].map(|field| typed.value(field));
         let mut others = bookable::list_by_facility(uow.tx, facility)?;
         others.retain(|one| Some(one.id) != own);
@@ -116,6 +116,6 @@ pub(super) async fn create_bookable(
 }
 
 pub(super) async fn update_bookable(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (one, loaded, post) = load_authorised_bookable_resource(&ctx, &id).await?;
-    save_bookable(&ctx, (loaded, post), Some(one.id), form).await
+    let (one, loaded, role) = load_authorised_bookable_resource(&ctx, &id).await?;
+    save_bookable(&ctx, (loaded, role), Some(one.id), form).await
 }

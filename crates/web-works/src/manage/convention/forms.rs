@@ -172,7 +172,7 @@ pub(super) async fn create_convention(
     Path(number): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_facility(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_facility(&ctx, &number).await?;
     let again = |form| build_form_page(&ctx, &loaded, form, None);
     let Some(terms) = parse_terms_form(&ctx, &loaded, &mut form).await? else {
         return again(form).await?.render_unprocessable();
@@ -180,7 +180,7 @@ pub(super) async fn create_convention(
     let id = loaded.facility.id;
     let replaces = ConventionId::parse(form.value("replaces"));
     let reason = form.value("reason").to_owned();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let about = uow.get(id)?;
         let before = replaces.map(|id| uow.get(id)).transpose()?;
         let before = before.as_ref().map(|one| (one, reason.as_str()));
@@ -202,13 +202,13 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
 }
 
 pub(super) async fn update_draft(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_convention(&ctx, &id).await?;
+    let (found, role) = load_authorised_convention(&ctx, &id).await?;
     let again = |form| build_form_page(&ctx, &found.loaded, form, Some(&found.one));
     let Some(terms) = parse_terms_form(&ctx, &found.loaded, &mut form).await? else {
         return again(form).await?.render_unprocessable();
     };
     let id = found.one.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let edited = uow.get(id)?.edit_terms(terms.clone()).refuse()?;
         uow.update(&edited, AuditVerb::Change)?;
         Ok(format!("/conventions/{id}/edit?kept=1"))
@@ -223,9 +223,9 @@ pub(super) async fn activate_convention(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_convention(&ctx, &id).await?;
+    let (found, role) = load_authorised_convention(&ctx, &id).await?;
     let id = found.one.id;
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let draft = uow.get(id)?;
         let adopted = draft.terms.meeting.map(|id| uow.get(id)).transpose()?;
         let standing = convention::list_by_facility(uow.tx, draft.facility)?;
@@ -283,10 +283,10 @@ pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>) -
 
 /// Ends a convention with a reason.
 pub(super) async fn end_convention(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_convention(&ctx, &id).await?;
+    let (found, role) = load_authorised_convention(&ctx, &id).await?;
     let id = found.one.id;
     let reason = form.value("reason").to_owned();
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let ended = uow.get(id)?.end(&reason, uow.today).refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("/conventions/{id}"))

@@ -40,14 +40,14 @@ pub(super) async fn load_authorised_convention(
     });
     let found = read.await?;
     let visibility = if found.one.is_public() { Visibility::Public } else { Visibility::Draft };
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         found.one.facility.uuid(),
         &found.loaded.place_path(),
         visibility,
     )
     .await?;
-    Ok((found, post))
+    Ok((found, role))
 }
 
 /// Returns a convention's terms as (label, text).

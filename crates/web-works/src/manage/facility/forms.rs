@@ -107,8 +107,8 @@ async fn load_matter_context(ctx: &RequestContext, number: &str) -> Result<(NewF
             Ok(NewFacilityContext { matter: Some(matter), projects, ancestors })
         })
         .await?;
-    let post = ctx.authorise(&ground.place_path(), Visibility::Public)?;
-    Ok((ground, post))
+    let role = ctx.authorise(&ground.place_path(), Visibility::Public)?;
+    Ok((ground, role))
 }
 
 async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFacilityContext, Option<StaffRole>)> {
@@ -123,8 +123,8 @@ async fn load_place_context(ctx: &RequestContext, code: &str) -> Result<(NewFaci
             })
         })
         .await?;
-    let post = ctx.authorise(&ground.place_path(), Visibility::Public)?;
-    Ok((ground, post))
+    let role = ctx.authorise(&ground.place_path(), Visibility::Public)?;
+    Ok((ground, role))
 }
 
 fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: FormState) -> Page<FacilityFormPage> {
@@ -229,8 +229,8 @@ pub(super) async fn create_facility_for_matter(
     Path(number): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (ground, post) = load_matter_context(&ctx, &number).await?;
-    save_new_facility(&ctx, &ground, post, form).await
+    let (ground, role) = load_matter_context(&ctx, &number).await?;
+    save_new_facility(&ctx, &ground, role, form).await
 }
 
 /// Registers a pre-existing facility.
@@ -239,14 +239,14 @@ pub(super) async fn create_facility_for_place(
     Path(code): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (ground, post) = load_place_context(&ctx, &code).await?;
-    save_new_facility(&ctx, &ground, post, form).await
+    let (ground, role) = load_place_context(&ctx, &code).await?;
+    save_new_facility(&ctx, &ground, role, form).await
 }
 
 async fn save_new_facility(
     ctx: &RequestContext,
     ground: &NewFacilityContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     mut form: FormState,
 ) -> Result<Response> {
     let (w, today) = (ctx.locale(), ctx.today);
@@ -259,7 +259,7 @@ async fn save_new_facility(
         let own = ground.matter.as_ref().map(|one| one.id);
         let ancestors = ground.ancestors.clone();
         let reason = form.value("without").to_owned();
-        let written = idempotent_write(ctx, post, &form, move |uow| {
+        let written = idempotent_write(ctx, role, &form, move |uow| {
             let living = own.map(|id| uow.get(id)).transpose()?;
             // Only projects of this matter are accepted.
             let projects = own.map(|id| project::list_by_matter(uow.tx, id)).transpose()?.unwrap_or_default();
@@ -356,9 +356,9 @@ async fn apply_facility_change<F>(
 where
     F: Fn(&mut UnitOfWork<'_, '_>, &Facility) -> Result<Facility> + Send + 'static,
 {
-    let (loaded, post) = load_authorised_facility(ctx, number).await?;
+    let (loaded, role) = load_authorised_facility(ctx, number).await?;
     let id = loaded.facility.id;
-    let written = idempotent_write(ctx, post, &form, move |uow| {
+    let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let after = step(uow, &before)?;
         facility::replace_photos(uow.tx, id, &after.photos)?;

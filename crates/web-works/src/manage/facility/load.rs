@@ -25,14 +25,14 @@ pub fn load_facility_by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result
 pub async fn load_authorised_facility(ctx: &RequestContext, number: &str) -> Result<(FacilityData, Option<StaffRole>)> {
     let number = parse_facility_number(number)?;
     let loaded = ctx.read_transaction(move |tx| load_facility_by_number(tx, &number)).await?;
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         loaded.facility.id.uuid(),
         &loaded.place_path(),
         Visibility::Public,
     )
     .await?;
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 /// Loads an entity together with its facility and authorises the route's action. Also returns the staff role that
@@ -50,12 +50,12 @@ where
         Ok((load_facility_data_by_id(tx, of(&one))?, one))
     });
     let (loaded, one) = read.await?;
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         loaded.facility.id.uuid(),
         &loaded.place_path(),
         Visibility::Public,
     )
     .await?;
-    Ok((one, loaded, post))
+    Ok((one, loaded, role))
 }

@@ -20,7 +20,7 @@ struct FaultData {
     note: Inspection,
     loaded: FacilityData,
     who: Option<String>,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     map: String,
     /// The HTML of the response deadline countdown for a fault marked as a danger, and whether the countdown is
     /// running.
@@ -48,10 +48,10 @@ async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultDa
         })
         .await?;
     // Only staff who handle faults may see the report's text and reporter; everybody else gets 404.
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Draft)?;
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Draft)?;
     ctx.set_access_log_subjects(note.resident.map(|id| id.uuid()));
     let map = web::map::figure::render_small_map(ctx, note.point.or(loaded.facility.sheet.at)).await?;
-    Ok(FaultData { note, loaded, who, post, map, danger: (clock.render_html(ctx)?, clock.is_danger_open()) })
+    Ok(FaultData { note, loaded, who, role, map, danger: (clock.render_html(ctx)?, clock.is_danger_open()) })
 }
 
 #[derive(Template)]
@@ -146,7 +146,7 @@ pub(super) async fn play_voice_note(
 pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let found = load_authorised_fault(&ctx, &id).await?;
     let id = found.note.id;
-    web::parts::transcript::save_transcript(&ctx, found.post, form, format!("/faults/{id}"), move |uow, heard| {
+    web::parts::transcript::save_transcript(&ctx, found.role, form, format!("/faults/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let said = one.words.as_deref().unwrap_or_default();
         let words = civic::transcript::append_transcript(said, one.audio, heard, REPORT_TEXT_CHARS_MAX).refuse()?;
@@ -169,7 +169,7 @@ where
 {
     let (id, answer) = (found.note.id, form.value("answer").to_owned());
     let by = ctx.acting_organisation().map_or(HandlingParty::COMMITTEE, |own| HandlingParty::Organisation(own.id));
-    let written = idempotent_write(ctx, found.post, &form, move |uow| {
+    let written = idempotent_write(ctx, found.role, &form, move |uow| {
         let after = step(&uow.get(id)?, &answer, uow.today)?;
         app::intake::referral::answer::save_fault_report_answer(uow, by, &after, verb)?;
         Ok(format!("/faults/{id}"))

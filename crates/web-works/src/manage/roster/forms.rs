@@ -78,14 +78,14 @@ async fn load_authorised_roster(ctx: &RequestContext, id: &str) -> Result<(Roste
     let id = parse_roster_id(id)?;
     let today = ctx.today;
     let found = ctx.read_transaction(move |tx| load_roster_data(tx, id, today)).await?;
-    let post = matrix_permissions::authorise_by_responsibility_role(
+    let role = matrix_permissions::authorise_by_responsibility_role(
         ctx,
         found.roster.site.uuid(),
         &found.loaded.place_path(),
         Visibility::Public,
     )
     .await?;
-    Ok((found, post))
+    Ok((found, role))
 }
 
 /// The submitted form values for a series of shifts, as owned data.
@@ -160,27 +160,27 @@ pub(super) async fn create_for_facility(
     Path(number): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_facility(&ctx, &number).await?;
-    save_new_roster(ctx, RosterContext::from_facility(loaded), post, form).await
+    let (loaded, role) = load_authorised_facility(&ctx, &number).await?;
+    save_new_roster(ctx, RosterContext::from_facility(loaded), role, form).await
 }
 
 /// Opens a roster for the works of a project.
 pub(super) async fn create_for_works(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, post) = project::load_authorised_project(&ctx, &id).await?;
-    save_new_roster(ctx, RosterContext::from_project(loaded), post, form).await
+    let (loaded, role) = project::load_authorised_project(&ctx, &id).await?;
+    save_new_roster(ctx, RosterContext::from_project(loaded), role, form).await
 }
 
 async fn save_new_roster(
     ctx: RequestContext,
     loaded: RosterContext,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     mut form: FormState,
 ) -> Result<Response> {
     let w = ctx.locale();
     if let Some(asked) = ShiftSeriesInput::parse(&mut form, &w) {
         let site = loaded.site;
         let (title, care) = (form.value("title").to_owned(), form.value("care").to_owned());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let made = match site {
                 RosterSite::Facility(id) => law::create_facility_roster(&uow.get(id)?, &title, &care, uow.new_id())?,
                 RosterSite::Project(id) => law::create_project_roster(&uow.get(id)?, &title, &care, uow.new_id())?,
@@ -217,11 +217,11 @@ pub(super) async fn show_add_shifts_form(ctx: RequestContext, Path(id): Path<Str
 }
 
 pub(super) async fn add_shifts(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_roster(&ctx, &id).await?;
+    let (found, role) = load_authorised_roster(&ctx, &id).await?;
     let w = ctx.locale();
     if let Some(asked) = ShiftSeriesInput::parse(&mut form, &w) {
         let id = found.roster.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let own = uow.get(id)?;
             let ahead = roster::list_shifts(uow.tx, id, uow.today, 500)?.len();
             let slots = law::create_shifts(&own, &asked.as_form(), ahead, uow.today, &mut || uow.new_id())?;
@@ -239,9 +239,9 @@ pub(super) async fn add_shifts(ctx: RequestContext, Path(id): Path<String>, mut 
 }
 
 pub(super) async fn close_roster(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (found, post) = load_authorised_roster(&ctx, &id).await?;
+    let (found, role) = load_authorised_roster(&ctx, &id).await?;
     let id = found.roster.id;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let closed = uow.get(id)?.close().refuse()?;
         uow.update(&closed, AuditVerb::Close)?;
         Ok(format!("/rosters/{id}"))
@@ -255,10 +255,10 @@ pub(super) async fn cancel_shift(
     Path((id, slot)): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
-    let (found, post) = load_authorised_roster(&ctx, &id).await?;
+    let (found, role) = load_authorised_roster(&ctx, &id).await?;
     let slot = SlotId::parse(slot.as_str()).ok_or(Error::NotFound)?;
     let id = found.roster.id;
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let own: RosterShift = uow.get(slot)?;
         if own.roster != id {
             return Err(Error::NotFound);

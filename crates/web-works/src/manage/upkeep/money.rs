@@ -63,7 +63,7 @@ pub(super) async fn record_upkeep_transaction(
     Path(number): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_facility(&ctx, &number).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_facility(&ctx, &number).await?, ctx.locale());
     let way = TRANSACTION_KIND_OPTIONS.iter().map(|(value, _)| *value).find(|value| form.has_value("way", value));
     let amount = Fen::parse_yuan(form.value("amount")).filter(|amount| *amount > Fen::default());
     if way.is_none() {
@@ -76,7 +76,7 @@ pub(super) async fn record_upkeep_transaction(
         return build_upkeep_transaction_page(&ctx, &loaded, form).render_unprocessable();
     };
     let (id, href) = (loaded.facility.id, loaded.href());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let facility = uow.get(id)?;
         let book = cashbook::find_by_facility(uow.tx, &facility)?.ok_or(CashRefusal::NoBook).refuse()?.id;
         let till = till::main(uow.tx, book)?.id;

@@ -84,14 +84,14 @@ pub(super) async fn create_work_order(
     Path(number): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_facility(&ctx, &number).await?;
+    let (loaded, role) = load_authorised_facility(&ctx, &number).await?;
     let Some(due) = f.parse_day("day", &ctx.locale()) else {
         return build_new_work_order_page(&ctx, &loaded, f).await?.render_unprocessable();
     };
     let (id, href, typed, by) = (loaded.facility.id, loaded.href(), f.clone(), current_answering_body(&ctx));
     // The answer is stored in the database, so write it in Chinese whatever the user's language.
     let w = ctx.app.locale(Lang::Zh);
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         let fault = match typed.value("fault") {
             "" => None,
             alias => {
@@ -194,7 +194,7 @@ pub(super) async fn finish_work_order(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (one, loaded, post) = load_authorised_order(&ctx, &id).await?;
+    let (one, loaded, role) = load_authorised_order(&ctx, &id).await?;
     let Some(on) = form.parse_day("day", &ctx.locale()) else {
         return build_order_page(&ctx, &one, &loaded, form).await?.render_unprocessable();
     };
@@ -204,7 +204,7 @@ pub(super) async fn finish_work_order(
     let rule = crate::build::procedure::load_procurement_thresholds(&ctx, &loaded.place_path()).await?;
     let from =
         rule.and_then(|one| [one.value.township, one.value.county, one.value.tender].into_iter().flatten().min());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let done = uow.get(id)?.finish(on, typed.value("cost"), typed.value("result"), uow.today)?;
         if let Some(from) = from.filter(|from| done.cost.is_some_and(|cost| cost >= *from)) {
             return Err(Error::refused(&WorkOrderRefusal::Cost { max: Fen::new(from.as_i64() - 1) }));
@@ -225,9 +225,9 @@ pub(super) async fn cancel_work_order(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (one, loaded, post) = load_authorised_order(&ctx, &id).await?;
+    let (one, loaded, role) = load_authorised_order(&ctx, &id).await?;
     let (id, href, reason) = (one.id, loaded.href(), form.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let cancelled = uow.get(id)?.cancel(&reason, uow.today).refuse()?;
         uow.update(&cancelled, AuditVerb::Cancel)?;
         Ok(format!("{href}/upkeep#order-{id}"))

@@ -67,13 +67,13 @@ pub(super) async fn create_plan_line(
     Path(number): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_facility(&ctx, &number).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_facility(&ctx, &number).await?, ctx.locale());
     let (Some(first), Some(interval)) = (f.parse_day("day", &w), f.parse_enum::<InspectionInterval>("interval", &w))
     else {
         return build_new_inspection_plan_page(&ctx, &loaded, f).render_unprocessable();
     };
     let (id, href, typed) = (loaded.facility.id, loaded.href(), f.clone());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         let (facility, running) = (uow.get(id)?, inspection_plan::list_active(uow.tx, id)?.len());
         let form = InspectionPlanForm { what: typed.value("what"), doer: typed.value("doer"), interval, first };
         let one = law::create_inspection_plan(&facility, &form, running, (uow.new_id(), uow.today))?;
@@ -136,7 +136,7 @@ pub(super) async fn record_inspection(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let (one, loaded, post) = load_authorised_plan(&ctx, &id).await?;
+    let (one, loaded, role) = load_authorised_plan(&ctx, &id).await?;
     let (finding, photos) = (
         f.parse_enum::<InspectionFinding>("finding", &ctx.locale()),
         save_photos(&ctx, &mut f, "photo", (0, 1)).await?,
@@ -146,7 +146,7 @@ pub(super) async fn record_inspection(
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (id, href, path, words) = (one.id, loaded.href(), loaded.place_path(), f.value("words").to_owned());
-    let written = idempotent_write(&ctx, post, &f, move |uow| {
+    let written = idempotent_write(&ctx, role, &f, move |uow| {
         let line = uow.get(id)?.record_inspection(uow.today).refuse()?;
         let facility = uow.get(line.facility)?;
         let photo =
@@ -174,9 +174,9 @@ pub(super) async fn end_inspection_plan(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (one, loaded, post) = load_authorised_plan(&ctx, &id).await?;
+    let (one, loaded, role) = load_authorised_plan(&ctx, &id).await?;
     let (id, href) = (one.id, loaded.href());
-    idempotent_write(&ctx, post, &form, move |uow| {
+    idempotent_write(&ctx, role, &form, move |uow| {
         let ended = uow.get(id)?.end().refuse()?;
         uow.update(&ended, AuditVerb::End)?;
         Ok(format!("{href}/upkeep#plan"))

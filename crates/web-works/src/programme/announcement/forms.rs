@@ -32,7 +32,7 @@ struct NewAnnouncementPage {
 async fn build_create_form_page(ctx: &RequestContext, form: FormState) -> Result<Page<NewAnnouncementPage>> {
     // The places in whose name the user may issue announcements.
     let mut places =
-        list_own_appointment_places(ctx, |place, post| role_representing_place_level(place.kind.level()) == Some(post))
+        list_own_appointment_places(ctx, |place, role| role_representing_place_level(place.kind.level()) == Some(role))
             .await?;
     if let Some(at) = ctx.acting_organisation().map(|own| own.place) {
         let today = ctx.today;
@@ -82,19 +82,19 @@ pub(super) async fn new(ctx: RequestContext, mut form: FormState) -> Result<Resp
     if let (Some(place), Some(happens), Some(until)) = (chosen, happens, until) {
         let level = place.kind.level();
         let holds = |s: &&civic::people::standing::Appointment| {
-            s.place == place.id && Some(s.post) == role_representing_place_level(level)
+            s.place == place.id && Some(s.role) == role_representing_place_level(level)
         };
         let author = ctx.acting_organisation().cloned();
-        let post = author.as_ref().map(|_| StaffRole::Organisation).or(ctx
+        let role = author.as_ref().map(|_| StaffRole::Organisation).or(ctx
             .principal()
             .standings
             .iter()
             .find(holds)
-            .map(|s| s.post));
+            .map(|s| s.role));
         let said = NewAnnouncementInput {
             place: place.id,
             level,
-            post,
+            role,
             title: form.value("title").to_owned(),
             plain: form.value("plain").to_owned(),
             original: form.value("original").to_owned(),
@@ -102,7 +102,7 @@ pub(super) async fn new(ctx: RequestContext, mut form: FormState) -> Result<Resp
             until,
             happens,
         };
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let id = uow.new_id();
             let made = law::create_announcement(id, &said, uow.today, uow.now)?;
             let made = author.iter().fold(made, law::Announcement::attribute_to);
@@ -163,7 +163,7 @@ pub(super) async fn correct_announcement(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_for_author(&ctx, &id).await?;
+    let (loaded, role) = load_for_author(&ctx, &id).await?;
     let w = ctx.locale();
     // A form without this field leaves the event day unchanged.
     let sent = form.all_values("happens").next().is_some();
@@ -176,7 +176,7 @@ pub(super) async fn correct_announcement(
             reason: form.value("reason").to_owned(),
         };
         let id = loaded.noun.id;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let old = uow.get(id)?;
             let (next, correction) = old.apply_correction(&typed, uow.new_id(), uow.today, uow.now)?;
             if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
@@ -239,9 +239,9 @@ pub(super) async fn end_announcement(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_for_author(&ctx, &id).await?;
+    let (loaded, role) = load_for_author(&ctx, &id).await?;
     let (id, reason) = (loaded.noun.id, form.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let ended = uow.get(id)?.end_early(&reason, uow.today).refuse()?;
         if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
             // Today does not count as a full day of posting, so the last full day is yesterday.
@@ -261,9 +261,9 @@ pub(super) async fn end_announcement(
 async fn load_for_author(ctx: &RequestContext, id: &str) -> Result<(AnnouncementWithPlace, Option<StaffRole>)> {
     let id = parse_announcement_id(id)?;
     let loaded = ctx.read_transaction(move |tx| load_announcement(tx, id)).await?;
-    let post =
+    let role =
         ctx.authorise_with_owning_organisation(loaded.noun.organisation, &loaded.place_path(), Visibility::Public)?;
-    Ok((loaded, post))
+    Ok((loaded, role))
 }
 
 fn authorise_author(ctx: &RequestContext) -> Result<Option<StaffRole>> {

@@ -181,8 +181,8 @@ async fn load_subject_for_staff(
     ctx: &RequestContext,
     id: &str,
 ) -> Result<(QuestionSubjectWithPlace, Option<StaffRole>)> {
-    let post = ctx.authorise_at_any_place()?;
-    Ok((load_subject_from_url(ctx, id).await?, post))
+    let role = ctx.authorise_at_any_place()?;
+    Ok((load_subject_from_url(ctx, id).await?, role))
 }
 
 fn build_record_question_page(
@@ -217,7 +217,7 @@ pub(super) async fn record_question(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_subject_for_staff(&ctx, &id).await?;
+    let (loaded, role) = load_subject_for_staff(&ctx, &id).await?;
     let w = ctx.locale();
     let received = form.parse_day("received", &w);
     let channel = form.parse_enum::<QuestionChannel>("channel", &w);
@@ -229,7 +229,7 @@ pub(super) async fn record_question(
         let asked = QuestionInput { channel, received, text, audio: None, phone };
         let rules = ctx.app.rules(ctx.county.id).await?;
         let id = loaded.noun.about;
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let code = insert_question(uow, &rules, id, &asked)?;
             Ok(format!("/q/{}?sent=1", code.to_digit_string()))
         })
@@ -269,7 +269,7 @@ struct AnswerContext {
     names_user: bool,
     question: Question,
     loaded: QuestionSubjectWithPlace,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
 }
 
 async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<AnswerContext> {
@@ -283,8 +283,8 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<AnswerCon
         })
         .await?;
     // A question's existence is public. Its original text and callback number are only for answering staff.
-    let post = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
-    Ok(AnswerContext { question, loaded, names_user, post })
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
+    Ok(AnswerContext { question, loaded, names_user, role })
 }
 
 fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, form: FormState) -> Page<AnswerPage> {
@@ -344,7 +344,7 @@ pub(super) async fn download_voice_note(
 pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let id = answering.question.id;
-    transcript::save_transcript(&ctx, answering.post, form, format!("/questions/{id}"), move |uow, heard| {
+    transcript::save_transcript(&ctx, answering.role, form, format!("/questions/{id}"), move |uow, heard| {
         let one = uow.get(id)?;
         let text = civic::transcript::append_transcript(&one.text, one.audio, heard, QUESTION_CHARS_MAX).refuse()?;
         uow.update(&Question { text, ..one }, AuditVerb::Change)?;
@@ -362,7 +362,7 @@ pub(super) async fn publish_answer(
     let (id, about) = (answering.question.id, answering.loaded.noun.href.clone());
     let (public_text, answer) = (form.value("public_text").to_owned(), form.value("answer").to_owned());
     let (calls_back, names_user) = (answering.question.phone.is_some(), answering.names_user);
-    let written = idempotent_write(&ctx, answering.post, &form, move |uow| {
+    let written = idempotent_write(&ctx, answering.role, &form, move |uow| {
         let waiting = uow.get(id)?;
         if names_user {
             return Err(Error::invalid("named-staff-handler", None));
@@ -387,7 +387,7 @@ pub(super) async fn record_answer_given_by_phone(
 ) -> Result<Response> {
     let answering = load_answer_context(&ctx, &id).await?;
     let (id, about) = (answering.question.id, answering.loaded.noun.href.clone());
-    idempotent_write(&ctx, answering.post, &form, move |uow| {
+    idempotent_write(&ctx, answering.role, &form, move |uow| {
         let told = uow.get(id)?.record_answered_by_phone(uow.today).refuse()?;
         uow.update(&told, AuditVerb::Deliver)?;
         Ok(format!("{about}#q-{}", id.public_alias()))

@@ -78,9 +78,9 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
 pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<Response> {
     let subjects = list_own_subjects(&ctx).await?;
     let chosen = subjects.iter().find(|one| form.has_value("subject", &one.form_value()));
-    let (post, key, typed) =
+    let (role, key, typed) =
         (authorise_author(&ctx, chosen.or(subjects.first()))?, chosen.map(|one| one.key), form.clone());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (key, until) = (
             key.ok_or_else(|| Error::invalid("field-choose", None))?,
             parse_period_end(typed.value("month"), uow.today).refuse()?,
@@ -104,8 +104,8 @@ pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<R
 
 pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, own) = load_report(&ctx, &id).await?;
-    let (id, post) = (loaded.noun.id, authorise_author(&ctx, own.as_ref().filter(|own| own.may_publish))?);
-    idempotent_write(&ctx, post, &form, move |uow| {
+    let (id, role) = (loaded.noun.id, authorise_author(&ctx, own.as_ref().filter(|own| own.may_publish))?);
+    idempotent_write(&ctx, role, &form, move |uow| {
         let public = uow.get(id)?.publish().refuse()?;
         let earlier = annual_report::list_editions(uow.tx, (public.place, public.organisation), public.until.year())?;
         annual_report::count_and_save(uow, public, AuditVerb::Post)?;

@@ -51,7 +51,7 @@ impl ReportSubject {
 async fn list_own_subjects(ctx: &RequestContext) -> Result<Vec<ReportSubject>> {
     let Some(own) = ctx.acting_organisation().cloned() else {
         let places =
-            list_own_appointment_places(ctx, |at, post| role_representing_place_level(at.kind.level()) == Some(post))
+            list_own_appointment_places(ctx, |at, role| role_representing_place_level(at.kind.level()) == Some(role))
                 .await?;
         return Ok(places
             .into_iter()

@@ -103,14 +103,14 @@ pub(super) async fn show_publish_disclosure_form(ctx: RequestContext, Path(id): 
 fn build_announcement_input(
     w: &Locale,
     one: &Disclosure,
-    post: Option<StaffRole>,
+    role: Option<StaffRole>,
     form: &FormState,
     until: civic::time::Day,
 ) -> NewAnnouncementInput {
     NewAnnouncementInput {
         place: one.village,
         level: PlaceLevel::Village,
-        post,
+        role,
         title: format_disclosure_title(w, one.kind, one.period),
         plain: form.value("plain").to_owned(),
         original: form.value("original").to_owned(),
@@ -126,17 +126,17 @@ pub(super) async fn publish_disclosure(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_entity(&ctx, parse_disclosure_id(&id)?, load_disclosure).await?;
+    let (loaded, role) = load_authorised_entity(&ctx, parse_disclosure_id(&id)?, load_disclosure).await?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let days = rules.rules_in_force_at(&loaded.place_path(), ctx.today).decision_posting_days().refuse()?;
     let (w, made) = (ctx.locale(), load_draft(&ctx, &loaded.noun).await?);
     if let Some(until) = form.parse_day("until", &w).filter(|_| made.waiting.is_none()) {
-        let mut said = build_announcement_input(&w, &loaded.noun, post, &form, until);
+        let mut said = build_announcement_input(&w, &loaded.noun, role, &form, until);
         if made.from_book {
             said.original = format!("{}\n\n{}", made.details, said.original);
         }
         let (id, asked) = (loaded.noun.id, days.clone());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let new = uow.new_id();
             let made = law::create_announcement(new, &said, uow.today, uow.now)?;
             let disclosed = uow.get(id)?.publish_as_announcement(&made, asked.clone()).refuse()?;

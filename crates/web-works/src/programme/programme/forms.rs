@@ -60,7 +60,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
     let (from, until) = (f.parse_day("from", &w), f.parse_day("until", &w));
     if let (Some(at), Some(from), Some(until)) = (at, from, until) {
         let path = ctx.read_transaction(move |tx| Ok(place::ancestor_ids(tx, at)?)).await?;
-        let post = ctx.authorise(&path, Visibility::Public)?;
+        let role = ctx.authorise(&path, Visibility::Public)?;
         let form = ProgrammeForm {
             name: f.value("name").to_owned(),
             brand: f.value("brand").to_owned(),
@@ -69,7 +69,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             from,
             until,
         };
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let id = uow.new_id();
             let made = law::create_programme(id, at, &form)?;
             uow.insert(&made, AuditVerb::Create)?;
@@ -139,7 +139,7 @@ pub(super) async fn add_participating_place(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_programme(&ctx, &id).await?;
     let w = ctx.locale();
     let places = list_eligible_places(&ctx, loaded.noun.place).await?;
     let at = PlaceCode::parse(form.value("at")).and_then(|code| places.iter().find(|p| p.code == code)).map(|p| p.id);
@@ -148,7 +148,7 @@ pub(super) async fn add_participating_place(
     }
     if let Some(at) = at {
         let (id, text) = (loaded.noun.id, form.value("text").to_owned());
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let others: Vec<ParticipatingPlace> =
                 programme::list_brands(uow.tx, id)?.into_iter().map(|line| line.brand).collect();
             let joined = uow.get(id)?.add_participating_place(uow.new_id(), at, &text, &others, uow.today).refuse()?;
@@ -166,9 +166,9 @@ pub(super) async fn add_participating_place(
 
 /// Closes the programme with its outcome.
 pub(super) async fn close_programme(ctx: RequestContext, Path(id): Path<String>, mut g: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_programme(&ctx, &id).await?;
     let (id, outcome) = (loaded.noun.id, g.value("outcome").to_owned());
-    let written = idempotent_write(&ctx, post, &g, move |uow| {
+    let written = idempotent_write(&ctx, role, &g, move |uow| {
         let closed = uow.get(id)?.close(&outcome, uow.today).refuse()?;
         if work_plan::list_by_programme(uow.tx, id)?.iter().any(|task| task.state == TaskState::Open) {
             return Err(Error::invalid("programme-has-open-tasks", None));
@@ -226,7 +226,7 @@ pub(super) async fn show_task_form(ctx: RequestContext, Path(id): Path<String>) 
 }
 
 pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_programme(&ctx, &id).await?;
     let w = ctx.locale();
     let owner = OrganisationId::parse(f.value("owner"));
     if owner.is_none() {
@@ -238,7 +238,7 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
         let id = loaded.noun.id;
         let (goal, document, funding) =
             (f.value("goal").to_owned(), f.value("document").to_owned(), f.value("funding").to_owned());
-        let written = idempotent_write(&ctx, post, &f, move |uow| {
+        let written = idempotent_write(&ctx, role, &f, move |uow| {
             let lies = uow.get(owner)?.place;
             let form = TaskForm {
                 goal: goal.clone(),
@@ -288,7 +288,7 @@ async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<(Task, P
         .await?;
     // The responsible organisation may report on a task, but only the assigning office may drop it.
     let owner = Some(task.owner).filter(|_| ctx.route != "/tasks/{id}/drop");
-    let post = if owner.is_some_and(|id| ctx.is_acting_for_organisation(id)) {
+    let role = if owner.is_some_and(|id| ctx.is_acting_for_organisation(id)) {
         ctx.authorise_with_owning_organisation(owner, &loaded.place_path(), Visibility::Public)?
     } else if owner.is_some() && ctx.is_allowed(Action::KeepOrganisation, &owners_path) {
         // The office of the owner's place owes the task's promise, which needs this evidence.
@@ -296,7 +296,7 @@ async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<(Task, P
     } else {
         authorise_by_responsibility_role(ctx, task.programme.uuid(), &loaded.place_path(), Visibility::Public).await?
     };
-    Ok((task, loaded, post))
+    Ok((task, loaded, role))
 }
 
 async fn build_manage_task_page(
@@ -347,7 +347,7 @@ pub(super) async fn record_task_evidence(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (task, loaded, post) = load_authorised_task(&ctx, &id).await?;
+    let (task, loaded, role) = load_authorised_task(&ctx, &id).await?;
     let w = ctx.locale();
     let done = match form.value("way") {
         "part" => Some(false),
@@ -360,7 +360,7 @@ pub(super) async fn record_task_evidence(
     let links = evidence_link::parse_links_field(&ctx, &mut form, "evidence").await?;
     if let (Some(done), Some(links)) = (done, links) {
         let (id, back) = (task.id, task.programme);
-        let written = idempotent_write(&ctx, post, &form, move |uow| {
+        let written = idempotent_write(&ctx, role, &form, move |uow| {
             let before = uow.get(id)?;
             for link in links.iter().filter(|link| done || !before.evidence.contains(link)) {
                 if !store::programme::involvement::involves_task_organisations(uow.tx, *link, &before)? {
@@ -388,9 +388,9 @@ pub(super) async fn cancel_programme_task(
     Path(id): Path<String>,
     mut g: FormState,
 ) -> Result<Response> {
-    let (task, loaded, post) = load_authorised_task(&ctx, &id).await?;
+    let (task, loaded, role) = load_authorised_task(&ctx, &id).await?;
     let (id, back, reason) = (task.id, task.programme, g.value("reason").to_owned());
-    let written = idempotent_write(&ctx, post, &g, move |uow| {
+    let written = idempotent_write(&ctx, role, &g, move |uow| {
         let new = uow.get(id)?.abandon(&reason, uow.today).refuse()?;
         uow.update(&new, AuditVerb::Cancel)?;
         Ok(format!("/programmes/{back}"))

@@ -62,7 +62,7 @@ pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>
 }
 
 pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
-    let ((loaded, post), w) = (load_authorised_programme(&ctx, &id).await?, ctx.locale());
+    let ((loaded, role), w) = (load_authorised_programme(&ctx, &id).await?, ctx.locale());
     let (of, at, mut page) = (loaded.noun.clone(), loaded.noun.place, configure_page(&loaded));
     let register =
         ctx.read_transaction(move |tx| Ok(organisation::list(tx, at, None, None, None, REGISTER_ROWS_MAX)?)).await?;
@@ -124,7 +124,7 @@ pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mu
     // The check of public texts reads what is published, and not the other columns.
     let texts: Vec<_> = rows.iter().flat_map(|row| [row.goal.as_str(), &row.document, &row.funding]).collect();
     let checked = f.clone().with_replaced_value("rows", texts.join("\n"));
-    let written = idempotent_write(&ctx, post, &checked, move |uow| {
+    let written = idempotent_write(&ctx, role, &checked, move |uow| {
         let of = uow.get(of.id)?;
         let new = list_new_tasks(uow.tx, &of, &rows)?;
         for (_, form) in &new {

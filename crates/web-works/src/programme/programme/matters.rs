@@ -72,10 +72,10 @@ pub(super) async fn add_or_remove_matter(
     Path(id): Path<String>,
     form: FormState,
 ) -> Result<Response> {
-    let (loaded, post) = load_authorised_programme(&ctx, &id).await?;
+    let (loaded, role) = load_authorised_programme(&ctx, &id).await?;
     let (id, number, removes) =
         (loaded.noun.id, PublicNumber::parse(form.value("number").trim()).ok(), form.has_value("remove", "1"));
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         let programme = uow.get(id)?;
         programme.check_open().refuse()?;
         let one = match number.as_ref().map(|number| matter::get_by_number(uow.tx, number)) {

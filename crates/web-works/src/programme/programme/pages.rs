@@ -289,6 +289,6 @@ pub(super) async fn load_authorised_programme(
 ) -> Result<(ProgrammeWithPlace, Option<StaffRole>)> {
     let id = parse_programme_id(id)?;
     let loaded = ctx.read_transaction(move |tx| load_programme(tx, id)).await?;
-    let post = authorise_by_responsibility_role(ctx, id.uuid(), &loaded.place_path(), Visibility::Public).await?;
-    Ok((loaded, post))
+    let role = authorise_by_responsibility_role(ctx, id.uuid(), &loaded.place_path(), Visibility::Public).await?;
+    Ok((loaded, role))
 }

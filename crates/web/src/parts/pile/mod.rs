@@ -27,7 +27,7 @@ pub struct ScanBatchTarget {
     pub by_hand: String,
     /// The place and its ancestors.
     pub ancestors: Vec<Place>,
-    pub post: Option<StaffRole>,
+    pub role: Option<StaffRole>,
     /// The reason why uploads are closed, or `None` if photos are accepted.
     pub shut: Option<String>,
     pub kind: ScanBatchKind,

@@ -16,13 +16,13 @@ pub fn find_role_responsible_for_promise(one: &Promise, ctx: &RequestContext, pa
     let standings = &ctx.signed.as_ref()?.standings;
     standings
         .iter()
-        .find(|held| path.contains(&held.place) && one.can_be_reported_on_by(held.post))
-        .map(|held| held.post)
+        .find(|held| path.contains(&held.place) && one.can_be_reported_on_by(held.role))
+        .map(|held| held.role)
 }
 
 /// Whether the current user may confirm that the promise is done.
 pub fn can_confirm_promise_done(one: &Promise, ctx: &RequestContext, slip: Option<&Need>) -> bool {
-    one.can_be_confirmed_by(ctx.signed.iter().flat_map(|signed| &signed.standings).map(|held| held.post), slip)
+    one.can_be_confirmed_by(ctx.signed.iter().flat_map(|signed| &signed.standings).map(|held| held.role), slip)
 }
 
 /// The label for the reminder count, with small counts suppressed; `None` if there are no reminders.

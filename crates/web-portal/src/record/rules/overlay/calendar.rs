@@ -262,7 +262,7 @@ pub(crate) async fn show_calendar_form(ctx: RequestContext, query: FormState) ->
 pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let root = ctx.read_transaction(|tx| Ok(place::get_root(tx)?.id)).await?;
-    let post = ctx.authorise(&[root], Visibility::Public)?;
+    let role = ctx.authorise(&[root], Visibility::Public)?;
     if form.has_value("step", "back") {
         return build_form_page(&ctx, form).render_ok();
     }
@@ -300,7 +300,7 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut form: FormStat
         return Page(page).render_ok();
     }
     let (app, county_name, previewed) = (ctx.app.clone(), ctx.county.name.clone(), form.value("replaces").to_owned());
-    let written = idempotent_write(&ctx, post, &form, move |uow| {
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
         // Reload the rules inside the transaction, so that two officers who adopt at the same time get different
         // version numbers.
         let rules = app.load_rules_uncached(uow.tx)?;

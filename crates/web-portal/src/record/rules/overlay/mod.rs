@@ -362,7 +362,7 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
         return build_form_page(ctx, form, f, false).await?.render_unprocessable();
     };
     let path = ctx.read_transaction(move |tx| Ok(place::ancestor_ids(tx, at)?)).await?;
-    let post = ctx.authorise(&path, Visibility::Public)?;
+    let role = ctx.authorise(&path, Visibility::Public)?;
     if f.has_value("step", "back") {
         return build_form_page(ctx, form, f, false).await?.render_ok();
     }
@@ -379,7 +379,7 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
     };
     let answer = if f.has_value("step", "adopt") {
         let app = ctx.app.clone();
-        let done = idempotent_write(ctx, post, &f, move |uow| {
+        let done = idempotent_write(ctx, role, &f, move |uow| {
             // Reload the rules inside the transaction, so that two officers who adopt at the same time get different
             // version numbers.
             let rules = app.load_rules_uncached(uow.tx)?;
