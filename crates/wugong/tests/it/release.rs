@@ -1,12 +1,13 @@
-//! Files that commit `673d950` wrote still open and verify, and its public links still answer.
+//! Files that released commits wrote still open and verify, and their public links still answer.
 //!
-//! `release-0124/` holds one invented county with a sample of every noun: its backup, and in `published.zip` a dossier, the exported record,
+//! `release-0124/`, of `673d950`, holds one invented county with a sample of every noun: its backup, and in `published.zip` a dossier, the exported record,
 //! the certificates of a vote and of a panel, and a list of links. A vote, a survey and a conversation there ended with too few answers.
 //! `data.tar.xz` is the data folder of that county, for `x.d/package-test`.
 
 use crate::crawl::Seen;
 use crate::harm_time::{TIMES, UNNAMED, none_shows};
 use crate::program::Place;
+use crate::public_log::ends;
 use civic::time::Timestamp;
 use count::command::Command;
 use count::said::Lang;
@@ -28,6 +29,7 @@ fn runs(place: &Place, args: &[&str]) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_dossier_the_record_and_the_certificates_of_the_release_verify() {
     let place = Place::new();
     let [dossier, record] = ["dossier.zip", "record.jsonl"].map(|name| {
@@ -45,6 +47,7 @@ fn the_dossier_the_record_and_the_certificates_of_the_release_verify() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_of_the_release_is_restored_without_what_must_not_lie_there() {
     crate::trouble::on_empty("release", |engine, place, url| {
         runs(place, &["restore", &format!("{FOLDER}/backup.zip"), "--database", url]);
@@ -78,6 +81,7 @@ fn a_backup_of_the_release_is_restored_without_what_must_not_lie_there() {
 
 /// `schema-0447.zip` is the same county, migrated to schema 0447 and saved there.
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_of_schema_0447_is_restored_and_verifies() {
     crate::trouble::on_empty("schema_0447", |_, place, url| {
         runs(place, &["restore", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/schema-0447.zip"), "--database", url]);
@@ -88,6 +92,7 @@ fn a_backup_of_schema_0447_is_restored_and_verifies() {
 
 /// Commit `4bc8a7e9` wrote `release-0447.zip`: a night and an export of a small county with one complaint.
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_released_night_is_encrypted_as_it_is_restored_and_its_slip_survives_a_move() {
     crate::trouble::on_empty("night_0447", |_, place, url| {
         zip::ZipArchive::new(std::fs::File::open("tests/it/release-0447.zip").unwrap())
@@ -112,6 +117,7 @@ fn a_released_night_is_encrypted_as_it_is_restored_and_its_slip_survives_a_move(
 
 /// `schema-0466.zip` is the county of `release-0007.zip` with its private columns encrypted. Every later migration meets it.
 #[test]
+#[ignore = "ci: starts the program"]
 fn an_encrypted_county_of_an_older_schema_is_restored_moved_in_and_migrated() {
     const ARCHIVE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/schema-0466.zip");
     let other = Place::new();
@@ -143,4 +149,55 @@ fn an_encrypted_county_of_an_older_schema_is_restored_moved_in_and_migrated() {
         crate::public_log::ends(place.run(&["migrate", "--database", url]), 0, "brought up to date");
         runs(place, &["verify", "--database", url]);
     });
+}
+
+/// Commit `820bc91e` wrote these files from the county of `release-0124`. The archive and `night-2.zip` hold packed facts.
+/// `beside.zip` has the county's keys, a proof file, a receipt, and a witness's policy, leaves and data folder.
+const RELEASE_0468: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/release-0468");
+
+fn unpack_0468(name: &str) -> Place {
+    let place = Place::new();
+    let file = std::fs::File::open(format!("{RELEASE_0468}/{name}")).unwrap();
+    zip::ZipArchive::new(file).unwrap().extract(&place.0).unwrap();
+    place
+}
+
+#[test]
+#[ignore = "ci: starts the program"]
+fn the_encrypted_archive_and_nights_of_820bc91e_are_restored_and_match_the_witness() {
+    let folders = ["night-2.zip", "night-3.zip"].map(unpack_0468);
+    let nights = folders.iter().map(|folder| {
+        let night = std::fs::read_dir(folder.file("backups/nights")).unwrap().next().unwrap();
+        night.unwrap().path().display().to_string()
+    });
+
+    for backup in nights.chain([format!("{RELEASE_0468}/archive.zip.age")]) {
+        crate::trouble::on_empty("release_0468", |_, place, url| {
+            let beside = unpack_0468("beside.zip");
+            let [keys, policy, leaves] = ["keys", "policy.txt", "leaves.txt"].map(|name| beside.file(name));
+            let run = |args: &[&str]| place.run(&[args, &["--database", url, "--keys", &keys]].concat());
+
+            ends(run(&["restore", &backup]), 0, "The backup is restored");
+            ends(run(&["verify", "--trust", &policy, "--leaves", &leaves]), 0, "Nothing was changed");
+            ends(run(&["log", "status"]), 0, "key wugong/429990/f9059095+dcc93cdb+");
+        });
+    }
+}
+
+#[test]
+#[ignore = "ci: starts the program"]
+fn the_proof_and_the_receipt_of_820bc91e_verify_and_its_witness_goes_on() {
+    let city = unpack_0468("beside.zip");
+    let read = |name: &str| std::fs::read_to_string(city.file(name)).unwrap();
+    let [proof, policy] = ["proof.json", "policy.txt"].map(|name| city.file(name));
+
+    ends(city.run(&["verify", &proof, "--trust", &policy]), 0, "The proof holds");
+    runs(&city, &["verify", read("receipt.txt").trim(), "--trust", &policy, "--proof", &proof]);
+
+    std::fs::write(&proof, read("proof.json").replace("180米", "190米")).unwrap();
+    assert_eq!(city.run(&["verify", &proof, "--trust", &policy]).code, 3);
+
+    let witness = city.serve(&["serve", "--migrate", "--no-worker"]);
+    assert_eq!(witness.get("/witness/policy"), (200, read("policy.txt")));
+    assert_eq!(witness.get("/witness/leaves?origin=wugong/429990/f9059095"), (200, read("leaves.txt")));
 }
