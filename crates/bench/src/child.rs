@@ -110,6 +110,7 @@ mod tests {
     use std::os::unix::process::CommandExt;
 
     #[test]
+    #[ignore = "ci: needs a shell"]
     fn what_a_tracer_started_ends_with_it() {
         let script = "(echo; sleep 20; echo survived) & wait";
         let mut child =

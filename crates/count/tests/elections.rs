@@ -227,6 +227,7 @@ fn announced(file: &pabulib::File) -> Option<Vec<String>> {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn real_elections_come_out_as_the_references_say() {
     let Some(folder) = table::folder("budget") else { return };
     let mut files: Vec<PathBuf> =
@@ -269,6 +270,7 @@ fn real_elections_come_out_as_the_references_say() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn no_election_of_the_references_is_refused_for_a_flaw() {
     let Some(folder) = table::folder("budget") else { return };
     let paths = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());

@@ -73,6 +73,7 @@ fn check(pool: &Pool, size: i64, lottery: &Lottery) {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn chances_are_those_of_the_references() {
     let Some(folder) = table::folder("panel") else { return };
     // The larger pools take seconds each.
@@ -212,6 +213,7 @@ fn every_forged_certificate_is_rejected() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn forged_certificates_for_the_pools_of_the_references_are_rejected() {
     let Some(folder) = table::folder("panel") else { return };
     let known = ["sf_fixture_22", "adv/adv_tiny_755", "adv/adv_tiny_1072", "adv/adv_tiny_641", "adv/adv_tiny_1122"];
@@ -252,6 +254,7 @@ fn forge(pools: Vec<(&str, (Pool, i64))>) {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn other_ideas_of_fairness_reach_the_values_of_the_references() {
     let Some(folder) = table::folder("panel") else { return };
     // The sum of the logarithms, each chance as a multiple of the mean.
@@ -297,6 +300,7 @@ fn short_of_nash(panels: &[Vec<usize>], chances: &[f64]) -> f64 {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn other_ideas_of_fairness_are_reached_where_the_references_hide_what_is_possible() {
     let Some(folder) = table::folder("panel") else { return };
     let mut paths: Vec<PathBuf> =

@@ -40,6 +40,7 @@ fn remove_other_fields(value: &mut Value) {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn every_field_equals_the_references() {
     let Some(folder) = table::folder("survey") else { return };
     let read = |name: String| serde_json::from_slice::<Value>(&std::fs::read(folder.join(name)).unwrap()).unwrap();

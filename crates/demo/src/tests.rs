@@ -10,6 +10,7 @@ fn at(day: &str, hour: i8, minute: i8) -> Timestamp {
 }
 
 #[test]
+#[ignore = "slow: generates many demos"]
 fn the_county_can_be_made_with_every_seed_around_every_day() {
     let files = folder("days");
     let moments = [

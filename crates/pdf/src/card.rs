@@ -148,6 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "ci: needs fonts"]
     fn a_scanner_reads_the_code_after_a_chat_program_shrank_the_card() {
         let fonts =
             Fonts::find_in_folders_cached(&crate::fonts::SYSTEM_FONT_FOLDERS.map(std::path::PathBuf::from)).unwrap();

@@ -208,6 +208,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "ci: needs fonts"]
     fn a_missing_character_adds_a_warning_to_its_page_and_moves_nothing() {
         let fonts =
             Fonts::find_in_folders_cached(&crate::fonts::SYSTEM_FONT_FOLDERS.map(std::path::PathBuf::from)).unwrap();

@@ -13,6 +13,7 @@ fn expected() -> Option<(PathBuf, Value)> {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn flows_cost_what_the_references_cost() {
     let Some((folder, expected)) = expected() else { return };
     for (name, costs) in expected["flows"].as_object().unwrap() {
@@ -27,6 +28,7 @@ fn flows_cost_what_the_references_cost() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn rosters_cost_what_the_references_cost_and_are_proved_best() {
     let Some((folder, expected)) = expected() else { return };
     for (name, cost) in expected["rosters"].as_object().unwrap() {

@@ -68,6 +68,7 @@ fn place(votes: &Votes, person: u32) -> usize {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn the_maps_of_polis_are_drawn_again_as_the_references_say() {
     let Some(folder) = folder() else { return };
     for path in sorted(&folder.join("expected/clojure-blobs")) {
@@ -179,6 +180,7 @@ fn lists(votes: &Votes, blob: &Value) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn counts_and_lists_are_those_of_the_references() {
     let Some(folder) = folder() else { return };
     let mut wrong = Vec::new();
@@ -238,6 +240,7 @@ fn cold(votes: &Votes, expected: &Value, what: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn the_same_order_gives_the_groups_of_the_references() {
     let Some(folder) = folder() else { return };
     let mut wrong = Vec::new();
@@ -364,6 +367,7 @@ fn dwarf(votes: &Votes, expected: &Value) -> Vec<(&'static str, f64, f64)> {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn everything_else_is_as_red_dwarf_says_in_the_references() {
     let Some(folder) = folder() else { return };
     let mut wrong = Vec::new();

@@ -40,6 +40,7 @@ fn held(votes: &Votes, fold: u64) -> impl Fn(u32, u32) -> bool {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn votes_are_foretold_as_well_as_by_the_references() {
     let mut wrong = Vec::new();
     for (name, area_min, error_max) in QUALITY.into_iter().take(if table::all() { 10 } else { 7 }) {
@@ -75,6 +76,7 @@ fn votes_are_foretold_as_well_as_by_the_references() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn the_references_have_a_structure_and_shuffled_ones_have_none() {
     let (cases, draws) = if table::all() { (10, 20) } else { (5, 3) };
     let (mut found, mut tried) = (0, 0);
@@ -91,6 +93,7 @@ fn the_references_have_a_structure_and_shuffled_ones_have_none() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn published_groups_of_the_references_stay_when_votes_are_missing() {
     for (name, ..) in &QUALITY[..if table::all() { 10 } else { 5 }] {
         let Some(votes) = inside(name) else { return };

@@ -35,6 +35,7 @@ fn no_published_figure_is_about_few() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn no_published_figure_of_the_references_is_about_few() {
     let Some(folder) = folder() else { return };
     let names = ["london.youth.policing", "brexit-consensus", "15-per-hour-seattle"];

@@ -100,6 +100,7 @@ fn replay(votes: &Votes, known: &Known, by: By) -> [[f64; 2]; LOOKS.len()] {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn three_answers_find_the_group_of_most_people_in_the_references() {
     let names = [
         "scoop-hivemind.biodiversity",

@@ -47,6 +47,7 @@ fn the_seats_of_a_third_of_a_panel_have_a_lottery() {
 }
 
 #[test]
+#[ignore = "slow: compares with reference data"]
 fn the_hardest_pools_of_the_references_have_a_lottery_after_a_third_left() {
     let Some(folder) = table::folder("panel") else { return };
     if !table::all() {

@@ -15,6 +15,7 @@ fn insert(ground: &Ground, seed: u64, rows: u32) {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn an_analysis_on_postgresql_takes_grown_tables_and_leaves_tiny_ones() {
     let ground = on_postgres();
     let mut client = ground::postgres(ground.postgres.as_ref().unwrap());
@@ -34,7 +35,7 @@ fn an_analysis_on_postgresql_takes_grown_tables_and_leaves_tiny_ones() {
 }
 
 #[test]
-fn an_analysis_on_sqlite_brings_the_fixed_statistics_back() {
+fn an_analysis_on_sqlite_brings_the_fixed_statistics_back_on_sqlite() {
     let ground = on_sqlite();
     let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
     let known = || -> String {

@@ -54,6 +54,7 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_killed_server_makes_callers_wait_or_try_again_and_nothing_is_lost_or_done_twice() {
     let server = Server::start();
     let ground = on_server(&server.url, 4);
@@ -161,6 +162,7 @@ fn pump(mut from: &TcpStream, mut to: &TcpStream, pass: impl Fn(&[u8]) -> bool) 
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_commit_whose_answer_was_lost_is_busy_and_the_form_key_tells_the_truth() {
     let ground = on_postgres();
     prepare(&ground);
@@ -193,6 +195,7 @@ fn a_commit_whose_answer_was_lost_is_busy_and_the_form_key_tells_the_truth() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn an_encrypted_way_is_refused_where_the_server_has_none_or_its_certificate_is_not_known() {
     let server = Server::start();
     let open = |query: &str| {

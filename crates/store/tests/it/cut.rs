@@ -84,8 +84,13 @@ fn in_a_namespace() {
         return eprintln!("the network was not cut: this machine allows no network namespace");
     };
     let own = std::env::current_exe().unwrap();
-    let ended =
-        Command::new("unshare").args(way).arg(own).arg("cut::a_lost_writer").env(OUTSIDE, network()).output().unwrap();
+    let ended = Command::new("unshare")
+        .args(way)
+        .arg(own)
+        .args(["--include-ignored", "cut::a_lost_writer"])
+        .env(OUTSIDE, network())
+        .output()
+        .unwrap();
     let said = String::from_utf8_lossy(&ended.stdout);
     assert!(ended.status.success() && said.contains("1 passed"), "{said}{}", String::from_utf8_lossy(&ended.stderr));
 }
@@ -109,6 +114,7 @@ impl copy::RowSink for SlowDisk {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_lost_writer_frees_its_county_and_slow_work_survives() {
     if std::env::var(OUTSIDE).is_ok_and(|outer| outer != network()) {
         return cut_the_network();

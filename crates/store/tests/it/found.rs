@@ -179,6 +179,7 @@ const QUESTIONS: [&str; 42] = [
 ];
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn both_engines_find_the_same_texts_in_the_same_order() {
     let found: Vec<Found> = corpus()
         .iter()

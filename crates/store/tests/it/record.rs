@@ -373,6 +373,7 @@ fn the_record_verifies_while_it_is_written_and_sealed() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn two_programs_that_seal_at_once_make_one_chain() {
     let ground = crate::ground::on_postgres();
     let county = ground.county;
@@ -402,6 +403,7 @@ fn two_programs_that_seal_at_once_make_one_chain() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn every_noun_of_the_record_is_checked() {
     let ground = crate::ground::on_postgres();
     let mut client = crate::ground::postgres(ground.postgres.as_ref().unwrap());

@@ -35,6 +35,7 @@ fn the_database_says_whether_an_older_program_may_still_use_it() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn writers_pass_a_migration_that_waits_for_its_table() {
     let index = Migration {
         number: 9002,

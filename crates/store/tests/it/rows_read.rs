@@ -38,6 +38,7 @@ fn count_rows_read<T>(
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_search_reads_few_texts_for_a_rare_word_and_for_a_common_one() {
     for ground in corpus().iter().filter(|ground| ground.postgres.is_some()) {
         // The first copies become the newest texts, and the second the oldest.
@@ -61,6 +62,7 @@ fn a_search_reads_few_texts_for_a_rare_word_and_for_a_common_one() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_list_of_one_category_stops_at_its_page() {
     for ground in corpus().iter().filter(|ground| ground.postgres.is_some()) {
         let changes = "'id', gen_random_uuid(), 'number', 'ZX-2025-' || 1000 + n, 'moved_at', n,

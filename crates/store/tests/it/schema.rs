@@ -60,6 +60,7 @@ const RULES: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn every_table_could_be_spread_over_servers_by_county() {
     let ground = on_postgres();
     let mut client = ground::postgres(ground.postgres.as_ref().unwrap());
@@ -68,6 +69,7 @@ fn every_table_could_be_spread_over_servers_by_county() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn tables_that_could_not_be_spread_are_found() {
     let ground = on_postgres();
     let mut client = ground::postgres(ground.postgres.as_ref().unwrap());
@@ -138,6 +140,7 @@ fn a_new_sqlite_database_equals_one_that_went_through_each_migration() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn the_schema_of_postgresql_is_as_written_down() {
     let ground = on_postgres();
     let mut client = ground::postgres(ground.postgres.as_ref().unwrap());
@@ -186,6 +189,7 @@ fn migrating_twice_changes_nothing() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn an_empty_database_says_what_it_waits_for() {
     let path = std::env::temp_dir().join(format!("wugong-store-{}.db", ground::unique()));
     let postgres = ground::database(&testkit::engine::postgres_server());
@@ -210,6 +214,7 @@ fn an_empty_database_says_what_it_waits_for() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn several_programs_that_migrate_at_once_apply_each_migration_once() {
     let url = ground::database(&testkit::engine::postgres_server());
     let threads: Vec<_> = (0..4)

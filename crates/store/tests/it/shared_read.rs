@@ -68,6 +68,7 @@ fn more_requests_than_connections_can_wait_for_each_other() {
 
 /// An open read would keep a migration or a restore from its tables.
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn an_idle_connection_holds_no_lock() {
     let ground = crate::ground::on_postgres();
     let open = || Db::open(&DbOptions { url: ground.db.url().to_owned(), threads: 1 }).unwrap();
@@ -120,6 +121,7 @@ fn one_statement_finds_the_empty_lists_and_changes_no_result() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn no_statement_starts_parallel_workers() {
     for ground in grounds().into_iter().filter(|ground| ground.postgres.is_some()) {
         let sql = "SELECT CAST(current_setting('max_parallel_workers_per_gather') AS BIGINT)";

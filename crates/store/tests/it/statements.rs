@@ -283,7 +283,7 @@ const WALKS: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn no_statement_walks_through_a_whole_county_but_those_that_say_why() {
+fn no_statement_walks_through_a_whole_county_but_those_that_say_why_on_sqlite() {
     let ground = ground::on_sqlite();
     let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
     // As the store opens its own: the way does not hang on what is bound.
@@ -314,7 +314,7 @@ fn no_statement_walks_through_a_whole_county_but_those_that_say_why() {
 }
 
 #[test]
-fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
+fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting_on_sqlite() {
     let ground = ground::on_sqlite();
     let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
     conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
@@ -348,7 +348,7 @@ fn lists_of_waits_use_the_index_of_their_level_and_count_without_sorting() {
 }
 
 #[test]
-fn statements_over_years_of_history_read_one_range_of_an_index() {
+fn statements_over_years_of_history_read_one_range_of_an_index_on_sqlite() {
     let ground = ground::on_sqlite();
     let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
     conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
@@ -387,6 +387,7 @@ fn statements_over_years_of_history_read_one_range_of_an_index() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn every_statement_stays_in_its_county_and_within_bounds() {
     let schema = Schema::read();
     let mut wrong = Vec::new();
@@ -448,6 +449,7 @@ fn a_statement_that_reads_the_record_also_reads_the_attic() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn breaches_in_statements_are_found() {
     let schema = Schema {
         tables: BTreeSet::from(["a".to_owned(), "b".to_owned()]),

@@ -48,7 +48,7 @@ fn settle() {
 }
 
 #[test]
-fn the_writer_syncs_every_commit_and_readers_cannot_write() {
+fn the_writer_syncs_every_commit_and_readers_cannot_write_on_sqlite() {
     let ground = on_sqlite();
     let writer = |pragma: &'static str| {
         ground.db.run_on_shared_tables_blocking(true, move |tx| tx.fetch_number(pragma, &[])).unwrap()
@@ -76,6 +76,7 @@ fn a_read_cannot_write() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_write_that_another_program_overtakes_runs_again_and_sees_what_that_one_wrote() {
     let ground = on_postgres();
     ground.db.write_blocking(ground.county, |tx| keep(tx, 1)).unwrap();
@@ -301,7 +302,7 @@ fn nothing_of_a_unit_is_kept_after_a_statement_failed_in_it_whatever_it_answers(
 }
 
 #[test]
-fn when_the_transaction_is_lost_nobody_of_its_group_is_told_that_it_was_kept() {
+fn when_the_transaction_is_lost_nobody_of_its_group_is_told_that_it_was_kept_on_sqlite() {
     let ground = on_sqlite();
     let release = hold(&ground);
     let spawn = |number: u128| {
@@ -334,7 +335,7 @@ fn when_the_transaction_is_lost_nobody_of_its_group_is_told_that_it_was_kept() {
 }
 
 #[test]
-fn a_full_disk_refuses_writes_and_keeps_what_was_acknowledged() {
+fn a_full_disk_refuses_writes_and_keeps_what_was_acknowledged_on_sqlite() {
     let ground = on_sqlite();
     ground.db.write_blocking(ground.county, |tx| keep(tx, 1)).unwrap();
     let pages = ground.db.run_on_shared_tables_blocking(true, |tx| tx.fetch_number("PRAGMA page_count", &[])).unwrap();
@@ -371,7 +372,7 @@ fn a_full_disk_refuses_writes_and_keeps_what_was_acknowledged() {
 }
 
 #[test]
-fn a_full_queue_says_busy_at_once_and_what_waited_is_done() {
+fn a_full_queue_says_busy_at_once_and_what_waited_is_done_on_sqlite() {
     let ground = on_sqlite();
     let release = hold(&ground);
     let (answered, busy): (Vec<_>, Vec<_>) = runtime().block_on(async {
@@ -397,7 +398,7 @@ fn a_full_queue_says_busy_at_once_and_what_waited_is_done() {
 }
 
 #[test]
-fn a_unit_whose_caller_left_before_it_began_is_not_run() {
+fn a_unit_whose_caller_left_before_it_began_is_not_run_on_sqlite() {
     let ground = on_sqlite();
     let release = hold(&ground);
     runtime().block_on(async {
@@ -413,6 +414,7 @@ fn a_unit_whose_caller_left_before_it_began_is_not_run() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn reading_and_then_writing_loses_no_change_between_thirty_two_at_once() {
     let ground = on_postgres();
     let county = ground.county;
@@ -522,6 +524,7 @@ fn the_stamp_of_the_data_changes_with_every_acknowledged_write_of_any_program() 
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn writes_of_two_server_processes_stand_in_one_line_and_none_is_thrown_back() {
     let ground = on_postgres();
     let other = Db::open(&DbOptions { url: ground.postgres.clone().unwrap(), threads: 3 }).unwrap();
@@ -555,6 +558,7 @@ fn writes_of_two_server_processes_stand_in_one_line_and_none_is_thrown_back() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn the_writes_of_a_county_do_not_wait_for_those_of_another() {
     let ground = on_postgres();
     let release = hold(&ground);

@@ -42,6 +42,7 @@ pub fn form(who: &Visitor, project: &str) -> Form {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_gate_before_sharing() {
     on_both(|town| {
         let (who, supervision, number, project) = finished(town);
@@ -106,6 +107,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one_hangs() {
     on_both(|town| {
         let (who, supervision, number, project) = finished(town);

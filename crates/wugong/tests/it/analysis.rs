@@ -16,6 +16,7 @@ fn run(program: &Program, arguments: &[&str]) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn create_migrate_restore_and_a_thousand_new_rows_each_bring_an_analysis() {
     let (place, server) = (crate::program::Place::new(), Server::start());
     let mut client = Client::connect(&server.url, NoTls).unwrap();

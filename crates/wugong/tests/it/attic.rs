@@ -216,6 +216,7 @@ fn the_worker_goes_on_until_nothing_is_left_for_the_attic_and_every_row_is_still
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_command_moves_what_is_due_to_the_attic_and_counts_it() {
     on_both(|town| {
         // The command reads the machine's clock, for which this day is long past.

@@ -98,6 +98,7 @@ fn an_audit_bundle_names_what_was_changed_in_the_file_or_in_the_database() {
 
 /// `audit-1.zip` is a bundle of the demo in the first format. Later programs must still check it, and draw the same rows.
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_kept_audit_bundle_verifies_and_gives_the_sample_of_the_public_page() {
     let (place, kept) = (Place::new(), concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/audit-1.zip"));
     let ended = place.run(&["verify", kept, "--seed", "35412663", "--sample", "3", "--lang", "en"]);

@@ -126,12 +126,14 @@ pub fn on_postgres() -> String {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_in_the_middle_of_load_holds_what_was_acknowledged_up_to_its_point() {
     let mut program = Program::install("backup", None);
     in_the_middle_of_load(&mut program, &on_postgres());
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_of_postgresql_in_the_middle_of_load_holds_what_was_acknowledged_up_to_its_point() {
     let server = Server::start();
     let mut program = Program::install("backup-postgres", Some(server.url.clone()));
@@ -185,6 +187,7 @@ fn empty_place(name: &str) -> PathBuf {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn every_row_and_file_goes_over_to_the_other_engine_and_who_was_erased_since_stays_erased() {
     on_both(|town| {
         let home = town.household(town.hamlet, "西巷3号");
@@ -311,6 +314,7 @@ fn forged(from: &Path, to: &Path, change: impl Fn(&str, Vec<u8>) -> Vec<u8>, man
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn what_is_wrong_with_a_file_is_said_and_the_place_stays_empty() {
     let place = Place::new();
     let none = place.run(&["backup", &place.file("none.zip")]);

@@ -82,7 +82,7 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
 }
 
 #[test]
-fn a_provisional_calendar_keeps_the_reminder_and_the_doctors_warning() {
+fn a_provisional_calendar_keeps_the_reminder_and_the_doctors_warning_on_sqlite() {
     let town = Town::on_sqlite();
     town.at("2027-12-01 9:00");
     assert_eq!(ask_doctor(&town), ["look 嘉禾县: the days off of 2028 are missing, so deadlines count every day"]);
@@ -97,7 +97,7 @@ fn a_provisional_calendar_keeps_the_reminder_and_the_doctors_warning() {
 }
 
 #[test]
-fn a_wrong_calendar_gets_its_cause_beside_the_field_and_loses_nothing() {
+fn a_wrong_calendar_gets_its_cause_beside_the_field_and_loses_nothing_on_sqlite() {
     let town = Town::on_sqlite();
     town.at("2027-12-01 9:00");
     let form = fill_form(&town);
@@ -130,7 +130,7 @@ fn a_wrong_calendar_gets_its_cause_beside_the_field_and_loses_nothing() {
 }
 
 #[test]
-fn a_county_can_correct_an_announced_calendar_in_either_language() {
+fn a_county_can_correct_an_announced_calendar_in_either_language_on_sqlite() {
     let town = Town::on_sqlite();
     let officer = town.staff(StaffRole::County, town.root);
     let href = officer.get("/rules").ok().links("更正").into_iter().find(|href| href.contains("year=2026")).unwrap();

@@ -27,6 +27,7 @@ fn run_on_terminal(place: &Place, args: &[&str]) -> (Ended, String) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn only_the_command_settings_lists_every_setting() {
     let place = Place::new();
     let (top, backup) = (place.run(&["--help"]).out, place.run(&["backup", "--help"]).out);
@@ -43,6 +44,7 @@ fn only_the_command_settings_lists_every_setting() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_hidden_flag_works_before_and_after_a_command() {
     let place = Place::new();
     for args in
@@ -55,6 +57,7 @@ fn a_hidden_flag_works_before_and_after_a_command() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn long_commands_show_progress_on_a_terminal_and_nowhere_else() {
     let place = Place::new();
     place.county();

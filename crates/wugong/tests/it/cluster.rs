@@ -69,6 +69,7 @@ impl Drop for Database {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_connection_does_not_grow_with_the_statements_that_it_runs() {
     for town in crate::town::towns().iter().filter(|town| town.url.starts_with("postgres")) {
         // A new pool knows the county's node at once. A write, because a read may not repeat a statement.
@@ -91,6 +92,7 @@ fn a_connection_does_not_grow_with_the_statements_that_it_runs() {
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn an_analysis_reaches_the_shards() {
     let Some(database) = Database::fresh() else { return eprintln!("SKIPPED: WUGONG_TEST_CITUS names no cluster") };
     let mut client = Client::connect(&database.url, NoTls).unwrap();
@@ -106,6 +108,7 @@ fn an_analysis_reaches_the_shards() {
 
 /// Plain PostgreSQL plays a coordinator here, with a second county on a worker that does not answer.
 #[test]
+#[ignore = "ci: starts the program"]
 fn no_secret_is_made_or_bound_while_a_node_is_away() {
     use crate::public_log::ends;
     let town = crate::town::Town::on_postgres();

@@ -349,7 +349,7 @@ fn a_step_of_one_sitting_is_entered_once_for_several_matters() {
 }
 
 #[test]
-fn a_local_pack_may_take_an_affair_from_a_body_and_cannot_add_one() {
+fn a_local_pack_may_take_an_affair_from_a_body_and_cannot_add_one_on_sqlite() {
     let town = Town::on_sqlite();
     let with = |affairs: &str| {
         let local = format!(

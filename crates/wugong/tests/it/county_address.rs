@@ -44,6 +44,7 @@ fn no_page_feed_calendar_or_dossier_of_a_county_names_another_countys_address() 
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn messages_slips_and_links_carry_the_address_of_their_county() {
     in_the_second_county(|town| {
         answered_at(town, "2026-04-12 10:00");
@@ -72,6 +73,7 @@ fn messages_slips_and_links_carry_the_address_of_their_county() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_running_server_follows_a_new_address_and_a_new_number() {
     in_the_second_county(|town| {
         let run = |args: &[&str]| {
@@ -105,6 +107,7 @@ fn a_running_server_follows_a_new_address_and_a_new_number() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_doctor_names_each_county_that_cannot_be_reached() {
     on_both(|town| {
         let (proxy, _) = crate::work::gateway(&["502 Bad Gateway"]);

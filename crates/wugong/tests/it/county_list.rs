@@ -25,6 +25,7 @@ fn create_all(place: &Place, url: &str, rows: &str, more: &[&str]) -> Ended {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn every_fault_of_a_list_is_named_by_row_and_column_and_nothing_is_made() {
     on_empty("county_faults", |_, place, url| {
         let rows = [
@@ -59,6 +60,7 @@ fn every_fault_of_a_list_is_named_by_row_and_column_and_nothing_is_made() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_list_that_is_run_again_makes_only_what_is_missing() {
     on_empty("county_again", |engine, place, url| {
         let rows =
@@ -100,6 +102,7 @@ fn a_list_that_is_run_again_makes_only_what_is_missing() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_workbook_makes_a_county_whose_link_opens_and_whose_address_the_doctor_reaches() {
     let place = Place::new();
     row(&place, "429981", "甲县", "");

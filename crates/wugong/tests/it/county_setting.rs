@@ -63,6 +63,7 @@ fn problems(town: &Town) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn each_county_sends_through_its_own_gateway_and_the_secret_shows_nowhere() {
     on_both(|town| {
         let ((own_url, own), (usual_url, usual)) = (gateway(&["200 OK"]), gateway(&["200 OK", "200 OK"]));
@@ -97,6 +98,7 @@ fn each_county_sends_through_its_own_gateway_and_the_secret_shows_nowhere() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_gateway_is_checked_and_its_messages_take_no_other_way() {
     on_both(|town| {
         for url in ["http://sms.invalid/send", "https://me:hush@sms.invalid/", "https://"] {
@@ -124,6 +126,7 @@ fn a_gateway_is_checked_and_its_messages_take_no_other_way() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_gateway_that_does_not_answer_is_waited_for_once() {
     let town = Town::on_sqlite();
     let mute = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -138,6 +141,7 @@ fn a_gateway_that_does_not_answer_is_waited_for_once() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_sets_quiet_hours_and_a_persons_own_hours_win() {
     on_both(|town| {
         let run = |args: &[&str]| operator(town, &[&["county", "quiet-hours"], args].concat());

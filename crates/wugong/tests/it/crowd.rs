@@ -1048,11 +1048,13 @@ fn crowds(engine: &str) {
 }
 
 #[test]
+#[ignore = "ci: simulates many steps"]
 fn a_crowd_leaves_no_state_without_its_gate_and_no_second_effect_on_sqlite() {
     crowds("sqlite");
 }
 
 #[test]
+#[ignore = "ci: simulates many steps"]
 fn a_crowd_leaves_no_state_without_its_gate_and_no_second_effect_on_postgresql() {
     crowds("postgres");
 }

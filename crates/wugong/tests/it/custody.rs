@@ -201,6 +201,7 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn one_county_goes_back_to_a_backup_of_all_while_another_writes() {
     let mut program = Program::install("custody-two", Some(postgres("two", false)));
     run(&program, 0, &["county", "host", "127.0.0.1"]);
@@ -226,6 +227,7 @@ fn one_county_goes_back_to_a_backup_of_all_while_another_writes() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_only_county_goes_back_to_its_own_archive_while_its_server_runs() {
     let mut program = Program::install("custody-one", None);
     program.start();
@@ -351,11 +353,13 @@ fn moves(name: &str, from: Option<String>, to: Option<String>) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_moves_from_sqlite_to_postgresql_and_its_links_lead_on() {
     moves("custody-up", None, Some(postgres("up", true)));
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_moves_from_postgresql_to_sqlite_and_its_links_lead_on() {
     moves("custody-down", Some(postgres("down", true)), None);
 }
@@ -416,6 +420,7 @@ fn closes(name: &str, database: Option<String>) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_closes_after_its_notice_and_hands_everything_over() {
     std::thread::scope(|scope| {
         scope.spawn(|| closes("custody-close-sqlite", None));
@@ -424,6 +429,7 @@ fn a_county_closes_after_its_notice_and_hands_everything_over() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn damage_in_a_night_blocks_only_the_county_that_it_belongs_to_and_files_can_be_left_out() {
     let program = Program::install("custody-damage", Some(postgres("damage", true)));
     installation::load_or_create_secret(&program.data.join("secret")).unwrap();

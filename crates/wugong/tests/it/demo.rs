@@ -108,6 +108,7 @@ fn all<T: StrEnum>(town: &Town, county: CountyId, sql: &'static str) {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_same_seed_makes_the_same_county_on_every_engine_and_its_record_verifies() {
     let expected = on_sqlite();
     for made in on_every_engine() {
@@ -121,6 +122,7 @@ fn the_same_seed_makes_the_same_county_on_every_engine_and_its_record_verifies()
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_usual_county_has_twenty_thousand_residents() {
     let made = Made::of(Town::on_sqlite(), 7, DemoCountySize::REALISTIC_VILLAGES).summary;
     assert!((20_000..24_000).contains(&made.residents), "{made}");
@@ -128,6 +130,7 @@ fn the_usual_county_has_twenty_thousand_residents() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn another_seed_makes_another_county_and_any_size_is_reached() {
     let size = DemoCountySize { residents: 9_000, matters: 250, ..DemoCountySize::MINIMAL };
     let (first, second) = (on_sqlite(), Made::of(Town::on_sqlite(), 3, size));
@@ -141,6 +144,7 @@ fn another_seed_makes_another_county_and_any_size_is_reached() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn every_state_that_a_person_can_meet_is_there() {
     let (town, county) = shared();
     assert_eq!(number(town, county, "SELECT COUNT(*) FROM revision WHERE county_id = $1"), 1);
@@ -266,6 +270,7 @@ fn every_state_that_a_person_can_meet_is_there() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demo_is_alive_on_the_day_on_which_it_is_made() {
     let (town, county) = shared();
     for sql in [
@@ -300,6 +305,7 @@ fn the_demo_is_alive_on_the_day_on_which_it_is_made() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn everybody_whom_a_visitor_can_play_is_there_and_every_village_has_its_posts() {
     let (town, county) = shared();
     let today = town.today();
@@ -327,6 +333,7 @@ fn everybody_whom_a_visitor_can_play_is_there_and_every_village_has_its_posts() 
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demo_says_nothing_that_nobody_may_be_asked_and_shows_nobodys_words() {
     let (town, county) = shared();
     let touchy = [
@@ -360,6 +367,7 @@ fn the_demo_says_nothing_that_nobody_may_be_asked_and_shows_nobodys_words() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demos_public_texts_pass_the_check() {
     use civic::moderation::{HarmKind, find_harmful_content};
     let (town, county) = shared();
@@ -424,6 +432,7 @@ fn walk(visitor: &crate::page::Visitor, from: &[&str], pages_max: usize) -> Vec<
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn whoever_follows_the_links_of_the_demo_finds_a_page_behind_each() {
     let Made { town, summary: made, .. } = on_sqlite();
     let mut lost = Vec::new();
@@ -441,6 +450,7 @@ fn whoever_follows_the_links_of_the_demo_finds_a_page_behind_each() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_fullest_pages_take_few_round_trips() {
     let Some(Made { town, summary, .. }) = on_every_engine().nth(1) else { return };
     // Other tests read this county at the same time, so this one counts on a connection of its own.
@@ -466,6 +476,7 @@ fn id(town: &Town, county: CountyId, sql: &'static str) -> uuid::Uuid {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn every_list_of_the_demo_goes_out_as_files_with_the_lines_of_its_page() {
     for Made { town, summary, .. } in on_every_engine() {
         let id = |sql| id(town, summary.county, sql);
@@ -520,12 +531,14 @@ fn every_list_of_the_demo_goes_out_as_files_with_the_lines_of_its_page() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demo_has_a_talk_that_two_phones_held_without_a_network() {
     let talk = shared().0.visitor().at_host("demo.test").get("/demo").ok().click("两部手机").ok();
     talk.says("2部手机").says("塘边留个小门").says("后山的沟").hides("好下去洗衣");
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demos_home_page_shows_pictures_of_places() {
     let visitor = shared().0.visitor().at_host("demo.test");
     let html = visitor.get("/").ok().html();
@@ -535,6 +548,7 @@ fn the_demos_home_page_shows_pictures_of_places() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demos_proposal_lacks_one_household() {
     let (town, county) = shared();
     let count = |sql| town.db.read_blocking(county, move |tx| tx.fetch_number(sql, &[])).unwrap();

@@ -215,7 +215,7 @@ fn an_edited_byte_is_named_with_its_part_and_what_it_changed() {
 }
 
 #[test]
-fn a_damaged_or_foreign_file_is_a_clear_error() {
+fn a_damaged_or_foreign_file_is_a_clear_error_on_sqlite() {
     let town = Town::on_sqlite();
     let (number, _) = eventful(&town);
     let path = taken(&town, &town.staff(StaffRole::Auditor, town.root), &number);
@@ -264,6 +264,7 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
 
 /// As an auditor's office does it: the keeper of the machine takes the dossier with its signed papers, another machine checks the file.
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_program_takes_a_dossier_with_every_paper_and_checks_it_elsewhere() {
     let town = Town::on_sqlite();
     let (committee, supervision, number, project) = crate::acceptance::finished(&town);

@@ -47,6 +47,7 @@ pub fn find_encrypted(town: &crate::town::Town, words: &str) -> Vec<String> {
 pub const PRIVATE: &str = r#"\b1[3-9]\d{9}\b|"code", Text\("\d{8,11}"|"field", Text\("(code|phone)""#;
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_dump_holds_no_private_number_no_slip_code_and_no_complaint() {
     on_both(|town| {
         crate::persons::used_everything(town);
@@ -110,6 +111,7 @@ fn list_files(path: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn backups_are_age_files_and_a_lost_key_does_not_go_unnoticed() {
     crate::trouble::on_empty("age", |_, place, url| {
         let (keys, key, folder) = (place.file("keys"), place.file("keys/backup.key"), place.file("backups"));

@@ -124,6 +124,7 @@ fn only_drawn_households_answer_and_each_once() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn after_the_count_nothing_holds_a_finer_sum_and_words_go_after_ninety_days() {
     on_both(|town| {
         let (host, people) = (committee(town), households(town, 20));

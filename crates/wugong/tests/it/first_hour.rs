@@ -42,6 +42,7 @@ fn register() -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
     crate::trouble::on_empty("first_hour", |_, place, url| {
         std::fs::write(place.file("places.csv"), encoding_rs::GB18030.encode(PLACES).0).unwrap();

@@ -64,7 +64,7 @@ fn unpacked(page: &Page) -> String {
 }
 
 #[test]
-fn every_kept_page_comes_from_the_front_as_from_its_route() {
+fn every_kept_page_comes_from_the_front_as_from_its_route_on_sqlite() {
     let town = Town::on_sqlite();
     let scene = Scene::make(&town);
     let server = Server::of(&town).unwrap();

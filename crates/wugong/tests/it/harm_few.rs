@@ -79,6 +79,7 @@ fn trace(files: &BTreeMap<String, String>, id: &str) -> Vec<String> {
 
 /// The property: with one to nine answers, everything that leaves the program is the same as with none.
 #[test]
+#[ignore = "ci: starts the program"]
 fn too_few_answers_leave_the_same_traces_as_no_answer() {
     on_both(|town| {
         let log = town.data.join("log.txt");

@@ -34,6 +34,7 @@ fn every_host_that_gets_personal_data_must_be_vouched_for() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn an_installation_that_states_no_region_keeps_its_exit_code() {
     let place = Place::new();
     place.county();

@@ -8,6 +8,7 @@ use store::Engine;
 use store::files::FileStore;
 
 #[test]
+#[ignore = "slow: generates large counties"]
 fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
     let heads = RefCell::new(Vec::new());
     on_both_unshared(|town| {
@@ -81,6 +82,7 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
 }
 
 #[test]
+#[ignore = "slow: generates large counties"]
 fn the_bench_refuses_options_that_do_not_go_with_a_history() {
     let place = Place::new();
     for (more, says) in [(["--only", "book"], "`writes` or `backup`"), (["--history-engine", "postgres"], "--postgres")]

@@ -304,6 +304,7 @@ pub fn every_acknowledged_need_is_there_once(program: &Program, outside: &Outsid
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_program_killed_under_load_keeps_every_acknowledged_need_once() {
     let mut program = Program::install("sqlite", None);
     under_load(&mut program, kills(), |program, _| {
@@ -313,6 +314,7 @@ fn a_program_killed_under_load_keeps_every_acknowledged_need_once() {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_program_and_its_postgresql_killed_in_turns_keep_every_acknowledged_need_once() {
     let server = Server::start();
     let mut program = Program::install("postgres", Some(server.url.clone()));

@@ -280,6 +280,7 @@ fn under_load(town: Town, mut kill: impl FnMut(&mut Program, usize)) {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_program_killed_while_64_people_book_keeps_every_acknowledged_movement_once() {
     under_load(Town::on_sqlite(), |program, _| {
         program.kill();
@@ -288,6 +289,7 @@ fn a_program_killed_while_64_people_book_keeps_every_acknowledged_movement_once(
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_program_and_its_postgresql_killed_in_turns_keep_every_acknowledged_movement_once() {
     let server = Server::start();
     under_load(Town::on_own_postgres(&server.url), |program, round| {

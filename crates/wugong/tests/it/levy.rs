@@ -154,6 +154,7 @@ pub fn laid(town: &Town) -> Laid {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_paid() {
     on_both(|town| {
         let folk = people(town, town.hamlet, MembershipKind::Villager, 12);

@@ -1,4 +1,4 @@
-//! Stories over HTTP, each on every engine of the run. `docs/developing/testing.md` explains the groups in `#[ignore]`.
+//! Stories over HTTP, each on every engine of the run. `docs/developing/testing.md` explains the groups of ignored tests.
 //!
 //! A story is written against [`town::Town`]; the doc there shows how. One file a noun.
 #![allow(

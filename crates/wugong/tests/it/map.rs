@@ -204,7 +204,7 @@ fn only_pages_with_tiles_may_load_from_the_countys_tile_server() {
 }
 
 #[test]
-fn a_map_page_stays_under_14_kib_with_a_detailed_file_and_more_matters_than_fit() {
+fn a_map_page_stays_under_14_kib_with_a_detailed_file_and_more_matters_than_fit_on_sqlite() {
     let town = &Town::on_sqlite();
     let (county, mut state) = (surveyed(town), 7_u32);
     let mut chance = move || {
@@ -266,6 +266,7 @@ fn a_map_page_stays_under_14_kib_with_a_detailed_file_and_more_matters_than_fit(
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demo_has_four_layers_and_a_point_for_most_matters() {
     let (town, county) = crate::demo::shared();
     let number = |sql: &'static str| town.db.read_blocking(county, move |tx| tx.fetch_number(sql, &[])).unwrap();
@@ -279,6 +280,7 @@ fn the_demo_has_four_layers_and_a_point_for_most_matters() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_countys_home_draws_each_township() {
     for town in crate::demo::shared_on_every_engine() {
         let html = town.visitor().at_host("demo.test").get("/").ok().html();

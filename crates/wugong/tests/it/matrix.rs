@@ -2203,6 +2203,9 @@ fn breach(row: &Row, draft: bool, asking: &Asking, page: &Page) -> Option<&'stat
     let audited = row.path.starts_with("/bills/");
     let knows = asking.post.is_some_and(|(post, reaches)| reaches && (audited || post != StaffRole::Auditor));
     let (fits, expected) = match (may(row, asking), asking.signed_in, row.method) {
+        (true, _, "GET") if row.path.ends_with("/card.jpg") && !crate::town::has_fonts() => {
+            (status == 503, "to hear that no font is installed")
+        }
         (true, _, "GET") => (status == 200 || status == row.also || (status == 303 && !sign_in), "to be let in"),
         (true, ..) => {
             let let_in = !matches!(status, 401 | 403 | 404) && status < 500 && !sign_in;

@@ -145,7 +145,7 @@ fn retry_after_counts_in_seconds_and_as_a_date() {
 }
 
 #[test]
-fn a_gateway_gets_kind_parameters_and_signature_beside_the_released_fields() {
+fn a_gateway_gets_kind_parameters_and_signature_beside_the_released_fields_on_sqlite() {
     let town = Town::on_sqlite();
     for (setting, signature, start) in
         [(None, "五共", "【五共】"), (Some("【嘉禾县】"), "嘉禾县", "【嘉禾县】"), (Some(""), "", "")]

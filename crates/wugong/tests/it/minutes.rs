@@ -62,6 +62,7 @@ fn json(town: &Town, meeting: &str) -> serde_json::Value {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision() {
     on_both(|town| {
         lane(town, 6);

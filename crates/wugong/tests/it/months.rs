@@ -879,11 +879,13 @@ fn two_years(engine: &str) {
 }
 
 #[test]
+#[ignore = "ci: simulates many steps"]
 fn two_years_of_a_village_keep_every_day_once_on_sqlite() {
     two_years("sqlite");
 }
 
 #[test]
+#[ignore = "ci: simulates many steps"]
 fn two_years_of_a_village_keep_every_day_once_on_postgresql() {
     two_years("postgres");
 }

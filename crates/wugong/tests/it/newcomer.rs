@@ -213,6 +213,7 @@ fn course(place: &Place, url: &str, places: &str) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_new_county_from_nothing_to_its_first_resolution() {
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/operating/places-example.csv");
     let place = Place::new();

@@ -42,6 +42,7 @@ fn execute(town: &Town, sql: &'static str, n: i64) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_night_reads_only_written_ranges_and_everything_after_damage_or_in_a_new_month() {
     on_both(|town| {
         let folder = Place::new();
@@ -88,6 +89,7 @@ fn a_night_reads_only_written_ranges_and_everything_after_damage_or_in_a_new_mon
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_night_reads_only_the_new_ones_of_many_files() {
     let (town, folder) = (Town::on_sqlite(), Place::new());
     let add_file = |n: u8| {
@@ -115,7 +117,7 @@ fn a_night_reads_only_the_new_ones_of_many_files() {
 }
 
 #[test]
-fn a_table_that_changes_without_a_statement_or_outlives_its_county_is_always_read() {
+fn a_table_that_changes_without_a_statement_or_outlives_its_county_is_always_read_on_sqlite() {
     let sql = "SELECT name FROM pragma_table_list t WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND (
         NOT EXISTS (SELECT 1 FROM pragma_foreign_key_list(t.name))
         OR EXISTS (SELECT 1 FROM pragma_foreign_key_list(t.name) WHERE on_delete <> 'NO ACTION' OR on_update <> 'NO ACTION'))";

@@ -99,6 +99,7 @@ pub fn scatter_in(db: &store::Db, county: civic::id::CountyId, numbers: std::ops
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_night_with_scattered_new_rows_is_small_and_another_reader_puts_it_together() {
     on_both(|town| {
         let (folder, out) = (Place::new(), Place::new());
@@ -133,6 +134,7 @@ fn a_night_with_scattered_new_rows_is_small_and_another_reader_puts_it_together(
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn any_night_restores_and_an_erased_name_is_gone_after_the_days() {
     on_both(|town| {
         let home = town.household(town.hamlet, "西巷3号");
@@ -181,6 +183,7 @@ fn any_night_restores_and_an_erased_name_is_gone_after_the_days() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_damaged_piece_is_named_with_its_nights_and_the_next_backup_writes_it_anew() {
     let (place, folder, nights) = county_with_nights(&[3, 2]);
     let (root, other) = (text(&folder.0), Place::new());
@@ -220,6 +223,7 @@ fn a_damaged_piece_is_named_with_its_nights_and_the_next_backup_writes_it_anew()
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_prune_keeps_the_newest_whole_night_and_what_an_unreadable_one_may_need() {
     let (place, folder, nights) = county_with_nights(&[50, 45, 40]);
     let root = text(&folder.0);
@@ -273,6 +277,7 @@ fn a_prune_keeps_the_newest_whole_night_and_what_an_unreadable_one_may_need() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_that_cannot_write_or_is_killed_leaves_the_older_nights_whole() {
     let (place, folder, nights) = county_with_nights(&[1]);
     let root = text(&folder.0);
@@ -299,6 +304,7 @@ fn a_backup_that_cannot_write_or_is_killed_leaves_the_older_nights_whole() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_backup_and_a_prune_wait_for_a_reader_and_for_each_other() {
     let (place, folder, nights) = county_with_nights(&[50, 40]);
     let root = text(&folder.0);

@@ -108,6 +108,7 @@ fn on_postgres(what: &str) -> (String, EmptyDatabase) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn two_servers_on_one_postgresql_are_one_county() {
     let (database, _dropped) = on_postgres("two");
     let place = Place::new();
@@ -214,6 +215,7 @@ fn publish_matter(db: &Db, county: civic::id::CountyId, title: &str, turn: usize
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_worker_alone_does_what_servers_leave_to_it() {
     let place = Place::new();
     place.county();
@@ -241,6 +243,7 @@ fn a_worker_alone_does_what_servers_leave_to_it() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn metrics_are_on_their_own_port_and_say_nothing_of_anybody() {
     let place = Place::new();
     place.county();
@@ -284,6 +287,7 @@ fn metrics_are_on_their_own_port_and_say_nothing_of_anybody() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_doctor_says_of_each_thing_what_was_found_and_what_to_do() {
     let place = Place::new();
     let sick = place.run(&["doctor"]);
@@ -369,6 +373,7 @@ fn the_doctor_says_of_each_thing_what_was_found_and_what_to_do() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_doctor_knows_the_server_of_the_database_too() {
     let town = crate::town::Town::on_postgres();
     let place = Place::new();

@@ -53,7 +53,7 @@ fn a_county_without_clocks_gets_a_proposal_that_counts_once_adopted() {
 }
 
 #[test]
-fn announced_days_off_replace_expected_ones_and_published_packs_keep_their_digests() {
+fn announced_days_off_replace_expected_ones_and_published_packs_keep_their_digests_on_sqlite() {
     let town = Town::on_sqlite();
     town.at("2027-02-03 9:00");
     assert_eq!(due(&town).unwrap(), "2027-02-14", "the demo's own calendar would say 9 February");
@@ -70,7 +70,7 @@ fn announced_days_off_replace_expected_ones_and_published_packs_keep_their_diges
 }
 
 #[test]
-fn a_fault_stands_beside_its_field_and_nothing_weaker_than_national_law_is_adopted() {
+fn a_fault_stands_beside_its_field_and_nothing_weaker_than_national_law_is_adopted_on_sqlite() {
     let town = Town::on_sqlite();
     let (clocks, award) = (form(&town, CLOCKS, &[]), form(&town, AWARD, &[("scheme", "巷道奖补"), ("rate", "50")]));
     for (form, name, value, beside) in [
@@ -102,7 +102,7 @@ fn a_fault_stands_beside_its_field_and_nothing_weaker_than_national_law_is_adopt
 }
 
 #[test]
-fn typed_text_stays_text_in_the_file() {
+fn typed_text_stays_text_in_the_file_on_sqlite() {
     let town = Town::on_sqlite();
     for text in [r#"a" } [[rule]] id = "x" # b"#, r"C:\new\u0041\", "''' \"\"\" <b>𠮷"] {
         let page = adopt(&form(&town, AWARD, &[("scheme", text), ("source", text), ("rate", "50")]));

@@ -12,7 +12,7 @@ const NEEDS_PER_STEP: usize = 300;
 const GROWING_ROUTES: [&str; 2] = ["/needs", "/needs/sort"];
 
 #[test]
-fn pages_cost_the_same_with_twice_the_open_needs() {
+fn pages_cost_the_same_with_twice_the_open_needs_on_sqlite() {
     let town = Town::on_sqlite();
     let village = town.village;
     let raise_needs = || {

@@ -123,7 +123,7 @@ fn heads_alone_make_households() {
 }
 
 #[test]
-fn six_thousand_people_with_fifteen_columns_fit_and_their_common_fault_is_one_sentence() {
+fn six_thousand_people_with_fifteen_columns_fit_and_their_common_fault_is_one_sentence_on_sqlite() {
     let town = Town::on_sqlite();
     let unused: String = (0..11).map(|n| format!("\t其他{n}")).collect();
     let rows: String = (0..6000).map(|n| format!("\n柳塆\t{}\t何{n}\t40岁{unused}", n / 4)).collect();
@@ -206,6 +206,7 @@ fn the_county_adds_places_from_the_official_list() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_is_made_from_a_workbook_without_its_own_row() {
     let (folder, mut book) = (crate::program::Place::new(), Workbook::new());
     sheet(&mut book, "去年", PLACES);

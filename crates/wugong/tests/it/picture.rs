@@ -271,7 +271,7 @@ fn the_photo_of_a_kept_promise_stands_beside_the_one_from_before() {
 
 /// A line of 750 kbit/s with 100 ms delay carries 65,000 bytes in what three round trips leave of a second.
 #[test]
-fn a_matter_with_style_script_and_photos_fits_into_a_second_of_a_slow_line() {
+fn a_matter_with_style_script_and_photos_fits_into_a_second_of_a_slow_line_on_sqlite() {
     let town = Town::on_sqlite();
     let (who, anybody) = (committee(&town), town.visitor());
     let page = format!("/m/{}", town.public_matter(town.hamlet, "塘边护栏"));

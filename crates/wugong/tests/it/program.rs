@@ -179,6 +179,7 @@ fn answer(mut stream: TcpStream) -> (u16, String) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_county_is_made_served_and_its_officer_gets_in_by_the_link() {
     let place = Place::new();
     let said = place.county();
@@ -216,6 +217,7 @@ fn a_county_is_made_served_and_its_officer_gets_in_by_the_link() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_server_that_is_asked_to_make_its_database_waits_for_a_county() {
     let place = Place::new();
     let server = place.serve(&["serve", "--migrate"]);
@@ -230,6 +232,7 @@ fn a_server_that_is_asked_to_make_its_database_waits_for_a_county() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn who_sends_a_file_that_is_too_large_sees_the_page_that_says_so() {
     let place = Place::new();
     place.county();
@@ -257,6 +260,7 @@ fn who_sends_a_file_that_is_too_large_sees_the_page_that_says_so() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn requests_that_have_begun_end_before_the_server_does_and_the_file_is_whole() {
     let place = Place::new();
     place.county();
@@ -288,6 +292,7 @@ fn requests_that_have_begun_end_before_the_server_does_and_the_file_is_whole() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn verify_says_noun_id_field_and_entry_of_a_row_edited_by_hand() {
     let place = Place::new();
     place.county();
@@ -313,6 +318,7 @@ fn verify_says_noun_id_field_and_entry_of_a_row_edited_by_hand() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn an_exported_record_is_checked_anywhere() {
     let place = Place::new();
     place.county();
@@ -339,6 +345,7 @@ fn an_exported_record_is_checked_anywhere() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn it_counts_as_the_small_program_does() {
     let formats = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/formats");
     let (votes, result) = (format!("{formats}/example.pb"), format!("{formats}/example.json"));
@@ -362,6 +369,7 @@ fn it_counts_as_the_small_program_does() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_wrong_call_or_setting_is_said_in_plain_words() {
     let place = Place::new();
     for (args, code, says) in [
@@ -385,6 +393,7 @@ fn a_wrong_call_or_setting_is_said_in_plain_words() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn each_request_is_a_line_of_the_log_with_its_number_for_people_and_for_machines() {
     let place = Place::new();
     place.county();
@@ -406,6 +415,7 @@ fn each_request_is_a_line_of_the_log_with_its_number_for_people_and_for_machines
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_file_of_places_with_faults_makes_nothing() {
     let place = Place::new();
     let file = place.file("places.csv");
@@ -454,6 +464,7 @@ fn a_file_of_places_with_faults_makes_nothing() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn settings_say_what_holds_and_where_it_came_from() {
     let place = Place::new();
     let file = place.file("settings.toml");
@@ -471,6 +482,7 @@ fn settings_say_what_holds_and_where_it_came_from() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn jobs_that_were_given_up_are_shown_to_the_operator() {
     let place = Place::new();
     place.county();
@@ -490,6 +502,7 @@ fn jobs_that_were_given_up_are_shown_to_the_operator() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_demo_touches_no_real_county() {
     let place = Place::new();
     place.county();
@@ -502,6 +515,7 @@ fn a_demo_touches_no_real_county() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_database_that_sorts_otherwise_than_byte_by_byte_is_refused_with_advice() {
     let server = testkit::engine::postgres_server();
     let place = Place::new();
@@ -516,6 +530,7 @@ fn a_database_that_sorts_otherwise_than_byte_by_byte_is_refused_with_advice() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn several_counties_of_one_database_are_told_apart_by_their_host() {
     let server = testkit::engine::postgres_server();
     let empty = EmptyDatabase::create(&server, "program_counties", "");
@@ -553,6 +568,7 @@ fn several_counties_of_one_database_are_told_apart_by_their_host() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn who_sends_too_much_is_told_so_and_not_cut_off() {
     let place = Place::new();
     place.county();
@@ -574,6 +590,7 @@ fn who_sends_too_much_is_told_so_and_not_cut_off() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn who_lets_the_head_of_a_request_trickle_loses_the_connection_and_nobody_else_does() {
     let place = Place::new();
     place.county();

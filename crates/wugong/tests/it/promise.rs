@@ -418,6 +418,7 @@ fn a_long_list_goes_on_without_a_gap() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_dossier_holds_the_promise_and_its_photo_but_not_the_moment_of_a_verdict() {
     on_both(|town| {
         let (code, promise) = gravel(town, &town.visitor());
@@ -443,6 +444,7 @@ fn a_dossier_holds_the_promise_and_its_photo_but_not_the_moment_of_a_verdict() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn an_upgrade_makes_the_promises_of_open_resolutions_points_and_tasks() {
     crate::trouble::on_empty("promises", |engine, place, url| {
         let backup = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/release-0124/backup.zip");

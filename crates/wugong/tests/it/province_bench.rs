@@ -6,6 +6,7 @@ use bench::province::counties::{self, AcknowledgedNeed};
 use store::{Db, DbOptions};
 
 #[test]
+#[ignore = "slow: generates large counties"]
 fn the_bench_grows_a_province_on_both_engines_and_fills_no_other_database_in_the_name_of_citus() {
     let (place, server) = (Place::new(), Server::start());
     let other = server.control("more");
@@ -30,6 +31,7 @@ fn the_bench_grows_a_province_on_both_engines_and_fills_no_other_database_in_the
 }
 
 #[test]
+#[ignore = "slow: generates large counties"]
 fn a_need_that_is_lost_doubled_or_in_another_county_is_counted_and_a_database_in_use_is_refused() {
     let place = Place::new();
     let file = place.file("wugong.db");

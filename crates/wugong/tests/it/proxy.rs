@@ -152,6 +152,7 @@ fn nginx_gives_up_an_idle_connection_well_before_the_program() {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn the_example_of_nginx_carries_sign_in_addresses_and_large_forms_as_the_program_needs_them() {
     let place = Place::new();
     let said = place.county();
@@ -249,6 +250,7 @@ fn the_example_of_nginx_carries_sign_in_addresses_and_large_forms_as_the_program
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn systemd_understands_the_units() {
     if Command::new("systemd-analyze").arg("--version").stdout(Stdio::null()).status().is_err() {
         eprintln!("SKIPPED: there is no systemd-analyze here");

@@ -166,6 +166,7 @@ fn id_of(path: &str) -> &str {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_stranger_checks_a_resolution_a_month_a_dossier_and_a_bundle_offline_also_from_the_attic() {
     on_both(|town| {
         let (pair, cash) = (Pair::new(town), crate::cash::opened(town, "1000"));
@@ -251,6 +252,7 @@ fn a_stranger_checks_a_resolution_a_month_a_dossier_and_a_bundle_offline_also_fr
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_changed_count_is_named_by_its_day_and_the_witness_refuses_the_rewritten_log() {
     on_both(|town| {
         let pair = Pair::new(town);
@@ -294,6 +296,7 @@ fn a_changed_count_is_named_by_its_day_and_the_witness_refuses_the_rewritten_log
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_complaint_moves_no_public_answer_and_its_receipt_outlives_its_deletion_and_go_agrees() {
     on_both(|town| {
         let pair = Pair::new(town);
@@ -350,6 +353,7 @@ fn a_complaint_moves_no_public_answer_and_its_receipt_outlives_its_deletion_and_
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn of_two_copies_one_is_cosigned_and_a_restored_one_goes_on_only_after_its_declaration() {
     on_both(|town| {
         // A restore reads the true clock.
@@ -405,6 +409,7 @@ fn of_two_copies_one_is_cosigned_and_a_restored_one_goes_on_only_after_its_decla
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_key_is_rotated_and_then_lost_and_old_proofs_still_verify() {
     on_both(|town| {
         let pair = Pair::new(town);

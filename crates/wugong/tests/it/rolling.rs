@@ -216,11 +216,13 @@ fn upgraded_under_load(mut before: Program) {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn the_programs_before_and_after_a_migration_write_at_once_on_sqlite() {
     upgraded_under_load(Program::install("rolling-sqlite", None));
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn the_programs_before_and_after_a_migration_write_at_once_on_postgresql() {
     let server = Server::start();
     upgraded_under_load(Program::install("rolling-postgres", Some(server.url.clone())));

@@ -38,6 +38,7 @@ fn scanned(picture: &Page) -> String {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn every_kind_of_public_page_has_a_card_that_is_the_same_for_all_and_opens_a_light_page() {
     on_both(|town| {
         let scene = Scene::make(town);
@@ -95,6 +96,7 @@ fn every_kind_of_public_page_has_a_card_that_is_the_same_for_all_and_opens_a_lig
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn an_invitation_says_day_hour_yard_and_matter_and_its_code_opens_the_meeting() {
     on_both(|town| {
         let (committee, number) = crate::meeting::topic(town);

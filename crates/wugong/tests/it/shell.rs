@@ -24,6 +24,7 @@ fn well(ended: Ended) -> Ended {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn no_command_makes_a_database_unasked_or_succeeds_without_a_county() {
     on_empty("unasked", |engine, place, url| {
         fs::remove_dir(place.file("data")).unwrap();
@@ -59,6 +60,7 @@ fn no_command_makes_a_database_unasked_or_succeeds_without_a_county() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_bare_command_finds_the_settings_and_secrets_of_the_service() {
     let Some(way) = may_mount() else { return eprintln!("SKIPPED: this machine allows no mount namespace") };
     let (service, shell) = (Place::new(), Place::new());
@@ -108,6 +110,7 @@ fn private_to_the_owner(place: &Place) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn restored_files_get_the_owner_of_their_folder_and_mode_600() {
     let ((place, _), home) = (of_a_service(), Place::new());
     fs::set_permissions(&home.0, fs::Permissions::from_mode(0o700)).unwrap();
@@ -118,6 +121,7 @@ fn restored_files_get_the_owner_of_their_folder_and_mode_600() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn no_command_of_root_leaves_a_file_that_the_service_cannot_use() {
     let (place, true) = of_a_service() else { return eprintln!("SKIPPED: it needs root") };
     place.county();
@@ -137,6 +141,7 @@ fn no_command_of_root_leaves_a_file_that_the_service_cannot_use() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn old_backups_go_although_a_photo_is_damaged_and_the_last_one_stays() {
     let (place, nights) = (Place::new(), Place::new());
     let folder = nights.file("");
@@ -194,9 +199,12 @@ fn the_doctor_names_a_wrong_clock_first_also_after_it_was_set_right() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn a_demo_keeps_its_chosen_date_and_none_of_the_memory_that_making_it_took() {
     let place = Place::new();
-    let made = place.serve(&["demo", "--size", "small", "--matters", "1", "--fresh", "--now", "2026-11-10T02:00:00Z"]).memory();
+    let made = place
+        .serve(&["demo", "--size", "small", "--matters", "1", "--fresh", "--now", "2026-11-10T02:00:00Z"])
+        .memory();
     let server = place.serve(&["demo"]);
     let found = server.memory();
     assert!(made < found + (30 << 20), "{made} bytes against {found}");

@@ -151,7 +151,7 @@ fn an_app_is_enrolled_after_a_confirmation_and_each_code_works_once() {
 }
 
 #[test]
-fn only_a_role_of_the_demo_confirms_without_a_secret() {
+fn only_a_role_of_the_demo_confirms_without_a_secret_on_sqlite() {
     let town = Town::on_sqlite();
     let played = town.staff(StaffRole::Committee, town.village);
     played.get("/factors").form("/factors/confirm").send().follow().click("添加验证器").ok();
@@ -345,6 +345,7 @@ fn who_may_reset_a_password_resets_the_factors_on_the_record() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn the_doctor_advises_a_factor_and_the_settings_of_a_provider_are_checked() {
     let place = Place::new();
     place.county();

@@ -131,7 +131,7 @@ fn a_passkey_is_checked_for_origin_party_challenge_presence_signature_and_counte
 }
 
 #[test]
-fn the_page_says_where_the_address_allows_no_passkey() {
+fn the_page_says_where_the_address_allows_no_passkey_on_sqlite() {
     let town = Town::on_sqlite();
     for (base, host, party) in [
         ("http://wugong.test", HOST, None),

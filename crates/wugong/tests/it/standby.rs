@@ -89,6 +89,7 @@ async fn person(address: SocketAddr, number: usize, outside: Arc<Outside>) {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_lost_primary_and_a_promoted_standby_keep_every_acknowledged_need_once() {
     let (place, primary) = (Place::new(), Server::start());
     let (db, mut slips) = (open(&primary.url, 1), Vec::new());
@@ -172,6 +173,7 @@ fn every_thread_finds(db: &Db, county: CountyId, form: u128) -> bool {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_form_sent_again_waits_for_the_standby_and_a_primary_that_turns_read_only_is_left() {
     let primary = Server::start();
     let db = open(&primary.url, 1);

@@ -44,6 +44,7 @@ pub fn measure_page(town: &Town, route: &str, ask: impl Fn() -> Page) -> (Page, 
 }
 
 #[test]
+#[ignore = "ci: needs PostgreSQL"]
 fn a_need_takes_few_round_trips() {
     let town = Town::on_postgres();
     // Each connection first prepares its statements, so the lowest count is the lasting one.
@@ -57,6 +58,7 @@ fn a_need_takes_few_round_trips() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn the_demos_pages_keep_their_statement_counts() {
     let (town, county) = crate::demo::shared();
     // Other tests read this county at the same time, so this one counts on a connection of its own.
@@ -119,6 +121,7 @@ fn the_demos_pages_keep_their_statement_counts() {
 
 /// PostgreSQL plans the first five runs of a statement. After that it keeps one plan, unless that looks costlier.
 #[test]
+#[ignore = "ci: generates the demo"]
 fn postgresql_keeps_the_plans_for_lists_of_ids() {
     for town in crate::demo::shared_on_every_engine().filter(|town| town.engine == "postgres") {
         let db = store::Db::open(&store::DbOptions { url: town.url.clone(), threads: 1 }).unwrap();

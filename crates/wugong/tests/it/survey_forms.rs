@@ -85,7 +85,7 @@ fn branches_faults_and_pasted_text_equal_the_references() {
 }
 
 #[test]
-fn each_public_form_gets_a_preview_and_keeps_what_the_references_keep() {
+fn each_public_form_gets_a_preview_and_keeps_what_the_references_keep_on_sqlite() {
     let Some(expected) = read_json("forms/expected.json") else { return };
     let town = Town::on_sqlite();
     let (host, mut wrong) = (crate::resolution::committee(&town), Vec::new());

@@ -19,6 +19,7 @@ fn ask(address: SocketAddr, method: &str, path: &str, body: &str) -> Answer {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_postgresql_stopped_and_started_under_load_loses_nothing_and_is_found_again() {
     let server = Server::start();
     let mut program = Program::install("stopped", Some(server.url.clone()));
@@ -180,6 +181,7 @@ impl Drop for Small {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_full_disk_is_said_loses_nothing_and_is_over_when_there_is_room() {
     let Some(way) = may_mount() else {
         eprintln!("SKIPPED: this machine lets nobody mount, not even in a namespace of one's own");
@@ -338,12 +340,14 @@ pub fn on_empty(name: &str, story: impl Fn(&str, &crate::program::Place, &str)) 
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_database_of_the_release_before_is_brought_up_to_date_with_everything_in_it() {
     on_empty("upgrade", upgraded);
 }
 
 /// SQLite writes that table anew, since it cannot make a column optional.
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn an_objection_of_the_release_before_stays_with_its_posting() {
     on_empty("objection", |engine, _, url| {
         let db = as_it_was(url);
@@ -371,6 +375,7 @@ fn an_objection_of_the_release_before_stays_with_its_posting() {
 }
 
 #[test]
+#[ignore = "outage: disturbs running servers"]
 fn a_backup_of_the_release_before_restores_into_this_one() {
     let place = crate::program::Place::new();
     let back = place.run(&["restore", BEFORE, "--lang", "en"]);

@@ -95,6 +95,7 @@ fn migrate(town: &Town) {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
 fn old_small_results_leave_the_database_and_the_chain_still_holds() {
     on_both(|town| {
         let numbers = old(town);

@@ -56,6 +56,7 @@ fn unknown_columns_and_words_of_a_statement_are_asked_once() {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn a_statement_without_directions_asks_and_a_footer_checks_its_page() {
     on_both(|town| {
         let form = statement_form(town);

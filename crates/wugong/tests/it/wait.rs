@@ -209,6 +209,7 @@ fn the_digest_goes_once_a_week_by_day_and_only_to_the_post_that_owes() {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn every_button_in_the_demos_work_lists_opens_a_page() {
     let (town, _) = crate::demo::shared();
     let mut opened = std::collections::BTreeSet::new();

@@ -163,6 +163,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
 }
 
 #[test]
+#[ignore = "ci: generates the demo"]
 fn every_state_waits_or_is_final() {
     let (mut waiting, mut silent) = (BTreeSet::new(), BTreeSet::new());
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/states")).unwrap() {

@@ -196,7 +196,7 @@ fn several_workers_send_every_message_once() {
 }
 
 #[test]
-fn a_message_of_the_demo_stands_in_its_file_once() {
+fn a_message_of_the_demo_stands_in_its_file_once_on_sqlite() {
     let town = Town::on_sqlite();
     let port = FileTransport::new(&town.data);
     let message = plain("13900001234", TEXT);

@@ -83,12 +83,17 @@ fn own_paths() -> Vec<String> {
     parents.filter_map(|path| path.to_str()).map(|path| format!("{path}/")).collect()
 }
 
-/// A test that does not run looks like one that passes.
+/// A test that does not run looks like one that passes. One with a group runs in a wider tier.
 fn skipped_tests(path: &str, text: &str) -> Vec<String> {
     let marks = [concat!("#[ig", "nore"), concat!(".sk", "ip("), concat!(".on", "ly("), concat!(".fix", "me(")];
     let marks = if path.ends_with(".rs") { &marks[..1] } else { &marks[1..] };
     let lines = text.lines().enumerate().filter(|(_, line)| marks.iter().any(|mark| line.contains(mark)));
-    lines.map(|(at, _)| format!("{path}:{}: a test that is left out", at + 1)).collect()
+
+    let has_group = |line: &str| ["ci", "outage", "slow"].iter().any(|group| line.contains(&format!("= \"{group}: ")));
+    lines
+        .filter(|(_, line)| !has_group(line))
+        .map(|(at, _)| format!("{path}:{}: a test that is left out", at + 1))
+        .collect()
 }
 
 #[test]
@@ -165,7 +170,8 @@ fn every_diagram_of_states_is_compared_with_its_noun() {
 
 #[test]
 fn scripts_stop_at_the_first_error() {
-    for path in ["x", "x.d/postgres", "x.d/self-test", "x.d/run-test", "x.d/package-test", "deploy/debian/build", ".ci/run"]
+    for path in
+        ["x", "x.d/postgres", "x.d/self-test", "x.d/run-test", "x.d/package-test", "deploy/debian/build", ".ci/run"]
     {
         let script = tree::text(path).unwrap_or_else(|| panic!("{path} is there"));
         assert!(script.starts_with("#!/usr/bin/env bash\n") && script.contains("\nset -euo pipefail\n"), "{path}");
