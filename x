@@ -34,7 +34,7 @@ The wider tests add Node.js, PostgreSQL, nginx, Go, age, ShellCheck, Chromium an
 The test of the package also installs mmdebstrap and systemd-container, and keeps a clean system of 200 MB in ~/.cache/wugong.
 The wider tests install Python 3 as well, and with pip the checkers of our formats, into ~/.cache/wugong/checkers.
 maturin and the libraries that the Python package converts for go into ~/.cache/wugong/wheel-tools.
-CARGO_TARGET_DIR is respected. With CI=true and without it, builds go to ~/.cache/wugong/target and stay warm there.
+CARGO_TARGET_DIR is respected. If it is unset and CI=true, builds go to ~/.cache/wugong/target and stay warm there.
 TEXT
 }
 

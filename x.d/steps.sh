@@ -67,7 +67,7 @@ keep_failures() {
   found=$(awk '
     /^---- .* stdout ----$/ { print; left = 0 }
     /^on (sqlite|postgres|Citus)$/ { print }
-    /panicked at |^FAIL |^ *not ok |^error/ { left = 14 }
+    /panicked at |^FAIL |^ *not ok |^error/ && !/^error: message=/ { left = 14 }
     /^stack backtrace:|^failures:$|^ok  |^time [0-9]/ { left = 0 }
     left-- > 0' "$scratch/log")
   printf '\n-- %s\n%s\n' "$1" "${found:-$(tail -n 20 "$scratch/log")}" | sed -n 1,120p | cut -c 1-600 >>"$scratch/failures"

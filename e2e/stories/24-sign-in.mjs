@@ -19,6 +19,8 @@ const SECRET = "a secret: with + odd/signs";
 async function identityProvider() {
   let provider;
   const server = createServer(async (request, response) => {
+    // The browser counts a cookie's expiry from this header, which Node would take from the machine's clock.
+    response.setHeader("date", new Date().toUTCString());
     const [path, amr] = request.url.split("?amr=");
     if (!path.startsWith("/interaction/")) return provider.callback()(request, response);
     if (!amr) return response.setHeader("content-type", "text/html").end('<a href="?amr=pwd">password</a> <a href="?amr=mfa">two factors</a>');

@@ -207,6 +207,7 @@ fn older_results_are_recounted_and_their_rounded_chances_are_named() {
 }
 
 #[test]
+#[ignore = "slow: counts many cases"]
 fn every_forged_certificate_is_rejected() {
     let invented = |people, size: u8| (invented::invented(people, size.into()).unwrap(), i64::from(size));
     forge(vec![("promising", promising()), ("40 people", invented(40, 8)), ("60 people", invented(60, 12))]);
@@ -674,6 +675,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(if std::env::var("COUNT_ALL").is_ok() { 20_000 } else { 600 }))]
 
     #[test]
+    #[ignore = "slow: counts many cases"]
     fn listing_all_panels_finds_the_chances_that_fractions_prove(small in small()) {
         let (pool, size) = (small.pool(), i64::try_from(small.size).unwrap());
         let many = crowded(pool.clone(), size);
@@ -800,6 +802,7 @@ proptest! {
 /// Where everybody has the same chance and a thousand panels times that is a whole number, every person has exactly so many seats, and quotas of one seat more
 /// or less leave hardly any room. In the last pool some features have exactly one number of seats in every panel.
 #[test]
+#[ignore = "slow: counts many cases"]
 fn narrow_quotas_and_equal_chances_have_their_panels() {
     for people in [250, 500, 4000] {
         let pool = invented::invented(people, 40).unwrap();

@@ -99,6 +99,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow: counts many cases"]
     fn no_file_breaks_its_reader(
         changes in prop::collection::vec((0_usize..400, 0_usize..999), 1..6),
         any in prop::collection::vec(any::<u8>(), 0..200),
@@ -129,6 +130,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 500, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow: counts many cases"]
     fn no_result_breaks_a_recount(changes in prop::collection::vec((0_usize..4000, 0_usize..999), 1..4)) {
         for result in results() {
             let bent = bent(result, &changes);

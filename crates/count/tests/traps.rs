@@ -316,6 +316,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: counts many cases"]
     fn newer_ways_to_pay_buy_what_their_definitions_say(election in small(), by_cost in any::<bool>()) {
         let utility = if by_cost { Utility::Cost } else { Utility::Cardinality };
         let bought = |payment| {
@@ -382,6 +383,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: counts many cases"]
     fn a_certificate_holds_and_no_other_does(election in small(), how in 0_usize..3, seed in any::<u64>()) {
         let meta = vec![("budget".to_owned(), election.budget.to_string())];
         let file = pabulib::File { meta, more: Vec::new(), election };

@@ -93,7 +93,7 @@ pub(crate) fn run_demo(settings: &Settings, options: &Demo) -> Result<(), Comman
     if passage.days() > 0 {
         eprintln!("In this demo {} days were let pass: it stands at {today}.", passage.days());
     } else if offset.start.is_some() {
-        eprintln!("This demo has its own clock: it stands at {today}.");
+        eprintln!("This demo has its own clock: today is {today} here.");
     }
 
     let tour = std::fs::read_to_string(settings.data.join(TOUR_FILE)).ok().and_then(|text| parse_tour(&text));

@@ -257,9 +257,10 @@ fn check_addresses(f: &mut DoctorFindings, settings: &Settings) {
         Some(url) => f.add_ok("base_url", url.clone()),
     }
     let answers = TcpStream::connect_timeout(&settings.listen, NETWORK_TIMEOUT).is_ok();
+    let todo = if installation::clock_shift_ms() == 0 { "start it: `wugong serve`" } else { "start it: `wugong demo`" };
     match answers {
         true => f.add_ok("server", format!("somebody answers on {}", settings.listen)),
-        false => f.add_warning("server", format!("nobody answers on {}", settings.listen), "start it: `wugong serve`"),
+        false => f.add_warning("server", format!("nobody answers on {}", settings.listen), todo),
     }
     if settings.log == LogFormat::Human {
         f.add_warning("log", "it is written for people", "set log to json or auto where a machine reads it");
@@ -397,10 +398,12 @@ fn check_clock(f: &mut DoctorFindings, settings: &Settings, now: Timestamp, thei
     if ahead {
         return f.add_error("clock", "the database file was written later than now, so the clock went back", todo);
     }
+
+    let whose = if installation::clock_shift_ms() == 0 { "" } else { " on this machine; the demo has its own date" };
     f.add_ok(
         "clock",
         format!(
-            "{} {:02}:{:02}",
+            "{} {:02}:{:02}{whose}",
             CountyTimeZone::china().local_day_of(now),
             CountyTimeZone::china().hour_minute(now).0,
             CountyTimeZone::china().hour_minute(now).1

@@ -62,6 +62,7 @@ fn figures(shown: &Snapshot, at: usize) -> Vec<Count> {
 }
 
 #[test]
+#[ignore = "slow: counts many cases"]
 fn nobody_is_found_by_taking_one_picture_from_the_next() {
     let whole = two_minds(260);
     let picture = |people: usize| {

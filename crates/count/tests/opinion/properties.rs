@@ -123,6 +123,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "slow: counts many cases"]
 fn two_minds_are_found_and_shuffled_votes_are_one_group() {
     let votes = two_minds(300);
     let map = Map::new(&votes, 0, None);

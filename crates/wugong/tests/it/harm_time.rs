@@ -69,6 +69,7 @@ fn the_data_folder_and_its_key_do_not_name_the_author_of_an_unnamed_need() {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn no_public_id_or_time_tells_when_she_sent_it() {
     on_both(|town| {
         let scene = Scene::make(town);

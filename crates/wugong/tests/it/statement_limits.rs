@@ -31,11 +31,14 @@ const READ_TWICE: [&str; 6] =
 pub fn measure_page(town: &Town, route: &str, ask: impl Fn() -> Page) -> (Page, Option<String>) {
     let statements_max =
         OWN_LIMITS.iter().find(|(known, _)| *known == route).map_or(STATEMENTS_MAX, |(_, count)| *count);
+    // Without fonts a sheet or card searches for them at each request, which ends its transaction.
+    let searches_fonts = !crate::town::has_fonts() && ["/sheet", "/card.jpg"].iter().any(|end| route.ends_with(end));
     let measure = || {
         let before = town.db.read_transaction_count();
         let (page, statements) = town.statements(&ask);
         let reads = town.db.read_transaction_count() - before;
-        let is_over = statements > statements_max || reads > 1 + u64::from(READ_TWICE.contains(&route));
+        let is_over =
+            statements > statements_max || reads > 1 + u64::from(READ_TWICE.contains(&route) || searches_fonts);
         (page, is_over.then(|| format!("{route}: {statements} statements in {reads} transactions")))
     };
     // The first request may also have refilled a cache of the process, or renewed its session.

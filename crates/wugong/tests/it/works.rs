@@ -73,6 +73,7 @@ fn holds(bytes: &[u8], needle: &[u8]) -> bool {
 }
 
 #[test]
+#[ignore = "ci: needs fonts"]
 fn a_photo_of_the_works_is_kept_without_place_and_time_and_everybody_sees_it() {
     on_both(|town| {
         let (who, passed, project) = building(town);

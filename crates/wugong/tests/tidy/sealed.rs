@@ -22,7 +22,9 @@ fn breaches(path: &str, source: &str) -> Vec<String> {
 
 #[test]
 fn nothing_that_may_be_sealed_is_formatted_with_debug() {
-    let sources = tree::texts(&["rs"]).filter(|(file, _)| file.in_any(&SEALING) && !file.path.contains("tests"));
+    // `states.rs` is compiled only for tests.
+    let is_test = |path: &str| path.contains("tests") || path == "crates/civic/src/states.rs";
+    let sources = tree::texts(&["rs"]).filter(|(file, _)| file.in_any(&SEALING) && !is_test(&file.path));
     none(&sources.flat_map(|(file, source)| breaches(&file.path, source)).collect::<Vec<_>>());
 }
 
