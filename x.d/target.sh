@@ -23,8 +23,8 @@ take_turn() {
     say "Waiting for another run that uses $target"
     flock 9
   fi
-  # Every change leaves its old artefacts behind. Past 20 GB a fresh build costs less than the disk.
-  if [ "$(du -sm "$target" | cut -f 1)" -gt 20000 ]; then
+  # Every change leaves its old artefacts behind. Past 20 GB a fresh build costs less than the disk, but not between two tiers.
+  if [ -z "${WUGONG_TEST_SECONDS_SPENT:-}" ] && [ "$(du -sm "$target" | cut -f 1)" -gt 20000 ]; then
     say "Emptying $target, it holds more than 20 GB"
     find "$target" -mindepth 1 -maxdepth 1 ! -name .turn -exec rm -rf {} +
   fi

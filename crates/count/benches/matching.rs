@@ -105,7 +105,8 @@ fn invented(Shape { offers, needs, pairs, near, penalties, units, wanted, weight
 
 fn main() -> ExitCode {
     let mut good = true;
-    if let Some(folder) = measure::find_reference_data("matching") {
+    let folder = measure::find_reference_data("matching");
+    if let Some(folder) = &folder {
         for name in ["small", "medium", "large"] {
             match std::fs::read_to_string(folder.join(format!("{name}.txt"))) {
                 Ok(text) => good &= list(name, &text),
@@ -122,8 +123,8 @@ fn main() -> ExitCode {
         good &= list(name, &invented(shape));
     }
     for name in ["village", "street", "town"] {
-        let file = std::fs::read(folder.join(format!("roster_{name}.json")));
-        if let Some(turns) = file.ok().and_then(|file| read_turns_json(&file).ok()) {
+        let file = folder.as_ref().and_then(|folder| std::fs::read(folder.join(format!("roster_{name}.json"))).ok());
+        if let Some(turns) = file.and_then(|file| read_turns_json(&file).ok()) {
             let (took, done) = time(3, || solve(&turns.roster));
             let proved = if done.bound == done.cost { "proved best" } else { "not proved" };
             println!("roster {name:<12}{:>9.1} ms {:>9}   {proved}   1000 ms", took.as_secs_f64() * 1000.0, memory());
