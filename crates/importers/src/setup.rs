@@ -182,8 +182,9 @@ fn parse_rows<T>(
         if let Some(first) = seen.insert((place.code, text::plain(&name)), row.number) {
             return Err(RowError::at_cell(cell, "row-error-name-repeated").with_other_row(first));
         }
-        let parent = place.code.parent().and_then(|code| index.list_named(&code.to_string()).pop());
-        let label = format!("{}{} {name}", parent.map_or("", |parent| &parent.name), place.name);
+
+        let (_, place_label) = index.describe(place);
+        let label = format!("{place_label} {name}");
         let details = mask_long_numbers([table.text(row, 4), table.text(row, 3)].join(" ").trim());
         let is_respelled = !spellings.insert((Some(place.id), normalise_spelling(&name)));
         let is_doubtful = is_respelled || name.chars().count() < 2 || contains_any(&name, DOUBTFUL_NAME_WORDS);
@@ -260,13 +261,13 @@ pub fn ask_about_places(
     });
 }
 
-/// Offices often name a village only in its first row. Another township or a township's post ends such a block, and each
-/// further row without a place gets its own question.
+/// Offices often name a village only in its first row, or alone in a row above. Another township or a township's post ends
+/// such a block, and each further row without a place gets its own question.
 fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
     let Some((place_at, name_at)) = table.header.index(1).zip(table.header.index(2)) else { return };
     let township_at = table.header.index(0);
     let post_at = table.header.index(4);
-    if table.rows.len() > ROWS_MAX {
+    if table.rows.len() > ROWS_MAX || table.rows.iter().all(|row| !row.get(place_at).is_empty()) {
         return;
     }
 
@@ -276,12 +277,16 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
 
     let mut place = String::new();
     let mut township = String::new();
+    let mut heading_row = None;
     for row in &mut table.rows {
         let own_township = township_at.map_or("", |at| row.get(at));
         let has_place = !row.get(place_at).is_empty();
         if has_place || !["", township.as_str()].contains(&own_township) {
             own_township.clone_into(&mut township);
             row.get(place_at).clone_into(&mut place);
+
+            let has_entry = [Some(name_at), post_at].into_iter().flatten().any(|at| !row.get(at).is_empty());
+            heading_row = (!has_entry).then_some(row.number);
         }
         if post_at.is_some_and(|at| contains_any(row.get(at), TOWNSHIP_POST_WORDS)) {
             place.clear();
@@ -300,6 +305,10 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
             review.skipped_rows.extend((answer.as_deref() == Some("skip")).then_some(row.number));
             answer.filter(|answer| answer == "above").map(|_| place.clone())
         };
+
+        if chosen.is_some() || review.skipped_rows.contains(&row.number) {
+            review.skipped_rows.extend(heading_row);
+        }
 
         let Some(chosen) = chosen else { continue };
         set_cell(row, place_at, &chosen);

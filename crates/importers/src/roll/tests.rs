@@ -351,3 +351,47 @@ fn a_row_between_two_heads_of_one_name_goes_where_the_clerk_says() {
         assert_eq!(Vec::from_iter(table.rows.iter().map(|row| row.get(3))), numbers);
     }
 }
+
+/// The reviewed table and the keys of its questions, each of which got the same answer.
+fn review_with(text: &str, answer: &str) -> (table::Table, Vec<&'static str>) {
+    let village = Village::new();
+    let read = || table::Table::read(text, super::columns::RESIDENT_REGISTER_COLUMNS, table::Limits::OFFICE).unwrap();
+    let mut review = civic::people::table_review::TableReview::default();
+    super::review::review_register(&mut read(), &mut review, &village.roll(), false, today());
+
+    let mut table = read();
+    review.answers = review.questions.keys().map(|field| (field.clone(), answer.to_owned())).collect();
+    super::review::review_register(&mut table, &mut review, &village.roll(), false, today());
+
+    (table, review.questions.values().map(|one| one.about.key).collect())
+}
+
+#[test]
+fn a_household_without_a_hamlet_goes_where_the_clerk_says() {
+    let by_number = "塆,户号,姓名,年龄\n柳塆,1,禾立秋,60\n,,桑白露,58\n,2,谷雨生,50\n葛家湾,1,麦冬青,33\n,2,孟冬,40";
+    let by_relation =
+        "塆,关系,姓名,年龄\n柳塆,户主,禾立秋,60\n,妻,桑白露,58\n,户主,谷雨生,50\n葛家湾,户主,麦冬青,33\n,户主,孟冬,40";
+
+    for text in [by_number, by_relation] {
+        for (answer, hamlets) in [("above", ["柳塆", "葛家湾"]), ("village", ["421221101201"; 2])] {
+            let (table, asked) = review_with(text, answer);
+
+            assert_eq!(asked, ["table-ask-no-hamlet"]);
+            assert_eq!([table.rows[2].get(0), table.rows[4].get(0)], hamlets);
+        }
+    }
+}
+
+#[test]
+fn members_need_no_hamlet_of_their_own() {
+    let text = "塆,户号,姓名,年龄\n柳塆,1,禾立秋,60\n,1,桑白露,58\n葛家湾,1,麦冬青,33\n,,孟冬,40";
+
+    assert!(review_with(text, "").1.is_empty());
+}
+
+#[test]
+fn an_added_head_does_not_inherit_the_number_of_the_household_above() {
+    let (table, _) = review_with("户号,户主,姓名,年龄\n7,禾立秋,禾立秋,60\n,谷雨生,麦冬青,33", "add");
+
+    assert_eq!([0, 1, 2].map(|at| table.rows[2].get(at)), ["", "谷雨生", "谷雨生"]);
+}

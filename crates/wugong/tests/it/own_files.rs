@@ -108,6 +108,9 @@ fn staff_come_with_a_village_in_its_first_row_and_several_names_in_a_cell() {
         let shown = shown.says("竹溪村 孟冬").says("竹溪村 谷雨生").says("竹溪村 麦冬青").says("梨园村 禾小满");
         shown.form("/standings/import").send().is(303).follow().ok();
 
+        let headed = send("村,姓名,职务\n竹溪村,,\n,葛春分,会计\n梨园村,,\n,葛夏至,委员");
+        answer_questions(headed, &["above"]).ok().says("竹溪村 葛春分").says("梨园村 葛夏至");
+
         let mixed =
             send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("上一行");
         answer_questions(mixed, &["skip", "429990101202"]).ok().says("梨园村 潘丽琴").hides("竹溪村 潘丽琴");
