@@ -18,6 +18,7 @@ pub(super) const SCHOOL_LOGIN: &str = "office-school";
 pub(super) const COUNCIL_LOGIN: &str = "office-council";
 pub(super) const VOLUNTEERS_LOGIN: &str = "office-volunteers";
 pub(super) const FIRM_LOGIN: &str = "office-firm";
+pub(super) const FIRM_NAME: &str = "官桥镇顺达工程队";
 
 const DEMO_OFFICES: [(&str, OrganisationKind, &str); 8] = [
     (WATER_STATION_LOGIN, OrganisationKind::Utility, "官桥镇水管站"),
@@ -26,7 +27,7 @@ const DEMO_OFFICES: [(&str, OrganisationKind, &str); 8] = [
     (SCHOOL_LOGIN, OrganisationKind::School, "官桥镇中心小学"),
     (COUNCIL_LOGIN, OrganisationKind::VillagersCouncil, "柳塆理事会"),
     (VOLUNTEERS_LOGIN, OrganisationKind::VolunteerTeam, "竹溪村帮一把小队"),
-    (FIRM_LOGIN, OrganisationKind::Firm, "官桥镇顺达工程队"),
+    (FIRM_LOGIN, OrganisationKind::Firm, FIRM_NAME),
     (CHAMBER_LOGIN, OrganisationKind::Chamber, "官桥镇商会"),
 ];
 

@@ -32,7 +32,7 @@ pub(super) type StoredPicture = ([u8; 32], i64);
 
 /// The demo bids: bidder, price as a percentage of the budget, days of works, months of warranty.
 const TENDER_OFFERS: [(&str, i64, &str, &str); 3] =
-    [("青渡县宏达建筑队", 96, "20", "24"), ("周家施工队", 93, "35", "6"), ("青渡县路桥公司", 99, "18", "12")];
+    [(super::offices::FIRM_NAME, 96, "20", "24"), ("周家施工队", 93, "35", "6"), ("青渡县路桥公司", 99, "18", "12")];
 
 /// Sets the unit of work's time (days ago, hour), and makes the holder of the staff role `role` its actor.
 fn act_as_role_at(
