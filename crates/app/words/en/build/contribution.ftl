@@ -123,6 +123,7 @@ book-n-cash = Yuan
 book-n-labour = Days
 book-n-thing = How much
 book-sum = Sum
+book-sum-with-unlisted = { $sum } (with rows that this page does not list)
 book-sum-people = Sum, { $n } people's turns
 book-none-cash = Nothing has arrived yet.
 book-none-labour = Nobody has worked yet.

@@ -120,6 +120,7 @@ book-n-cash = 元
 book-n-labour = 工日
 book-n-thing = 数量
 book-sum = 合计
+book-sum-with-unlisted = { $sum }（含本页未列出的）
 book-sum-people = 合计，{ $n }人次
 book-none-cash = 还没有收到。
 book-none-labour = 还没有人出工。

@@ -398,6 +398,9 @@ pub(super) async fn show_contribution_book(
             one.pdf = format!("/projects/{id}/book?ledger={}&as=pdf", kind.as_str());
             one.here = format!("/projects/{id}/book?ledger={}", kind.as_str());
         }
+        if more || (only.is_some() && from.is_some()) {
+            one.sum = one.sum.map(|(words, total)| (w.t1("book-sum-with-unlisted", "sum", words), total));
+        }
         if more && only.is_none() {
             one.more = Some(format!("/projects/{id}/book?ledger={}", kind.as_str()));
         }
