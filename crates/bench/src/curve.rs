@@ -5,7 +5,7 @@ use super::http::{Connection, add_session_cookie, build_compressed_get_request, 
 use super::load::{block_on_runtime, count_to_f64};
 use super::pages::{BenchPages, fetch_body};
 use super::table::BenchReport;
-use super::{start_demo_server, start_server};
+use super::{start_demo_server, start_server_without_worker};
 use anyhow::{Context, Result, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -81,8 +81,7 @@ pub fn measure_public_pages(table: &mut BenchReport, folder: &Path) -> Result<()
         let database = place.join("wugong.db").display().to_string();
         start_demo_server(&[], &["--matters", &matters.to_string()], &place, &database)?.stop()?;
 
-        // The worker's first rounds over a new county would count as the cost of its pages.
-        let server = start_server(&[], &["serve", "--listen", "127.0.0.1:0", "--no-worker"], &place, &database)?;
+        let server = start_server_without_worker(&place, &database)?;
         let found = BenchPages::discover(server.address)?;
         let pages = found.all.into_iter().chain(found.wide).map(|(name, path)| {
             let paths = if path.starts_with("/m/") { found.matters.clone() } else { vec![path] };

@@ -293,6 +293,11 @@ fn start_server_for_existing_county(folder: &Path, database: &str) -> Result<Ser
     start_server(&[], &["serve", "--listen", "127.0.0.1:0"], folder, database)
 }
 
+/// The worker's first rounds over a new county would count as the processor time of its pages.
+fn start_server_without_worker(folder: &Path, database: &str) -> Result<ServerProcess> {
+    start_server(&[], &["serve", "--listen", "127.0.0.1:0", "--no-worker"], folder, database)
+}
+
 /// The counties of the bench share a secret, so that a baseline can write beside its server. Their people are invented.
 static SECRET: std::sync::Mutex<[u8; 32]> = std::sync::Mutex::new([7; 32]);
 

@@ -5,7 +5,7 @@ use super::curve::{BenchmarkPageGroup, compare_county_sizes};
 use super::load::run_saturating_load;
 use super::pages::BenchPages;
 use super::table::{BaselineComparison, BenchReport, pick_median};
-use super::{LoadDurationAndRounds, READER_CONNECTIONS, need, start_demo_server, start_server};
+use super::{LoadDurationAndRounds, READER_CONNECTIONS, need, start_demo_server, start_server_without_worker};
 use anyhow::{Context, Result};
 use civic::people::sign_in::SessionLifetime;
 use std::path::Path;
@@ -93,10 +93,7 @@ pub fn measure_cost_by_county_size(table: &mut BenchReport, folder: &Path) -> Re
         start_demo_server(&[], &["--matters", &generated.to_string()], &place, &database)?.stop()?;
         need::insert_many_needs(&database, matters - generated)?;
         let pages = create_sessions_for_default_pages(&database)?;
-        // Run without the background worker: it would hash-chain the new audit log entries, and that CPU time would be
-        // counted for the pages.
-        counties
-            .push((start_server(&[], &["serve", "--listen", "127.0.0.1:0", "--no-worker"], &place, &database)?, pages));
+        counties.push((start_server_without_worker(&place, &database)?, pages));
     }
     compare_county_sizes(table, &MATTER_COUNTS, &counties)
 }

@@ -6,7 +6,7 @@ use super::http::{add_session_cookie, build_form_post_request, build_get_request
 use super::load::{LoadStats, count_to_f64, run_saturating_load};
 use super::pages::{BenchPages, fetch_body};
 use super::table::{BaselineComparison, BenchReport, pick_median};
-use super::{CONCURRENT_WRITERS, LoadDurationAndRounds, start_demo_server, start_server, write};
+use super::{CONCURRENT_WRITERS, LoadDurationAndRounds, start_demo_server, start_server_without_worker, write};
 use anyhow::{Context, Result};
 use app::OrRefuse;
 use app::evaluate::survey::{Respondent, record_online_answer};
@@ -106,7 +106,7 @@ fn prepare_county(folder: &Path, surveys: usize, earlier: usize) -> Result<(Serv
         installation::write_as_operator(&db, &installation::select_county(&db, None)?, move |uow| Ok(prepare(uow)))?;
     let (ids, sessions) = prepared.map_err(|error| anyhow::anyhow!("preparing the surveys: {error:?}"))?;
     drop(db);
-    let server = start_server(&[], &["serve", "--listen", "127.0.0.1:0", "--no-worker"], folder, &database)?;
+    let server = start_server_without_worker(folder, &database)?;
     let (host, mut requests) = (server.address.to_string(), Vec::new());
     let names: Vec<String> = (1..=CHOICE_QUESTIONS).map(|n| format!("pick-{n}")).collect();
     for (session, id) in sessions.iter().zip(ids.iter().cycle()) {
