@@ -1,5 +1,6 @@
 //! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
 
+use crate::subheading::read_subheading;
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
 use civic::people::table::{RowError, mask_long_numbers, parse_text_cell, rewrite_column, set_cell};
@@ -261,8 +262,8 @@ pub fn ask_about_places(
     });
 }
 
-/// Offices often name a village only in its first row, or alone in a row above. Another township or a township's post ends
-/// such a block, and each further row without a place gets its own question.
+/// Offices often name a village only in its first row, or in a subheading. Another subheading, another township or a
+/// township's post ends such a block, and each further row without a place gets its own question.
 fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
     let Some((place_at, name_at)) = table.header.index(1).zip(table.header.index(2)) else { return };
     let township_at = table.header.index(0);
@@ -277,8 +278,19 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
 
     let mut place = String::new();
     let mut township = String::new();
-    let mut heading_row = None;
+    let mut subheading_row = None;
+    let mut used_subheadings = BTreeSet::new();
     for row in &mut table.rows {
+        if row.get(place_at).is_empty()
+            && let Some(text) = read_subheading(row, name_at)
+        {
+            let is_village = |one: &Place| one.kind.level() == PlaceLevel::Village;
+            place = if index.list_named(text).into_iter().any(is_village) { text.to_owned() } else { String::new() };
+            township = township_at.map_or("", |at| row.get(at)).to_owned();
+            subheading_row = Some(row.number);
+            continue;
+        }
+
         let own_township = township_at.map_or("", |at| row.get(at));
         let has_place = !row.get(place_at).is_empty();
         if has_place || !["", township.as_str()].contains(&own_township) {
@@ -286,7 +298,7 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
             row.get(place_at).clone_into(&mut place);
 
             let has_entry = [Some(name_at), post_at].into_iter().flatten().any(|at| !row.get(at).is_empty());
-            heading_row = (!has_entry).then_some(row.number);
+            subheading_row = (!has_entry).then_some(row.number);
         }
         if post_at.is_some_and(|at| contains_any(row.get(at), TOWNSHIP_POST_WORDS)) {
             place.clear();
@@ -299,7 +311,7 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
             let about = RowError::new(row.number, 0, "table-ask-which-place", &mask_long_numbers(row.get(name_at)));
             review.ask_to_choose(("ask-row-", &row.number.to_string()), about, &offered)
         } else {
-            let about = RowError::new(row.number, 0, "table-ask-no-place", "");
+            let about = RowError::new(row.number, 0, "table-ask-no-place", &mask_long_numbers(&place));
             let options = [("above", "table-answer-place-above"), ("skip", "table-answer-skip")];
             let answer = review.ask_plainly(("ask-row-", ""), about, &options);
             review.skipped_rows.extend((answer.as_deref() == Some("skip")).then_some(row.number));
@@ -307,7 +319,7 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
         };
 
         if chosen.is_some() || review.skipped_rows.contains(&row.number) {
-            review.skipped_rows.extend(heading_row);
+            used_subheadings.extend(subheading_row);
         }
 
         let Some(chosen) = chosen else { continue };
@@ -316,6 +328,8 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
             set_cell(row, at, if place.is_empty() { "" } else { &township });
         }
     }
+
+    table.rows.retain(|row| !used_subheadings.contains(&row.number));
 }
 
 /// Gives each of several names in a cell its own row. New rows go to the end, so that all others keep their numbers.

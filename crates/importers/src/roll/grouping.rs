@@ -1,13 +1,15 @@
 //! Groups the rows of an imported register into households, and gives each household a label.
 
-use super::columns::{HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, RELATION_COLUMN};
+use super::columns::{
+    HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, NAME_COLUMN, RELATION_COLUMN,
+};
 use civic::id::PlaceId;
 use civic::people::household::LABEL_CHARS_MAX;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, parse_text_cell};
 use civic::text::strip_name_padding;
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Row, Table, plain};
+use table::{IGNORED_MARK, Row, Table, plain};
 
 /// A household's label, number and head's name. Each may be empty.
 type HouseholdIdentifiers = [String; 3];
@@ -20,9 +22,23 @@ pub(super) fn placeholder_household_number(row: usize) -> String {
 
 const PLACEHOLDER_NUMBER_PREFIX: char = '※';
 
-pub(super) fn is_head_row(table: &Table, row: &Row) -> bool {
+fn is_head_row(table: &Table, row: &Row) -> bool {
     ["户主", "本人", "户主本人", "本人或户主", "是", "head", "self"]
         .contains(&plain(table.text(row, RELATION_COLUMN)).as_str())
+}
+
+pub(super) fn read_name<'t>(table: &Table, row: &'t Row) -> &'t str {
+    table.text(row, NAME_COLUMN).trim_start_matches(IGNORED_MARK)
+}
+
+/// Without a column of relations, a head is whoever bears the head's name.
+pub(super) fn is_head(table: &Table, row: &Row) -> bool {
+    if table.has(RELATION_COLUMN) {
+        return is_head_row(table, row);
+    }
+
+    let head = plain(table.text(row, HOUSEHOLD_HEAD_COLUMN));
+    !head.is_empty() && plain(read_name(table, row)) == head
 }
 
 /// One household of the table.

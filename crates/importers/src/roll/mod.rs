@@ -5,6 +5,7 @@
 
 pub mod age;
 pub mod columns;
+mod empty_hamlets;
 mod flats;
 mod grouping;
 mod namesakes;

@@ -1,13 +1,11 @@
 //! Where only the head's name tells households apart, two heads of one name need a number each.
 
-use super::columns::{
-    HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, NAME_COLUMN, RELATION_COLUMN,
-};
-use super::grouping::{is_head_row, placeholder_household_number};
+use super::columns::{HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN};
+use super::grouping::{is_head, placeholder_household_number, read_name};
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column};
 use civic::people::table_review::TableReview;
 use std::collections::BTreeMap;
-use table::{IGNORED_MARK, Row, Table, plain};
+use table::{Row, Table, plain};
 
 const MEMBERS_BEFORE_HEAD_MAX: usize = 20;
 
@@ -23,25 +21,19 @@ struct HouseholdRows<'t> {
     has_label_or_number: bool,
 }
 
-fn read_name<'t>(table: &Table, row: &'t Row) -> &'t str {
-    table.text(row, NAME_COLUMN).trim_start_matches(IGNORED_MARK)
-}
-
 fn list_households(table: &Table) -> Vec<HouseholdRows<'_>> {
     let mut households: Vec<HouseholdRows<'_>> = Vec::new();
+    let mut named_hamlet = "";
 
     for row in &table.rows {
-        let hamlet = plain(table.text(row, HAMLET_COLUMN));
+        if !table.text(row, HAMLET_COLUMN).is_empty() {
+            named_hamlet = table.text(row, HAMLET_COLUMN);
+        }
+        let hamlet = plain(named_hamlet);
         let head = plain(table.text(row, HOUSEHOLD_HEAD_COLUMN));
-        let is_head = if table.has(RELATION_COLUMN) {
-            is_head_row(table, row)
-        } else {
-            !head.is_empty() && plain(read_name(table, row)) == head
-        };
+        let is_head = is_head(table, row);
 
-        let above = households
-            .last()
-            .filter(|last| (hamlet.is_empty() || last.hamlet == hamlet) && (head.is_empty() || last.head == head));
+        let above = households.last().filter(|last| last.hamlet == hamlet && (head.is_empty() || last.head == head));
         if above.is_none_or(|last| is_head && last.head_row.is_some()) {
             let rows_between = above.map_or_else(Vec::new, |last| {
                 let after_head = last.rows.iter().rev().take_while(|one| Some(one.number) != last.head_row);

@@ -5,14 +5,10 @@ use super::columns::{
     AGE_COLUMN, BIRTH_COLUMN, ESTATE_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN,
     HOUSEHOLD_NUMBER_COLUMN, IS_ADULT_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
-use super::grouping::ImportedHouseholds;
 use super::reading::find_hamlet;
 use civic::moderation::normalise_letters;
-use civic::people::place::Place;
 use civic::people::roll_import::CurrentResidentRegister;
-use civic::people::table::{
-    RowError, add_missing_column, find_total_row_count_mismatch, rewrite_column, set_cell, unmarked,
-};
+use civic::people::table::{RowError, add_missing_column, find_total_row_count_mismatch, set_cell, unmarked};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, split_names};
 use civic::time::Day;
@@ -47,10 +43,11 @@ pub fn review_register(
         .skipped_rows
         .extend(table.rows.iter().filter(|row| row.get(column).starts_with(IGNORED_MARK)).map(|row| row.number));
 
-    ask_about_empty_hamlets(table, review, roll.village);
+    super::empty_hamlets::move_hamlet_subheadings(table, roll, today);
     ask_about_hamlets(table, review, roll, names_estates, today);
     ask_about_spellings(table, review, roll, column);
     super::namesakes::ask_about_namesake_heads(table, review);
+    super::empty_hamlets::ask_about_empty_hamlets(table, review, roll, today);
     ask_about_people_without_row(
         table,
         review,
@@ -60,38 +57,6 @@ pub fn review_register(
     for row in table.rows.iter_mut().filter(|row| review.skipped_rows.remove(&row.number)) {
         set_cell(row, column, &format!("{IGNORED_MARK}{}", row.get(column).trim_start_matches(IGNORED_MARK)));
     }
-}
-
-/// Offices often name a hamlet only in its first row, but a household can also stand directly under the village.
-fn ask_about_empty_hamlets(table: &mut Table, review: &mut TableReview, village: &Place) {
-    let Some(column) = table.header.index(HAMLET_COLUMN) else { return };
-    let options = [("above", "table-answer-place-above"), ("village", "table-answer-no-hamlet")];
-
-    let mut households = ImportedHouseholds::default();
-    let mut above = "";
-    let mut chosen = BTreeMap::new();
-    for row in &table.rows {
-        let own = row.get(column);
-        // Each hamlet may number its households from 1.
-        if !["", above].contains(&own) {
-            above = own;
-            households = ImportedHouseholds::default();
-        }
-
-        let count = households.all.len();
-        let added = households.add_row(table, row, table.text(row, NAME_COLUMN), None, village.id);
-        let begins_household = added.is_err() || households.all.len() > count;
-        if !begins_household || !own.is_empty() || above.is_empty() {
-            continue;
-        }
-
-        let about = RowError::new(row.number, 0, "table-ask-no-hamlet", "");
-        if let Some(answer) = review.ask_plainly(("ask-row-", ""), about, &options) {
-            chosen.insert(row.number, if answer == "above" { above.to_owned() } else { village.code.to_string() });
-        }
-    }
-
-    rewrite_column(table, column, &chosen);
 }
 
 /// With `names_estates`, the column of hamlets holds the estates of a town.
@@ -132,7 +97,9 @@ fn ask_about_hamlets(
         {
             Some("skip") => review.skipped_rows.extend([row.number]),
             Some(code) if !code.starts_with(ADD_HAMLET_PREFIX) => {
-                set_cell(row, column, code);
+                if !row.get(column).is_empty() {
+                    set_cell(row, column, code);
+                }
 
                 if let Some(at) = flat_column
                     && let Some(place) =

@@ -352,15 +352,18 @@ fn a_row_between_two_heads_of_one_name_goes_where_the_clerk_says() {
     }
 }
 
-/// The reviewed table and the keys of its questions, each of which got the same answer.
-fn review_with(text: &str, answer: &str) -> (table::Table, Vec<&'static str>) {
+/// The reviewed table and the keys of its questions, each of which got the first answer that it offers.
+fn review_with(text: &str, answers: &[&str]) -> (table::Table, Vec<&'static str>) {
     let village = Village::new();
     let read = || table::Table::read(text, super::columns::RESIDENT_REGISTER_COLUMNS, table::Limits::OFFICE).unwrap();
     let mut review = civic::people::table_review::TableReview::default();
     super::review::review_register(&mut read(), &mut review, &village.roll(), false, today());
 
     let mut table = read();
-    review.answers = review.questions.keys().map(|field| (field.clone(), answer.to_owned())).collect();
+    for (field, question) in &review.questions {
+        let offered = answers.iter().find(|answer| question.options.iter().any(|(value, ..)| value == *answer));
+        review.answers.extend(offered.map(|answer| (field.clone(), answer.to_string())));
+    }
     super::review::review_register(&mut table, &mut review, &village.roll(), false, today());
 
     (table, review.questions.values().map(|one| one.about.key).collect())
@@ -374,7 +377,7 @@ fn a_household_without_a_hamlet_goes_where_the_clerk_says() {
 
     for text in [by_number, by_relation] {
         for (answer, hamlets) in [("above", ["柳塆", "葛家湾"]), ("village", ["421221101201"; 2])] {
-            let (table, asked) = review_with(text, answer);
+            let (table, asked) = review_with(text, &[answer]);
 
             assert_eq!(asked, ["table-ask-no-hamlet"]);
             assert_eq!([table.rows[2].get(0), table.rows[4].get(0)], hamlets);
@@ -382,16 +385,53 @@ fn a_household_without_a_hamlet_goes_where_the_clerk_says() {
     }
 }
 
+/// The first letter of each person's hamlet and the number of their household, in the order of the rows.
+fn place_people(text: &str, answers: &[&str]) -> String {
+    let village = Village::new();
+    let source = civic::people::table::format_as_tsv(&{
+        let mut table = review_with(text, answers).0;
+        civic::people::table::clear_unused_columns(&mut table);
+        table
+    });
+    let table = table::Table::read(&source, super::columns::RESIDENT_REGISTER_COLUMNS, table::Limits::OFFICE).unwrap();
+
+    let mut homes = Vec::new();
+    let mut found = String::new();
+    for one in parse_person_rows(&table, &village.roll(), today(), &mut Vec::new()).unwrap() {
+        let hamlet = village.hamlets.iter().find(|hamlet| hamlet.id == one.place).unwrap_or(&village.village);
+        let home = (one.place, one.label);
+        if !homes.contains(&home) {
+            homes.push(home.clone());
+        }
+        let number = homes.iter().position(|known| *known == home).unwrap() + 1;
+        found += &format!("{}{number}", hamlet.name.chars().next().unwrap());
+    }
+    found
+}
+
+#[test]
+fn a_household_keeps_one_hamlet_wherever_the_file_names_it() {
+    let namesakes = "塆,户主,姓名,年龄\n柳塆,禾立秋,禾立秋,60\n,禾立秋,桑白露,58\n,禾立秋,麦冬青,33\n,禾立秋,禾立秋,35";
+    let wives_first =
+        "塆,户主,姓名,年龄\n,禾立秋,桑白露,58\n柳塆,禾立秋,禾立秋,60\n,谷雨生,麦冬青,33\n葛家湾,谷雨生,谷雨生,35";
+    let subheadings = "序号,塆,户主,姓名,年龄\n,柳塆,,,\n1,,禾立秋,禾立秋,60\n二、葛家湾,,,,\n2,,谷雨生,谷雨生,35\n河对岸,,,,\n3,,孟冬,孟冬,40";
+
+    assert_eq!(place_people(namesakes, &["above", "4"]), "柳1柳1柳2柳2");
+    assert_eq!(place_people(namesakes, &["village", "4"]), "柳1柳1竹2竹2");
+    assert_eq!(place_people(wives_first, &[]), "柳1柳1葛2葛2");
+    assert_eq!(place_people(subheadings, &["above", "421221101201-H01"]), "柳1葛2柳3");
+}
+
 #[test]
 fn members_need_no_hamlet_of_their_own() {
     let text = "塆,户号,姓名,年龄\n柳塆,1,禾立秋,60\n,1,桑白露,58\n葛家湾,1,麦冬青,33\n,,孟冬,40";
 
-    assert!(review_with(text, "").1.is_empty());
+    assert!(review_with(text, &[]).1.is_empty());
 }
 
 #[test]
 fn an_added_head_does_not_inherit_the_number_of_the_household_above() {
-    let (table, _) = review_with("户号,户主,姓名,年龄\n7,禾立秋,禾立秋,60\n,谷雨生,麦冬青,33", "add");
+    let (table, _) = review_with("户号,户主,姓名,年龄\n7,禾立秋,禾立秋,60\n,谷雨生,麦冬青,33", &["add"]);
 
     assert_eq!([0, 1, 2].map(|at| table.rows[2].get(at)), ["", "谷雨生", "谷雨生"]);
 }

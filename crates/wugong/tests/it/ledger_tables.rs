@@ -138,14 +138,14 @@ fn a_row_fulfils_a_pledge_and_does_not_revive_a_struck_entry() {
 }
 
 #[test]
-fn a_total_says_when_it_counts_rows_that_are_not_listed() {
+fn a_total_says_when_only_some_rows_are_listed() {
     on_both(|town| {
         let (who, project) = village(town);
         let rows: String = (1..=21).map(|n| format!("\n2026-05-04,陈秀英,清第{n}段沟,1")).collect();
         take(gifts(&who, &project, format!("日期,姓名,做什么,工日{rows}")));
 
-        let book = town.visitor().get(&format!("{project}/book")).says("含本页未列出的");
-        book.click("查看全部明细").says("清第21段沟").hides("含本页未列出的");
+        let book = town.visitor().get(&format!("{project}/book")).says("只列出部分");
+        book.click("查看全部明细").says("清第21段沟").hides("只列出部分");
     });
 }
 

@@ -111,8 +111,12 @@ fn staff_come_with_a_village_in_its_first_row_and_several_names_in_a_cell() {
         let headed = send("村,姓名,职务\n竹溪村,,\n,葛春分,会计\n梨园村,,\n,葛夏至,委员");
         answer_questions(headed, &["above"]).ok().says("竹溪村 葛春分").says("梨园村 葛夏至");
 
+        let outside =
+            send("序号,村,姓名,职务\n1,竹溪村,葛小暑,会计\n二、梨园村,,,\n2,,葛大暑,委员\n借调,,,\n3,,葛白露,委员");
+        answer_questions(outside, &["above", "429990101201"]).ok().says("梨园村 葛大暑").says("竹溪村 葛白露");
+
         let mixed =
-            send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("上一行");
+            send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("和上面一样");
         answer_questions(mixed, &["skip", "429990101202"]).ok().says("梨园村 潘丽琴").hides("竹溪村 潘丽琴");
     });
 }
