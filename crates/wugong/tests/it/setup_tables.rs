@@ -15,7 +15,7 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
         let (officer, path) = (town.staff(StaffRole::Township, town.township), "/standings/import");
         let table = "序号,村,姓名,职务,政治面貌\n1,竹溪村,孟 霞,村委会主任,党员\n2,竹溪,潘丽琴,监委会主任,群众\n";
         for (row, why) in [
-            ("3,,任兰,会计", "和上一行是同一个地方吗"),
+            ("3,,任兰,会计", "和上面一样"),
             ("3,河东村,任兰,会计", "河东村”不能确定"),
             ("3,竹溪村,孟霞,监委", "写过了"),
         ] {
