@@ -1,9 +1,11 @@
 //! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
 
-use crate::subheading::read_subheading;
+use crate::subheading::{read_place_subheading, read_subheading};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
-use civic::people::table::{RowError, mask_long_numbers, parse_text_cell, rewrite_column, set_cell};
+use civic::people::table::{
+    RowError, add_missing_column, mask_long_numbers, parse_text_cell, rewrite_column, set_cell,
+};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, split_names};
 use civic::people::{place, resident};
@@ -22,7 +24,7 @@ const REMARK_COLUMN: Column = Column::optional(&["备注", "说明", "remark"]);
 
 pub const STAFF_COLUMNS: &[Column] = &[
     TOWNSHIP_COLUMN,
-    Column::needed(PLACE_HEADINGS),
+    Column::optional(PLACE_HEADINGS),
     Column::needed(&["姓名", "名字", "name"]),
     REMARK_COLUMN,
     Column::needed(&["职务", "现任职务", "岗位", "职位", "身份", "post"]),
@@ -262,6 +264,43 @@ pub fn ask_about_places(
     });
 }
 
+/// Puts each subheading that names a village into the column of places, which the table may lack.
+fn move_village_subheadings(table: &mut Table, places: &[Place]) {
+    let Some(name_at) = table.header.index(2) else { return };
+    let index = PlaceIndex::new(places);
+    let is_village = |text: &str| index.list_named(text).iter().any(|one| one.kind.level() == PlaceLevel::Village);
+
+    let mut villages = BTreeMap::new();
+    for (row, next) in table.rows.iter().zip(table.rows.iter().skip(1)) {
+        let lacks_place = [row, next].iter().all(|one| table.text(one, 1).is_empty());
+        // A hamlet stands alone in its row as well, and may bear a village's name.
+        let may_be_hamlet = !table.has(4) && !row.get(name_at).is_empty();
+        let heads_entries = [2, 4].iter().any(|wanted| !table.text(next, *wanted).is_empty());
+
+        if lacks_place && heads_entries && !may_be_hamlet {
+            villages.extend(read_place_subheading(row, name_at, is_village).map(|name| (row.number, name.to_owned())));
+        }
+    }
+    if villages.is_empty() {
+        return;
+    }
+
+    let place_at = add_missing_column(table, 1, "村");
+    for row in table.rows.iter_mut().filter(|row| villages.contains_key(&row.number)) {
+        row.cells.clear();
+    }
+    rewrite_column(table, place_at, &villages);
+}
+
+fn ask_about_vacant_posts(table: &Table, review: &mut TableReview) {
+    for row in table.rows.iter().filter(|row| table.text(row, 2).is_empty() && !table.text(row, 4).is_empty()) {
+        let about = RowError::new(row.number, 0, "table-ask-vacant-post", "");
+        if review.ask_plainly(("ask-row-", ""), about, &[("skip", "table-answer-skip")]).is_some() {
+            review.skipped_rows.insert(row.number);
+        }
+    }
+}
+
 /// Offices often name a village only in its first row, or in a subheading. Another subheading, another township or a
 /// township's post ends such a block, and each further row without a place gets its own question.
 fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
@@ -281,11 +320,9 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
     let mut subheading_row = None;
     let mut used_subheadings = BTreeSet::new();
     for row in &mut table.rows {
-        if row.get(place_at).is_empty()
-            && let Some(text) = read_subheading(row, name_at)
-        {
-            let is_village = |one: &Place| one.kind.level() == PlaceLevel::Village;
-            place = if index.list_named(text).into_iter().any(is_village) { text.to_owned() } else { String::new() };
+        let has_post = post_at.is_some_and(|at| !row.get(at).is_empty());
+        if row.get(place_at).is_empty() && !has_post && read_subheading(row, name_at).is_some() {
+            place.clear();
             township = township_at.map_or("", |at| row.get(at)).to_owned();
             subheading_row = Some(row.number);
             continue;
@@ -297,8 +334,7 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
             own_township.clone_into(&mut township);
             row.get(place_at).clone_into(&mut place);
 
-            let has_entry = [Some(name_at), post_at].into_iter().flatten().any(|at| !row.get(at).is_empty());
-            subheading_row = (!has_entry).then_some(row.number);
+            subheading_row = (row.get(name_at).is_empty() && !has_post).then_some(row.number);
         }
         if post_at.is_some_and(|at| contains_any(row.get(at), TOWNSHIP_POST_WORDS)) {
             place.clear();
@@ -374,6 +410,13 @@ pub fn review_staff(
     giver: StaffRole,
     name_role: impl Fn(StaffRole) -> String,
 ) {
+    move_village_subheadings(table, places);
+    if !table.has(1) {
+        review.column_doubt = Some("table-doubt-place");
+        add_missing_column(table, 1, "村");
+    }
+
+    ask_about_vacant_posts(table, review);
     ask_about_empty_places(table, review, places, scope);
     ask_about_shared_posts(table, review);
     ask_about_places(table, review, [0, 1], places, scope);
@@ -405,6 +448,7 @@ pub fn review_staff(
 }
 
 pub fn review_hamlets(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
+    move_village_subheadings(table, places);
     ask_about_empty_places(table, review, places, scope);
     ask_about_places(table, review, [0, 1], places, scope);
 

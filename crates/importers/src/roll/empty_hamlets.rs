@@ -6,10 +6,10 @@ use super::columns::{
 };
 use super::grouping::is_head;
 use super::reading::find_hamlet;
-use crate::subheading::read_subheading;
+use crate::subheading::{read_place_subheading, read_subheading};
 use civic::people::place::PlaceCode;
 use civic::people::roll_import::CurrentResidentRegister;
-use civic::people::table::{RowError, mask_long_numbers, rewrite_column, set_cell};
+use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column};
 use civic::people::table_review::TableReview;
 use civic::time::Day;
 use std::collections::BTreeMap;
@@ -32,19 +32,25 @@ struct Household<'t> {
     has_head: bool,
 }
 
-/// Puts each subheading that names a hamlet into the column of hamlets.
+/// Puts each subheading that names a hamlet into the column of hamlets, which the table may lack.
 pub(super) fn move_hamlet_subheadings(table: &mut Table, roll: &CurrentResidentRegister<'_>, today: Day) {
-    let Some((column, name_at)) = table.header.index(HAMLET_COLUMN).zip(table.header.index(NAME_COLUMN)) else {
-        return;
-    };
+    let Some(name_at) = table.header.index(NAME_COLUMN) else { return };
 
-    for row in table.rows.iter_mut().filter(|row| row.get(column).is_empty()) {
-        let is_hamlet = |text: &&str| text.ends_with(['塆', '湾', '组']) || find_hamlet(text, roll, today).is_some();
-        if let Some(name) = read_subheading(row, name_at).filter(is_hamlet).map(str::to_owned) {
-            row.cells.clear();
-            set_cell(row, column, &name);
-        }
+    let mut hamlets = BTreeMap::new();
+    for row in table.rows.iter().filter(|row| table.text(row, HAMLET_COLUMN).is_empty()) {
+        let known = read_place_subheading(row, name_at, |text| find_hamlet(text, roll, today).is_some());
+        let hamlet = known.or_else(|| read_subheading(row, name_at).filter(|text| text.ends_with(['塆', '湾', '组'])));
+        hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
     }
+    if hamlets.is_empty() {
+        return;
+    }
+
+    let column = add_missing_column(table, HAMLET_COLUMN, "塆组");
+    for row in table.rows.iter_mut().filter(|row| hamlets.contains_key(&row.number)) {
+        row.cells.clear();
+    }
+    rewrite_column(table, column, &hamlets);
 }
 
 fn list_households(table: &Table, name_at: usize) -> Vec<Household<'_>> {

@@ -12,6 +12,7 @@ mod namesakes;
 pub mod planning;
 pub mod reading;
 pub mod review;
+mod spouses;
 
 #[cfg(test)]
 mod tests;

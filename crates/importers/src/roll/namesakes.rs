@@ -59,7 +59,8 @@ fn ask_for_first_row(table: &Table, review: &mut TableReview, household: &Househ
         let starts = household.rows.first().into_iter().chain(&household.rows_between);
         starts
             .map(|row| {
-                (row.number.to_string(), "table-answer-other-household", mask_long_numbers(read_name(table, row)))
+                let label = format!("{} {}", row.number, mask_long_numbers(read_name(table, row)));
+                (row.number.to_string(), "table-answer-other-household", label)
             })
             .chain([("skip".to_owned(), "table-answer-skip", String::new())])
             .collect()

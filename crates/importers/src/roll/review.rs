@@ -46,6 +46,7 @@ pub fn review_register(
     super::empty_hamlets::move_hamlet_subheadings(table, roll, today);
     ask_about_hamlets(table, review, roll, names_estates, today);
     ask_about_spellings(table, review, roll, column);
+    super::spouses::ask_about_second_spouses(table, review);
     super::namesakes::ask_about_namesake_heads(table, review);
     super::empty_hamlets::ask_about_empty_hamlets(table, review, roll, today);
     ask_about_people_without_row(

@@ -115,6 +115,11 @@ fn staff_come_with_a_village_in_its_first_row_and_several_names_in_a_cell() {
             send("序号,村,姓名,职务\n1,竹溪村,葛小暑,会计\n二、梨园村,,,\n2,,葛大暑,委员\n借调,,,\n3,,葛白露,委员");
         answer_questions(outside, &["above", "429990101201"]).ok().says("梨园村 葛大暑").says("竹溪村 葛白露");
 
+        let without_column =
+            send("序号,姓名,职务\n（一）竹溪村,,\n1,葛秋分,会计\n二、梨园村,,共1人\n2,,主任\n3,葛寒露,委员");
+        answer_questions(without_column, &["above", "skip"]).ok().says("竹溪村 葛秋分").says("梨园村 葛寒露");
+        send("姓名,职务\n葛霜降,会计").is(422).says("看不出每个人在哪个村");
+
         let mixed =
             send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("和上面一样");
         answer_questions(mixed, &["skip", "429990101202"]).ok().says("梨园村 潘丽琴").hides("竹溪村 潘丽琴");

@@ -33,6 +33,19 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
 }
 
 #[test]
+fn a_subheading_names_the_village_of_hamlets_and_a_signature_does_not() {
+    on_both(|town| {
+        let clerk = crate::resolution::committee(town);
+        let send = |table| preview(&clerk, "/places/hamlets", table);
+
+        send("序号,塆组\n1,张家塆\n竹溪村村民委员会,").ok().says("张家塆");
+
+        let asked = send("序号,塆组\n一、竹溪村,\n1,张家塆\n二、梨园村,\n2,李家塆");
+        answer_questions(asked, &["above"]).is(422).says("梨园村”不能确定");
+    });
+}
+
+#[test]
 fn a_committee_adds_its_hamlets_from_a_column_of_names() {
     on_both(|town| {
         let (clerk, path, table) =
