@@ -1,6 +1,6 @@
 //! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
 
-use crate::subheading::{read_place_subheading, read_subheading};
+use crate::subheading::{read_place_subheading, read_subheading, take_place_above_header, write_subheadings};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
 use civic::people::table::{
@@ -265,31 +265,32 @@ pub fn ask_about_places(
 }
 
 /// Puts each subheading that names a village into the column of places, which the table may lack.
-fn move_village_subheadings(table: &mut Table, places: &[Place]) {
+fn move_village_subheadings(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
     let Some(name_at) = table.header.index(2) else { return };
     let index = PlaceIndex::new(places);
     let is_village = |text: &str| index.list_named(text).iter().any(|one| one.kind.level() == PlaceLevel::Village);
+    let options = [("heading", "table-answer-subheading"), ("keep", "table-answer-hamlet")];
 
     let mut villages = BTreeMap::new();
     for (row, next) in table.rows.iter().zip(table.rows.iter().skip(1)) {
         let lacks_place = [row, next].iter().all(|one| table.text(one, 1).is_empty());
-        // A hamlet stands alone in its row as well, and may bear a village's name.
-        let may_be_hamlet = !table.has(4) && !row.get(name_at).is_empty();
         let heads_entries = [2, 4].iter().any(|wanted| !table.text(next, *wanted).is_empty());
+        let village = read_place_subheading(row, name_at, is_village).filter(|_| lacks_place && heads_entries);
+        let Some(village) = village else { continue };
 
-        if lacks_place && heads_entries && !may_be_hamlet {
-            villages.extend(read_place_subheading(row, name_at, is_village).map(|name| (row.number, name.to_owned())));
+        // A hamlet stands alone in its row as well, and may bear a village's name.
+        if !table.has(4) && !row.get(name_at).is_empty() {
+            let about = RowError::new(row.number, 0, "table-ask-village-name", village);
+            if review.ask_plainly(("ask-row-", ""), about, &options).as_deref() != Some("heading") {
+                continue;
+            }
         }
-    }
-    if villages.is_empty() {
-        return;
+        villages.insert(row.number, village.to_owned());
     }
 
-    let place_at = add_missing_column(table, 1, "村");
-    for row in table.rows.iter_mut().filter(|row| villages.contains_key(&row.number)) {
-        row.cells.clear();
-    }
-    rewrite_column(table, place_at, &villages);
+    let is_other_village = |text: &str| is_village(text) && index.list_named(text).iter().all(|one| one.id != scope.id);
+    villages.extend(take_place_above_header(table, 1, is_other_village));
+    write_subheadings(table, 1, "村", &villages);
 }
 
 fn ask_about_vacant_posts(table: &Table, review: &mut TableReview) {
@@ -410,7 +411,7 @@ pub fn review_staff(
     giver: StaffRole,
     name_role: impl Fn(StaffRole) -> String,
 ) {
-    move_village_subheadings(table, places);
+    move_village_subheadings(table, review, places, scope);
     if !table.has(1) {
         review.column_doubt = Some("table-doubt-place");
         add_missing_column(table, 1, "村");
@@ -448,7 +449,7 @@ pub fn review_staff(
 }
 
 pub fn review_hamlets(table: &mut Table, review: &mut TableReview, places: &[Place], scope: &Place) {
-    move_village_subheadings(table, places);
+    move_village_subheadings(table, review, places, scope);
     ask_about_empty_places(table, review, places, scope);
     ask_about_places(table, review, [0, 1], places, scope);
 

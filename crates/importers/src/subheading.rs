@@ -1,13 +1,17 @@
 //! Finds the rows that only head the rows below them.
 
-use table::Row;
+use civic::people::table::{add_missing_column, set_cell};
+use std::collections::BTreeMap;
+use table::{Row, Table};
 
-/// The text of each cell without numbering and brackets, such as 梅塘村 in `二、梅塘村（3人）`.
+/// The words of a cell without its numbering, such as 梅塘村 and 3人 in `二、梅塘村（3人）`.
+fn list_words(cell: &str) -> impl Iterator<Item = &str> {
+    let parts = cell.split(|c: char| c.is_whitespace() || "、.（）()：:".contains(c));
+    parts.filter(|part| part.contains(char::is_alphabetic) && table::whole(part).is_err())
+}
+
 fn list_texts(row: &Row) -> impl Iterator<Item = &str> {
-    row.filled().filter_map(|cell| {
-        let mut parts = cell.split(['、', '.', '（', '）', '(', ')']).map(str::trim);
-        parts.find(|part| part.contains(char::is_alphabetic) && table::whole(part).is_err())
-    })
+    row.filled().filter(|cell| list_words(cell).next().is_some())
 }
 
 /// The text of a row that has no other. It may stand in any column, or be merged across several.
@@ -16,13 +20,43 @@ fn read_only_text(row: &Row) -> Option<&str> {
     texts.next().filter(|first| texts.all(|other| other == *first))
 }
 
-/// The only text of a row without a name.
+/// The first word of a row that has no name, and only one text.
 pub(crate) fn read_subheading(row: &Row, name_at: usize) -> Option<&str> {
-    read_only_text(row).filter(|_| row.get(name_at).is_empty())
+    list_words(read_only_text(row).filter(|_| row.get(name_at).is_empty())?).next()
 }
 
-/// The known place that begins a row without a person's name. A count or a remark may follow it.
+/// The known place in the first text of a row without a person's name. A count or a remark may follow it.
 pub(crate) fn read_place_subheading(row: &Row, name_at: usize, is_place: impl Fn(&str) -> bool) -> Option<&str> {
     let text = if row.get(name_at).is_empty() { list_texts(row).next() } else { read_only_text(row) };
-    text.filter(|text| is_place(text))
+    list_words(text?).find(|word| is_place(word))
+}
+
+/// The first subheading can stand above the header. It heads the first row, unless that names its place in `wanted`.
+pub(crate) fn take_place_above_header(
+    table: &mut Table,
+    wanted: usize,
+    is_place: impl Fn(&str) -> bool,
+) -> Option<(usize, String)> {
+    table.rows.first().filter(|first| table.text(first, wanted).is_empty())?;
+    let place = list_words(read_only_text(table.header.above.last()?)?).find(|word| is_place(word))?.to_owned();
+
+    let row = table.header.above.pop()?;
+    let number = row.number;
+    table.rows.insert(0, row);
+    Some((number, place))
+}
+
+/// Leaves only its place in each of these rows, in a wanted column that the table may lack.
+pub(crate) fn write_subheadings(table: &mut Table, wanted: usize, heading: &str, places: &BTreeMap<usize, String>) {
+    if places.is_empty() {
+        return;
+    }
+
+    let at = add_missing_column(table, wanted, heading);
+    for row in &mut table.rows {
+        if let Some(place) = places.get(&row.number) {
+            row.cells.clear();
+            set_cell(row, at, place);
+        }
+    }
 }

@@ -6,10 +6,10 @@ use super::columns::{
 };
 use super::grouping::is_head;
 use super::reading::find_hamlet;
-use crate::subheading::{read_place_subheading, read_subheading};
+use crate::subheading::{read_place_subheading, read_subheading, take_place_above_header, write_subheadings};
 use civic::people::place::PlaceCode;
 use civic::people::roll_import::CurrentResidentRegister;
-use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column};
+use civic::people::table::{RowError, mask_long_numbers, rewrite_column};
 use civic::people::table_review::TableReview;
 use civic::time::Day;
 use std::collections::BTreeMap;
@@ -42,15 +42,10 @@ pub(super) fn move_hamlet_subheadings(table: &mut Table, roll: &CurrentResidentR
         let hamlet = known.or_else(|| read_subheading(row, name_at).filter(|text| text.ends_with(['塆', '湾', '组'])));
         hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
     }
-    if hamlets.is_empty() {
-        return;
-    }
 
-    let column = add_missing_column(table, HAMLET_COLUMN, "塆组");
-    for row in table.rows.iter_mut().filter(|row| hamlets.contains_key(&row.number)) {
-        row.cells.clear();
-    }
-    rewrite_column(table, column, &hamlets);
+    let is_hamlet = |text: &str| find_hamlet(text, roll, today).is_some_and(|id| id != roll.village.id);
+    hamlets.extend(take_place_above_header(table, HAMLET_COLUMN, is_hamlet));
+    write_subheadings(table, HAMLET_COLUMN, "塆组", &hamlets);
 }
 
 fn list_households(table: &Table, name_at: usize) -> Vec<Household<'_>> {

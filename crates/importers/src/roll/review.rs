@@ -93,7 +93,7 @@ fn ask_about_hamlets(
             known.map(|one| (one.code.to_string(), "table-answer-same", one.name.clone())).chain(others).collect()
         };
         match review
-            .ask(("ask-row-", &name), RowError::new(row.number, column + 1, "table-ask-hamlet", &name), options)
+            .ask(("ask-row-", &name), RowError::new(row.number, 0, "table-ask-hamlet", &name), options)
             .as_deref()
         {
             Some("skip") => review.skipped_rows.extend([row.number]),

@@ -49,17 +49,22 @@ fn ask_for_heads(table: &Table, review: &mut TableReview) -> BTreeMap<usize, Row
         let rows = std::mem::take(&mut from_second_spouse);
         has_spouse = !rows.is_empty() && rows.iter().all(|one| fits_head(table, one, row));
 
-        let Some((spouse, upper)) = rows.first().zip(above.replace(row)) else { continue };
-        // Two heads of one name in one hamlet have their own question.
-        let is_namesake = !table.text(row, HOUSEHOLD_HEAD_COLUMN).is_empty() && fits_head(table, row, upper);
-        if !has_spouse || is_namesake || !fits_head(table, spouse, upper) {
-            continue;
-        }
+        let upper = above.replace(row);
+        let Some(spouse) = rows.first().filter(|_| has_spouse) else { continue };
 
-        let name = mask_long_numbers(read_name(table, spouse));
-        let about = RowError::new(spouse.number, 0, "table-ask-second-spouse", &name);
-        has_spouse = review.ask_plainly(("ask-row-", ""), about, &options).as_deref() != Some("upper");
-        if has_spouse {
+        let joins = match upper.filter(|upper| fits_head(table, spouse, upper)) {
+            // Only her place in the file can tell whose she is.
+            None => HOUSEHOLD_COLUMNS.iter().skip(1).all(|wanted| table.text(spouse, *wanted).is_empty()),
+            // Two heads of one name in one hamlet have their own question.
+            Some(upper) if !table.text(row, HOUSEHOLD_HEAD_COLUMN).is_empty() && fits_head(table, row, upper) => false,
+            Some(_) => {
+                let name = mask_long_numbers(read_name(table, spouse));
+                let about = RowError::new(spouse.number, 0, "table-ask-second-spouse", &name);
+                has_spouse = review.ask_plainly(("ask-row-", ""), about, &options).as_deref() != Some("upper");
+                has_spouse
+            }
+        };
+        if joins {
             heads.extend(rows.into_iter().chain([row]).map(|one| (one.number, row.clone())));
         }
     }

@@ -424,12 +424,19 @@ fn a_household_keeps_one_hamlet_wherever_the_file_names_it() {
 
 #[test]
 fn a_subheading_names_the_hamlet_in_any_shape() {
-    for subheading in ["葛家湾,,,", "（二）葛家湾（1户）,,,", "二,葛家湾,,", "二、葛家湾,,,组长谷雨生", ",,葛家湾,"]
-    {
+    for subheading in [
+        "葛家湾,,,",
+        "（二）葛家湾（1户）,,,",
+        "塆组：葛家湾,,,",
+        "二,葛家湾,,",
+        "二、葛家湾,,,组长谷雨生",
+        ",,葛家湾,",
+    ] {
         let text = format!("序号,户主,姓名,年龄\n柳塆,,,\n1,禾立秋,禾立秋,60\n{subheading}\n2,谷雨生,谷雨生,35");
 
         assert_eq!(place_people(&text, &["above"]), "柳1葛2", "{subheading}");
     }
+    assert_eq!(place_people("柳塆,,\n户主,姓名,年龄\n禾立秋,禾立秋,60", &["above"]), "柳1");
 }
 
 #[test]
@@ -437,12 +444,14 @@ fn a_second_spouse_goes_where_the_clerk_says() {
     let namesakes = "塆,户主,姓名,关系,年龄\n,禾立秋,桑白露,妻,58\n柳塆,禾立秋,禾立秋,户主,60\n,禾立秋,麦冬青,妻,33\n葛家湾,禾立秋,禾立秋,户主,35";
     let by_relation =
         "塆,姓名,关系,年龄\n柳塆,禾立秋,户主,60\n,桑白露,妻,58\n,麦冬青,妻,33\n葛家湾,谷雨生,户主,35\n,谷小满,子,19";
+    let wives_first = "塆,姓名,关系,年龄\n,桑白露,妻,58\n柳塆,禾立秋,户主,60\n,麦冬青,妻,33\n葛家湾,谷雨生,户主,35";
     let clear =
         "户主,姓名,关系,年龄\n禾立秋,桑白露,妻,58\n禾立秋,禾立秋,户主,60\n谷雨生,麦冬青,妻,33\n谷雨生,谷雨生,户主,35";
 
     assert_eq!(place_people(namesakes, &["lower"]), "柳1柳1葛2葛2");
     assert_eq!(place_people(by_relation, &["lower"]), "柳1柳1葛2葛2葛2");
     assert_eq!(place_people(by_relation, &["upper"]), "柳1柳1柳1葛2葛2");
+    assert_eq!(place_people(wives_first, &["lower"]), "柳1柳1葛2葛2");
     assert!(review_with(clear, &[]).1.is_empty());
 }
 

@@ -151,7 +151,7 @@ fn course(place: &Place, url: &str, places: &str) {
     let marked = format!("\u{feff}{head}{}", row(5, "柳塆")).replace(',', ";");
     take_in(&committee, Some(marked.as_bytes()), "").ok().form("/roll/import/take").send().is(303);
     let wrong = format!("{head}{}{}", row(6, "柳塆"), row(7, "张塆"));
-    take_in(&committee, Some(wrong.as_bytes()), "").is(422).says("第3行第1列：本村没有“张塆”");
+    take_in(&committee, Some(wrong.as_bytes()), "").is(422).says("第3行：本村没有“张塆”");
     let right = format!("{head}{}", row(6, "柳塆"));
     take_in(&committee, Some(right.as_bytes()), "").ok().form("/roll/import/take").send().is(303);
     committee.get(&format!("/roll?village={VILLAGE}")).ok().says("在册6户，6人");

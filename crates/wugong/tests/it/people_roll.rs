@@ -174,7 +174,7 @@ fn a_table_with_faults_is_refused_whole_with_row_and_column() {
     on_both(|town| {
         let visitor = committee(town);
         let source = "户名,姓名,成年,塆\n西巷3号,葛长山,是,柳塆\n西巷5号,王伟,也许,柳塆\n西巷3号,李秀英,是,张塆\n西巷3号,葛小,是,柳塆\n";
-        let page = import(&visitor, source, "additions").is(422).says("第4行第4列：本村没有“张塆”");
+        let page = import(&visitor, source, "additions").is(422).says("第4行：本村没有“张塆”");
         crate::uploads::answer(&page, "/roll/import", &["skip"])
             .is(422)
             .says("没有导入")
