@@ -187,7 +187,7 @@ fn load_revisable_page(
                 &sum,
                 &gift.receipt.map(|number| format!("No. {number}")).unwrap_or_default(),
             ]);
-            (id()?, works.place, Some(works.matter), title, format!("/projects/{}/gifts", works.id))
+            (id()?, works.place, Some(works.matter), title, format!("/projects/{}/book", works.id))
         }
         RevisablePageKind::WorkOrder => {
             let one = tx.get(WorkOrderId::from(id()?))?;

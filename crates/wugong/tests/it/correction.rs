@@ -84,6 +84,7 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
         let wrong = gift.set("amount", "5000").send().is(303);
         crate::contribution::confirm(&town.staff(Supervision, town.village), wrong.location());
         undo(wrong.location(), "不该确认", Township);
+        works.township.get(&wrong.location().replace("/gifts/", "/history/gift/")).ok().click("No. 77").ok();
         assert_eq!(read_states(town), before);
         crate::contribution::receipted(crate::contribution::paper(&works.clerk, &works.path, "cash"))
             .set("receipt", "77")
