@@ -1,6 +1,8 @@
 //! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
 
-use crate::subheading::{read_place_subheading, read_subheading, take_place_above_header, write_subheadings};
+use crate::subheading::{
+    add_title_to_subheadings, list_words, read_place_subheading, read_subheading, write_subheadings,
+};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
 use civic::people::table::{
@@ -275,21 +277,25 @@ fn move_village_subheadings(table: &mut Table, review: &mut TableReview, places:
     for (row, next) in table.rows.iter().zip(table.rows.iter().skip(1)) {
         let lacks_place = [row, next].iter().all(|one| table.text(one, 1).is_empty());
         let heads_entries = [2, 4].iter().any(|wanted| !table.text(next, *wanted).is_empty());
-        let village = read_place_subheading(row, name_at, is_village).filter(|_| lacks_place && heads_entries);
-        let Some(village) = village else { continue };
-
-        // A hamlet stands alone in its row as well, and may bear a village's name.
-        if !table.has(4) && !row.get(name_at).is_empty() {
-            let about = RowError::new(row.number, 0, "table-ask-village-name", village);
-            if review.ask_plainly(("ask-row-", ""), about, &options).as_deref() != Some("heading") {
-                continue;
-            }
+        if !lacks_place || !heads_entries {
+            continue;
         }
-        villages.insert(row.number, village.to_owned());
+
+        let village = if table.has(4) || row.get(name_at).is_empty() {
+            read_place_subheading(row, name_at, is_village)
+        } else {
+            // A hamlet may bear a village's name.
+            list_words(row.get(name_at)).find(|word| is_village(word)).filter(|name| {
+                let about = RowError::new(row.number, 0, "table-ask-village-name", name);
+                review.ask_plainly(("ask-row-", ""), about, &options).as_deref() == Some("heading")
+            })
+        };
+        villages.extend(village.map(|name| (row.number, name.to_owned())));
     }
 
-    let is_other_village = |text: &str| is_village(text) && index.list_named(text).iter().all(|one| one.id != scope.id);
-    villages.extend(take_place_above_header(table, 1, is_other_village));
+    let all = places.iter().filter(|one| one.kind.level() == PlaceLevel::Village);
+    let names: Vec<_> = all.map(|one| one.name.as_str()).collect();
+    add_title_to_subheadings(table, 1, &names, &scope.name, &mut villages);
     write_subheadings(table, 1, "村", &villages);
 }
 

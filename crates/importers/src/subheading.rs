@@ -2,10 +2,10 @@
 
 use civic::people::table::{add_missing_column, set_cell};
 use std::collections::BTreeMap;
-use table::{Row, Table};
+use table::{Row, Table, plain};
 
 /// The words of a cell without its numbering, such as 梅塘村 and 3人 in `二、梅塘村（3人）`.
-fn list_words(cell: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn list_words(cell: &str) -> impl Iterator<Item = &str> {
     let parts = cell.split(|c: char| c.is_whitespace() || "、.（）()：:".contains(c));
     parts.filter(|part| part.contains(char::is_alphabetic) && table::whole(part).is_err())
 }
@@ -31,19 +31,31 @@ pub(crate) fn read_place_subheading(row: &Row, name_at: usize, is_place: impl Fn
     list_words(text?).find(|word| is_place(word))
 }
 
-/// The first subheading can stand above the header. It heads the first row, unless that names its place in `wanted`.
-pub(crate) fn take_place_above_header(
+/// A title that names one of `places` is the first subheading, unless the first row is one or fills the column `wanted`.
+/// The uploader's `own` name does not count, nor does a part of it.
+pub(crate) fn add_title_to_subheadings(
     table: &mut Table,
     wanted: usize,
-    is_place: impl Fn(&str) -> bool,
-) -> Option<(usize, String)> {
-    table.rows.first().filter(|first| table.text(first, wanted).is_empty())?;
-    let place = list_words(read_only_text(table.header.above.last()?)?).find(|word| is_place(word))?.to_owned();
+    places: &[&str],
+    own: &str,
+    subheadings: &mut BTreeMap<usize, String>,
+) {
+    let lacks_place = |row: &Row| table.text(row, wanted).is_empty() && !subheadings.contains_key(&row.number);
+    if !table.rows.first().is_some_and(lacks_place) {
+        return;
+    }
 
-    let row = table.header.above.pop()?;
-    let number = row.number;
-    table.rows.insert(0, row);
-    Some((number, place))
+    let titled = table.header.above.iter().enumerate().rev().find_map(|(at, row)| {
+        let title = plain(&row.text()).replace(own, " ");
+        let place = places.iter().filter(|name| title.contains(&plain(name))).max_by_key(|name| name.len())?;
+        Some((at, *place))
+    });
+
+    if let Some((at, place)) = titled {
+        let row = table.header.above.remove(at);
+        subheadings.insert(row.number, place.to_owned());
+        table.rows.insert(0, row);
+    }
 }
 
 /// Leaves only its place in each of these rows, in a wanted column that the table may lack.

@@ -6,7 +6,7 @@ use super::columns::{
 };
 use super::grouping::is_head;
 use super::reading::find_hamlet;
-use crate::subheading::{read_place_subheading, read_subheading, take_place_above_header, write_subheadings};
+use crate::subheading::{add_title_to_subheadings, read_place_subheading, read_subheading, write_subheadings};
 use civic::people::place::PlaceCode;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, mask_long_numbers, rewrite_column};
@@ -43,8 +43,8 @@ pub(super) fn move_hamlet_subheadings(table: &mut Table, roll: &CurrentResidentR
         hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
     }
 
-    let is_hamlet = |text: &str| find_hamlet(text, roll, today).is_some_and(|id| id != roll.village.id);
-    hamlets.extend(take_place_above_header(table, HAMLET_COLUMN, is_hamlet));
+    let names: Vec<_> = roll.hamlets.iter().filter(|one| one.is_valid_on(today)).map(|one| one.name.as_str()).collect();
+    add_title_to_subheadings(table, HAMLET_COLUMN, &names, &roll.village.name, &mut hamlets);
     write_subheadings(table, HAMLET_COLUMN, "塆组", &hamlets);
 }
 

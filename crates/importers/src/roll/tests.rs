@@ -436,7 +436,10 @@ fn a_subheading_names_the_hamlet_in_any_shape() {
 
         assert_eq!(place_people(&text, &["above"]), "柳1葛2", "{subheading}");
     }
-    assert_eq!(place_people("柳塆,,\n户主,姓名,年龄\n禾立秋,禾立秋,60", &["above"]), "柳1");
+
+    for title in ["柳塆", "竹溪村柳塆户籍花名册", "塆组：柳塆,填表人：孟冬"] {
+        assert_eq!(place_people(&format!("{title}\n户主,姓名,年龄\n禾立秋,禾立秋,60"), &["above"]), "柳1", "{title}");
+    }
 }
 
 #[test]

@@ -39,15 +39,15 @@ fn a_subheading_names_the_village_of_hamlets_and_a_signature_does_not() {
         let send = |table| preview(&clerk, "/places/hamlets", table);
 
         send("序号,塆组\n1,张家塆\n竹溪村村民委员会,").ok().says("张家塆");
-        send("竹溪村,\n序号,塆组\n1,张家塆").ok().says("张家塆");
-        send("梨园村,\n序号,塆组\n1,李家塆").is(422).says("梨园村”不能确定");
+        send("竹溪村塆组一览表,\n序号,塆组\n1,张家塆").ok().says("张家塆");
+        send("官桥镇梨园村塆组一览表,\n序号,塆组\n1,李家塆").is(422).says("梨园村”不能确定");
 
         let asked = send("序号,塆组\n一、竹溪村,\n1,张家塆\n二、梨园村,\n2,李家塆").says("梨园村”不能确定");
         answer_questions(asked, &["above", "skip"]).ok().says("张家塆").hides("李家塆");
 
-        let one_column = "塆组\n张家塆\n梨园村\n李家塆";
-        answer_questions(send(one_column), &["heading"]).is(422).says("梨园村”不能确定");
-        answer_questions(send(one_column), &["keep"]).ok().says("竹溪村 梨园村");
+        let among_hamlets = "塆组,组长\n张家塆,孟冬\n梨园村,共1个\n李家塆,谷雨生";
+        answer_questions(send(among_hamlets), &["heading"]).is(422).says("梨园村”不能确定");
+        answer_questions(send(among_hamlets), &["keep"]).ok().says("竹溪村 梨园村");
     });
 }
 
