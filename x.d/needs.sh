@@ -102,7 +102,8 @@ need_browser() {
     install chromium-headless-shell
   fi
   [ -n "$(chromium_program)" ] || install chromium
-  if ! fc-list 2>/dev/null | grep -qi 'noto.*cjk'; then install fontconfig fonts-noto-cjk; fi
+  # With -q, grep would close the pipe early, which pipefail counts as a failure.
+  if ! fc-list 2>/dev/null | grep -i 'noto.*cjk' >/dev/null; then install fontconfig fonts-noto-cjk; fi
 }
 
 # npm_ci FOLDER: installs the packages of the lock file unless they are there already.
