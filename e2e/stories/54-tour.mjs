@@ -18,7 +18,7 @@ export async function run({ open, step, shot, axe, noSideways, bigEnough }) {
   for (const [mode, locale] of [["en", "en-GB"], ["plain", "zh-CN"]]) {
     const page = await open("plain", { locale });
     const { t, button, link, says, look } = walk({ anybody: page, mode, open, axe, noSideways, bigEnough });
-    const picture = (file) => page.screenshot({ path: `${pictures}/${file}.jpg`, quality: 70, fullPage: true, clip: { x: 0, y: 0, width: 390, height: 1000 } });
+    const picture = (file) => page.screenshot({ path: `${pictures}/${file}.jpg`, quality: 70, fullPage: true, clip: { x: 0, y: 0, ...page.viewportSize() } });
     const showsFiveStages = async () => {
       await says(page, t("summary-confirmed"));
       assert.equal(await page.locator(".stages .done").count(), 5);
