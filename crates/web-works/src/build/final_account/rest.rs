@@ -76,6 +76,7 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
         let is_advanced =
             civic::cash::bridge::outstanding_bridge_loan(&store::cash::sums::sum_by_project(tx, project.id)?)
                 > Fen::default();
+        let shares = list_share_options(tx, project.id, &w)?;
 
         let link = |RowWithExtraColumn(purse, amount): &RowWithExtraColumn<Purse, Fen>| ListItemLinkView {
             href: match purse.earmark.kind() {
@@ -85,6 +86,8 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
                 ),
                 FundKind::Award if is_advanced => format!("/projects/{}/bridge", project.id),
                 FundKind::Award => format!("/projects/{}/award", project.id),
+                // No giver gets back more than they gave, so what was transferred in must be transferred out.
+                FundKind::Gifts if shares.is_empty() => format!("/cashbooks/{}/enter?kind=purses", purse.cashbook),
                 _ => format!("/cashbooks/{}", purse.cashbook),
             },
             name: match purse.earmark.kind() {
@@ -93,6 +96,7 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
             },
             text: w.format_money(amount),
         };
+        let links = purses.iter().map(link).collect();
         let tills = purses.first().map(|row| store::cash::till::list_by_book(tx, row.0.cashbook)).transpose()?;
         let open_tills = tills.iter().flatten().filter(|one| one.is_open());
 
@@ -100,9 +104,9 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
             layout: PageLayout::for_place(&reader, &loaded.ancestors),
             form: form.clone(),
             project: project.clone(),
-            purses: purses.iter().map(link).collect(),
+            purses: links,
             obstacle: check_account_stands(tx, project)?.err().map(|why| w.refusal_message(&why, &reader.today)),
-            shares: list_share_options(tx, project.id, &w)?,
+            shares,
             tills: open_tills
                 .map(|one| (one.id.to_string(), app::cash::names::account_display_name(&w, one)))
                 .collect(),
