@@ -39,6 +39,14 @@ pub fn append_transcript(
     Ok(head + &heard)
 }
 
+/// Adds a line to the speaker's own words. It stands before the transcript, which a later one replaces.
+pub fn add_own_words(said: &str, line: &str) -> String {
+    let (own, heard) = said.split_at(said.find(TRANSCRIPT_PREFIX).unwrap_or(said.len()));
+    let parts = [own.trim_end(), line, heard];
+
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
 /// The transcript within a stored text, without the speaker's own words.
 pub fn find_transcript(said: &str) -> Option<&str> {
     Some(said.split_once(TRANSCRIPT_PREFIX)?.1)

@@ -514,9 +514,9 @@ impl<'w> MatterSimulation<'w> {
             let about = matter.id;
             book.queue_custom_update(need, actor, at, move |uow, need| {
                 uow.update(need, AuditVerb::Answer)?;
-                clause
-                    .iter()
-                    .try_for_each(|clause| store::decide::promise::source::sync_promise_with_answer(uow, clause, about))
+                clause.iter().try_for_each(|clause| {
+                    store::decide::promise::source::sync_promise_with_answer(uow, clause, about).map(drop)
+                })
             });
             if matter != self.matter {
                 self.matter = matter;

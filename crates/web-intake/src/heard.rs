@@ -14,6 +14,7 @@ use civic::synonyms::Subject;
 use civic::time::Day;
 use std::collections::BTreeMap;
 use store::intake::heard::{self, NeedCountRow};
+use store::intake::private_answer;
 use store::people::place;
 use web::parts::place::parse_place_code_param;
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
@@ -113,6 +114,19 @@ async fn list_subjects(ctx: &RequestContext, within: PlaceId, year: i16) -> Resu
             "heard-row",
             "what",
             w.name_subject(subject),
+            "n",
+            n,
+        ));
+    }
+
+    // A private answer has no title, so its category is all that is known of its subject.
+    let private =
+        ctx.read_transaction(move |tx| Ok(private_answer::count_by_category(tx, within, from, until)?)).await?;
+    for (category, n) in private.into_iter().filter(|(_, n)| small_counts::publishable_group_size(*n).is_some()) {
+        lines.entry(w.enum_label(category)).or_default().push(w.t2(
+            "heard-row",
+            "what",
+            w.t("needs-private-title"),
             "n",
             n,
         ));

@@ -72,13 +72,13 @@ pub(super) fn list_of_need(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Correct
         })
     };
 
-    if let Some(sorting) = need.sorting.filter(|sorting| !sorting.is_public() && need.what.is_some()) {
+    // Sorting it anew would pass over what its raiser said, or asked for.
+    let is_raisers = need.comeback.is_some() || own.private_number.is_some();
+    if let Some(sorting) = need.sorting.filter(|sorting| !sorting.is_public() && need.what.is_some() && !is_raisers) {
         let item = scene.step(Mistake::NeedSorting, &need, sorting, Ok(write_both(need.undo_private_triage(&own))));
-        let before = scene.zh.join_list(&[
-            &item.before,
-            need.referred_to.as_deref().unwrap_or_default(),
-            need.reply.as_deref().unwrap_or_default(),
-        ]);
+        // The history is not encrypted, so it does not quote a household's answer.
+        let reply = need.reply.as_deref().filter(|_| sorting.is_confidential()).unwrap_or_default();
+        let before = scene.zh.join_list(&[&item.before, need.referred_to.as_deref().unwrap_or_default(), reply]);
         items.push(Correctable { before, ..item });
     }
     if own.merged_into.is_some() {

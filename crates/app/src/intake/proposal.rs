@@ -73,7 +73,7 @@ pub fn check_text_is_no_proposal(tx: &mut Tx<'_>, matter: MatterId, text: &Strin
 /// Refuses a triage that hides a proposal, rewords it or moves it away from its supporters, unless the proposal was declined.
 pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter) -> Result<()> {
     let Some(one) = find_live_proposal(tx, need)? else { return Ok(()) };
-    if need.is_private() {
+    if !need.is_public() {
         return Err(ProposalRefusal::Public).refuse();
     }
     if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(|text| is_own_text(&one, text)) {

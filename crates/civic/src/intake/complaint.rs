@@ -72,9 +72,15 @@ impl Need {
         self.desk != GovernmentLevel::Village
     }
 
-    /// Whether the need will never be public: a complaint, or a case for mediation or legal proceedings.
-    pub fn is_private(&self) -> bool {
-        self.is_complaint() || self.sorting.is_some_and(|sorting| !sorting.is_public())
+    /// Whether the need is a complaint, or a case for mediation or legal proceedings. It never becomes public, and has
+    /// no referral, follow-up or climbing: its raiser can pass it up instead.
+    pub fn is_confidential(&self) -> bool {
+        self.is_complaint() || self.sorting.is_some_and(TriageDecision::is_confidential)
+    }
+
+    /// Whether the committee can still hand the need to mediation or legal proceedings. `own` is its matter.
+    pub fn can_become_confidential(&self, own: &Matter) -> bool {
+        self.is_open() && !self.is_public() && self.comeback.is_none() && own.private_number.is_none()
     }
 
     /// Whether the complaint's receipt (slip) code only proves submission and cannot be used to read it. This is so if
@@ -88,7 +94,7 @@ impl Need {
     pub fn escalation_targets(&self) -> &'static [GovernmentLevel] {
         let said = self.what.is_some() || self.audio.is_some() || self.photo.is_some();
         match self.desk {
-            _ if !said || !(self.is_private() || self.state == NeedState::Raised) => &[],
+            _ if !said || self.is_public() => &[],
             GovernmentLevel::Village => &[GovernmentLevel::Township, GovernmentLevel::County],
             GovernmentLevel::Township => &[GovernmentLevel::County],
             GovernmentLevel::County => &[],
@@ -166,7 +172,9 @@ fn assign_case_handler(need: &Need, matter: &Matter, by: AccountId, today: Day) 
     let owned = Need { owner: Some(by), ..need.clone() };
     match need.state {
         _ if need.matter != matter.id => Err(NeedRefusal::OtherMatter),
-        at if !need.is_private() || at == NeedState::Withdrawn => Err(NeedRefusal::State { at }),
+        _ if need.comeback.is_some() && !need.is_confidential() => Err(NeedRefusal::CameBack),
+        at if !need.is_confidential() && !need.can_become_confidential(matter) => Err(NeedRefusal::State { at }),
+        NeedState::Withdrawn => Err(NeedRefusal::State { at: need.state }),
         NeedState::Raised => Ok((
             Need { state: NeedState::Sorted, sorted: Some(today), ..owned },
             matter.triage_as_private(&matter.categories)?,
@@ -183,7 +191,7 @@ pub fn record_hand_over(
     today: Day,
 ) -> Result<(Need, Matter), Vec<NeedRefusal>> {
     let mut faults = ValidationErrors::<NeedRefusal>::default();
-    if form.sorting.is_public() {
+    if !form.sorting.is_confidential() {
         faults.add(NeedRefusal::NeverPublic);
     }
     let body = faults.take_value_or_add_error(

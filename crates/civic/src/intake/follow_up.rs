@@ -4,7 +4,7 @@
 use crate::decide::promise::{Promise, PromiseState, RESIDENT_CONFIRMATION_WINDOW_DAYS, ResidentVerdictOnPromise};
 use crate::id::{FollowUpId, MatterId, PlaceId, PromiseId, ResidentId};
 use crate::intake::answer::ReplyChannel;
-use crate::intake::need::{AdoptionDecision, Need, NeedEntryPoint, NeedState, ReplyDeadline};
+use crate::intake::need::{AdoptionDecision, Need, NeedEntryPoint, NeedOutcome, NeedState, ReplyDeadline};
 use crate::intake::referral::TicketId;
 use crate::lifecycle::code::ReceiptCode;
 use crate::lifecycle::matter::Matter;
@@ -66,7 +66,10 @@ impl FollowUpContext {
     /// A need is done when its matter's last promise is fulfilled. Without promises, an answer that adopts the need
     /// counts, unless the matter continues to a meeting or project.
     pub fn from_need(need: &Need, living: &Matter, needs: &[Need], promises: &[Promise]) -> Self {
-        let askable = !need.is_private()
+        // Advice promises nothing that could be mended. Its raiser can come back at any time.
+        let is_advice = need.outcome() == Some(NeedOutcome::Answered);
+        let askable = !need.is_confidential()
+            && !is_advice
             && need.state != NeedState::Withdrawn
             && need.adoption != Some(AdoptionDecision::NotAdopted);
         let since = || {

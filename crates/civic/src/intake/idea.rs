@@ -70,7 +70,7 @@ refusals! {
 /// Checks that an idea can be turned into an option. `earlier` is the outcome of the option that the idea became
 /// before, if any.
 pub fn check_can_become_option(need: &Need, earlier: Option<IdeaOutcome>) -> Result<(), IdeaRefusal> {
-    if need.door != NeedEntryPoint::Idea || need.is_private() || need.state == NeedState::Withdrawn {
+    if need.door != NeedEntryPoint::Idea || need.is_confidential() || need.state == NeedState::Withdrawn {
         return Err(IdeaRefusal::Unfit);
     }
     if matches!(earlier, Some(IdeaOutcome::Stands | IdeaOutcome::Chosen)) { Err(IdeaRefusal::Already) } else { Ok(()) }

@@ -6,7 +6,7 @@
 use crate::decide::convocation::write_rule_audit_field;
 use crate::id::{FileId, InspectionId, MatterId, NeedId, OrganisationId, PlaceId, ReferralId};
 use crate::intake::complaint::GovernmentLevel;
-use crate::intake::need::{Need, NeedEntryPoint, NeedRefusal, NeedState};
+use crate::intake::need::{Need, NeedEntryPoint, NeedRefusal, NeedState, TriageDecision};
 use crate::lifecycle::matter::Matter;
 use crate::manage::inspection::Inspection;
 use crate::people::organisation::{Organisation, OrganisationState};
@@ -117,6 +117,7 @@ refusals! {
     pub enum ReferralRefusal {
         /// The ticket is answered or withdrawn, or is a complaint or a dispute.
         Closed => Conflict("refusal-referral-closed"),
+        TownshipsDuty => Conflict("refusal-need-townships-duty"),
         /// That body is already responsible for the ticket.
         Same => Invalid("refusal-referral-same").field("office"),
         Dissolved => Invalid("refusal-referral-dissolved").field("office"),
@@ -142,6 +143,8 @@ pub struct Ticket {
     pub last: Option<ReferralStep>,
     /// Whether the ticket reports a danger. For a fault, the `store` crate sets this when loading.
     pub danger: bool,
+    /// The lowest level whose answer ends the ticket.
+    pub lowest_desk: GovernmentLevel,
 }
 
 impl Ticket {
@@ -151,11 +154,12 @@ impl Ticket {
         Self {
             subject: living.id.uuid(),
             place: need.place,
-            open: need.is_open() && !need.is_private(),
+            open: need.is_open() && !need.is_confidential(),
             public: living.is_public(),
             due: need.due.as_ref().map(|due| due.day),
-            last: last.filter(|_| !need.is_private()),
+            last: last.filter(|_| !need.is_confidential()),
             danger: need.door == NeedEntryPoint::Danger,
+            lowest_desk: need.lowest_desk(),
         }
     }
 
@@ -168,6 +172,7 @@ impl Ticket {
             due: fault.due_on,
             last,
             danger: false,
+            lowest_desk: GovernmentLevel::Village,
         }
     }
 
@@ -183,13 +188,16 @@ impl Ticket {
 
     /// The highest level of government that the ticket was escalated to. `Desk::Village` means not escalated.
     pub fn escalation_level(&self) -> GovernmentLevel {
-        self.last.as_ref().map_or(GovernmentLevel::Village, |last| last.rung)
+        self.last.as_ref().map_or(self.lowest_desk, |last| last.rung.max(self.lowest_desk))
     }
 
     /// Whether `party` may answer or forward the ticket. Its office, the committee, and each level it was escalated to
     /// may do so. For a danger, every level may.
     pub fn can_be_handled_by(&self, party: HandlingParty) -> bool {
+        let is_high_enough = party.government_level().unwrap_or(GovernmentLevel::Village) >= self.lowest_desk;
+
         self.open
+            && (self.danger || is_high_enough)
             && match party {
                 HandlingParty::Desk(desk) => self.danger || desk <= self.escalation_level(),
                 HandlingParty::Organisation(id) => self.organisation() == Some(id),
@@ -242,6 +250,7 @@ impl Ticket {
         };
         match to {
             _ if !self.open => return Err(ReferralRefusal::Closed),
+            _ if self.lowest_desk != GovernmentLevel::Village => return Err(ReferralRefusal::TownshipsDuty),
             _ if next.organisation == self.organisation() => return Err(ReferralRefusal::Same),
             Some(office) if office.state == OrganisationState::Dissolved => return Err(ReferralRefusal::Dissolved),
             Some(_) if next.nth > REFERRAL_STEPS_MAX && from.government_level().is_none() => {
@@ -342,14 +351,34 @@ pub(crate) fn assign_pending_tasks_to_office(
     duties
 }
 
+/// Gives the pending tasks of a need to the township alone, and adds one for the county once it has climbed there.
+pub(crate) fn assign_pending_tasks_to_township(
+    duties: Vec<PendingTask>,
+    last: Option<&ReferralStep>,
+) -> Vec<PendingTask> {
+    let county = last.map(|last| last.rung).filter(|rung| *rung == GovernmentLevel::County);
+    let step_in = |duty: &PendingTask, desk: GovernmentLevel| {
+        PendingTask { kind: PendingTaskKind::StepIn, ..duty.clone() }
+            .with_addressee(PendingTaskAddressee::Post(desk.staff_role()))
+    };
+
+    let desks = || std::iter::once(GovernmentLevel::Township).chain(county);
+    duties.iter().flat_map(|duty| desks().map(move |desk| step_in(duty, desk))).collect()
+}
+
 /// Marks an untriaged need as privately triaged so that it can be answered. It has no public text, so the need and the
 /// answer stay unpublished.
 pub fn triage_privately_if_untriaged(need: &Need, matter: &Matter, today: Day) -> Result<(Need, Matter), NeedRefusal> {
-    if need.state != NeedState::Raised || need.is_private() {
+    if need.state != NeedState::Raised || need.is_confidential() {
         return Err(NeedRefusal::State { at: need.state });
     }
     Ok((
-        Need { state: NeedState::Sorted, sorted: Some(today), ..need.clone() },
+        Need {
+            state: NeedState::Sorted,
+            sorting: Some(TriageDecision::Household),
+            sorted: Some(today),
+            ..need.clone()
+        },
         matter.triage_as_private(&matter.categories)?,
     ))
 }

@@ -84,10 +84,12 @@ pub const DISCUSSION_STATES: [DecisionStageState; 4] = [
 pub struct Matter {
     pub id: MatterId,
     pub place: PlaceId,
-    /// The public title, set during triage. `None` before that, and always for a private matter.
+    /// The public title, set during triage. `None` before that, and for a matter that was never public.
     pub title: Option<String>,
     /// The public number. A matter is public if and only if it has one.
     pub number: Option<PublicNumber>,
+    /// The number that it had while it was public (`lifecycle::privacy`). No public query reads it.
+    pub private_number: Option<PublicNumber>,
     pub categories: Vec<Category>,
     pub kind: MatterKind,
     /// The matter's state in the first stage ("decide together").
@@ -150,6 +152,7 @@ pub fn create_matter_for_need(id: MatterId, place: PlaceId, today: Day) -> Matte
         place,
         title: None,
         number: None,
+        private_number: None,
         categories: Vec::new(),
         kind: MatterKind::Works,
         plan: DecisionStageState::Raised,
@@ -190,7 +193,7 @@ impl Matter {
         self.number.is_some()
     }
 
-    /// Whether the matter was triaged as private: a dispute or a complaint.
+    /// Whether the matter was triaged as private: a household's affair, a dispute or a complaint.
     pub fn is_private(&self) -> bool {
         self.number.is_none() && self.plan != DecisionStageState::Raised
     }
@@ -220,7 +223,15 @@ impl Matter {
             text::parse_line(title, MATTER_TITLE_CHARS_MAX).map_err(TextFieldError::for_field("title")),
         );
         let categories = faults.take_value_or_add_error(validate_categories(categories));
-        let whole = (|| Some(Self { title: Some(title?), categories: categories?, number: Some(number), ..next? }))();
+        let whole = (|| {
+            Some(Self {
+                title: Some(title?),
+                categories: categories?,
+                number: Some(number),
+                private_number: None,
+                ..next?
+            })
+        })();
         faults.into_result(whole)
     }
 
@@ -318,7 +329,7 @@ pub fn merge_matters(from: &Matter, into: &Matter, under: &[Matter]) -> Result<M
     if into.merged_into.is_some() {
         return Err(MatterRefusal::SurvivorMerged);
     }
-    if from.is_private() || into.is_private() {
+    if from.is_private() || into.is_private() || from.private_number.is_some() {
         return Err(MatterRefusal::Private);
     }
     if !matches!(
@@ -428,6 +439,9 @@ impl Auditable for Matter {
         }
         if let Some(programme) = self.programme {
             sheet.write_id("programme", programme);
+        }
+        if let Some(number) = &self.private_number {
+            sheet.write_unsalted_str("private_number", &number.to_string());
         }
         if self.is_small {
             sheet.write_bool("is_small", true);

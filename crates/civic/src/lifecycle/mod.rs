@@ -3,4 +3,5 @@
 pub mod code;
 pub mod matter;
 pub mod picture;
+pub mod privacy;
 pub mod work;

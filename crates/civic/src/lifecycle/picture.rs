@@ -73,6 +73,7 @@ impl Matter {
             place: self.place,
             title: self.title.clone(),
             number: self.number.clone(),
+            private_number: self.private_number.clone(),
             categories: self.categories.clone(),
             kind: self.kind,
             plan: self.plan,

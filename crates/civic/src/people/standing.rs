@@ -48,6 +48,8 @@ str_enum! {
         ReadNeeds = "read_needs",
         /// Triage, merge and answer needs, and log how an answer was delivered.
         HandleNeeds = "handle_needs",
+        /// See how many needs got a private answer, and note that a raiser disputes hers.
+        OverseeAnswers = "oversee_answers",
         /// Read and answer complaints about the next lower level of administration; read the list of private cases.
         HandleComplaints = "handle_complaints",
         /// Reassign or answer a need or a fault report. Township and county may do so once it has been escalated to
@@ -453,6 +455,7 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         Action::StepIn => &[StaffRole::Committee, StaffRole::Township, StaffRole::County],
         Action::KeepLayers | Action::KeepPartners | Action::KeepRemits => &[StaffRole::County],
         Action::ReadNeeds => &[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision],
+        Action::OverseeAnswers => &[StaffRole::Supervision],
         Action::HandleNeeds
         | Action::PrepareTopic
         | Action::OpenStage

@@ -40,6 +40,8 @@ impl Need {
             referred_to: None,
             handed: None,
             reply: None,
+            adoption: None,
+            reason: None,
             ..self.reopen(own.id, self.due.clone())
         };
         (need, Matter { plan: DecisionStageState::Raised, ..own.clone() })

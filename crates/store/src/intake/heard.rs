@@ -32,7 +32,7 @@ impl FromRow for NeedCountRow {
     }
 }
 
-/// Counts the needs raised in a calendar year in a village, township or county, without withdrawn and private ones.
+/// Counts the needs raised in a calendar year in a village, township or county, without withdrawn and confidential ones.
 /// Reads precomputed counts, so the cost depends only on the number of villages.
 pub fn count_needs_in_year(tx: &mut Tx<'_>, place: PlaceId, year: i16) -> Result<Vec<NeedCountRow>> {
     tx.fetch_all(

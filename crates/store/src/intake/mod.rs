@@ -12,6 +12,7 @@ pub mod idea;
 pub mod need;
 pub(crate) mod need_count;
 pub mod open311;
+pub mod private_answer;
 pub mod proposal;
 pub mod referral;
 pub mod remit;

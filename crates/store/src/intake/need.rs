@@ -3,6 +3,7 @@
 use super::need_count::{self, NeedCountGroupKeys};
 use crate::encrypted::Binding;
 use crate::entity::{self, Entity, entity_table};
+use crate::lifecycle::matter::get_township_and_village;
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::people::consent;
 use crate::people::place::read_short_name;
@@ -14,6 +15,7 @@ use civic::intake::need::{self as law, Need, NeedRefusal, NeedState, NewNeedInpu
 use civic::intake::referral::TicketId;
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::consent::{Consent, ConsentKind};
+use civic::people::standing::StaffRole;
 use civic::point::GeoPoint;
 use civic::record::{Actor, AuditVerb, EntityKind};
 use civic::time::{Day, Timestamp};
@@ -68,6 +70,12 @@ entity_table! {
         } => lon.zip(lat).map(|(lon, lat)| GeoPoint { lon, lat }),
         category: mutable as token_or_none,
         door: mutable as token,
+        comeback: {
+            times: mutable "came_back_times" -> i64 = one.comeback.map_or(0, |said| said.times),
+            on: mutable "came_back_on" -> Option<Day> = one.comeback.map(|said| said.on),
+            concerns_neighbours: mutable -> bool = one.comeback.is_some_and(|said| said.concerns_neighbours),
+            is_relayed: mutable -> bool = one.comeback.is_some_and(|said| said.is_relayed),
+        } => on.map(|on| law::Comeback { times, on, concerns_neighbours, is_relayed }),
         version: fixed,
     }
 }
@@ -120,7 +128,7 @@ impl Entity for Need {
             "code" => Some(Binding::Table),
             // An accusation can stand in any need, and is then never written in clear.
             "phone" | "what" | "spot" => Some(Binding::Row),
-            "reply" | "reason" if self.is_private() || has_mark() => Some(Binding::Row),
+            "reply" | "reason" if !self.is_public() || has_mark() => Some(Binding::Row),
             _ => None,
         }
     }
@@ -219,7 +227,7 @@ pub struct NeedFilter<'a> {
     pub states: &'a [NeedState],
     /// Filters by triage decision. `None` selects all needs, including untriaged ones.
     pub sorting: Option<TriageDecision>,
-    /// Whether to include private needs.
+    /// Whether to include confidential cases and private answers.
     pub private: bool,
 }
 
@@ -275,14 +283,14 @@ pub fn list_ended(
     let (sorting, after) = (which.sorting.map(StrEnum::as_str), after.map_or(Uuid::max(), |id| id.uuid()));
     // A village and a township each have an index in this order. A hamlet's needs are few enough to sort.
     if let [state @ (NeedState::Answered | NeedState::Withdrawn)] = which.states {
-        let (township, village) = crate::lifecycle::matter::get_township_and_village(tx, which.place)?;
+        let (township, village) = get_township_and_village(tx, which.place)?;
         if village == Some(which.place) {
             return tx.fetch_all(
                 sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                          JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
                      WHERE n.county_id = $1 AND n.village_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
                          AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
-                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
+                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6
                      ORDER BY n.id DESC LIMIT $7"
                 ),
                 args![which.place, state.as_str(), sorting, which.private, after, rows_max],
@@ -294,7 +302,7 @@ pub fn list_ended(
                          JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
                      WHERE n.county_id = $1 AND n.township_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
                          AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
-                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
+                         AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6
                      ORDER BY n.id DESC LIMIT $7"
                 ),
                 args![which.place, state.as_str(), sorting, which.private, after, rows_max],
@@ -307,7 +315,7 @@ pub fn list_ended(
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND n.state IN ($3, $8, $9, $10, $11) AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
-                 AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel')) AND n.id < $6
+                 AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6
              ORDER BY n.id DESC LIMIT $7"
         ),
         args![which.place, first, sorting, which.private, after, rows_max, second, third, fourth, fifth],
@@ -488,4 +496,33 @@ pub fn list_sent_by_helper(tx: &mut Tx<'_>, helper: AccountId, rows_max: u32) ->
         ),
         args![helper, rows_max],
     )
+}
+
+/// Whether nobody with a post in the need's village has seen its slip's code. A relative who entered it counts as its raiser.
+pub fn is_slip_first_hand(tx: &mut Tx<'_>, need: &Need, today: Day) -> Result<bool> {
+    // Erasure clears `helper`, but staff never enter a need as written on the site.
+    if need.via != law::SubmissionChannel::Site {
+        return Ok(false);
+    }
+    let Some(helper) = need.helper else { return Ok(true) };
+
+    for day in [need.raised, today] {
+        if !list_posts_in_village(tx, helper, need.place, day)?.is_empty() {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// The posts that an account holds in the village of `place`, or in one of its hamlets.
+pub fn list_posts_in_village(tx: &mut Tx<'_>, account: AccountId, place: PlaceId, day: Day) -> Result<Vec<StaffRole>> {
+    let (_, village) = get_township_and_village(tx, place)?;
+    let mut roles = Vec::new();
+
+    for post in crate::people::standing::list_valid_by_account(tx, account, day)? {
+        if get_township_and_village(tx, post.place)?.1 == village {
+            roles.push(post.role);
+        }
+    }
+    Ok(roles)
 }

@@ -50,7 +50,7 @@ fn is_private(need: &Need) -> bool {
 /// A need's key in the table `heard_count`: the form it came through and its suggested category. `None` if it is not
 /// counted.
 fn category_count_key(need: &Need) -> Option<(NeedEntryPoint, Option<Category>)> {
-    let left_out = need.state == NeedState::Withdrawn || need.is_complaint() || is_private(need);
+    let left_out = need.state == NeedState::Withdrawn || need.is_confidential();
     (!left_out).then_some((need.door, need.category))
 }
 
@@ -158,7 +158,8 @@ pub(crate) fn verify_counts(tx: &mut Tx<'_>) -> Result<Vec<VerifyProblem>> {
                  SELECT within_id, state, private, n FROM need_count WHERE county_id = $1
                  UNION ALL
                  SELECT p.id, e.state, e.private, -e.n FROM (
-                     SELECT place_id, village_id, township_id, state, COALESCE(sorting, '') IN ('mediation', 'legal_channel') AS private, COUNT(*) AS n
+                     SELECT place_id, village_id, township_id, state,
+                         COALESCE(sorting, '') IN ('mediation', 'legal_channel', 'household') AS private, COUNT(*) AS n
                      FROM need WHERE county_id = $1 AND desk = 'village' AND state IN ('answered', 'withdrawn') GROUP BY 1, 2, 3, 4, 5
                  ) e CROSS JOIN place p WHERE p.county_id = $1 AND p.id IN (e.place_id, e.village_id, e.township_id))
              SELECT DISTINCT within_id FROM recount GROUP BY within_id, state, private HAVING CAST(SUM(n) AS BIGINT) <> 0

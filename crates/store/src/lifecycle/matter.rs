@@ -72,6 +72,9 @@ entity_table! {
         is_small: mutable,
         ground: fixed as token,
         beneficiaries: mutable,
+        private_number: {
+            private_number: mutable -> Option<String> = one.private_number.as_ref().map(ToString::to_string),
+        } => private_number.map(|n| PublicNumber::parse(&n).map_err(|_| row.corrupt_error())).transpose()?,
     }
 }
 
@@ -107,7 +110,11 @@ impl Entity for Matter {
         Ok(())
     }
 
-    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, _: AuditVerb) -> Result<()> {
+    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
+        // Only a correction or a removal changes a title.
+        if matches!(verb, AuditVerb::Correct | AuditVerb::Erase) {
+            crate::decide::promise::source::sync_promises_with_matter(uow, self, verb)?;
+        }
         if let Some(survivor) = self.merged_into {
             crate::decide::promise::waits::refresh_pending_tasks_of_needs(uow.tx, survivor)?;
             uow.follow_grounds(survivor)?;

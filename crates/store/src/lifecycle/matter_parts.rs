@@ -4,7 +4,7 @@ use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::MatterId;
 
 /// `false` means that neither the matter nor one merged into it has such a record.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MatterParts {
     pub merged: bool,
     pub topics: bool,

@@ -5,5 +5,6 @@ pub mod matter;
 mod matter_few;
 pub mod matter_parts;
 pub mod picture;
+pub mod privacy;
 pub mod stages;
 pub mod work;

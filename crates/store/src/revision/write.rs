@@ -38,7 +38,7 @@ pub(super) fn apply_change<K: Entity + Revisable>(
             let own = after.texts().into_iter().find(|(own, _)| own == part).and_then(|(_, text)| text);
             let old = std::mem::replace(own.ok_or(Error::Missing)?, text.clone());
             uow.update(&after, AuditVerb::Correct)?;
-            propagate_text_correction(uow, origin, (K::NOUN, part.field), id, &old, text)?;
+            propagate_text_correction(uow, (K::NOUN, part.field), id, &old, text)?;
             record_text_revisions(uow, origin, &before, &after, Some(reason))
         }
         RevisionChange::Photo(old, new) => {
@@ -68,21 +68,12 @@ pub(crate) fn record_photo_revision<K: Entity>(
 /// point that it came from.
 fn propagate_text_correction(
     uow: &mut UnitOfWork<'_, '_>,
-    origin: RevisedPageRef,
     field: (EntityKind, &str),
     id: Uuid,
     old: &str,
     new: &str,
 ) -> Result<()> {
     match field {
-        // A promise made in an answer has no reference to its need, so match it by the quoted text.
-        (EntityKind::Need, "reply") => {
-            for one in promise::list_by_matter(uow.tx, origin.page.into())? {
-                if matches!(one.source, PromiseSource::Answer) && one.what == old {
-                    uow.update(&Promise { what: new.to_owned(), ..one }, AuditVerb::Correct)?;
-                }
-            }
-        }
         (EntityKind::Point, "reason") => {
             if let Some(one) = promise::find_by_source(uow.tx, PromiseSource::Point(id.into()))?
                 && one.note.as_deref() == Some(old)

@@ -109,6 +109,7 @@ pub(super) const GRANTING_TABLES: &[GrantingTable] = &[
         let layer: Layer = entity::load_by_id(uow.tx, target.id.into())?;
         if layer.ended { Ok(()) } else { crate::map::deactivate_layer(uow, &layer) }
     }),
+    rows("matter", |uow, target| crate::lifecycle::privacy::make_private(uow, target.id.into())),
     rows("account_resident", end_link),
     rows("factor_rule", |uow, target| factor_rule::require_at_least(uow, target.read("required", StrEnum::parse)?)),
     rows("password_link", |uow, target| password_link::delete_by_account(uow.tx, target.id.into())),
@@ -167,7 +168,7 @@ const TABLES_WITHOUT_GRANT: &[&str] = &[
     conversation conversation_file convocation danger defect disclosure distribution doorstep dossier due_head entry
     entry_head entry_matter entry_salt facility facility_photo final_account final_account_income final_account_line
     form_key hand_over heard_count held_text hold holding honour_pause idea inbound_request inspection
-    inspection_plan job jotting key_check kit_file layer_piece levy local_brand log_day log_state matter matter_case
+    inspection_plan job jotting key_check kit_file layer_piece levy local_brand log_day log_state matter_case
     matter_count matter_reach meeting meeting_matter milestone month_end month_end_difference month_end_till motion
     motion_count motion_recusal movement name_request need_count notification number_series objection opening
     opening_cause operating_fault option_note outbound_request overlay overview panel panel_file payment poll

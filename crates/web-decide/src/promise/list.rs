@@ -95,7 +95,13 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
         let view =
             PromiseView::new(one, &ctx, &[one.place, row.circle]).with_reminders(one, &ctx, row.circle, row.reminders);
         let place = if find_village(&ancestors).is_some() { "" } else { row.circle_name.as_str() };
-        PromiseView { standing: w.join_list(&[place, &view.standing]), ..view }
+        let title = row.matter_title.clone().unwrap_or_else(|| view.what.clone());
+        PromiseView {
+            standing: w.join_list(&[place, &view.standing]),
+            detail: (title != view.what).then(|| view.what.clone()),
+            what: title,
+            ..view
+        }
     };
     let part_view = |(part, count, mut page): (PromiseListSection, i64, Vec<ListedPromise>)| {
         let more = truncate_to_page(&mut page, lines_max);

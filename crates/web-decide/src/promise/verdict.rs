@@ -18,7 +18,7 @@ use store::{Tx, UnitOfWork};
 use web::parts::matrix_permissions::LEAD_ROLES;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::promise::view::can_confirm_promise_done;
-use web::parts::promise::{load_authorised_promise, load_need_and_promises_by_receipt};
+use web::parts::promise::{SlipPromises, load_authorised_promise};
 use web::parts::sign_in_age::SignInMethodLinkedSince;
 use web::{FormState, RequestContext, idempotent_write};
 
@@ -112,9 +112,10 @@ pub(super) async fn submit_verdict_by_receipt_code(
         return Err(Error::NotFound);
     }
     idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
-        let (raised, all) = load_need_and_promises_by_receipt(uow.tx, code, uow.today)?;
-        let one = all.into_iter().find(|one| one.id == id).ok_or(Error::NotFound)?;
-        save_verdict(uow, &one, verdict, can_confirm_promise_done(&one, &ctx, Some(&raised)))?;
+        let slip = SlipPromises::load(uow.tx, &ctx, code)?;
+        let promise = slip.promises.iter().find(|promise| promise.id == id).ok_or(Error::NotFound)?;
+
+        save_verdict(uow, promise, verdict, can_confirm_promise_done(promise, &ctx, Some(&slip)))?;
         Ok(format!("/s/{}#promises", code.to_digit_string()))
     })
     .await

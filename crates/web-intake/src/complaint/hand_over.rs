@@ -23,7 +23,7 @@ pub(crate) fn list_hand_over_options(w: &Locale) -> Vec<(String, String)> {
 
 /// Describes to which body a private case was handed over, and when. Old cases may lack the body or the date.
 pub(crate) fn describe_hand_over(need: &Need, w: &Locale, today: Day) -> Option<String> {
-    need.sorting.filter(|sorting| !sorting.is_public())?;
+    need.sorting.filter(|sorting| sorting.is_confidential())?;
     Some(match (&need.referred_to, need.handed) {
         (Some(body), Some(day)) => w.t2("complaint-handed", "body", body, "day", w.format_day(&day, &today)),
         (Some(body), None) => w.t1("complaint-handed-undated", "body", body),

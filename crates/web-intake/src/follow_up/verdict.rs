@@ -25,7 +25,8 @@ pub(super) fn save_verdict(
     let report = follow_up::load_follow_up_context(uow.tx, one.subject)?;
     if let (TicketId::Need(need), Some(id), ResidentVerdictOnPromise::Done) = (one.subject, report.promise, verdict) {
         let promise = uow.get(id)?;
-        let counts = !by_staff && promise.can_be_confirmed_by(std::iter::empty(), Some(&uow.get(need)?));
+        let need = uow.get(need)?;
+        let counts = !by_staff && store::intake::need::is_slip_first_hand(uow.tx, &need, today)?;
         if let Some(confirmed) = promise.record_verdict(verdict, today).ok().filter(|_| counts) {
             uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
             uow.update(&confirmed, verdict.audit_verb())?;
@@ -47,7 +48,7 @@ pub(super) fn save_verdict(
         TicketId::Need(id) => {
             let need = uow.get(id)?;
             let living = matter::get_following_merge(uow.tx, need.matter)?.id;
-            uow.update(&need.reopen(living, due), verdict.audit_verb())?;
+            uow.update(&need.reopen_after_no(living, due, today), verdict.audit_verb())?;
         }
         TicketId::Fault(id) => {
             let fault = uow.get(id)?;

@@ -107,7 +107,7 @@ pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepa
         };
         return Ok(crate::proposal::render_proposal_state(ctx, need, id, &own)? + &fate.render_html()?);
     }
-    if need.is_private() {
+    if need.is_confidential() {
         return Ok(String::new());
     }
     let may = prepares && check_can_become_option(need, one.became.as_ref().map(|became| became.fate)).is_ok();

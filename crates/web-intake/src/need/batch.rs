@@ -7,7 +7,7 @@ use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::AccountId;
-use civic::intake::need::{Need, NeedEntryPoint, TriageDecision, TriageForm, triage_need};
+use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, TriageDecision, TriageForm, triage_need};
 use civic::lifecycle::matter::{Category, MATTER_TITLE_CHARS_MAX};
 use civic::people::place::Place;
 use civic::people::standing::{StaffRole, Visibility};
@@ -43,9 +43,12 @@ struct BatchPage {
     categories: Vec<(String, String)>,
 }
 
-fn list_sortings() -> Vec<TriageDecision> {
-    TriageDecision::ALL.iter().copied().filter(|one| one.is_public() && *one != TriageDecision::Government).collect()
-}
+/// The ways that the form offers, each with the outcome that names it.
+const OFFERED_WAYS: [(TriageDecision, NeedOutcome); 2] =
+    [(TriageDecision::AtOnce, NeedOutcome::WillDo), (TriageDecision::SelfGovernance, NeedOutcome::Discuss)];
+/// A released form also offered a project.
+const ACCEPTED_WAYS: [TriageDecision; 3] =
+    [TriageDecision::AtOnce, TriageDecision::SelfGovernance, TriageDecision::Project];
 
 /// Loads the untriaged needs of the village on whose committee the user sits.
 async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> {
@@ -81,7 +84,7 @@ fn build_page(
 ) -> Page<BatchPage> {
     let w = ctx.locale();
     let sortings = std::iter::once((String::new(), w.t("needs-batch-later")))
-        .chain(w.enum_select_options(&list_sortings()))
+        .chain(OFFERED_WAYS.map(|(way, outcome)| (way.as_str().to_owned(), w.enum_label(outcome))))
         .collect();
     let categories =
         std::iter::once((String::new(), w.t("choose"))).chain(w.enum_select_options(Category::ALL)).collect();
@@ -131,7 +134,7 @@ pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Re
     let ((ancestors, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
     let mut chosen = Vec::new();
     for row in &rows {
-        let Some(sorting) = list_sortings().into_iter().find(|one| form.has_value(&row.sorting_field, one.as_str()))
+        let Some(sorting) = ACCEPTED_WAYS.into_iter().find(|one| form.has_value(&row.sorting_field, one.as_str()))
         else {
             continue;
         };

@@ -37,7 +37,7 @@ struct DeliveryRowView {
 fn build_row_view(line: &answer::ListedAnswer, calls: bool, w: &Locale, today: Day) -> DeliveryRowView {
     let need = &line.need;
     // Private answers are given face to face, so their text is never printed on the list.
-    let open = need.sorting.is_none_or(|sorting| sorting.is_public());
+    let open = need.is_public();
     let said = |text: &Option<String>| text.clone().filter(|_| open);
     DeliveryRowView {
         id: line.answer.id.to_string(),

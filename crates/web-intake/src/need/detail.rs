@@ -1,12 +1,13 @@
 //! The staff page of one need: the resident's own words, and the committee's forms to triage, merge and answer it.
 
+use super::comeback::ComebackView;
 use super::filing;
 use super::look_alikes::{LookAlikes, SimilarMatterSearch, SimilarMatterView};
+use super::outcome::OutcomeFields;
 use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
 use super::suggestions::{load_suggested_title, suggest_category, suggest_public_text};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
-use crate::need::matter_kind_options;
 use app::intake::need::{find_danger_words, is_account_named};
 use app::intake::referral::trail::ReferralHistory;
 use app::{Error, Locale, Result};
@@ -16,10 +17,9 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use civic::id::{AccountId, NeedId, PlaceId};
 use civic::intake::answer::AnswerDelivery;
-use civic::intake::need::{
-    AdoptionDecision, Need, NeedEntryPoint, NeedState, NeedStep, PriorityReason, TriageDecision,
-};
-use civic::lifecycle::matter::{Category, DecisionStageState, Matter};
+use civic::intake::complaint::GovernmentLevel;
+use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep};
+use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::organisation::Organisation;
 use civic::people::place::{Place, find_village, format_full_place_name};
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -101,7 +101,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 Some(same) => Some(tx.get(same)?),
                 None => None,
             };
-            let mut alikes = if can_merge(&own) {
+            let mut alikes = if can_merge(&need, &own) {
                 SimilarMatterSearch::from_need(&need, &own).find_matches(tx, &ancestors)?
             } else {
                 LookAlikes::default()
@@ -118,7 +118,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 helper: find_account_name(tx, need.helper)?,
                 owner: find_account_name(tx, need.owner)?,
                 together: list_answer_recipients(tx, &need, &living)?.len(),
-                places: if need.allows(NeedStep::Sort) {
+                places: if need.is_open() && !need.is_public() {
                     filing::list_candidate_places(tx, &ancestors, today)?
                 } else {
                     Vec::new()
@@ -149,9 +149,13 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
 }
 
 /// Whether the matter can still be merged into another.
-fn can_merge(own: &Matter) -> bool {
+fn can_merge(need: &Need, own: &Matter) -> bool {
+    let (_, own) = need.undo_household_triage(own);
+
     own.merged_into.is_none()
+        && own.private_number.is_none()
         && !own.is_private()
+        && need.lowest_desk() == GovernmentLevel::Village
         && matches!(
             own.plan,
             DecisionStageState::Raised
@@ -161,11 +165,22 @@ fn can_merge(own: &Matter) -> bool {
         )
 }
 
-/// Authorises access for the staff of the need's place. A private need is visible only to the committee.
+/// Whether the user may read what only some of the village's staff may: a confidential case, or a private answer.
+pub(super) fn may_read_private_parts(ctx: &RequestContext, need: &Need, path: &[PlaceId]) -> bool {
+    let is_overseen = need.comeback.is_some() && !need.is_confidential();
+    ctx.is_allowed(Action::HandleNeeds, path) || (is_overseen && ctx.is_allowed(Action::OverseeAnswers, path))
+}
+
+/// Whether the need is closed to some of those who may read the place's needs. A danger is everybody's business.
+pub(super) fn is_restricted(need: &Need) -> bool {
+    need.is_confidential() || (need.is_answered_privately() && need.door != NeedEntryPoint::Danger)
+}
+
+/// Authorises access for the staff of the need's place.
 pub(super) fn authorise_need(ctx: &RequestContext, loaded: &NeedData) -> Result<Option<StaffRole>> {
     let path = loaded.place_path();
     let role = ctx.authorise(&path, Visibility::Draft)?;
-    if loaded.need.is_private() && !ctx.is_allowed(Action::HandleNeeds, &path) {
+    if is_restricted(&loaded.need) && !may_read_private_parts(ctx, &loaded.need, &path) {
         return Err(Error::NotFound);
     }
     Ok(role)
@@ -198,8 +213,6 @@ struct NeedPage {
     spot: Option<String>,
     facts: Vec<(String, String)>,
     what: Option<String>,
-    /// Words of danger in a need that is not filed as one.
-    danger_words: Option<String>,
     voice: Option<VoiceNoteView>,
     gone: bool,
     map: String,
@@ -211,16 +224,23 @@ struct NeedPage {
     public_text: Option<String>,
     matter: Option<NeedMatterView>,
     merged: bool,
-    private: bool,
+    /// Who may read the need, if not everybody.
+    privacy: Option<String>,
+    comeback: Option<ComebackView>,
+    earlier_reply: Option<String>,
     answer: Option<AnswerView>,
     arrival: Option<String>,
     same: Option<SimilarMatterView>,
     alikes: Vec<SimilarMatterView>,
     has_likely_duplicate: bool,
     sort: Option<FormState>,
+    /// The end of the path to which `sort` is sent.
+    outcome_route: &'static str,
+    outcome_fields: OutcomeFields,
+    pass_on: Option<FormState>,
     merge: Option<FormState>,
+    /// The answer to a confidential case.
     reply: Option<FormState>,
-    asks_adoption: bool,
     together: usize,
     arrive: Option<FormState>,
     phone: Option<String>,
@@ -230,7 +250,6 @@ struct NeedPage {
     handed: Option<String>,
     prints: bool,
     ways: Vec<(String, String)>,
-    places: Vec<(String, String)>,
     trail: String,
     /// Rendered HTML: a danger's deadline countdown, and an idea's links.
     danger: String,
@@ -239,15 +258,7 @@ struct NeedPage {
     progress_href: Option<String>,
     /// Link to the page for referring the need to an office.
     refer: Option<String>,
-    offices: Vec<(String, String)>,
     guessed_office: Option<String>,
-    /// The place, kind and categories that the folded part of the triage form holds.
-    presets: String,
-    kinds: Vec<(String, String)>,
-    sortings: Vec<(String, String)>,
-    categories: Vec<(&'static str, String)>,
-    pressings: Vec<(&'static str, String)>,
-    adoptions: Vec<(String, String)>,
 }
 
 /// Identifies one of the page's forms, to show it again with errors.
@@ -258,11 +269,8 @@ pub(super) enum NeedFormKind {
     Reply,
     Arrive,
     Pass,
+    PassOn,
     Hand,
-}
-
-fn list_checkbox_options<T: StrEnum>(w: &Locale) -> Vec<(&'static str, String)> {
-    T::ALL.iter().map(|token| (token.as_str(), w.enum_label(*token))).collect()
 }
 
 /// Lists the need's details as (label, value).
@@ -296,6 +304,19 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
     facts
 }
 
+fn build_outcome_fields(ctx: &RequestContext, loaded: &NeedData, outcomes: &[NeedOutcome]) -> OutcomeFields {
+    let need = &loaded.need;
+    let fields = OutcomeFields::new(outcomes, need.is_feedback(&loaded.living), &ctx.locale());
+    let words = need.what.as_deref().filter(|_| need.door != NeedEntryPoint::Danger);
+
+    OutcomeFields {
+        asks_title: fields.asks_title && !need.is_public(),
+        danger_words: words.and_then(find_danger_words),
+        places: filing::build_place_options(ctx, &loaded.places, &loaded.ancestors),
+        ..fields
+    }
+}
+
 fn build_need_page(
     ctx: &RequestContext,
     loaded: &NeedData,
@@ -314,13 +335,6 @@ fn build_need_page(
             .with_value("title", &loaded.suggested_title)
             .with_value("public_text", suggest_public_text(need))
     };
-    let fresh = || match loaded.trail.responsible_office() {
-        Some(office) => fresh()
-            .with_value("sorting", TriageDecision::Government.as_str())
-            .with_value("office", office.id.to_string()),
-        None => fresh(),
-    };
-    let offices = loaded.offices.iter().map(|one| (one.id.to_string(), one.name.clone()));
     let categories =
         if own.categories.is_empty() { Vec::from_iter(suggest_category(need)) } else { own.categories.clone() };
     let part = |part: NeedFormKind, there: bool| {
@@ -329,7 +343,9 @@ fn build_need_page(
             _ => categories.iter().fold(fresh(), |form, category| form.with_value("category", category.as_str())),
         })
     };
-    let private = need.is_private();
+    let private = need.is_confidential();
+    let outcomes = need.list_outcomes(living);
+    let comeback = ComebackView::new(need, &w, today).filter(|_| need.is_open() && need.is_household_affair());
     let matter = living.number.as_ref().map(|number| NeedMatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),
@@ -340,16 +356,9 @@ fn build_need_page(
     let waits = loaded.answer.as_ref().filter(|one| !one.is_delivered());
     let alike = |matter: &Matter| SimilarMatterView::new(matter, &w, false);
     let village = find_village(ancestors).map(|p| p.code.to_string());
-    let presets = ancestors.first().map(|place| place.name.clone()).into_iter();
-    let presets: Vec<String> = presets.chain(categories.iter().map(|category| w.enum_label(*category))).collect();
     let trail = loaded.trail.clone();
     let trail = if handles { trail.with_photo_path(format!("/referrals/{}/photo", need.id)) } else { trail };
     Ok(Page(NeedPage {
-        presets: if shown.is_none() {
-            w.join_list(&presets.iter().map(String::as_str).collect::<Vec<_>>())
-        } else {
-            String::new()
-        },
         note,
         href: format!("/needs/{}", need.id),
         back: format!("/needs?v={}", village.unwrap_or_default()),
@@ -365,11 +374,8 @@ fn build_need_page(
         spot: need.spot.clone(),
         facts: build_detail_rows(loaded, &w, today),
         what: need.what.clone(),
-        danger_words: need
-            .what
-            .as_deref()
-            .filter(|_| need.door != NeedEntryPoint::Danger && !loaded.danger.is_danger_open())
-            .and_then(find_danger_words),
+        outcome_route: if need.is_public() { "answer" } else { "sort" },
+        outcome_fields: build_outcome_fields(ctx, loaded, &outcomes),
         voice: loaded.media_type.as_deref().map(|media_type| VoiceNoteView {
             href: format!("/needs/{}/voice", need.id),
             plays: voice_note::is_playable_in_browser(media_type),
@@ -382,19 +388,22 @@ fn build_need_page(
         public_text: need.public_text.clone(),
         merged: own.merged_into.is_some(),
         matter,
-        private,
+        privacy: match (private, need.is_household_affair()) {
+            (true, _) => Some(w.t("needs-private")),
+            (_, true) => Some(w.t("needs-household")),
+            _ => None,
+        },
+        earlier_reply: need.reply.clone().filter(|_| may_read_private_parts(ctx, need, &path)),
+        comeback,
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
         arrival: loaded.answer.as_ref().map(|one| w.join_list(&[&w.enum_label(one.channel), &w.enum_label(one.state)])),
-        same: loaded.same.as_ref().filter(|_| can_merge(own)).and_then(|m| SimilarMatterView::new(m, &w, true)),
+        same: loaded.same.as_ref().filter(|_| can_merge(need, own)).and_then(|m| SimilarMatterView::new(m, &w, true)),
         has_likely_duplicate: !loaded.alikes.are_only_near && !loaded.alikes.matters.is_empty(),
         alikes: loaded.alikes.matters.iter().filter_map(alike).collect(),
-        sort: part(NeedFormKind::Sort, need.allows(NeedStep::Sort)),
-        merge: part(NeedFormKind::Merge, can_merge(own) && !loaded.is_proposal),
-        reply: part(
-            NeedFormKind::Reply,
-            (loaded.danger.is_danger_open() && need.is_open()) || need.allows(NeedStep::Answer),
-        ),
-        asks_adoption: !private,
+        sort: part(NeedFormKind::Sort, !outcomes.is_empty()),
+        merge: part(NeedFormKind::Merge, can_merge(need, own) && !loaded.is_proposal),
+        reply: part(NeedFormKind::Reply, private && need.allows(NeedStep::Answer)),
+        pass_on: part(NeedFormKind::PassOn, !outcomes.is_empty() && !need.is_public() && !loaded.is_proposal),
         together: loaded.together,
         arrive: part(NeedFormKind::Arrive, waits.is_some()),
         phone: waits.and_then(|one| one.number_to_call(need)).filter(|_| handles).map(str::to_owned),
@@ -409,26 +418,22 @@ fn build_need_page(
             ancestors,
             &w,
         ),
-        hand: part(NeedFormKind::Hand, private),
+        hand: part(
+            NeedFormKind::Hand,
+            private || (need.can_become_confidential(own) && !loaded.is_proposal && !loaded.danger.is_danger_open()),
+        ),
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),
         ways: hand_over::list_hand_over_options(&w),
-        places: filing::build_place_options(ctx, &loaded.places, ancestors),
         trail: trail.render_html(&w, today)?,
         danger: loaded.danger.render_html(ctx)?,
         idea: String::new(),
         progress_href: (handles && loaded.danger.is_danger_open()).then(|| format!("/referrals/{}", need.id)),
-        marks: (handles && (need.is_open() || loaded.danger.is_danger_open()) && !private)
+        marks: (handles && (!outcomes.is_empty() || loaded.danger.is_danger_open()) && !private)
             .then(|| format!("/referrals/{}#danger", need.id)),
-        refer: (handles && need.is_open() && !private && !loaded.offices.is_empty())
+        refer: (handles && !outcomes.is_empty() && !loaded.offices.is_empty())
             .then(|| format!("/referrals/{}", need.id)),
-        offices: std::iter::once((String::new(), w.t("field-choose"))).chain(offices).collect(),
         guessed_office: loaded.trail.guessed_office().map(|office| office.name.clone()),
-        kinds: [(String::new(), w.t("referral-choose"))].into_iter().chain(matter_kind_options(&w)).collect(),
-        sortings: w.enum_select_options(TriageDecision::ALL),
-        categories: list_checkbox_options::<Category>(&w),
-        pressings: list_checkbox_options::<PriorityReason>(&w),
-        adoptions: w.enum_select_options(AdoptionDecision::ALL),
         layout: PageLayout::for_place(ctx, ancestors),
     }))
 }
@@ -463,7 +468,7 @@ pub(super) async fn show_need(ctx: RequestContext, Path(id): Path<String>, field
     if let Err(refused) = authorise_need(&ctx, &loaded) {
         return referral::redirect_office_user_to_referral(&ctx, &id, refused).await;
     }
-    let done = ["sorted", "merged", "answered", "arrived", "handed", "option"]
+    let done = ["sorted", "merged", "answered", "arrived", "handed", "option", "asked"]
         .into_iter()
         .find(|word| *word == fields.value("done"));
     let note = done.map(|word| ctx.locale().t(&format!("needs-done-{word}")));
@@ -503,6 +508,8 @@ pub(super) async fn show_form_errors(
 ) -> Result<Response> {
     let loaded = load_need(ctx, id).await?;
     authorise_need(ctx, &loaded)?;
+    // Only a confidential case has a form of its own for the answer.
+    let part = if part == NeedFormKind::Reply && !loaded.need.is_confidential() { NeedFormKind::Sort } else { part };
     let mut form = fields.clone();
     form.attach_refusal_or_propagate(error.clone(), "form", &ctx.locale(), &ctx.today)?;
     let page = build_need_page(ctx, &loaded, Some((part, form.clone())), None)?;
@@ -512,6 +519,7 @@ pub(super) async fn show_form_errors(
         NeedFormKind::Reply => page.0.reply.is_some(),
         NeedFormKind::Arrive => page.0.arrive.is_some(),
         NeedFormKind::Pass => !page.0.desks.is_empty(),
+        NeedFormKind::PassOn => page.0.pass_on.is_some(),
         NeedFormKind::Hand => page.0.hand.is_some(),
     };
     if !there {

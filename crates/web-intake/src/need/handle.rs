@@ -1,11 +1,16 @@
 //! The committee's writes on one need: transcribe, triage, merge, answer, pass up and hand over.
 
-use super::detail::{NeedFormKind, authorise_need, load_need, parse_need_id, render_need_page, show_form_errors};
+use super::detail::{
+    NeedData, NeedFormKind, authorise_need, is_restricted, load_need, may_read_private_parts, parse_need_id,
+    render_need_page, show_form_errors,
+};
 use super::filing;
 use super::look_alikes::find_matter_following_merge;
+use super::outcome::{parse_checkboxes, parse_outcome};
 use crate::complaint::hand_over;
 use crate::complaint::pass;
 use app::intake::need::{allocate_public_number, check_handler_is_not_named, refusals_to_error};
+use app::intake::outcome::decide_need;
 use app::intake::proposal::check_triage_keeps_proposal;
 use app::intake::referral::commitment::{Commitment, promise_what_was_adopted};
 use app::{Error, OrRefuse, Result};
@@ -14,6 +19,7 @@ use axum::http::StatusCode;
 use axum::response::Response;
 use civic::id::{AccountId, MatterId, NeedId};
 use civic::intake::answer::AnswerDelivery;
+use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{
     AdoptionDecision, AnswerForm, Need, NeedRefusal, NeedState, PriorityReason, TriageDecision, TriageForm,
     triage_need as sorted,
@@ -21,7 +27,7 @@ use civic::intake::need::{
 use civic::intake::referral::HandlingParty;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, Matter, merge_matters as merged};
-use civic::people::standing::{Action, Visibility};
+use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::refusal::Refuse;
 use civic::time::Day;
@@ -48,16 +54,63 @@ pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>,
     .await
 }
 
-/// Parses a group of checkboxes into enum values.
-fn parse_checkboxes<T: StrEnum>(fields: &FormState, name: &str) -> Vec<T> {
-    fields.all_values(name).filter_map(T::parse).collect()
+/// Saves the committee's choice of an outcome.
+async fn submit_outcome(
+    ctx: &RequestContext,
+    loaded: &NeedData,
+    role: Option<StaffRole>,
+    fields: FormState,
+) -> Result<Response> {
+    let id = loaded.need.id;
+    let mut form = fields.clone();
+    let place = if loaded.places.is_empty() {
+        None
+    } else {
+        filing::parse_place_and_kind(ctx, &mut form, &loaded.places, &loaded.ancestors).map(|(place, _)| place)
+    };
+
+    let Some(chosen) = parse_outcome(&mut form, place, &ctx.locale()).filter(|_| form.is_valid()) else {
+        if !loaded.need.is_open() {
+            return Err(Error::refused(&NeedRefusal::State { at: loaded.need.state }));
+        }
+        let shown = Some((NeedFormKind::Sort, form));
+        return render_need_page(ctx, loaded, shown, None, StatusCode::UNPROCESSABLE_ENTITY).await;
+    };
+
+    let app = ctx.app.clone();
+    let done = idempotent_write(ctx, role, &fields, move |uow| {
+        decide_need(uow, &app, id, &chosen)?;
+        Ok(format!("/needs/{id}?done=answered"))
+    })
+    .await;
+    match done {
+        Err(error @ (Error::Refused(_) | Error::Faults(_))) => {
+            show_form_errors(ctx, id, NeedFormKind::Sort, &fields, error).await
+        }
+        done => done,
+    }
 }
 
-/// Triages a need, and answers it if the form holds an answer. A public need gets its public number here.
+/// As a confidential case, an open danger would leave every list.
+fn check_danger_stays_listed(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
+    let danger = store::intake::danger::find_by_need_or_fault(uow.tx, need.id.uuid())?;
+
+    if !need.is_confidential() && danger.is_some_and(|danger| danger.is_open()) {
+        return Err(Error::refused(&NeedRefusal::DangerOpen));
+    }
+    Ok(())
+}
+
+/// Saves an outcome. A released form sends `sorting` instead: it triages the need, and answers it if it holds an answer.
 pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
     let role = authorise_need(&ctx, &loaded)?;
+    let is_released_way = |way: TriageDecision| !matches!(way, TriageDecision::Household | TriageDecision::Explained);
+    if !TriageDecision::parse(fields.value("sorting")).is_some_and(is_released_way) {
+        return submit_outcome(&ctx, &loaded, role, fields).await;
+    }
+
     let w = ctx.locale();
     let mut f = fields.clone();
     let chosen = filing::parse_place_and_kind(&ctx, &mut f, &loaded.places, &loaded.ancestors);
@@ -83,6 +136,9 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
+        if sorting.is_confidential() {
+            check_danger_stays_listed(uow, &need)?;
+        }
         let own = uow.get(need.matter)?;
         let at = place::get_answering(uow.tx, at)?;
         let own = if sorting.is_public() { own.with_place_and_kind(at, kind) } else { own };
@@ -154,7 +210,7 @@ pub(super) async fn escalate_to_higher_office(
     let (own, typed, rules) = (ctx.clone(), fields.clone(), ctx.app.rules(ctx.county.id).await?);
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
-        if need.is_private() && !own.is_allowed(Action::HandleNeeds, &path) {
+        if is_restricted(&need) && !may_read_private_parts(&own, &need, &path) {
             return Err(Error::NotFound);
         }
         pass::save_escalation(uow, &rules, &need, pass::parse_handling_level(&typed)?)?;
@@ -169,8 +225,38 @@ pub(super) async fn escalate_to_higher_office(
     }
 }
 
-/// Records that a private case was handed to another body for mediation or investigation: a further hand-over, or one
-/// missing from an old case.
+/// Notes that the committee asked a body that has no account. It publishes nothing.
+pub(super) async fn pass_on_to_named_body(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    fields: FormState,
+) -> Result<Response> {
+    let id = parse_need_id(&id)?;
+    let role = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
+    let by = ctx.account()?;
+    let body = fields.value("referred_to").to_owned();
+
+    let done = idempotent_write(&ctx, role, &fields, move |uow| {
+        let need = need::get_excluding_complaints(uow.tx, id)?;
+        check_handler_is_not_named(uow, &need)?;
+        app::intake::proposal::check_need_may_move(uow.tx, &need)?;
+
+        let before = uow.get(need.matter)?;
+        let (need, own) = need.pass_on(&before, &body, by, uow.today).refuse()?;
+        uow.follow(&before, |_| Some(own))?;
+        uow.update(&need, AuditVerb::Sort)?;
+        Ok(format!("/needs/{id}?done=asked"))
+    })
+    .await;
+    match done {
+        Err(error @ (Error::Refused(_) | Error::Faults(_))) => {
+            show_form_errors(&ctx, id, NeedFormKind::PassOn, &fields, error).await
+        }
+        done => done,
+    }
+}
+
+/// Hands a need to another body for mediation or investigation, which makes it a confidential case.
 pub(super) async fn hand_over_private_case(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -182,6 +268,8 @@ pub(super) async fn hand_over_private_case(
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
         check_handler_is_not_named(uow, &need)?;
+        check_danger_stays_listed(uow, &need)?;
+        app::intake::proposal::check_need_may_move(uow.tx, &need)?;
         hand_over::save_hand_over(uow, &own, &need, &typed)?;
         Ok(format!("/needs/{id}?done=handed"))
     })
@@ -269,6 +357,14 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
         if !own.is_allowed(Action::HandleNeeds, &there) {
             return Err(Error::Forbidden);
         }
+
+        // A household's affair that came back can turn out to be a public matter's.
+        if need.lowest_desk() == GovernmentLevel::Village {
+            let before = uow.get(need.matter)?;
+            let (unsorted, matter) = need.undo_household_triage(&before);
+            uow.follow(&before, |_| Some(matter))?;
+            uow.follow(&need, |_| Some(unsorted))?;
+        }
         merge_and_transfer_referral(uow, need.matter, &rules, |uow| apply_merge(uow, need.matter, &into))?;
         Ok(format!("/needs/{id}?done=merged"))
     })
@@ -311,17 +407,16 @@ pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, f
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
     let role = authorise_need(&ctx, &loaded)?;
+    // A released form sends `adoption`.
+    if !loaded.need.is_confidential() && fields.value("adoption").is_empty() {
+        return submit_outcome(&ctx, &loaded, role, fields).await;
+    }
+
     let app = ctx.app.clone();
     let mut typed = fields.clone();
     let Some(due) = typed.parse_optional_day("due", &ctx.locale()) else {
-        return render_need_page(
-            &ctx,
-            &loaded,
-            Some((NeedFormKind::Reply, typed)),
-            None,
-            StatusCode::UNPROCESSABLE_ENTITY,
-        )
-        .await;
+        let part = if loaded.need.is_confidential() { NeedFormKind::Reply } else { NeedFormKind::Sort };
+        return render_need_page(&ctx, &loaded, Some((part, typed)), None, StatusCode::UNPROCESSABLE_ENTITY).await;
     };
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         save_answer(uow, &app, id, &typed, due)?;

@@ -198,6 +198,9 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
     // Only staff receive needs on paper, so a relative cannot date one back.
     if role.is_none() {
         form = form.with_replaced_value("via", SubmissionChannel::Site.as_str()).with_replaced_value("raised", "");
+    } else if help && form.has_value("via", SubmissionChannel::Site.as_str()) {
+        // The channel shows that staff know the slip's code, also after the helper is erased.
+        form = form.with_replaced_value("via", SubmissionChannel::Visit.as_str());
     }
     if fields.value("for") != raiser.resident_id_field_value() {
         form.add_error("what", w.t1("need-for-changed", "name", raiser.name().unwrap_or_default()));
@@ -406,7 +409,7 @@ async fn save_need(
             Some(fault) => Error::refused(fault),
             None => Error::Malformed,
         })?;
-        if let Some(matter) = crate::idea::find_target_matter(uow.tx, &typed)?.filter(|_| !one.is_private()) {
+        if let Some(matter) = crate::idea::find_target_matter(uow.tx, &typed)?.filter(|_| !one.is_confidential()) {
             store::intake::idea::link_to_matter(uow, one.id, matter.id)?;
         }
         let for_need = |uow: &mut UnitOfWork<'_, '_>, kind| {

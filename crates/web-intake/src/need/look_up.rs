@@ -94,8 +94,11 @@ pub(super) async fn look_up_code(ctx: RequestContext, fields: FormState) -> Resu
             Err(refusal) => w.refusal_message(&refusal, &today),
             Ok(number) => {
                 let asked = number.clone();
-                let found = ctx.read_transaction(move |tx| find_matter_following_merge(tx, &asked)).await?;
-                if found.is_some() {
+                let is_matter = ctx.read_transaction(move |tx| {
+                    Ok(find_matter_following_merge(tx, &asked)?.is_some()
+                        || store::lifecycle::privacy::is_private_number(tx, &asked)?)
+                });
+                if is_matter.await? {
                     return Ok(redirect_see_other(&format!("/m/{number}")));
                 }
                 // Facilities are numbered in the same series as matters, so the number may be a facility's.

@@ -2,6 +2,7 @@
 //! committee handles it.
 
 mod batch;
+mod comeback;
 mod context;
 mod delivery;
 mod detail;
@@ -12,10 +13,13 @@ mod intake;
 mod look_alikes;
 mod look_up;
 mod opinion;
+mod outcome;
 mod place_picker;
+mod privacy;
 mod prompts;
 mod raiser;
 mod slip;
+mod spot;
 mod suggestions;
 mod unopened;
 mod work;
@@ -27,6 +31,7 @@ use civic::token::StrEnum;
 use web::{MenuEntry, Route};
 
 pub(crate) use handle::save_manual_answer_delivery;
+pub use privacy::explain_private_number;
 pub(crate) use slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view};
 
 pub fn routes() -> Vec<Route> {
@@ -42,6 +47,12 @@ pub fn routes() -> Vec<Route> {
         Route::get("/needs/answers", Action::ReadNeeds, MenuEntry::Needs, delivery::list_undelivered_answers),
         Route::get("/needs/answers/print", Action::ReadNeeds, MenuEntry::Needs, delivery::print_delivery_list),
         Route::post("/needs/answers", Action::HandleNeeds, delivery::record_deliveries),
+        Route::get("/needs/spot", Action::HandleNeeds, MenuEntry::Needs, spot::show_spot_form),
+        Route::post("/needs/spot", Action::HandleNeeds, spot::save_settled_need),
+        Route::get("/needs/private", Action::OverseeAnswers, MenuEntry::Needs, comeback::show_private_answers),
+        Route::post("/needs/private", Action::OverseeAnswers, comeback::find_private_answers),
+        Route::post("/needs/{id}/back", Action::OverseeAnswers, comeback::relay_comeback),
+        Route::post("/needs/{id}/pass-on", Action::HandleNeeds, handle::pass_on_to_named_body),
         Route::get("/needs/{id}", Action::ReadNeeds, MenuEntry::Needs, detail::show_need),
         Route::get("/needs/{id}/voice", Action::ReadNeeds, MenuEntry::Needs, detail::download_voice_note),
         Route::post("/needs/{id}/transcript", Action::HandleNeeds, handle::save_transcript),
@@ -60,6 +71,10 @@ pub fn routes() -> Vec<Route> {
         Route::post("/s/{code}/pass", Action::RaiseNeed, slip::escalate_need_by_receipt_code),
         Route::post("/s/{code}/danger", Action::RaiseNeed, slip::raise_danger),
         Route::post("/s/{code}/unpublish", Action::RaiseNeed, slip::withdraw_media_consent),
+        Route::post("/s/{code}/back", Action::RaiseNeed, comeback::submit_comeback),
+        Route::post("/s/{code}/private", Action::RaiseNeed, privacy::make_own_matter_private),
+        Route::get("/m/{number}/private", Action::DecideRemoval, MenuEntry::Matters, privacy::show_privacy_form),
+        Route::post("/m/{number}/private", Action::DecideRemoval, privacy::make_matter_private_on_request),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::mark_need_as_same_matter),
         Route::post("/s/{code}/withdraw", Action::RaiseNeed, slip::withdraw_need),
     ]

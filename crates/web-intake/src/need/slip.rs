@@ -1,7 +1,9 @@
 //! The receipt (slip) page, on which the holder of a receipt code follows a need and acts on it.
 
+use super::comeback::{ComebackOption, ComebackView, list_comeback_options};
 use super::look_alikes::{SimilarMatterView, find_matter_following_merge};
 use super::look_up::{describe_unknown_code, show_code_not_found};
+use super::privacy::find_raisers_obstacle;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::complaint::{find_accessible_complaint, hand_over};
 use crate::matter_status::describe_broken_yes;
@@ -15,10 +17,14 @@ use axum::http::StatusCode;
 use axum::response::Response;
 use civic::decide::promise::{Promise, are_promises_abandoned};
 use civic::intake::answer::AnswerDelivery;
+use civic::intake::complaint::GovernmentLevel;
 use civic::intake::danger::HazardKind;
-use civic::intake::need::{AdoptionDecision, Need, NeedEntryPoint, NeedState, NeedStep, ReplyDeadlineStatus};
+use civic::intake::need::{
+    AdoptionDecision, Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep, PriorityReason, ReplyDeadlineStatus,
+};
 use civic::lifecycle::code::{PublicNumber, ReceiptCode};
 use civic::lifecycle::matter::Matter;
+use civic::lifecycle::privacy::PrivacyRefusal;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::presence::Presence;
 use civic::people::standing::Visibility;
@@ -43,6 +49,8 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirec
 /// A need found by its receipt code, with related data.
 struct NeedReceiptData {
     receipt_only: bool,
+    /// Why its holder cannot take the matter out of public view.
+    privacy_obstacle: Option<PrivacyRefusal>,
     presence: Presence,
     /// Whether the resident allows the photo and the map point to be published.
     media_allowed: bool,
@@ -87,6 +95,7 @@ async fn find_need_by_receipt_code(
                 }
             }
             Ok(NeedReceiptData {
+                privacy_obstacle: find_raisers_obstacle(tx, &need, &living, own.today)?,
                 presence: load_presence(tx, &ancestors, own.today)?,
                 receipt_only: is_code_access_denied(tx, &own, &need)?,
                 media_allowed: (need.photo.is_some() || need.point.is_some())
@@ -118,7 +127,9 @@ pub(crate) struct DeadlineView {
 impl DeadlineView {
     /// Adds the name of the office that the need was referred to, if any, to the deadline text.
     pub(super) fn with_responsible_office(self, need: &Need, trail: &ReferralHistory, w: &Locale, today: Day) -> Self {
-        match trail.responsible_office().and(need.due.as_ref()) {
+        let office = trail.responsible_office().filter(|_| need.lowest_desk() == GovernmentLevel::Village);
+
+        match office.and(need.due.as_ref()) {
             Some(due) => Self { text: trail.format_deadline_sentence(w.format_day(&due.day, &today), w), ..self },
             None => self,
         }
@@ -127,10 +138,9 @@ impl DeadlineView {
 
 /// A sentence saying which office must answer by `day`.
 fn describe_deadline(need: &Need, day: String, w: &Locale) -> String {
-    if need.is_complaint() {
-        w.t2("complaint-due", "desk", w.enum_label(need.desk), "day", day)
-    } else {
-        w.t1("place-answer-due", "day", day)
+    match need.desk.max(need.lowest_desk()) {
+        GovernmentLevel::Village => w.t1("place-answer-due", "day", day),
+        desk => w.t2("complaint-due", "desk", w.enum_label(desk), "day", day),
     }
 }
 
@@ -146,7 +156,7 @@ fn is_code_access_denied(tx: &mut Tx<'_>, ctx: &RequestContext, need: &Need) -> 
 }
 
 /// Parses a receipt code and checks that it belongs to a need.
-async fn parse_need_receipt_code(ctx: &RequestContext, typed: &str) -> Result<ReceiptCode> {
+pub(super) async fn parse_need_receipt_code(ctx: &RequestContext, typed: &str) -> Result<ReceiptCode> {
     let code = ReceiptCode::parse(typed).map_err(|_| Error::NotFound)?;
     ctx.authorise(&[], Visibility::Public)?;
     (find_receipt_kind_by_code(ctx, code).await? == Some(ReceiptKind::Need)).then_some(code).ok_or(Error::NotFound)
@@ -207,9 +217,9 @@ pub(crate) fn build_answer_view(
         day: w.format_day(&day, &today),
         reply: need.reply.clone().unwrap_or_default(),
         adoption: need
-            .adoption
-            .filter(|_| !app::intake::proposal::is_left_to_meeting(need))
-            .map(|adoption| w.enum_label(adoption)),
+            .outcome()
+            .filter(|outcome| *outcome != NeedOutcome::Answered && !app::intake::proposal::is_left_to_meeting(need))
+            .map(|outcome| w.enum_label(outcome)),
         reason: need.reason.clone(),
         brought,
     })
@@ -253,6 +263,16 @@ struct NeedReceiptPage {
     /// The state of the forms that withdraw or escalate the need.
     back: FormState,
     withdraws: bool,
+    is_private_answer: bool,
+    comeback: Option<ComebackView>,
+    comeback_options: Vec<ComebackOption>,
+    /// The number of a matter that left public view.
+    private_number: Option<String>,
+    offers_privacy: bool,
+    /// Why the holder must ask the township to take the matter out of public view.
+    privacy_detour: Option<String>,
+    /// Whether the emergency numbers come before the slip's code.
+    is_danger: bool,
     follow_up: String,
     /// Rendered HTML: a danger's deadline countdown, and an idea's links.
     danger: String,
@@ -279,6 +299,11 @@ pub(super) async fn show_need_receipt(
         Err(refusal) => show_code_not_found(&ctx, &code, &ctx.locale().refusal_message(&refusal, &ctx.today)),
         Ok(code) => render_need_receipt_page(&ctx, code, &fields, None).await,
     }
+}
+
+/// Shows the slip again, with the errors of one of its forms.
+pub(super) async fn show_slip_errors(ctx: &RequestContext, code: ReceiptCode, form: FormState) -> Result<Response> {
+    render_need_receipt_page(ctx, code, &FormState::default(), Some(form)).await
 }
 
 async fn render_need_receipt_page(
@@ -310,6 +335,7 @@ async fn render_need_receipt_page(
         same,
         alikes,
         receipt_only,
+        privacy_obstacle,
         media_allowed,
         presence,
     } = loaded;
@@ -366,6 +392,7 @@ async fn render_need_receipt_page(
         None
     };
 
+    let comeback = ComebackView::new(&need, &w, today).filter(|_| need.is_open() && need.is_household_affair());
     let text = if is_done {
         w.t("need-slip-done")
     } else if let Some(text) =
@@ -378,9 +405,11 @@ async fn render_need_receipt_page(
         w.t1("complaint-slip-receipt", "office", format_office_name(need.desk, &ancestors, &w))
     } else if need.is_complaint() && need.is_open() {
         w.t1("complaint-slip-waits", "office", format_office_name(need.desk, &ancestors, &w))
+    } else if let Some(comeback) = &comeback {
+        comeback.follows.clone()
     } else if let Some(lies) = trail.format_responsible_sentence(&w) {
         lies
-    } else if need.door == NeedEntryPoint::Idea && need.is_open() && !need.is_private() {
+    } else if need.door == NeedEntryPoint::Idea && need.is_open() && !need.is_confidential() {
         w.t(&format!("idea-slip-{}", civic::token::StrEnum::as_str(need.state)))
     } else {
         w.t(&format!("need-slip-{}", civic::token::StrEnum::as_str(need.state)))
@@ -392,21 +421,21 @@ async fn render_need_receipt_page(
     // Show only the village, not the hamlet or the exact location, because a stranger may find the receipt.
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = NeedReceiptPage {
-        pictured: need.photo.is_some() && !need.is_private(),
-        recorded: need.audio.is_some() && !need.is_private(),
-        media: ((need.photo.is_some() || need.point.is_some()) && !need.is_private())
+        pictured: need.photo.is_some() && !need.is_confidential(),
+        recorded: need.audio.is_some() && !need.is_confidential(),
+        media: ((need.photo.is_some() || need.point.is_some()) && !need.is_confidential())
             .then(|| (w.t(media), media_public || media_allowed)),
         // The countdown would promise an answer from a desk where nobody sits.
         danger: if open && !is_unread { danger.render_html(ctx)? } else { String::new() },
         shows_emergency_calls: need.state != NeedState::Withdrawn,
         danger_hint: (open && need.is_open() && !is_proposal && !danger.is_danger_open()).then(|| {
-            if need.is_private() {
+            if need.is_confidential() {
                 w.t1("need-raise-danger-private", "office", format_office_name(need.desk, &ancestors, &w))
             } else {
                 w.t("danger-mark-hint")
             }
         }),
-        offers_danger_form: !need.is_private() && !danger.is_danger_open(),
+        offers_danger_form: !need.is_confidential() && !danger.is_danger_open(),
         idea: crate::idea::render_idea_links_for_need(ctx, &need, false).await?,
         sent: fields.has_value("sent", "1"),
         note,
@@ -433,6 +462,15 @@ async fn render_need_receipt_page(
         href: format!("/s/{}", code.to_digit_string()),
         case: case.map(|need| format!("/complaints/{}", need.id)),
         withdraws: raised,
+        is_private_answer: need.is_answered_privately(),
+        comeback,
+        comeback_options: list_comeback_options(&need, &w),
+        private_number: living.private_number.as_ref().map(ToString::to_string),
+        offers_privacy: privacy_obstacle.is_none(),
+        privacy_detour: privacy_obstacle
+            .filter(|refusal| *refusal == PrivacyRefusal::NotOwnSlip)
+            .map(|refusal| w.refusal_message(&refusal, &today)),
+        is_danger: danger.is_danger_open() || (need.is_open() && need.pressing.contains(&PriorityReason::Urgent)),
         follow_up,
         promises,
         matter,
@@ -541,7 +579,7 @@ pub(super) async fn escalate_need_by_receipt_code(
 ) -> Result<Response> {
     let code = parse_need_receipt_code(&ctx, &code).await?;
     let Some(to) = fields.parse_enum("desk", &ctx.locale()) else {
-        return render_need_receipt_page(&ctx, code, &FormState::default(), Some(fields)).await;
+        return show_slip_errors(&ctx, code, fields).await;
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
     idempotent_write(&ctx.to_anonymous(), None, &fields, move |uow| {
@@ -597,7 +635,7 @@ pub(super) async fn withdraw_need(
     if !fields.has_value("sure", "1") {
         let mut form = fields.clone();
         form.add_error("sure", ctx.locale().t("need-withdraw-unsure"));
-        return render_need_receipt_page(&ctx, code, &FormState::default(), Some(form)).await;
+        return show_slip_errors(&ctx, code, form).await;
     }
     idempotent_write(&ctx.to_anonymous(), None, &fields, move |uow| {
         let old = load_need_for_change(uow.tx, &ctx, code)?;

@@ -39,6 +39,9 @@ pub(super) struct TicketDetails {
     pub(super) page: Option<(String, String)>,
     pub(super) public_text: Option<String>,
     pub(super) answer: Option<String>,
+    /// Whether its answer must come with a public title.
+    pub(super) must_become_public: bool,
+    pub(super) has_come_back: bool,
     pub(super) report: OriginalResidentReport,
     pub(super) trail: ReferralHistory,
     pub(super) danger: DangerDeadlineCountdown,
@@ -65,11 +68,13 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
     match about {
         TicketId::Need(id) => {
             let need = tx.get(id)?;
-            if need.is_private() || need.state == NeedState::Withdrawn {
+            if need.is_confidential() || need.state == NeedState::Withdrawn {
                 return Err(Error::NotFound);
             }
             let (living, danger) = (matter::get_following_merge(tx, need.matter)?, need.door == NeedEntryPoint::Danger);
             Ok(TicketDetails {
+                must_become_public: need.must_become_public(),
+                has_come_back: need.is_open() && need.is_household_affair() && need.comeback.is_some(),
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
                 danger: DangerDeadlineCountdown::load(tx, about)?,
                 report: OriginalResidentReport {
@@ -103,6 +108,8 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
                 page: Some((format!("/f/{}", facility.number), facility.sheet.name)),
                 public_text: None,
                 answer: fault.answer,
+                must_become_public: false,
+                has_come_back: false,
                 opened: fault.resident.map(|id| id.uuid()),
             })
         }

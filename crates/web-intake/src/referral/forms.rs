@@ -3,6 +3,7 @@
 use super::access::{AuthorisedTicket, load_authorised_ticket};
 use super::page::build_referral_page;
 use app::intake::need::{check_handler_is_not_named, check_text_does_not_name_handler, is_account_named_in_text};
+use app::intake::outcome::{Filing, file_need};
 use app::intake::referral::answer::{answer_need_and_notify, save_fault_report_answer};
 use app::intake::referral::commitment::{Commitment, promise_what_was_adopted};
 use app::{Error, OrRefuse, Result};
@@ -10,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{InspectionId, NeedId};
 use civic::intake::danger::HazardKind;
-use civic::intake::need::{AdoptionDecision, AnswerForm, NeedRefusal};
+use civic::intake::need::{AdoptionDecision, AnswerForm, NeedOutcome, NeedRefusal, TriageDecision};
 use civic::intake::referral::ReferralRefusal;
 use civic::lifecycle::picture::BeforeOrAfter;
 use civic::manage::inspection::InspectionState;
@@ -101,9 +102,28 @@ async fn submit_need_answer(
 ) -> Result<Response> {
     let after = save_photos(ctx, &mut f, "photo", (0, 1)).await?;
     let due = f.parse_optional_day("due", &ctx.locale()).flatten();
-    let (app, typed, party) = (ctx.app.clone(), f.clone(), held.party);
+    let adoption = AdoptionDecision::parse(f.value("adoption"));
+    if adoption.is_none() && !f.has_value("adoption", NeedOutcome::Answered.as_str()) {
+        f.add_refusal_error(&NeedRefusal::AdoptionMissing, "adoption", &ctx.locale(), &ctx.today);
+    }
+
+    let app = ctx.app.clone();
+    let typed = f.clone();
+    let party = held.party;
     run_referral_step(ctx, held, f, "answered", move |uow| {
-        let adoption = AdoptionDecision::parse(typed.value("adoption"));
+        let need = uow.get(id)?;
+        let publishes = need.must_become_public();
+        if publishes {
+            let is_refused = adoption.ok_or(NeedRefusal::AdoptionMissing).refuse()? == AdoptionDecision::NotAdopted;
+            let sorting = if is_refused { TriageDecision::Explained } else { TriageDecision::AtOnce };
+            let filing = Filing {
+                title: typed.value("title").to_owned(),
+                categories: Vec::from_iter(need.category),
+                ..Filing::default()
+            };
+            file_need(uow, &need, sorting, &filing)?;
+        }
+
         let form = AnswerForm { reply: typed.value("reply"), adoption, reason: typed.value("reason") };
         let matter = answer_need_and_notify(uow, &app, party, id, &form)?;
         if let Some(photo) = after.first() {
@@ -111,7 +131,8 @@ async fn submit_need_answer(
             picture::publish_before_or_after_photo(uow, matter.id, BeforeOrAfter::After, file)?.refuse()?;
         }
 
-        if let doer @ Some(_) = party.organisation() {
+        let doer = party.organisation();
+        if doer.is_some() || publishes {
             let is_done = typed.has_value("is_done", "1") || !after.is_empty();
             promise_what_was_adopted(uow, &app, id, &matter, &Commitment { doer, due, is_done })?;
         }

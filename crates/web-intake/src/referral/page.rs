@@ -7,7 +7,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::http::HeaderMap;
 use axum::response::Response;
-use civic::intake::need::AdoptionDecision;
+use civic::intake::complaint::GovernmentLevel;
+use civic::intake::need::NeedOutcome;
 use civic::intake::referral::HandlingParty;
 use civic::people::place::format_full_place_name;
 use civic::token::StrEnum;
@@ -45,6 +46,9 @@ pub(super) struct ReferralPage {
     own_page: Option<String>,
     fault: bool,
     published: bool,
+    asks_title: bool,
+    has_come_back: bool,
+    hands_on: bool,
     is_organisation: bool,
     outcomes: Vec<(String, String)>,
     offices: Vec<(String, String)>,
@@ -72,7 +76,12 @@ pub(super) fn build_referral_page(
         public,
         clock: ticket.due.filter(|_| ticket.open && !thing.danger.is_danger_open()).map(|due| {
             let left = w.format_days_left(today.days_until(due));
-            (thing.trail.format_deadline_sentence(w.format_day(&due, &today), &w), left, due < today)
+            let day = w.format_day(&due, &today);
+            let sentence = match ticket.lowest_desk {
+                GovernmentLevel::Village => thing.trail.format_deadline_sentence(day, &w),
+                desk => w.t2("complaint-due", "desk", w.enum_label(desk), "day", day),
+            };
+            (sentence, left, due < today)
         }),
         texts: thing.public_text.iter().chain(&thing.report.words).cloned().collect(),
         spot: thing.report.spot.clone(),
@@ -92,14 +101,27 @@ pub(super) fn build_referral_page(
         reports_progress: held.reports_progress
             && (held.party != HandlingParty::COMMITTEE || thing.danger.is_danger_open()),
         fault,
-        published: ticket.public,
+        published: ticket.public || thing.must_become_public,
+        asks_title: thing.must_become_public,
+        has_come_back: thing.has_come_back,
+        hands_on: ticket.lowest_desk == GovernmentLevel::Village,
         outcomes: if fault {
             FAULT_ANSWER_STATES
                 .iter()
                 .map(|one| (one.as_str().to_owned(), w.t(&format!("referral-outcome-{}", one.as_str()))))
                 .collect()
         } else {
-            AdoptionDecision::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect()
+            let is_private = !ticket.public && !thing.must_become_public;
+            let advice = is_private.then(|| (NeedOutcome::Answered.as_str(), NeedOutcome::Answered));
+            let decisions = [NeedOutcome::WillDo, NeedOutcome::Refused]
+                .into_iter()
+                .filter_map(|outcome| Some((outcome.adoption()?.as_str(), outcome)));
+
+            advice
+                .into_iter()
+                .chain(decisions)
+                .map(|(value, outcome)| (value.to_owned(), w.enum_label(outcome)))
+                .collect()
         },
         offices,
         form,

@@ -45,7 +45,7 @@ fn find_next_step(tx: &mut Tx<'_>, slip: ReceiptCode) -> Result<Option<(TourStep
         Err(store::Error::Missing) => return Ok(None),
         found => found?,
     };
-    if need.is_open() && !need.is_private() {
+    if need.is_open() && !need.is_confidential() {
         return Ok(Some((TourStep::Answer, format!("/needs/{}", need.id))));
     }
 

@@ -125,8 +125,9 @@ impl SubmissionRelatedData {
             None => self.follow_up_label(about).or(further).unwrap_or_else(|| {
                 // Others may see this list, so the answer to a private case is shown only on its receipt (slip) page.
                 let reply =
-                    need.reply.as_deref().filter(|_| !need.is_private()).map(truncate_excerpt).unwrap_or_default();
-                w.join_list(&[&need.adoption.map(|one| w.enum_label(one)).unwrap_or_default(), &reply])
+                    need.reply.as_deref().filter(|_| !need.is_confidential()).map(truncate_excerpt).unwrap_or_default();
+                let outcome = need.outcome().filter(|outcome| outcome.adoption().is_some());
+                w.join_list(&[&outcome.map(|outcome| w.enum_label(outcome)).unwrap_or_default(), &reply])
             }),
         }
     }

@@ -23,6 +23,7 @@ use store::revision::RevisedPageRef;
 use uuid::Uuid;
 use web::RequestContext;
 use web::parts::project;
+use web::parts::promise::may_read_promise;
 use web::parts::promise::view::find_role_responsible_for_promise;
 
 /// A page that has a revision history.
@@ -106,7 +107,9 @@ pub(super) async fn load_authorised_revisable_page(
     let source = ctx.read_transaction(move |tx| load_revisable_page(tx, kind, &key, &reader.locale())).await?;
     ctx.authorise(&source.place_path(), Visibility::Public)?;
 
-    if ctx.is_allowed(kind.reading_action(), &source.place_path()) { Ok(source) } else { Err(Error::NotFound) }
+    let path = source.place_path();
+    let is_known = source.promise.as_ref().is_none_or(|promise| may_read_promise(ctx, promise, &path));
+    if is_known && ctx.is_allowed(kind.reading_action(), &path) { Ok(source) } else { Err(Error::NotFound) }
 }
 
 fn load_revisable_page(

@@ -95,7 +95,7 @@ impl MenuEntry {
         self.target().0.split('?').next() == Some(route) || matches!(route, "/cashbooks/{id}" | "/heard" | "/ideas")
     }
 
-    /// At most three further pages that the entry's first page links to.
+    /// At most three further pages for each reader, that the entry's first page links to.
     pub(super) const fn related_links(self) -> &'static [RelatedLink] {
         match self {
             Self::Matters => &[
@@ -104,6 +104,7 @@ impl MenuEntry {
             ],
             Self::Needs => &[
                 ("/needs/sort", "needs-batch-title", Action::HandleNeeds),
+                ("/needs/private", "needs-private-title", Action::OverseeAnswers),
                 ("/heard", "heard-link", Action::ReadWork),
                 ("/look-up", "nav-look-up", Action::ReadPublic),
             ],

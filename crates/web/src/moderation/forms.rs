@@ -153,10 +153,10 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     },
     FormModerationSpec { routes: "/rules/{pack}/end", pages: "record/pack", public: "reason", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
-        routes: "/needs/{id}/sort /needs/{id}/answer",
-        pages: "intake/need/need",
+        routes: "/needs/{id}/sort /needs/{id}/answer /needs/spot",
+        pages: "intake/need/need intake/need/outcome intake/need/spot",
         public: "title public_text referred_to reply reason",
-        private: "number",
+        private: "number what name",
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },
@@ -170,7 +170,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/referrals/{id}/answer /referrals/{id}/hand-on /referrals/{id}/progress",
         pages: "intake/referral/referral intake/referral/progress",
-        public: "reply reason answer why note",
+        public: "title reply reason answer why note",
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },
@@ -500,6 +500,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /mine/honours/allow /mine/quiet /messages /stop /follow-ups /s/{code}/mended /s/{code}/ask-me /operator/retirements/call-off
     /mine/texts/answer /mine/texts/drop /need /need/help /needs/alike /needs/answers /needs/{id}/arrived
     /needs/{id}/publish /m/{number}/pictures
+    /needs/private /needs/{id}/back /needs/{id}/pass-on /s/{code}/back /s/{code}/private /m/{number}/private
     /needs/{id}/transcript /objections/{id}/transcript /questions/{id}/transcript /faults/{id}/transcript
     /open311/v2/{file} /partners/{id}/key /partners/{id}/revoke /partners/{id}/fallback /partners/{id}/endpoint
     /partners/{id}/codes /partners/{id}/disconnect
@@ -564,6 +565,7 @@ pub const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
     ),
     ("intake/need/form", "what where name phone"),
     ("intake/need/look-up", "code"),
+    ("intake/need/comeback intake/need/private", "note who"),
     ("decide/objection/object", "text"),
     ("frame/outbox", "what where"),
     ("decide/objection/record", "text"),

@@ -14,7 +14,7 @@ const BODY_FIELD_ROUTES: &str = "/m/{number}/resolve /meetings/{id}/resolve /tal
     /talks/{id}/point/{point} /talks/{id}/point/{point}/correct /talks/{id}/doorstep /m/{number}/project /projects/{id}/edit
     /m/{number}/rectify /m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/work-order /f/{number}/inspection-plan
     /m/{number}/findings/{id}
-    /needs/{id} /needs/{id}/sort /needs/{id}/answer /m/{number}/job /doorstep/{id} /doorstep/{id}/done /promises/{id}/done /projects/{id}/done";
+    /needs/spot /needs/{id} /needs/{id}/sort /needs/{id}/answer /m/{number}/job /doorstep/{id} /doorstep/{id}/done /promises/{id}/done /projects/{id}/done";
 
 fn name_office(w: &Locale) -> String {
     w.vocabulary().reword(OFFICE_NAME).into_owned()

@@ -4,6 +4,7 @@ use crate::{RequestContext, redirect_see_other};
 use app::{Error, Result};
 use axum::response::Response;
 use civic::id::PlaceId;
+use civic::intake::complaint::GovernmentLevel;
 use civic::intake::referral::Ticket;
 use civic::people::standing::Action;
 use store::Tx;
@@ -26,7 +27,8 @@ pub async fn redirect_office_user_to_referral(ctx: &RequestContext, id: &str, re
     let Ok((_, ticket, path)) = ctx.read_transaction(move |tx| load_ticket_and_path(tx, id)).await else {
         return Err(refused);
     };
-    let above = (ticket.public || ticket.danger || ticket.last.is_some()) && ctx.is_allowed(Action::StepIn, &path);
+    let has_left_village = ticket.last.is_some() || ticket.lowest_desk != GovernmentLevel::Village;
+    let above = (ticket.public || ticket.danger || has_left_village) && ctx.is_allowed(Action::StepIn, &path);
     if above || ticket.organisation().is_some_and(|office| ctx.is_acting_for_organisation(office)) {
         return Ok(redirect_see_other(&format!("/referrals/{id}")));
     }

@@ -42,7 +42,7 @@ impl Open311History {
         {
             let sender = tx.get(request.organisation)?.name;
             self.notes = inbound::list_notes(tx, request.id)?;
-            self.withheld = need.is_private();
+            self.withheld = need.is_confidential();
             self.origin = Some((request, sender, need.raised));
         }
         Ok(())

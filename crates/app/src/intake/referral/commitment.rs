@@ -40,12 +40,10 @@ pub fn promise_what_was_adopted(
 
     let who = doer.map(|id| uow.get(id)).transpose()?.map(|one| one.name);
     let terms = PromiseTerms::from_need_answer(&need, matter, who, due, uow.today).refuse()?;
-    store::decide::promise::source::sync_promise_with_answer(uow, &terms, matter.id)?;
+    let made = store::decide::promise::source::sync_promise_with_answer(uow, &terms, matter.id)?;
 
     if is_done {
-        let promises = store::decide::promise::list_by_matter(uow.tx, matter.id)?;
-        let own = promises.iter().find(|one| one.is_open() && one.source == terms.source && one.what == terms.what);
-        let own = own.ok_or_else(|| Error::invalid("promise-answer-done-elsewhere", Some("is_done")))?;
+        let own = uow.get(made.ok_or_else(|| Error::invalid("promise-answer-done-elsewhere", Some("is_done")))?)?;
         uow.update(
             &own.mark_done(&app.locale(Lang::Zh).t("promise-done-at-answer"), None, uow.today).refuse()?,
             AuditVerb::End,

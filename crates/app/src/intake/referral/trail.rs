@@ -65,7 +65,7 @@ impl ReferralHistory {
 
     /// Loads the routing history shown to the resident and the handlers. A complaint or a dispute has no steps.
     pub fn load_for_need(tx: &mut Tx<'_>, need: &Need, living: &Matter) -> Result<Self> {
-        if need.is_private() || need.state == NeedState::Withdrawn {
+        if need.is_confidential() || need.state == NeedState::Withdrawn {
             let mut trail = Self::default();
             // Add the partner's ticket, because staff can reach a hotline caller only through its number.
             trail.open311.add_originating_ticket(tx, need)?;

@@ -122,7 +122,7 @@ pub fn pass_up_needs_naming(
 ) -> Result<()> {
     for need in rows::list_readable_needs(uow.tx, village)? {
         // The township reads no ordinary need.
-        if (desk == GovernmentLevel::Township || need.is_private())
+        if (desk == GovernmentLevel::Township || need.is_confidential())
             && need
                 .what
                 .as_ref()

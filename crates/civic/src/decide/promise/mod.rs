@@ -6,14 +6,13 @@
 pub mod source;
 
 use crate::id::{FileId, MatterId, OrganisationId, PlaceId, PromiseId, ResidentId};
-use crate::intake::need::{Need, SubmissionChannel};
 use crate::people::standing::StaffRole;
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, AuditVerb, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{self, PublishedCountKind};
 use crate::time::Day;
-use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
 use source::{PromiseSource, PromiseSourceKind};
 use uuid::Uuid;
@@ -59,7 +58,7 @@ impl ResidentVerdictOnPromise {
     }
 }
 
-/// A commitment by staff to the residents. All of it is public.
+/// A commitment by staff to the residents. All of it is public, unless its matter left public view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Promise {
     pub id: PromiseId,
@@ -68,7 +67,8 @@ pub struct Promise {
     pub place: PlaceId,
     /// The staff role that owes the promise.
     pub role: StaffRole,
-    /// The text of the promise, copied from the resolution, answer, meeting point or task that made it.
+    /// The text of the promise, copied from the resolution, meeting point or task that made it. An answer's promise
+    /// holds its matter's title.
     pub what: String,
     /// The responsible body or role, as named where the promise was made.
     pub who: Option<String>,
@@ -87,6 +87,7 @@ pub struct Promise {
     pub disputed: Option<Day>,
     /// The organisation of the register that made the promise or was given it.
     pub organisation: Option<OrganisationId>,
+    pub is_private: bool,
     pub version: i64,
 }
 
@@ -181,7 +182,8 @@ impl Promise {
     pub(crate) fn confirmation_task_for_resident(&self, raiser: ResidentId) -> Option<PendingTask> {
         // The raiser cannot know whether somebody ran an errand from a talk.
         let is_asked = self.state == PromiseState::Done && self.source.kind() != PromiseSourceKind::Point;
-        let until = self.confirmation_deadline().filter(|_| is_asked)?;
+        // She finds a private promise on her slip.
+        let until = self.confirmation_deadline().filter(|_| is_asked && !self.is_private)?;
         Some(
             PendingTask::new_participation_opportunity(
                 PendingTaskKind::PromiseJudge,
@@ -194,14 +196,9 @@ impl Promise {
         )
     }
 
-    /// Whether a resident who holds the staff roles `posts` may confirm the promise. `slip` is the need whose receipt
-    /// code they presented. Staff know the codes of the needs that they entered, so such a code can be used to dispute
-    /// the promise but not to confirm it.
-    pub fn can_be_confirmed_by(&self, mut posts: impl Iterator<Item = StaffRole>, slip: Option<&Need>) -> bool {
-        // To detect a need entered by staff, check `via` as well as `helper`, because erasing personal data clears
-        // `helper`.
+    /// Whether a resident who holds the staff roles `posts` may confirm the promise. Anybody who raised it may dispute it.
+    pub fn can_be_confirmed_by(&self, mut posts: impl Iterator<Item = StaffRole>) -> bool {
         !posts.any(|role| role == StaffRole::Facilitator || self.can_be_reported_on_by(role))
-            && slip.is_none_or(|need| need.helper.is_none() && need.via == SubmissionChannel::Site)
     }
 
     /// Whether this staff role may report on the promise. A facilitator runs informal meetings, and so may report on
@@ -342,6 +339,7 @@ impl Waits for Promise {
             )
             .with_matter(self.matter)
             .with_title(&self.title());
+        let duty = if self.is_private { duty.with_visibility(PendingTaskVisibility::Staff) } else { duty };
         let duty = duty.with_due_day(self.due).with_pending_since_day(self.disputed.unwrap_or(self.made));
         let duty = if *at_work {
             self.last_on_time_day().map(|last| duty.with_first_shown_day(last.plus_days(1)))
@@ -379,9 +377,16 @@ impl Auditable for Promise {
         if let Some(organisation) = self.organisation {
             sheet.write_id("organisation", organisation);
         }
+        if self.is_private {
+            sheet.write_bool("is_private", true);
+        }
     }
     fn shown(&self) -> DossierTextVisibility {
-        DossierTextVisibility::Texts(&["what", "who_acts", "note"])
+        if self.is_private {
+            DossierTextVisibility::Draft
+        } else {
+            DossierTextVisibility::Texts(&["what", "who_acts", "note"])
+        }
     }
 }
 
@@ -390,6 +395,7 @@ impl Public for Promise {
     /// source.
     fn public(&self) -> Option<SearchListing> {
         let part = match self.source {
+            _ if self.is_private => return None,
             PromiseSource::Task(task) => Some(SearchListing::new_part_of_parent(task)),
             _ => self.matter.map(SearchListing::new_part_of_parent),
         };

@@ -134,13 +134,13 @@ impl PromiseTerms {
         today: Day,
     ) -> Result<Self, PromiseRefusal> {
         let public = need.public_view(matter, today).ok_or(PromiseRefusal::Private)?;
-        let reply = public.reply.filter(|_| public.adoption == Some(AdoptionDecision::Adopted));
+        let title = matter.title.clone().filter(|_| public.adoption == Some(AdoptionDecision::Adopted));
         Ok(Self {
             source: PromiseSource::Answer,
             matter: Some(matter.id),
             place: matter.place,
             role: StaffRole::Committee,
-            what: reply.ok_or(PromiseRefusal::NotAdopted)?.to_owned(),
+            what: title.ok_or(PromiseRefusal::NotAdopted)?,
             who,
             made: today,
             due: due.map(|due| validate_promised_day(due, today)).transpose()?,
@@ -250,7 +250,8 @@ impl PromiseTerms {
     /// Whether this answer adds nothing to an open promise of its matter.
     pub fn repeats(&self, earlier: &Promise) -> bool {
         let is_errand = matches!(earlier.source, PromiseSource::Point(_) | PromiseSource::Difference(_));
-        earlier.is_open() && (earlier.what == self.what || (self.due.is_none() && !is_errand))
+        let is_same = earlier.source == self.source && earlier.due == self.due;
+        earlier.is_open() && (is_same || (self.due.is_none() && !is_errand))
     }
 
     /// Creates the promise for these terms; `None` if the source is not open.
@@ -275,6 +276,7 @@ impl PromiseTerms {
             disputed,
             version: 1,
             organisation: None,
+            is_private: false,
         })
         .filter(Promise::is_open)
     }
@@ -313,6 +315,7 @@ impl PromiseTerms {
             ended: promise.ended,
             disputed: promise.disputed,
             organisation: promise.organisation,
+            is_private: promise.is_private,
             version: promise.version,
         })
         .filter(|after| after != promise)

@@ -52,16 +52,16 @@ pub fn triage_need(
         text::parse_optional_line(form.referred_to, OFFICE_NAME_CHARS_MAX)
             .map_err(TextFieldError::for_field("referred_to")),
     );
-    let private = !form.sorting.is_public();
-    if need.is_complaint() && !private {
+    let is_confidential = form.sorting.is_confidential();
+    if need.is_complaint() && !is_confidential {
         faults.add(NeedRefusal::NeverPublic);
     }
-    let handed = if private {
+    let handed = if is_confidential {
         faults.take_value_or_add_error(validate_hand_over_day(need, form.handed.unwrap_or(today), today))
     } else {
         None
     };
-    if (private || form.sorting == TriageDecision::Government) && referred_to == Some(None) {
+    if (is_confidential || form.sorting == TriageDecision::Government) && referred_to == Some(None) {
         faults.add(NeedRefusal::ReferredToMissing);
     }
     let (matter, public_text) = if form.sorting.is_public() {
@@ -84,8 +84,11 @@ pub fn triage_need(
         };
         (matter, public_text.map(Some))
     } else {
-        (faults.take_value_or_add_error(matter.triage_as_private(form.categories)), Some(None))
+        // A household's affair keeps its category on the need, so that its matter does not look like feedback.
+        let categories = if is_confidential { form.categories } else { &matter.categories };
+        (faults.take_value_or_add_error(matter.triage_as_private(categories)), Some(None))
     };
+    let chosen = form.categories.first().copied().filter(|_| form.sorting == TriageDecision::Household);
     let mut pressing = form.pressing.to_vec();
     pressing.sort_unstable();
     pressing.dedup();
@@ -99,6 +102,7 @@ pub fn triage_need(
             referred_to: referred_to?,
             handed,
             public_text: public_text?,
+            category: chosen.or(need.category),
             ..need.clone()
         };
         Some((need, matter?))
@@ -111,7 +115,7 @@ pub fn triage_need(
 pub struct AnswerForm<'a> {
     /// The answer to the resident.
     pub reply: &'a str,
-    /// Whether the request is adopted. Not asked for a private dispute or complaint.
+    /// Whether the request is adopted. Only public work must say so.
     pub adoption: Option<AdoptionDecision>,
     /// Why the request is not adopted.
     pub reason: &'a str,
@@ -141,11 +145,11 @@ pub fn answer_need(
     let reason = faults.take_value_or_add_error(
         text::parse_optional_multiline_text(form.reason, REPLY_CHARS_MAX).map_err(TextFieldError::for_field("reason")),
     );
-    let asked = !need.is_private();
-    let adoption = form.adoption.filter(|_| asked);
-    match (asked, adoption, &reason) {
-        (true, None, _) => faults.add(NeedRefusal::AdoptionMissing),
-        (true, Some(AdoptionDecision::NotAdopted), Some(None)) => faults.add(NeedRefusal::ReasonMissing),
+    let adoption = form.adoption.filter(|_| !need.is_confidential());
+    let needs_adoption = need.is_public() && need.sorting != Some(TriageDecision::Explained);
+    match (adoption, &reason) {
+        (None, _) if needs_adoption => faults.add(NeedRefusal::AdoptionMissing),
+        (Some(AdoptionDecision::NotAdopted), Some(None)) => faults.add(NeedRefusal::ReasonMissing),
         _ => {}
     }
     let matter = faults.take_value_or_add_error(matter.mark_answered());

@@ -2,7 +2,9 @@
 //!
 //! States and limits: `docs/states/need.md`.
 
+mod comeback;
 mod handling;
+mod outcome;
 mod raising;
 mod views;
 
@@ -26,7 +28,9 @@ use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTas
 use crate::{refusals, str_enum, token};
 use uuid::Uuid;
 
+pub use comeback::{COMEBACK_NOTE_CHARS_MAX, Comeback, ComebackForm, ComebackReason};
 pub use handling::{AnswerForm, TriageForm, answer_need, triage_need};
+pub use outcome::NeedOutcome;
 pub use raising::{NewNeedInput, raise_need};
 pub use views::{PublicNeedView, ReceiptHolderNeedView, ReplyDeadlineStatus};
 
@@ -116,6 +120,10 @@ str_enum! {
         /// A complaint or a report about somebody, handed over to legal proceedings. Never public, and never shown to
         /// the person concerned (Regulations on Petition Work art. 30).
         LegalChannel = "legal_channel",
+        /// A household's own affair or question. Only the raiser gets the answer.
+        Household = "household",
+        /// A public answer that begins no work: a refusal, or the reply to feedback.
+        Explained = "explained",
     }
     /// Why a need is a priority. It affects the order of work and describes the problem, never the person.
     pub enum PriorityReason = "pressing" {
@@ -139,7 +147,12 @@ str_enum! {
 impl TriageDecision {
     /// Whether a need with this triage decision may be shown publicly.
     pub const fn is_public(self) -> bool {
-        !matches!(self, Self::Mediation | Self::LegalChannel)
+        !matches!(self, Self::Mediation | Self::LegalChannel | Self::Household)
+    }
+
+    /// Whether another body takes the case over, so that the village neither routes it nor follows it up.
+    pub const fn is_confidential(self) -> bool {
+        matches!(self, Self::Mediation | Self::LegalChannel)
     }
 }
 
@@ -230,6 +243,8 @@ pub struct Need {
     /// The category that the resident chose, or that the text suggests.
     pub category: Option<Category>,
     pub door: NeedEntryPoint,
+    /// What the raiser said to a private answer.
+    pub comeback: Option<Comeback>,
     pub version: i64,
 }
 
@@ -304,6 +319,22 @@ refusals! {
         NotPassed => Conflict("refusal-need-not-passed").field("desk"),
         /// A private case can only go to mediation or legal proceedings.
         NeverPublic => Invalid("refusal-need-never-public").field("sorting"),
+        /// The raiser said that it concerns her neighbours, so a private answer cannot end it.
+        MustBePublic => Invalid("refusal-need-must-be-public").field("outcome"),
+        /// It was taken out of public view, and only its raiser can bring it back.
+        StaysPrivate => Invalid("refusal-need-stays-private").field("outcome"),
+        /// The need is public already.
+        AlreadyPublic => Invalid("refusal-need-already-public").field("outcome"),
+        /// A household's own affair is neither public work nor a topic.
+        OwnAffair => Invalid("refusal-need-own-affair").field("own_affair"),
+        /// After a second "not settled" the village can no longer end the need.
+        TownshipsDuty => Conflict("refusal-need-townships-duty"),
+        /// As a confidential case, the need would leave supervision's view.
+        CameBack => Conflict("refusal-need-came-back"),
+        /// As a confidential case, the need would leave the list of dangers.
+        DangerOpen => Invalid("refusal-need-danger-open").field("sorting"),
+        /// The need has no private answer that its raiser could dispute.
+        NoPrivateAnswer => Conflict("refusal-need-no-private-answer"),
         /// The hand-over date is before the need was raised, or in the future.
         HandedDay { from: Day, until: Day } => Invalid("refusal-need-handed-day").field("handed").values(from, until),
     } wraps {
@@ -349,7 +380,7 @@ impl Need {
         match self.sorting {
             _ if self.is_complaint() => false,
             Some(sorting) => sorting.is_public(),
-            // A need with a triage date but no triage decision was answered without triage, and is not public.
+            // A released program answered an untriaged need in private, and stored only the day of triage.
             None => self.sorted.is_none() && matches!(self.state, NeedState::Merged | NeedState::Answered),
         }
     }
@@ -437,6 +468,7 @@ impl Need {
             handed: kept.handed,
             category: kept.category,
             door: kept.door,
+            comeback: kept.comeback,
             version: kept.version,
         }
     }
@@ -448,7 +480,11 @@ impl Waits for Need {
     fn waits(&self, (promises, last): &Self::Known) -> Vec<PendingTask> {
         let questions = promises.iter().filter_map(|promise| promise.confirmation_task_for_resident(self.resident?));
         // Ask the resident to confirm only the latest promise, because a single meeting can end many.
-        referral::assign_pending_tasks_to_office(self.pending_staff_tasks(), last.as_ref())
+        let duties = match self.lowest_desk() {
+            GovernmentLevel::Village => referral::assign_pending_tasks_to_office,
+            _ => referral::assign_pending_tasks_to_township,
+        };
+        duties(self.pending_staff_tasks(), last.as_ref())
             .into_iter()
             .chain(questions.max_by_key(|question| question.until))
             .collect()
@@ -467,9 +503,11 @@ impl Need {
             let urgent = self.door == NeedEntryPoint::Danger;
             return vec![PendingTask { urgent, ..duty.with_pending_since_day(self.passed.unwrap_or(self.raised)) }];
         }
+
+        let since = self.comeback.map(|comeback| comeback.on).max(self.sorted).unwrap_or(self.raised);
         vec![PendingTask {
             urgent: self.door == NeedEntryPoint::Danger || self.pressing.contains(&PriorityReason::Urgent),
-            ..duty.with_pending_since_day(self.sorted.unwrap_or(self.raised))
+            ..duty.with_pending_since_day(since)
         }]
     }
 
@@ -482,8 +520,10 @@ impl Need {
                 .with_page(self.id);
         }
         let audience = match kind {
-            _ if self.is_private() => PendingTaskVisibility::Committee,
-            PendingTaskKind::NeedAnswer => PendingTaskVisibility::Public,
+            _ if self.is_confidential() => PendingTaskVisibility::Committee,
+            PendingTaskKind::AnswerHand if self.is_household_affair() => PendingTaskVisibility::Committee,
+            // Only a task that all staff see can climb.
+            PendingTaskKind::NeedAnswer if !self.is_household_affair() => PendingTaskVisibility::Public,
             _ => PendingTaskVisibility::Staff,
         };
         PendingTask::new_staff_task(kind, self.place)
@@ -530,6 +570,12 @@ impl Auditable for Need {
         }
         if let Some(category) = self.category {
             sheet.write_enum("category", category);
+        }
+        if let Some(comeback) = self.comeback {
+            sheet.write_int("came_back_times", comeback.times);
+            sheet.write_day("came_back", comeback.on);
+            sheet.write_bool("concerns_neighbours", comeback.concerns_neighbours);
+            sheet.write_bool("is_relayed", comeback.is_relayed);
         }
         if let Some(photo) = self.photo {
             sheet.write_text_digest("photo", &photo.to_string());

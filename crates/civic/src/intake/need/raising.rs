@@ -200,6 +200,7 @@ pub fn raise_need(
             point: intake.point,
             category: intake.category,
             door: intake.door,
+            comeback: None,
             version: 1,
         })
     })();

@@ -75,7 +75,7 @@ impl Need {
 
     /// The start of the resident's text, for the printed receipt. `None` for a complaint, a dispute or a recording.
     pub fn text_excerpt(&self) -> Option<String> {
-        let line = self.what.as_deref().filter(|_| !self.is_private())?.lines().next()?;
+        let line = self.what.as_deref().filter(|_| !self.is_confidential())?.lines().next()?;
         // Allow twice as many ASCII characters, because two are as wide as one Chinese character.
         let max = if line.is_ascii() { 2 * RECEIPT_EXCERPT_CHARS_MAX } else { RECEIPT_EXCERPT_CHARS_MAX };
         Some(crate::text::truncate(line, max))

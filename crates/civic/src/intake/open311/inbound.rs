@@ -90,7 +90,7 @@ impl TicketSubmission {
 /// Whether the partner may reopen an answered need. The period is the same as for a resident who reports that the
 /// problem is not fixed.
 pub fn can_partner_reopen(need: &Need, today: Day) -> bool {
-    !need.is_private() && need.answered.is_some_and(|day| today <= day.plus_days(FOLLOW_UP_START_CUTOFF_DAYS))
+    !need.is_confidential() && need.answered.is_some_and(|day| today <= day.plus_days(FOLLOW_UP_START_CUTOFF_DAYS))
 }
 
 never_waits!(InboundRequest);

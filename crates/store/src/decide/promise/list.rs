@@ -45,6 +45,8 @@ impl PromiseListSection {
 
 pub(super) const fn section_column_value(one: &Promise) -> &'static str {
     match one.state {
+        // No list reads this shelf.
+        _ if one.is_private => "private",
         PromiseState::Open => "open",
         PromiseState::Done | PromiseState::Confirmed => "kept",
         PromiseState::GivenUp | PromiseState::Void => "dropped",
@@ -88,6 +90,7 @@ pub struct ListedPromise {
     pub reminders: i64,
     /// The public number of the promise's matter.
     pub number: Option<String>,
+    pub matter_title: Option<String>,
     pub official_place_name: String,
 }
 
@@ -105,6 +108,7 @@ impl FromRow for ListedPromise {
             official_place_name: official,
             reminders: row.get()?,
             number: row.get()?,
+            matter_title: row.get()?,
         })
     }
 }
@@ -113,7 +117,7 @@ pub fn get_listed_promise(tx: &mut Tx<'_>, id: PromiseId) -> Result<ListedPromis
     tx.fetch_one(
         sql!(
             Promise,
-            "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number FROM promise p
+            "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number, m.title FROM promise p
                  JOIN place c ON c.county_id = p.county_id AND c.id = COALESCE(p.village_id, p.place_id)
                  LEFT JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                  LEFT JOIN promise_reminder r ON r.county_id = p.county_id AND r.promise_id = p.id
@@ -140,7 +144,7 @@ pub fn list_page(
         (PlaceScopeSqlParams::Near(village, whole, hamlet), true) => tx.fetch_all(
             sql!(
                 Promise,
-                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number FROM promise p
+                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number, m.title FROM promise p
                      JOIN place c ON c.county_id = p.county_id AND c.id = COALESCE(p.village_id, p.place_id)
                      LEFT JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      LEFT JOIN promise_reminder r ON r.county_id = p.county_id AND r.promise_id = p.id
@@ -152,7 +156,7 @@ pub fn list_page(
         (PlaceScopeSqlParams::Near(village, whole, hamlet), false) => tx.fetch_all(
             sql!(
                 Promise,
-                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number FROM promise p
+                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number, m.title FROM promise p
                      JOIN place c ON c.county_id = p.county_id AND c.id = COALESCE(p.village_id, p.place_id)
                      LEFT JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      LEFT JOIN promise_reminder r ON r.county_id = p.county_id AND r.promise_id = p.id
@@ -164,7 +168,7 @@ pub fn list_page(
         (PlaceScopeSqlParams::Wide(whole, township), true) => tx.fetch_all(
             sql!(
                 Promise,
-                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number FROM promise p
+                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number, m.title FROM promise p
                      JOIN place c ON c.county_id = p.county_id AND c.id = COALESCE(p.village_id, p.place_id)
                      LEFT JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      LEFT JOIN promise_reminder r ON r.county_id = p.county_id AND r.promise_id = p.id
@@ -176,7 +180,7 @@ pub fn list_page(
         (PlaceScopeSqlParams::Wide(whole, township), false) => tx.fetch_all(
             sql!(
                 Promise,
-                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number FROM promise p
+                "SELECT {p}, c.id, c.name, COALESCE(r.reminders, 0), m.number, m.title FROM promise p
                      JOIN place c ON c.county_id = p.county_id AND c.id = COALESCE(p.village_id, p.place_id)
                      LEFT JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
                      LEFT JOIN promise_reminder r ON r.county_id = p.county_id AND r.promise_id = p.id
@@ -215,7 +219,7 @@ pub(crate) fn list_by_period(tx: &mut Tx<'_>, village: PlaceId, period: Reportin
         sql!(
             Promise,
             "SELECT {} FROM promise WHERE county_id = $1 AND village_id = $2 AND made_on <= $4 AND (ended_on IS NULL OR ended_on >= $3)
-                 AND state <> 'void'
+                 AND state <> 'void' AND NOT is_private
              ORDER BY shelf DESC, shelf_on, id LIMIT 1000"
         ),
         args![village, period.from, period.until],

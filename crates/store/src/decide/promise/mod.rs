@@ -36,6 +36,7 @@ entity_table! {
         disputed: mutable "disputed_on",
         version: fixed,
         organisation: mutable "organisation_id",
+        is_private: mutable,
     }
     // A wrong `shelf` (list section) value would hide a late promise, so such a row counts as corrupt and `verify`
     // reports it.
@@ -103,7 +104,7 @@ pub fn list_fulfilled_for_resident_matters(tx: &mut Tx<'_>, resident: ResidentId
             "SELECT DISTINCT {p} FROM need n CROSS JOIN matter o CROSS JOIN matter m CROSS JOIN promise p
              WHERE n.county_id = $1 AND n.resident_id = $2 AND o.county_id = n.county_id AND o.id = n.matter_id
                  AND m.county_id = o.county_id AND (m.id = COALESCE(o.merged_into, o.id) OR m.merged_into = COALESCE(o.merged_into, o.id))
-                 AND p.county_id = m.county_id AND p.matter_id = m.id AND p.state IN ('done', 'confirmed')
+                 AND p.county_id = m.county_id AND p.matter_id = m.id AND p.state IN ('done', 'confirmed') AND NOT p.is_private
              ORDER BY p.ended_on DESC, p.id LIMIT 50"
         ),
         args![resident],
@@ -165,7 +166,7 @@ pub fn list_by_organisation(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<P
     tx.fetch_all(
         sql!(
             Promise,
-            "SELECT {} FROM promise WHERE county_id = $1 AND organisation_id = $2 AND state <> 'void'
+            "SELECT {} FROM promise WHERE county_id = $1 AND organisation_id = $2 AND state <> 'void' AND NOT is_private
              ORDER BY COALESCE(ended_on, '9999') DESC, id DESC LIMIT 20"
         ),
         args![id],

@@ -19,7 +19,7 @@ use civic::decide::promise::source::{self as law, PromiseSource, PromiseTerms};
 use civic::decide::promise::{Promise, PromiseState};
 use civic::decide::resolution::Resolution;
 use civic::id::{DoorstepId, MatterId, PointId, PromiseId, ResolutionId, TaskId};
-use civic::lifecycle::matter::DecisionStageState;
+use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::standing::StaffRole;
 use civic::programme::programme::Programme;
 use civic::programme::work_plan::Task;
@@ -95,11 +95,40 @@ pub(crate) fn sync_promise_with_job(
     }
 }
 
-/// Creates the promise made in an answer. The same answer to several residents who reported one matter yields one
-/// promise.
-pub fn sync_promise_with_answer(uow: &mut UnitOfWork<'_, '_>, clause: &PromiseTerms, matter: MatterId) -> Result<()> {
-    let stands = list_by_matter(uow.tx, matter)?.iter().any(|one| clause.repeats(one));
-    if stands { Ok(()) } else { sync_promise_with_terms(uow, clause, AuditVerb::Answer) }
+/// Creates the promise made in an answer, and returns it. `None` if an open promise of the matter says as much.
+pub fn sync_promise_with_answer(
+    uow: &mut UnitOfWork<'_, '_>,
+    clause: &PromiseTerms,
+    matter: MatterId,
+) -> Result<Option<PromiseId>> {
+    if list_by_matter(uow.tx, matter)?.iter().any(|earlier| clause.repeats(earlier)) {
+        return Ok(None);
+    }
+
+    let id = uow.new_id();
+    clause.to_promise(id).map(|new| insert_promise(uow, new).map(|()| id)).transpose()
+}
+
+/// Call it after a matter's title or publicity changed.
+pub fn sync_promises_with_matter(uow: &mut UnitOfWork<'_, '_>, matter: &Matter, verb: AuditVerb) -> Result<()> {
+    for before in list_by_matter(uow.tx, matter.id)?.iter().filter(|promise| promise.matter == Some(matter.id)) {
+        let after = before.follow_matter(matter);
+        match verb {
+            _ if after == *before => {}
+            AuditVerb::Erase => drop(uow.save_erased_entity(&after)?),
+            _ => drop(uow.update(&after, verb)?),
+        }
+    }
+    Ok(())
+}
+
+/// A released program stored an answer's words as its promise, and did not derive the stages of a small matter.
+fn upgrade_promise(uow: &mut UnitOfWork<'_, '_>, id: PromiseId) -> Result<()> {
+    let Some(matter) = uow.get(id)?.matter else { return Ok(()) };
+    uow.stale_stages.insert(matter);
+
+    let matter = uow.get(matter)?;
+    sync_promises_with_matter(uow, &matter, AuditVerb::Correct)
 }
 
 /// Creates or updates a resolution's promise. Pass `projects` only when construction has ended, so that the acceptance
@@ -238,7 +267,7 @@ pub fn backfill_missing_promises(uow: &mut UnitOfWork<'_, '_>, after: Uuid) -> R
         match kind.as_str() {
             "resolution" => sync_promise_with_works(uow, ResolutionId::from(*id), verb),
             "job" => uow.get(DoorstepId::from(*id)).and_then(|one| sync_promise_with_job(uow, &one, verb)),
-            "promise" => uow.get(PromiseId::from(*id)).map(|one| uow.stale_stages.extend(one.matter)),
+            "promise" => upgrade_promise(uow, PromiseId::from(*id)),
             "point" => uow.get(PointId::from(*id)).and_then(|one| sync_promise_with_meeting_point(uow, &one, verb)),
             _ => uow.get(TaskId::from(*id)).and_then(|one| sync_promise_with_task(uow, &one, verb)),
         }?;

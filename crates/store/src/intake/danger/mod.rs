@@ -67,7 +67,7 @@ impl Entity for Danger {
 /// The complaint or dispute behind a danger, if it has one.
 pub fn find_private_need(tx: &mut Tx<'_>, about: TicketId) -> Result<Option<Need>> {
     let TicketId::Need(id) = about else { return Ok(None) };
-    Ok(Some(tx.get(id)?).filter(Need::is_private))
+    Ok(Some(tx.get(id)?).filter(Need::is_confidential))
 }
 
 /// Finds the danger of the need or fault with this id, in any state.

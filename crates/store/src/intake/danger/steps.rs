@@ -22,9 +22,9 @@ fn load_ticket_progress(tx: &mut Tx<'_>, about: TicketId, ticket: &Ticket) -> Re
         TicketId::Need(_) if ticket.open => TicketProgress::Unanswered,
         TicketId::Need(id) => {
             let need = tx.get(id)?;
-            if need.is_open() && need.is_private() {
+            if need.is_open() && need.is_confidential() {
                 TicketProgress::Unanswered
-            } else if need.state == NeedState::Answered && !need.is_private() {
+            } else if need.state == NeedState::Answered && !need.is_confidential() {
                 TicketProgress::Answered
             } else {
                 TicketProgress::Settled

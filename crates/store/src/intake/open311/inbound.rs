@@ -208,7 +208,7 @@ pub fn apply_partner_update(
     }
     let reopens = status == RemoteStatus::Open && !need.is_open();
     if earlier.len() >= NOTES_PER_REQUEST_MAX
-        || need.is_private()
+        || need.is_confidential()
         || (reopens && !law::can_partner_reopen(&need, uow.today))
     {
         return Ok(Err(Open311Refusal::NoMoreUpdates));
@@ -219,7 +219,7 @@ pub fn apply_partner_update(
     if reopens {
         let due = ReplyDeadline::from_rules(rules, &place::ancestor_ids(uow.tx, need.place)?, uow.today);
         let living = matter::get_following_merge(uow.tx, need.matter)?.id;
-        uow.update(&need.reopen(living, due), AuditVerb::Object)?;
+        uow.update(&need.reopen_after_no(living, due, uow.today), AuditVerb::Object)?;
         outbound::enqueue_request(uow, TicketId::Need(need.id))?;
     } else if status != RemoteStatus::Open
         && need.state == NeedState::Raised
@@ -241,7 +241,7 @@ pub(crate) fn sync_ticket_with_need(uow: &mut UnitOfWork<'_, '_>, need: &Need, v
             "UPDATE inbound_request SET changed_at = $3, changes = changes + 1, withheld = $4
              WHERE county_id = $1 AND need_id = $2 AND NOT withheld"
         ),
-        args![need.id, uow.now, need.is_private()],
+        args![need.id, uow.now, need.is_confidential()],
     )?;
     if verb == AuditVerb::Erase
         && need.what.is_none()

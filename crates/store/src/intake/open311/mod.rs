@@ -27,7 +27,7 @@ pub(crate) fn sync_partners_after_referral_step(
     if step.organisation.is_none() || !matches!(step.step, ReferralStepKind::Routed | ReferralStepKind::Handed) {
         return Ok(());
     }
-    match needs.iter().find(|one| one.is_open() && !one.is_private()) {
+    match needs.iter().find(|one| one.is_open() && !one.is_confidential()) {
         Some(one) => outbound::enqueue_request(uow, TicketId::Need(one.id)),
         None if needs.is_empty() => outbound::enqueue_request(uow, TicketId::Fault(step.subject.into())),
         None => Ok(()),

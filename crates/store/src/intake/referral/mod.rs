@@ -74,7 +74,7 @@ impl LoadWaitContext<Need> for Option<ReferralStep> {
     }
 
     fn load(tx: &mut Tx<'_>, one: &Need) -> Result<Self> {
-        if !one.is_open() || one.is_private() {
+        if !one.is_open() || one.is_confidential() {
             return Ok(None);
         }
         // Read the matter only for a merged need. If a new need read it, needs submitted concurrently would conflict

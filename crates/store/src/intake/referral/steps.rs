@@ -114,9 +114,13 @@ pub fn answer_need_as_handler(
     form: &AnswerForm<'_>,
 ) -> Result<std::result::Result<AnswerOutcome, Vec<NeedRefusal>>> {
     let asked = need::get_excluding_complaints(uow.tx, id)?;
-    if asked.is_private() && by != HandlingParty::COMMITTEE {
+    if asked.is_confidential() && by != HandlingParty::COMMITTEE {
         return Err(crate::Error::Missing);
     }
+    if let Err(refusal) = asked.check_may_be_answered_by(by) {
+        return Ok(Err(vec![refusal]));
+    }
+
     let before = matter::get_following_merge(uow.tx, asked.matter)?;
     let (waiting, mut matter) = match law::triage_privately_if_untriaged(&asked, &before, uow.today) {
         Ok((need, matter)) if by != HandlingParty::COMMITTEE || asked.door == NeedEntryPoint::Danger => {

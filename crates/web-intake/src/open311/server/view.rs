@@ -78,7 +78,7 @@ impl ServiceRequestView {
             ),
         };
         let notes = match need.state {
-            _ if need.is_private() => Some(w.t("open311-withheld")),
+            _ if need.is_confidential() => Some(w.t("open311-withheld")),
             NeedState::Withdrawn => Some(w.enum_label(need.state)),
             NeedState::Answered => {
                 let reason = need.reason.as_ref().map(|text| w.t1("matter-reason", "text", text));
@@ -88,13 +88,17 @@ impl ServiceRequestView {
         };
         Some(Self {
             id,
-            open: need.is_open() && !need.is_private(),
+            open: need.is_open() && !need.is_confidential(),
             category: choose_service_category(&row.categories),
             requested,
             updated: row.changed,
             revision,
             notes,
-            details: if need.is_private() { RequestDetails::default() } else { build_request_details(row, ctx, &w) },
+            details: if need.is_confidential() {
+                RequestDetails::default()
+            } else {
+                build_request_details(row, ctx, &w)
+            },
         })
     }
 

@@ -82,7 +82,7 @@ pub(super) async fn create_request(call: &ApiCall) -> Result<Open311Document> {
     let (id, due) = write_as_partner(call, &partner, move |uow| {
         let request = inbound::accept_ticket(uow, &sender, &ticket, &rules)?.refuse()?;
         let need = uow.get(request.need)?;
-        Ok((request.id, need.due.as_ref().filter(|_| need.is_open() && !need.is_private()).map(|due| due.day)))
+        Ok((request.id, need.due.as_ref().filter(|_| need.is_open() && !need.is_confidential()).map(|due| due.day)))
     })
     .await?;
     Ok(Open311Document::from_requests(vec![DocumentNode::Fields(vec![

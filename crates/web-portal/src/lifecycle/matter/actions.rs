@@ -93,6 +93,7 @@ pub(super) async fn list_actions(
         ("panel", "panel-make", consults, false),
         ("pictures", "picture-add", may(Action::HandleNeeds), false),
         ("point", "map-set", may(Action::HandleNeeds), false),
+        ("private", "privacy-take-out", may(Action::DecideRemoval) && loaded.needs.len() == 1, false),
         ("dossier", "dossier-read", may(Action::ReadRecord), true),
     ];
     let offered = pages.into_iter().filter(|(_, _, is_offered, _)| *is_offered);

@@ -248,9 +248,10 @@ struct MatterPage {
 async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: FormState) -> Result<Response> {
     let is_whole = fields.has_value("all", "1");
     let selection = if is_whole { StageSelection::All } else { StageSelection::Current(ctx.today) };
-    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, &number, selection).await? {
-        Ok(loaded) => loaded,
-        Err((merged, survivor)) => {
+    let loaded = match load_matter_page_data(&ctx.app, ctx.county.id, &number, selection).await {
+        Ok(Ok(loaded)) => loaded,
+        Err(error) => return web_intake::need::explain_private_number(&ctx, &number, error).await,
+        Ok(Err((merged, survivor))) => {
             ctx.authorise(&[], Visibility::Public)?;
             let (from, to) = (merged.number, survivor.number.ok_or(Error::NotFound)?);
             let from = from.map(|n| n.to_string()).unwrap_or_default();

@@ -201,6 +201,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         })
         .collect();
     let shortcuts = [
+        ("/needs/spot", "needs-spot-title", Action::HandleNeeds),
         ("/need/help", "desk-note-need", Action::HelpRaise),
         ("/talks/call", "talk-call", Action::HoldTalk),
         ("/announcements/new", "announcement-new", Action::Announce),

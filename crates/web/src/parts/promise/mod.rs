@@ -9,10 +9,9 @@ use crate::RequestContext;
 use crate::parts::place::EntityWithPlace;
 use app::{Error, Result};
 use civic::decide::promise::Promise;
-use civic::id::{CountyId, PromiseId};
-use civic::intake::need::Need;
+use civic::id::{CountyId, PlaceId, PromiseId};
 use civic::lifecycle::code::ReceiptCode;
-use civic::people::standing::Visibility;
+use civic::people::standing::{Appointment, StaffRole, Visibility};
 use civic::time::Day;
 use std::collections::{HashMap, HashSet};
 use std::hash::{Hash, RandomState};
@@ -23,15 +22,27 @@ use store::intake::need;
 use store::lifecycle::matter;
 use view::PromiseView;
 
-/// Loads the promise with the id from the URL, without authorisation.
+/// Whether the user may know of the promise. A private one is for those who owe it or oversee them. Its raiser has her slip.
+pub fn may_read_promise(ctx: &RequestContext, promise: &Promise, path: &[PlaceId]) -> bool {
+    let oversees = |post: &Appointment| path.contains(&post.place) && post.role != StaffRole::Facilitator;
+
+    !promise.is_private
+        || ctx.signed.iter().flat_map(|signed| &signed.standings).any(oversees)
+        || promise.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id))
+}
+
+/// Loads the promise with the id from the URL, if the user may know of it. The caller authorises the request.
 pub async fn load_promise(ctx: &RequestContext, id: &str) -> Result<EntityWithPlace<Promise>> {
     let id = PromiseId::parse(id).ok_or(Error::NotFound)?;
-    ctx.read_transaction(move |tx| {
-        let one = tx.get(id)?;
-        let place = one.place;
-        EntityWithPlace::load(tx, one, place)
-    })
-    .await
+    let placed = ctx
+        .read_transaction(move |tx| {
+            let promise = tx.get(id)?;
+            let place = promise.place;
+            EntityWithPlace::load(tx, promise, place)
+        })
+        .await?;
+
+    if may_read_promise(ctx, &placed.noun, &placed.place_path()) { Ok(placed) } else { Err(Error::NotFound) }
 }
 
 /// Loads the promise with the id from the URL and authorises the request at its place.
@@ -89,28 +100,47 @@ impl ReminderSenderTracker {
     }
 }
 
-/// Loads the need with this receipt (slip) code, and the promises of its matter if the matter is public.
-pub fn load_need_and_promises_by_receipt(
-    tx: &mut Tx<'_>,
-    code: ReceiptCode,
-    today: Day,
-) -> Result<(Need, Vec<Promise>)> {
-    let raised = need::get_by_receipt_code(tx, code)?;
-    let living = matter::get_following_merge(tx, raised.matter)?;
-    let promises = match raised.receipt_holder_view(&living, today).matter {
-        Some(public) => promise::list_by_matter(tx, public.id)?,
-        None => Vec::new(),
-    };
-    Ok((raised, promises))
+/// The promises behind a slip, and what its holder may say to them.
+pub struct SlipPromises {
+    pub code: ReceiptCode,
+    pub promises: Vec<Promise>,
+    /// Whether no post of the village knows the slip's code.
+    is_first_hand: bool,
+    /// The user's own posts in that village.
+    posts: Vec<StaffRole>,
+}
+
+impl SlipPromises {
+    pub fn load(tx: &mut Tx<'_>, ctx: &RequestContext, code: ReceiptCode) -> Result<Self> {
+        let raised = need::get_by_receipt_code(tx, code)?;
+        let living = matter::get_following_merge(tx, raised.matter)?;
+
+        let is_shown =
+            living.private_number.is_some() || raised.receipt_holder_view(&living, ctx.today).matter.is_some();
+        let promises = if is_shown { promise::list_by_matter(tx, living.id)? } else { Vec::new() };
+
+        let staff = ctx.signed.as_ref().filter(|signed| !signed.standings.is_empty());
+        let posts = staff.map(|signed| need::list_posts_in_village(tx, signed.account, raised.place, ctx.today));
+        Ok(Self {
+            code,
+            promises,
+            is_first_hand: need::is_slip_first_hand(tx, &raised, ctx.today)?,
+            posts: posts.transpose()?.unwrap_or_default(),
+        })
+    }
 }
 
 /// Builds the promise views for a need's receipt page, each with its form for confirming or disputing that the promise
 /// is done.
 pub async fn build_receipt_promise_views(ctx: &RequestContext, code: ReceiptCode) -> Result<Vec<PromiseView>> {
-    let today = ctx.today;
-    let (raised, all) = ctx.read_transaction(move |tx| load_need_and_promises_by_receipt(tx, code, today)).await?;
-    let view = |one: &Promise| PromiseView::new(one, ctx, &[]).with_verdict_form(one, ctx, Some(&raised));
-    Ok(all.iter().map(view).collect())
+    let reader = ctx.clone();
+    let slip = ctx.read_transaction(move |tx| SlipPromises::load(tx, &reader, code)).await?;
+
+    let build_view = |promise: &Promise| PromiseView {
+        has_no_page: promise.is_private,
+        ..PromiseView::new(promise, ctx, &[]).with_verdict_form(promise, ctx, Some(&slip))
+    };
+    Ok(slip.promises.iter().map(build_view).collect())
 }
 
 /// The matter that is done once this promise is kept. A matter behind gates is not.
@@ -118,6 +148,6 @@ pub fn find_matter_done_by(tx: &mut Tx<'_>, one: &Promise) -> Result<Option<Matt
     let Some(id) = one.matter else { return Ok(None) };
     let living = matter::get_following_merge(tx, id)?;
 
-    let has_no_gates = living.is_small || DISCUSSION_STATES.contains(&living.plan);
+    let has_no_gates = living.is_public() && (living.is_small || DISCUSSION_STATES.contains(&living.plan));
     Ok((has_no_gates && one.is_work_of(&living, &need::list_by_matter(tx, living.id)?)).then_some(living))
 }

@@ -1,12 +1,12 @@
 //! This module builds the localised view of a promise, with the current user's buttons. `decide/promise/parts.html`
 //! renders it.
 
+use super::SlipPromises;
 use crate::RequestContext;
 use app::Locale;
 use app::decide::promise::format_status_line;
 use civic::decide::promise::{self as law, Promise, PromiseState};
 use civic::id::PlaceId;
-use civic::intake::need::Need;
 use civic::people::standing::{Action, StaffRole};
 use civic::small_counts::PublishedCountKind;
 
@@ -21,9 +21,15 @@ pub fn find_role_responsible_for_promise(one: &Promise, ctx: &RequestContext, pa
 }
 
 /// Whether the current user may confirm that the promise is done.
-pub fn can_confirm_promise_done(one: &Promise, ctx: &RequestContext, slip: Option<&Need>) -> bool {
-    ctx.acting_organisation().is_none_or(|own| one.organisation != Some(own.id))
-        && one.can_be_confirmed_by(ctx.signed.iter().flat_map(|signed| &signed.standings).map(|held| held.role), slip)
+pub fn can_confirm_promise_done(promise: &Promise, ctx: &RequestContext, slip: Option<&SlipPromises>) -> bool {
+    let is_doer = ctx.acting_organisation().is_some_and(|own| promise.organisation == Some(own.id));
+    let posts = ctx.signed.iter().flat_map(|signed| &signed.standings).map(|held| held.role);
+
+    !is_doer
+        && match slip {
+            Some(slip) => slip.is_first_hand && promise.can_be_confirmed_by(slip.posts.iter().copied()),
+            None => promise.can_be_confirmed_by(posts),
+        }
 }
 
 /// The label for the reminder count, with small counts suppressed; `None` if there are no reminders.
@@ -38,7 +44,11 @@ pub fn format_reminder_count(count: i64, w: &Locale) -> Option<String> {
 #[derive(Default)]
 pub struct PromiseView {
     pub href: String,
+    /// Whether `href` and its photo are closed to the reader.
+    pub has_no_page: bool,
     pub what: String,
+    /// The promised words, where `what` is the matter's title.
+    pub detail: Option<String>,
     pub standing: String,
     /// Label for the days remaining or overdue.
     pub days: Option<String>,
@@ -105,10 +115,10 @@ impl PromiseView {
     }
 
     /// Adds the form for confirming or disputing that the promise is done, while that is still possible. `slip` is the
-    /// need whose receipt code the resident presented, if they are not signed in.
-    pub fn with_verdict_form(self, one: &Promise, ctx: &RequestContext, slip: Option<&Need>) -> Self {
+    /// one that the resident presented, if any.
+    pub fn with_verdict_form(self, one: &Promise, ctx: &RequestContext, slip: Option<&SlipPromises>) -> Self {
         let action = match slip {
-            Some(need) => format!("/s/{}/promises/{}", need.code.to_digit_string(), one.id),
+            Some(slip) => format!("/s/{}/promises/{}", slip.code.to_digit_string(), one.id),
             None => format!("/promises/{}/verdict", one.id),
         };
         Self {

@@ -1,0 +1,143 @@
+//! Saves what became of a need: its triage, its answer and its promise, in one step.
+
+use crate::intake::need::{allocate_public_number, check_handler_is_not_named, find_danger_words, refusals_to_error};
+use crate::intake::proposal::check_triage_keeps_proposal;
+use crate::intake::referral::answer::answer_need_and_notify;
+use crate::intake::referral::commitment::{Commitment, promise_what_was_adopted};
+use crate::{App, Error, Lang, OrRefuse, Result};
+use civic::id::{NeedId, PlaceId};
+use civic::intake::need::{
+    AnswerForm, Need, NeedEntryPoint, NeedOutcome, NeedRefusal, NeedState, PriorityReason, REPLY_CHARS_MAX,
+    TriageDecision, TriageForm, triage_need,
+};
+use civic::intake::referral::{HandlingParty, TicketId};
+use civic::lifecycle::matter::Category;
+use civic::record::AuditVerb;
+use civic::refusal::TextFieldError;
+use civic::text;
+use civic::time::Day;
+use civic::token::StrEnum;
+use store::UnitOfWork;
+use store::people::{place, responsibility};
+
+/// How a need is filed. Only a public one needs more than its categories.
+#[derive(Clone, Debug, Default)]
+pub struct Filing {
+    pub title: String,
+    /// Empty for the title.
+    pub public_text: String,
+    /// `None` for the need's own place.
+    pub place: Option<PlaceId>,
+    pub categories: Vec<Category>,
+    pub pressing: Vec<PriorityReason>,
+}
+
+#[derive(Clone, Debug)]
+pub struct OutcomeForm {
+    pub outcome: NeedOutcome,
+    pub is_own_affair: bool,
+    /// The answer, or the reason for a refusal. Public work can do without.
+    pub reply: String,
+    pub filing: Filing,
+    /// The organisation that does the work, by its name. Empty for the office that holds the need, or else the committee.
+    pub doer: String,
+    pub due: Option<Day>,
+    pub is_done: bool,
+    /// The handler read the need's words of danger, and found none.
+    pub is_safe: bool,
+}
+
+/// Triages a need that is not public yet, and returns it. One that was answered in private begins anew.
+pub fn file_need(uow: &mut UnitOfWork<'_, '_>, need: &Need, sorting: TriageDecision, filing: &Filing) -> Result<Need> {
+    let (need, own) = need.undo_household_triage(&uow.get(need.matter)?);
+    let comes_back = own.private_number.clone();
+
+    let kind = own.kind;
+    let own = match filing.place.filter(|_| sorting.is_public()) {
+        Some(at) => own.with_place_and_kind(place::get_answering(uow.tx, at)?, kind),
+        None => own,
+    };
+    let number = match &comes_back {
+        None if sorting.is_public() => {
+            let ancestors = place::ancestors(uow.tx, own.place)?;
+            allocate_public_number(uow.tx, &ancestors, uow.today)?
+        }
+        former => former.clone(),
+    };
+
+    let form = TriageForm {
+        sorting,
+        title: &filing.title,
+        public_text: if filing.public_text.trim().is_empty() { &filing.title } else { &filing.public_text },
+        categories: &filing.categories,
+        pressing: &filing.pressing,
+        owner: uow.actor.account.ok_or(Error::SignIn)?,
+        referred_to: "",
+        handed: None,
+    };
+    let (need, own) = triage_need(&need, &own, &form, number, uow.today).map_err(|mut faults| {
+        // The missing title is the cause. The text only copies it.
+        let is_copy = |fault: &NeedRefusal| civic::refusal::Refuse::field(fault) == Some("public_text");
+        faults.retain(|fault| !(filing.public_text.trim().is_empty() && is_copy(fault)));
+        refusals_to_error(&faults)
+    })?;
+    check_triage_keeps_proposal(uow.tx, &need, &own)?;
+
+    let own = uow.update(&own, AuditVerb::Sort)?;
+    let need = uow.update(&need, AuditVerb::Sort)?;
+    if comes_back.is_some() {
+        store::decide::promise::source::sync_promises_with_matter(uow, &own, AuditVerb::Change)?;
+    }
+    store::decide::point::fill_text_from_need(uow, &need)?;
+    Ok(need)
+}
+
+/// An answer without a day would take words of danger off every desk. A need that is filed as a danger stays listed.
+fn check_danger_words(need: &Need, form: &OutcomeForm) -> Result<()> {
+    let has_words = need.door != NeedEntryPoint::Danger && need.what.as_deref().and_then(find_danger_words).is_some();
+
+    if has_words && form.due.is_none() && !form.is_safe {
+        return Err(Error::invalid("needs-danger-unsettled", Some("safe")));
+    }
+    Ok(())
+}
+
+/// The committee's choice for an open need. The caller authorises it.
+pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &OutcomeForm) -> Result<()> {
+    let need = store::intake::need::get_excluding_complaints(uow.tx, id)?;
+    check_handler_is_not_named(uow, &need)?;
+
+    let living = store::lifecycle::matter::get_following_merge(uow.tx, need.matter)?;
+    let sorting = need.choose_sorting(&living, form.outcome, form.is_own_affair).refuse()?;
+    check_danger_words(&need, form)?;
+
+    let reply = text::parse_optional_multiline_text(&form.reply, REPLY_CHARS_MAX)
+        .map_err(|error| NeedRefusal::Text(TextFieldError::for_field("reply")(error)))
+        .refuse()?;
+    let says = || app.locale(Lang::Zh).t(&format!("need-outcome-says-{}", form.outcome.as_str()));
+    let (reply, reason) = match (form.outcome, reply) {
+        (NeedOutcome::Answered, None) => return Err(Error::invalid("needs-reply-missing", Some("reply"))),
+        (NeedOutcome::Refused, None) => return Err(Error::invalid("refusal-need-reason-missing", Some("reply"))),
+        (NeedOutcome::Refused, Some(reason)) => (says(), reason),
+        (_, reply) => (reply.unwrap_or_else(says), String::new()),
+    };
+
+    match need.state {
+        NeedState::Merged => {}
+        NeedState::Sorted if need.is_public() == sorting.is_public() => {
+            uow.follow(&need, |need| Some(need.with_sorting(sorting)))?;
+        }
+        _ => drop(file_need(uow, &need, sorting, &form.filing)?),
+    }
+
+    let office = store::intake::referral::load_ticket(uow.tx, TicketId::Need(id))?.organisation();
+    let answer = AnswerForm { reply: &reply, adoption: form.outcome.adoption(), reason: &reason };
+    let matter = answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &answer)?;
+
+    let doer = match form.doer.as_str() {
+        "" => office,
+        name => responsibility::find_doer(uow.tx, matter.place, name)?.map(|organisation| organisation.id),
+    };
+    let is_done = form.is_done && form.outcome == NeedOutcome::WillDo;
+    promise_what_was_adopted(uow, app, id, &matter, &Commitment { doer, due: form.due, is_done })
+}
