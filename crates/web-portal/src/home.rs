@@ -2,6 +2,7 @@
 //! progress.
 
 use crate::lifecycle::matter::{DECIDED_STATES, MatterRowView, build_matter_rows};
+use crate::own_need::load_own_need;
 use crate::place_charts::PlaceCharts;
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -92,6 +93,7 @@ struct HomeData {
     ancestors: Vec<Place>,
     counts: MatterCounts,
     waits: Vec<ListedPendingTask>,
+    own_need: Option<PendingTaskView>,
     featured: Option<(ListedMatter, Option<PhotoPair>)>,
     news: Vec<ListedAnnouncement>,
     places: Vec<Place>,
@@ -121,7 +123,9 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     // The candidate with the newest photos is featured, or else the first one.
     let pair = pairs.into_iter().find(|pair| candidates.iter().any(|one| one.matter.id == pair.matter));
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
-    Ok(HomeData { counts, waits, featured: featured.map(|one| (one, pair)), news, places, brands, ancestors })
+    let own_need = load_own_need(tx, ctx)?;
+
+    Ok(HomeData { counts, waits, own_need, featured: featured.map(|one| (one, pair)), news, places, brands, ancestors })
 }
 
 /// Lists matters that have a picture, whose work has begun, or that are decided.
@@ -194,6 +198,7 @@ struct HomePage {
     near: bool,
     /// Whether no need of this place has ever become public.
     bare: bool,
+    own_need: Option<PendingTaskView>,
     upcoming: AgendaDayView,
     tasks: Agenda,
     late_count: usize,
@@ -254,6 +259,7 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
     let day = ctx.today;
     Page(HomePage {
         brands: loaded.brands,
+        own_need: loaded.own_need,
         tags: crate::share_card::render_og_tags(
             ctx,
             &own_page,

@@ -12,6 +12,7 @@ mod mine;
 mod moderation;
 mod operator;
 mod overview;
+mod own_need;
 mod pile;
 mod place_charts;
 mod record;

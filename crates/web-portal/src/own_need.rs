@@ -1,0 +1,59 @@
+//! The raiser's newest need, which leads her home.
+
+use app::Result;
+use app::intake::follow_up::build_receipt_url;
+use civic::intake::need::Need;
+use civic::intake::referral::TicketId;
+use civic::text::truncate;
+use store::Tx;
+use web::RequestContext;
+use web::agenda::PendingTaskView;
+use web::parts::sign_in_age::SignInMethodLinkedSince;
+
+/// How long an answer stays on her home.
+const ANSWER_SHOWN_DAYS: i32 = 30;
+const NEEDS_SEARCHED_MAX: u32 = 5;
+const WORDS_CHARS_MAX: usize = 16;
+const ANSWER_CHARS_MAX: usize = 48;
+
+/// Others see a home by chance, so a complaint or a dispute never stands there. A helper sees nothing of hers.
+pub(crate) fn load_own_need(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Option<PendingTaskView>> {
+    let Some(signed) = ctx.signed.as_deref() else { return Ok(None) };
+    let Some(resident) = signed.resident.as_ref().filter(|resident| resident.own) else { return Ok(None) };
+
+    let is_news =
+        |need: &Need| need.is_open() || need.answered.is_some_and(|day| day.days_until(ctx.today) <= ANSWER_SHOWN_DAYS);
+    let mut needs = store::intake::need::list_by_resident(tx, resident.id, None, NEEDS_SEARCHED_MAX)?;
+    needs.retain(|need| !need.is_confidential() && is_news(need));
+    if needs.is_empty() {
+        return Ok(None);
+    }
+
+    let age = SignInMethodLinkedSince::load(tx, signed, resident.id)?;
+    let newest = needs
+        .iter()
+        .rev()
+        .filter(|need| age.may_open_need(need))
+        .max_by_key(|need| need.answered.unwrap_or(need.raised));
+
+    Ok(newest.map(|need| describe(need, ctx)))
+}
+
+fn describe(need: &Need, ctx: &RequestContext) -> PendingTaskView {
+    let w = ctx.locale();
+
+    let text = if need.is_open() {
+        let due = need.due.as_ref().map(|due| w.t1("promise-due", "day", w.format_day(&due.day, &ctx.today)));
+        w.join_list(&[&w.t("mine-need-waits"), &due.unwrap_or_default()])
+    } else {
+        let answer: String = need.reply.iter().chain(&need.reason).map(String::as_str).collect();
+        w.t1("place-own-answer", "answer", truncate(&answer, ANSWER_CHARS_MAX))
+    };
+
+    PendingTaskView {
+        href: build_receipt_url(TicketId::Need(need.id), need.code),
+        title: need.what.as_deref().map_or_else(|| w.t("needs-one"), |words| truncate(words, WORDS_CHARS_MAX)),
+        text,
+        ..PendingTaskView::default()
+    }
+}
