@@ -9,7 +9,9 @@ use super::project::{
     Budget, BudgetLine, BudgetResourceKind, ConstructionType, FundingSource, FundingSourceKind, Project, ProjectPlan,
     ProjectPurpose,
 };
+use crate::build::final_account::{FinalAccount, FinalAccountState};
 use crate::build::project::ProjectState;
+use crate::cash::bill::{Bill, BillSubjectKind};
 use crate::decide::promise::{PromiseRefusal, validate_promised_day};
 use crate::decide::resolution::Resolution;
 use crate::id::{AcceptanceId, AccountId};
@@ -102,6 +104,24 @@ pub fn sum_recent_jobs(jobs: &[HouseholdWorksJob], rule: &ProjectCostThresholds,
         one.state != HouseholdWorksState::Dropped && are_within_cost_merge_window(one.opened_on, today, rule)
     };
     sum_amounts(jobs.iter().filter(counts).map(|one| one.cost.unwrap_or(one.estimate)))
+}
+
+/// What a matter has cost so far. A checked account stands for its bills, and a bill for its job's typed cost.
+pub fn sum_spent(accounts: &[FinalAccount], jobs: &[HouseholdWorksJob], bills: &[Bill]) -> Option<Fen> {
+    let checked = || accounts.iter().filter(|account| account.state == FinalAccountState::Checked);
+
+    let paid = bills
+        .iter()
+        .filter(|bill| checked().all(|account| Some(account.project) != bill.project))
+        .filter_map(|bill| Some(bill.paid.as_ref()?.amount));
+
+    let is_paid = |job: &HouseholdWorksJob| {
+        bills.iter().any(|bill| bill.paid.is_some() && bill.subject == Some((BillSubjectKind::Job, job.id.uuid())))
+    };
+    let typed = jobs.iter().filter(|job| !is_paid(job)).filter_map(|job| job.cost);
+
+    let costs: Vec<Fen> = checked().map(FinalAccount::total_spent).chain(paid).chain(typed).collect();
+    (!costs.is_empty()).then(|| sum_amounts(costs))
 }
 
 /// `related` is the sum of the matter's other jobs.

@@ -1,11 +1,13 @@
 //! Storage of villages' periodic disclosures, and the queries for a period's report.
 
+use crate::build::{doorstep, final_account, project};
 use crate::decide::promise;
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter::PlaceListScope;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
+use civic::build::job::sum_spent;
 use civic::decide::promise::Promise;
-use civic::id::{AnnouncementId, DisclosureId, PlaceId};
+use civic::id::{AnnouncementId, DisclosureId, MatterId, PlaceId};
 use civic::money::Fen;
 use civic::people::place::shorten_place_name;
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
@@ -219,6 +221,48 @@ impl FromRow for MatterAmount {
     }
 }
 
+/// A matter that had a promise running in the period.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandledMatter {
+    pub id: MatterId,
+    pub number: String,
+    pub title: String,
+    /// Since the matter began. `None` if no cost is known.
+    pub spent: Option<Fen>,
+}
+
+/// In the order of their numbers. A merged matter keeps its own line, and the survivor's line has the cost.
+fn list_handled_matters(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPeriod) -> Result<Vec<HandledMatter>> {
+    let rows: Vec<(MatterId, String, String, bool)> = tx.fetch_all(
+        sql!(
+            "SELECT m.id, m.number, COALESCE(m.title, ''), m.merged_into IS NULL
+                 AND (EXISTS (SELECT 1 FROM doorstep d WHERE d.county_id = $1 AND d.matter_id = m.id)
+                     OR EXISTS (SELECT 1 FROM project j WHERE j.county_id = $1 AND j.matter_id = m.id)
+                     OR EXISTS (SELECT 1 FROM matter o WHERE o.county_id = $1 AND o.merged_into = m.id))
+             FROM matter m WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.id IN (
+                 SELECT p.matter_id FROM promise p WHERE p.county_id = $1 AND p.village_id = $2 AND p.made_on <= $4
+                     AND (p.ended_on IS NULL OR p.ended_on >= $3) AND p.state <> 'void')
+             ORDER BY m.number LIMIT 1000"
+        ),
+        args![village, period.from, period.until],
+    )?;
+
+    let mut matters = Vec::new();
+    for (id, number, title, may_have_cost) in rows {
+        let spent = if may_have_cost { load_spent(tx, id)? } else { None };
+        matters.push(HandledMatter { id, number, title, spent });
+    }
+    Ok(matters)
+}
+
+fn load_spent(tx: &mut Tx<'_>, matter: MatterId) -> Result<Option<Fen>> {
+    let jobs = doorstep::list_by_matter(tx, matter)?;
+    let projects = project::list_by_matter(tx, matter)?;
+    let bills = crate::cash::bill::list_by_works(tx, &jobs, &projects)?;
+
+    Ok(sum_spent(&final_account::list_by_matter(tx, matter)?, &jobs, &bills))
+}
+
 /// The data for a village's disclosure of one period.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DisclosurePeriodData {
@@ -228,6 +272,7 @@ pub struct DisclosurePeriodData {
     pub decided: Vec<ResolutionSummary>,
     /// The promises due in the period, in their current state.
     pub promises: Vec<Promise>,
+    pub matters: Vec<HandledMatter>,
     /// Contributions, by matter.
     pub given: Vec<ContributionSummary>,
     /// Awards paid, net of repayments.
@@ -259,6 +304,7 @@ pub fn load_period_report(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPe
             within,
         )?,
         promises: promise::list::list_by_period(tx, village, period)?,
+        matters: list_handled_matters(tx, village, period)?,
         given: tx.fetch_all(
             sql!(
                 "SELECT m.number, COALESCE(m.title, ''), COALESCE(CAST(SUM(c.amount_fen) AS BIGINT), 0),

@@ -7,9 +7,12 @@ use crate::decide::promise::format_status_line;
 use crate::{Lang, Locale, Result};
 use civic::build::workday::Workdays;
 use civic::cash::Month;
+use civic::decide::promise::Promise;
+use civic::id::MatterId;
 use civic::money::Fen;
 use civic::programme::announcement::{ORIGINAL_TEXT_CHARS_MAX, PLAIN_TEXT_CHARS_MAX};
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
+use std::collections::BTreeMap;
 use store::Tx;
 use store::programme::disclosure::{self, ContributionSummary, DisclosurePeriodData, MatterAmount};
 
@@ -86,6 +89,40 @@ pub fn build_disclosure_draft(tx: &mut Tx<'_>, w: &Locale, one: &Disclosure) -> 
     Ok(draft)
 }
 
+/// Each matter with its cost, and how its promises stand. Promises without a matter follow.
+fn list_handled_lines(w: &Locale, period: ReportingPeriod, told: &DisclosurePeriodData) -> Vec<String> {
+    let describe_standing = |promise: &Promise| {
+        let is_late = promise.is_late(period.until.plus_days(1));
+        let late = if is_late { w.t("disclosure-promise-late") } else { String::new() };
+        w.join_list(&[&format_status_line(promise, w, |day| w.format_full_day(day)), &late])
+    };
+    // Quote the promise in full, because a request to remove a sentence would not match a truncated copy.
+    let quote = |promise: &Promise| {
+        w.t2("disclosure-promise", "what", promise.what.replace('\n', " "), "text", describe_standing(promise))
+    };
+
+    let mut by_matter: BTreeMap<Option<MatterId>, Vec<&Promise>> = BTreeMap::new();
+    for promise in &told.promises {
+        by_matter.entry(promise.matter).or_default().push(promise);
+    }
+
+    let mut lines = Vec::new();
+    for matter in &told.matters {
+        let mut promises = by_matter.remove(&Some(matter.id)).unwrap_or_default();
+        let namesake = promises.iter().position(|promise| promise.what == matter.title).map(|at| promises.remove(at));
+
+        let spent = matter.spent.map(|spent| w.t1("disclosure-spent", "money", w.format_money(&spent)));
+        let text = w.join_list(&[&spent.unwrap_or_default(), &namesake.map(describe_standing).unwrap_or_default()]);
+
+        let name = format!("{} {}", matter.number, matter.title);
+        lines.push(if text.is_empty() { name } else { w.t2("disclosure-promise", "what", name, "text", text) });
+        lines.extend(promises.into_iter().map(|promise| format!("- {}", quote(promise))));
+    }
+
+    lines.extend(by_matter.into_values().flatten().map(quote));
+    lines
+}
+
 fn compose_draft(
     w: &Locale,
     kind: DisclosureKind,
@@ -119,6 +156,10 @@ fn compose_draft(
     if general && !told.promises.is_empty() {
         let kept = told.promises.iter().filter(|one| one.is_fulfilled()).count();
         plain.push(w.t2("disclosure-says-promises", "n", told.promises.len(), "kept", kept));
+    }
+    let spent = civic::money::sum_amounts(told.matters.iter().filter_map(|matter| matter.spent));
+    if general && spent > Fen::default() {
+        plain.push(w.t1("disclosure-says-spent", "money", w.format_money(&spent)));
     }
     if !given.is_empty() {
         plain.push(w.t1("disclosure-says-given", "what", given));
@@ -179,12 +220,8 @@ fn compose_draft(
     }
     if general && !told.promises.is_empty() {
         lines.push_heading(&w.t("disclosure-part-promises"));
-        for one in &told.promises {
-            let late =
-                if one.is_late(period.until.plus_days(1)) { w.t("disclosure-promise-late") } else { String::new() };
-            let text = w.join_list(&[&format_status_line(one, w, |day| w.format_full_day(day)), &late]);
-            // Quote the promise in full, because a request to remove a sentence would not match a truncated copy.
-            lines.push(&w.t2("disclosure-promise", "what", one.what.replace('\n', " "), "text", text));
+        for line in list_handled_lines(w, period, told) {
+            lines.push(&line);
         }
     }
     let mut details = lines.text.trim_end().to_owned();
@@ -217,6 +254,7 @@ mod tests {
         DisclosurePeriodData {
             raised: 99_999,
             promises: Vec::new(),
+            matters: Vec::new(),
             decided: each.clone().map(|(number, title)| ResolutionSummary { number, title, on }).collect(),
             given: each
                 .clone()

@@ -36,7 +36,7 @@ disclosure-says-decided = { $n ->
 }
 disclosure-says-given = People gave { $what }.
 disclosure-says-awards = Awards of { $money } came in.
-disclosure-says-accounts = Final accounts over { $money } were hung out.
+disclosure-says-accounts = The published final accounts come to { $money }.
 disclosure-says-nothing = Nothing new was decided, and no money came in.
 disclosure-says-ask = Whoever does not understand may ask.
 disclosure-says-details = The lines hang on the board; whoever does not understand may ask.
@@ -48,7 +48,7 @@ disclosure-things = { $n ->
 }
 disclosure-part-decided = What was decided
 disclosure-says-promises = Promises kept: { $kept } of { $n }.
-disclosure-part-promises = Promises, and how they stand
+disclosure-part-promises = Matters, their progress and their cost
 disclosure-promise = { $what } ({ $text })
 disclosure-promise-late = late, not kept yet
 disclosure-part-given = What people gave
@@ -65,3 +65,5 @@ refusal-disclosure-hangs = These are the village's affairs; by the rules they ha
 disclosure-after-merger = { $place } still owed this. Figures outside its books cover the whole merged village.{ " " }
 duty-urban-disclosure = The committee must promptly post decisions, grants and gifts, facilities, services and the results of talks, for at least 15 days
 duty-urban-disclosure-source = Organic Law of the Urban Residents' Committees (2025), art. 34
+disclosure-says-spent = They have cost { $money } so far.
+disclosure-spent = spent: { $money }

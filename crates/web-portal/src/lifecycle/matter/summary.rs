@@ -4,10 +4,9 @@ use app::decide::promise::responsible_body_name;
 use app::lifecycle::matter::page_data::MatterPageData;
 use app::{Locale, Result};
 use civic::build::doorstep::HouseholdWorksState;
-use civic::build::final_account::{FinalAccount, FinalAccountState};
+use civic::build::job::sum_spent;
 use civic::build::procedure::is_budget_committed;
 use civic::build::project::Project;
-use civic::cash::bill::Bill;
 use civic::decide::promise::{Promise, PromiseState};
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::FacilityState;
@@ -136,16 +135,9 @@ pub(super) async fn load_sums(ctx: &RequestContext, loaded: &MatterPageData) -> 
         return Ok(None);
     }
 
-    let accounts = || built.accounts.iter().filter(|one| one.state == FinalAccountState::Checked);
-    let mut costs: Vec<Fen> =
-        accounts().map(FinalAccount::total_spent).chain(jobs().filter_map(|one| one.cost)).collect();
-    if loaded.matter.is_small {
-        let works = built.clone();
-        let bills = ctx
-            .read_transaction(move |tx| Ok(store::cash::bill::list_by_works(tx, &works.jobs, &works.projects)?))
-            .await?;
-        let is_unaccounted = |bill: &Bill| accounts().all(|one| Some(one.project) != bill.project);
-        costs.extend(bills.into_iter().filter(is_unaccounted).filter_map(|bill| Some(bill.paid?.amount)));
-    }
-    Ok(Some(describe_sums(budget, (!costs.is_empty()).then(|| sum_amounts(costs)), &ctx.locale())))
+    let works = built.clone();
+    let bills =
+        ctx.read_transaction(move |tx| Ok(store::cash::bill::list_by_works(tx, &works.jobs, &works.projects)?)).await?;
+
+    Ok(Some(describe_sums(budget, sum_spent(&built.accounts, &built.jobs, &bills), &ctx.locale())))
 }
