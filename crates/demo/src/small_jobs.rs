@@ -82,7 +82,6 @@ impl JobRun<'_> {
             title: self.job.work.to_owned(),
             keeper,
             beneficiaries: Some(self.job.beneficiaries.to_owned()),
-            settled: Vec::new(),
         };
         result.save(uow, None)?;
 

@@ -2,7 +2,7 @@
 
 use crate::intake::need::allocate_public_number;
 use crate::{Error, OrRefuse, Result};
-use civic::id::{MatterId, ProjectId, PromiseId};
+use civic::id::{MatterId, ProjectId};
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::{Facility, FacilityDetails, FacilityKind, FacilityOrigin, UpkeepMode, register_facility};
 use civic::people::place::find_village;
@@ -15,7 +15,6 @@ use store::lifecycle::matter;
 use store::people::{place, responsibility};
 
 // Stored texts are Chinese, whatever language the clerk reads.
-const SETTLED_NOTE: &str = "随这件事一起办好了。";
 const NOT_ENTERED: &str = "未登记";
 
 pub struct JobResult {
@@ -23,16 +22,10 @@ pub struct JobResult {
     pub title: String,
     pub keeper: Option<String>,
     pub beneficiaries: Option<String>,
-    pub settled: Vec<PromiseId>,
 }
 
 impl JobResult {
     pub fn save(&self, uow: &mut UnitOfWork<'_, '_>, project: Option<ProjectId>) -> Result<()> {
-        for id in &self.settled {
-            let done = uow.get(*id)?.mark_done(SETTLED_NOTE, None, uow.today).refuse()?;
-            uow.update(&done, AuditVerb::End)?;
-        }
-
         let mut matter = matter::get_following_merge(uow.tx, self.matter)?;
         if self.beneficiaries.is_some() {
             matter = uow.update(&Matter { beneficiaries: self.beneficiaries.clone(), ..matter }, AuditVerb::Change)?;

@@ -167,3 +167,5 @@ refusal-succession-vote = A meeting or a vote is under way here ({ $task } { $ma
 refusal-succession-not-now = It is not your turn to sign this list.
 succession-running = A merger must wait for these
 succession-running-hamlet = in a hamlet, so only a change between village and community waits
+place-own-stamp = Yours
+place-own-answer = Answer: { $answer }

@@ -148,3 +148,5 @@ refusal-succession-vote = 这里还有会没开完，或者票没投完（{ $tas
 refusal-succession-not-now = 这份清单现在不该由您签字。
 succession-running = 这些结束以后才能合并
 succession-running-hamlet = 塆组的事，只在村改社区时要等
+place-own-stamp = 您的
+place-own-answer = 答复：{ $answer }

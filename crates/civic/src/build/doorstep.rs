@@ -7,6 +7,7 @@
 use super::procedure::limit::add_allowed_overrun;
 use super::procedure::split::SplitDetectionFields;
 use crate::cash::bill::{ApprovalPath, Bill, BillState, NewBillContext};
+use crate::cash::cashbook::Cashbook;
 use crate::cash::movement::CashCategory;
 use crate::decide::meeting::{Meeting, MeetingState};
 use crate::id::{DoorstepId, FileId, MatterId, MeetingId, OrganisationId, PlaceId};
@@ -118,6 +119,7 @@ refusals! {
         Days { field: &'static str, from: Day, until: Day } => Invalid("refusal-doorstep-days").field(*field).values(from, until),
         /// A completion report needs a photo of the finished work.
         NoPhoto => Invalid("refusal-doorstep-no-photo").field("after"),
+        NoBillOwed => Conflict("refusal-doorstep-not-owed"),
         /// The job's state does not allow this action.
         State { state: HouseholdWorksState } => Conflict("refusal-doorstep-state").values(state),
     } wraps {
@@ -280,17 +282,36 @@ impl HouseholdWorksJob {
     }
 
     /// Whether a bill can be added, given the existing `bills`. A job has one bill; a withdrawn one can be replaced.
-    pub fn can_add_bill(&self, bills: &[Bill]) -> bool {
-        let free = bills.iter().all(|bill| bill.state == BillState::Withdrawn);
-        free && self.state != HouseholdWorksState::Dropped && self.cost.is_none() && self.estimate > Fen::default()
+    pub fn can_add_bill(&self, bills: &[Bill], book: &Cashbook) -> bool {
+        let is_unbilled = bills.iter().all(|bill| bill.state == BillState::Withdrawn);
+
+        // A cost was typed while the village had no book. The book may have been opened from an earlier day since.
+        let belongs_in_book = match self.cost {
+            Some(typed) => typed > Fen::default() && self.ended_on >= Some(book.opened_on),
+            None => self.estimate > Fen::default(),
+        };
+
+        is_unbilled && belongs_in_book && self.state != HouseholdWorksState::Dropped
+    }
+
+    /// The duty lasts as long as the bill is missing, whatever supervision says of the work.
+    pub fn owes_bill(&self, bills: &[Bill], book: &Cashbook) -> bool {
+        self.ended_on.is_some() && self.can_add_bill(bills, book)
+    }
+
+    pub fn declare_free(&self, bills: &[Bill], book: &Cashbook) -> Result<Self, HouseholdWorksRefusal> {
+        if !self.owes_bill(bills, book) {
+            return Err(HouseholdWorksRefusal::NoBillOwed);
+        }
+        Ok(Self { cost: Some(Fen::default()), ..self.clone() })
     }
 
     /// The approval context for the job's bill: it needs only the simplified approval, and may not exceed `cost_limit`.
-    pub fn bill_approval_context(&self, bills: &[Bill], base: NewBillContext) -> NewBillContext {
+    pub fn bill_approval_context(&self, bills: &[Bill], book: &Cashbook, base: NewBillContext) -> NewBillContext {
         let left = Fen::new(
             self.cost_limit().as_i64() - sum_amounts(bills.iter().map(Bill::paid_or_requested_amount)).as_i64(),
         );
-        let (title, open) = (Some(self.title.clone()), self.can_add_bill(bills));
+        let (title, open) = (Some(self.title.clone()), self.can_add_bill(bills, book));
         NewBillContext {
             title,
             open,
@@ -385,10 +406,10 @@ impl HouseholdWorksJob {
 }
 
 impl Waits for HouseholdWorksJob {
-    /// Whether the village has a cash book, in which the job lacks its bill.
+    /// What `owes_bill` says.
     type Known = bool;
 
-    fn waits(&self, lacks_bill: &bool) -> Vec<PendingTask> {
+    fn waits(&self, owes_bill: &bool) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.title);
         let work = match self.organisation {
@@ -396,19 +417,17 @@ impl Waits for HouseholdWorksJob {
             None => duty(PendingTaskKind::DoorstepDo),
         };
 
-        match self.state {
-            HouseholdWorksState::Agreed => {
-                vec![work.with_due_day(self.due).with_pending_since_day(self.opened_on)]
-            }
-            HouseholdWorksState::Queried => {
-                vec![work.with_pending_since_day(self.looked_on)]
-            }
+        let step = match self.state {
+            HouseholdWorksState::Agreed => Some(work.with_due_day(self.due).with_pending_since_day(self.opened_on)),
+            HouseholdWorksState::Queried => Some(work.with_pending_since_day(self.looked_on)),
             HouseholdWorksState::Done => {
-                let kinds = [Some(PendingTaskKind::DoorstepLook), lacks_bill.then_some(PendingTaskKind::DoorstepBill)];
-                kinds.into_iter().flatten().map(|kind| duty(kind).with_pending_since_day(self.ended_on)).collect()
+                Some(duty(PendingTaskKind::DoorstepLook).with_pending_since_day(self.ended_on))
             }
-            HouseholdWorksState::Checked | HouseholdWorksState::Dropped => Vec::new(),
-        }
+            HouseholdWorksState::Checked | HouseholdWorksState::Dropped => None,
+        };
+        let bill = owes_bill.then(|| duty(PendingTaskKind::DoorstepBill).with_pending_since_day(self.ended_on));
+
+        step.into_iter().chain(bill).collect()
     }
 }
 

@@ -1,11 +1,12 @@
 //! Stores doorstep jobs (small construction jobs that need no formal meeting), and lists them by informal meeting,
 //! matter or place.
 
+use crate::cash::{bill, cashbook};
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{Error, Result, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
-use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal, HouseholdWorksState};
+use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal};
 use civic::build::job::sum_recent_jobs;
 use civic::cash::bill::NewBillContext;
 use civic::decide::point::DiscussionPointOutcome;
@@ -53,9 +54,25 @@ impl Entity for HouseholdWorksJob {
 
 impl LoadWaitContext<HouseholdWorksJob> for bool {
     fn load(tx: &mut Tx<'_>, one: &HouseholdWorksJob) -> Result<Self> {
-        Ok(one.state == HouseholdWorksState::Done
-            && one.can_add_bill(&crate::cash::bill::list_by_job_or_work_order(tx, one.id.uuid())?))
+        if one.ended_on.is_none() {
+            return Ok(false);
+        }
+        let Some(book) = cashbook::find_by_place(tx, one.place)? else { return Ok(false) };
+
+        Ok(one.owes_bill(&bill::list_by_job_or_work_order(tx, one.id.uuid())?, &book))
     }
+}
+
+/// A new book can begin on an earlier day, and then lacks the bills of the jobs since.
+pub(crate) fn refresh_bill_duties(tx: &mut Tx<'_>, village: PlaceId) -> Result<()> {
+    crate::wait::refresh_child_pending_tasks::<HouseholdWorksJob>(
+        tx,
+        sql!(
+            "SELECT d.id FROM place l JOIN doorstep d ON d.county_id = l.county_id AND d.place_id = l.id
+             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND d.ended_on IS NOT NULL ORDER BY d.id DESC LIMIT 1000"
+        ),
+        village,
+    )
 }
 
 /// Lists the small jobs approved at an informal meeting, oldest first.
@@ -106,7 +123,9 @@ pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: DoorstepId, base: NewBillCo
     if !crate::people::place::ancestor_ids(tx, job.place)?.contains(&base.place) {
         return Err(Error::Missing);
     }
-    Ok(job.bill_approval_context(&crate::cash::bill::list_by_job_or_work_order(tx, id.uuid())?, base))
+
+    let book = cashbook::find_by_place(tx, base.place)?.ok_or(Error::Missing)?;
+    Ok(job.bill_approval_context(&bill::list_by_job_or_work_order(tx, id.uuid())?, &book, base))
 }
 
 /// Saves a new job for the organisation that it names, unless its matter's jobs together pass the cap.

@@ -46,7 +46,11 @@ impl Entity for Cashbook {
     type Id = CashbookId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, _: AuditVerb) -> Result<()> {
+    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
+        if matches!(verb, AuditVerb::Create | AuditVerb::Open) {
+            crate::build::doorstep::refresh_bill_duties(uow.tx, self.village)?;
+        }
+
         super::month_end::create_open_month_end_if_missing(uow, self)
     }
 }

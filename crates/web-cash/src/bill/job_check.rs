@@ -14,11 +14,12 @@ use civic::rules::Rules;
 use civic::stage::MatterProgress;
 use store::Tx;
 use store::build::{acceptance, final_account};
-use store::cash::bill;
+use store::cash::{bill, cashbook};
 use web::parts::final_account::summarise_final_account;
 use web::parts::job_result::describe_sums;
 use web::parts::matter::load_authorised_matter;
 use web::parts::photo_pair::load_photo_pairs;
+use web::parts::promise::settle::{OtherPromises, describe_other_promises};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 #[derive(Default)]
@@ -33,6 +34,8 @@ struct CheckView {
     action: Option<String>,
     hidden: Option<(&'static str, String)>,
     button: &'static str,
+    /// The promises that this signature settles.
+    others: OtherPromises,
 }
 
 #[derive(Template)]
@@ -59,6 +62,10 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
     for job in &progress.jobs {
         let href = format!("/doorstep/{}", job.id);
         let sums = describe_sums(job.estimate, job.cost, &w);
+
+        let bills = bill::list_by_job_or_work_order(tx, job.id.uuid())?;
+        let owes_bill = cashbook::find_by_place(tx, job.place)?.is_some_and(|book| job.owes_bill(&bills, &book));
+
         checks.push(CheckView {
             heading: job.title.clone(),
             lines: [w.enum_label(job.state), w.join_list(&[&job.doer, &sums])]
@@ -73,6 +80,8 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
             action: (job.state == HouseholdWorksState::Done).then(|| format!("{href}/look")),
             hidden: Some(("verdict", "agree".to_owned())),
             button: "doorstep-in-order",
+            warnings: owes_bill.then(|| w.t("job-unbilled")).into_iter().collect(),
+            others: describe_other_promises(&progress.promises, &w),
             href,
             ..CheckView::default()
         });
@@ -92,6 +101,7 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
             href: format!("/projects/{}/acceptance", project.id),
             action: is_plain.then(|| format!("/acceptances/{}/confirm", one.id)),
             button: "acceptance-confirm",
+            others: describe_other_promises(&progress.promises, &w),
             ..CheckView::default()
         });
     }
@@ -130,6 +140,7 @@ fn list_money_checks(
             hidden: Some(("edition", detail.bill.revision_number().to_string())),
             button: sign_route_and_button_key(SignerRole::Checker).1,
             href,
+            ..CheckView::default()
         });
     }
 

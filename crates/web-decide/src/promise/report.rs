@@ -1,6 +1,7 @@
 //! The forms on which the responsible staff report a promise as done, postponed or given up.
 
 use super::page::format_promise_day_and_source;
+use app::decide::promise::settle::settle_promises;
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -16,6 +17,7 @@ use store::files::FileKind;
 use web::parts::job_result::JobResultFields;
 use web::parts::matrix_permissions;
 use web::parts::place::EntityWithPlace;
+use web::parts::promise::settle::{OtherPromises, load_other_promises, read_ticked_promises};
 use web::parts::promise::view::{PromiseView, find_role_responsible_for_promise};
 use web::parts::promise::{find_matter_done_by, load_promise};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other, save_photos};
@@ -37,6 +39,7 @@ struct PromiseReportPage {
     /// The task behind the promise, which needs evidence first.
     task: Option<civic::id::TaskId>,
     result: Option<JobResultFields>,
+    others: OtherPromises,
     /// The form "we will do it", for a yes that may still need money.
     job_href: Option<String>,
 }
@@ -54,6 +57,7 @@ struct PromiseWithResponsibleRole {
     /// The small matter that this promise does.
     matter: Option<Matter>,
     result: Option<JobResultFields>,
+    others: OtherPromises,
 }
 
 impl PromiseWithResponsibleRole {
@@ -70,10 +74,17 @@ impl PromiseWithResponsibleRole {
         let one = placed.noun.clone();
         let matter = ctx.read_transaction(move |tx| find_matter_done_by(tx, &one)).await?;
         let result = match &matter {
-            Some(matter) => Some(JobResultFields::load(ctx, matter, |other| other.id == placed.noun.id).await?),
+            Some(matter) => Some(JobResultFields::load(ctx, matter).await?),
             None => None,
         };
-        Ok(Self { placed, role, matter, result })
+
+        // An errand, or a yes that only leads to a meeting, is not the matter's result.
+        let is_result =
+            matter.is_some() || matches!(placed.noun.source, PromiseSource::Resolution(_) | PromiseSource::Job(_));
+        let mut others = load_other_promises(ctx, placed.noun.matter.filter(|_| is_result)).await?;
+        others.retain(|(other, _)| *other != placed.noun.id.to_string());
+
+        Ok(Self { placed, role, matter, result, others })
     }
 
     fn made_it(&self) -> bool {
@@ -94,6 +105,7 @@ impl PromiseWithResponsibleRole {
             task: if let PromiseSource::Task(id) = one.source { Some(id) } else { None },
             hands_back: can_hand_back(one, ctx),
             result: self.result.clone(),
+            others: self.others.clone(),
             job_href: self
                 .matter
                 .as_ref()
@@ -159,11 +171,10 @@ pub(super) async fn report_promise_done(
 ) -> Result<Response> {
     let owed = PromiseWithResponsibleRole::load_authorised(&ctx, &id).await?;
     let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
-    let title = match (owed.placed.noun.source, &owed.matter) {
-        (PromiseSource::Answer, Some(matter)) => matter.title.clone().unwrap_or_default(),
-        _ => owed.placed.noun.title(),
-    };
-    let result = owed.result.clone().map(|fields| fields.parse(&ctx, &mut form, &title));
+    let result = owed.result.clone().map(|fields| fields.parse(&ctx, &mut form, &owed.placed.noun.title()));
+
+    let mut ticked = read_ticked_promises(&form);
+    ticked.retain(|id| owed.others.iter().any(|(offered, _)| *offered == id.to_string()));
 
     owed.save_progress_report(&ctx, form, "note", move |uow, one, form| {
         let file =
@@ -177,6 +188,10 @@ pub(super) async fn report_promise_done(
         if let Some(result) = &result {
             result.save(uow, None)?;
         }
+        if let Some(matter) = one.matter {
+            settle_promises(uow, matter, &ticked, uow.today)?;
+        }
+
         one.mark_done(form.value("note"), file, uow.today).refuse()
     })
     .await

@@ -8,6 +8,7 @@ use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_vi
 use super::suggestions::{load_suggested_title, suggest_category, suggest_public_text};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
+use app::decide::promise::settle::list_promises_to_settle;
 use app::intake::need::{find_danger_words, is_account_named};
 use app::intake::referral::trail::ReferralHistory;
 use app::{Error, Locale, Result};
@@ -15,6 +16,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
+use civic::decide::promise::Promise;
 use civic::id::{AccountId, NeedId, PlaceId};
 use civic::intake::answer::AnswerDelivery;
 use civic::intake::complaint::GovernmentLevel;
@@ -30,6 +32,7 @@ use store::intake::referral::TicketId;
 use store::intake::{answer, need};
 use store::people::place;
 use store::{Tx, files};
+use web::parts::promise::settle::{OtherPromises, describe_other_promises};
 use web::parts::{referral, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext};
 
@@ -45,6 +48,7 @@ pub(super) struct NeedData {
     pub(super) places: Vec<Place>,
     trail: ReferralHistory,
     danger: web::parts::danger::clock::DangerDeadlineCountdown,
+    promises_to_settle: Vec<Promise>,
     /// The organisations to which the need can be referred.
     pub(super) offices: Vec<Organisation>,
     answer: Option<AnswerDelivery>,
@@ -125,6 +129,11 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 },
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
                 danger: web::parts::danger::clock::DangerDeadlineCountdown::load(tx, TicketId::Need(id))?,
+                promises_to_settle: if need.door == NeedEntryPoint::Danger {
+                    list_promises_to_settle(tx, living.id)?
+                } else {
+                    Vec::new()
+                },
                 offices: store::intake::remit::list_referable_offices(
                     tx,
                     &ancestors.iter().map(|place| place.id).collect::<Vec<_>>(),
@@ -256,6 +265,7 @@ struct NeedPage {
     idea: String,
     marks: Option<String>,
     progress_href: Option<String>,
+    others: OtherPromises,
     /// Link to the page for referring the need to an office.
     refer: Option<String>,
     guessed_office: Option<String>,
@@ -428,6 +438,7 @@ fn build_need_page(
         trail: trail.render_html(&w, today)?,
         danger: loaded.danger.render_html(ctx)?,
         idea: String::new(),
+        others: describe_other_promises(&loaded.promises_to_settle, &w),
         progress_href: (handles && loaded.danger.is_danger_open()).then(|| format!("/referrals/{}", need.id)),
         marks: (handles && (!outcomes.is_empty() || loaded.danger.is_danger_open()) && !private)
             .then(|| format!("/referrals/{}#danger", need.id)),

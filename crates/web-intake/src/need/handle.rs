@@ -309,7 +309,9 @@ fn apply_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> R
             continue;
         }
         app::intake::proposal::check_need_may_move(uow.tx, &old)?;
-        let new = old.mark_merged().refuse()?;
+
+        let merged = old.mark_merged().refuse()?;
+        let new = merged.share_answer(&need::list_by_matter(uow.tx, into.id)?, uow.today).unwrap_or(merged);
         if new != old {
             uow.update(&new, AuditVerb::Merge)?;
         }

@@ -1,8 +1,10 @@
 //! Loads a need or a fault for an office or a higher level, and decides what the current user may see. The reporter's
 //! identity is never copied.
 
+use app::decide::promise::settle::list_promises_to_settle;
 use app::intake::referral::trail::ReferralHistory;
 use app::{Error, Result};
+use civic::decide::promise::Promise;
 use civic::id::FileId;
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{NeedEntryPoint, NeedState};
@@ -42,6 +44,8 @@ pub(super) struct TicketDetails {
     /// Whether its answer must come with a public title.
     pub(super) must_become_public: bool,
     pub(super) has_come_back: bool,
+    /// The promises that a repair would settle.
+    pub(super) promises: Vec<Promise>,
     pub(super) report: OriginalResidentReport,
     pub(super) trail: ReferralHistory,
     pub(super) danger: DangerDeadlineCountdown,
@@ -73,6 +77,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
             }
             let (living, danger) = (matter::get_following_merge(tx, need.matter)?, need.door == NeedEntryPoint::Danger);
             Ok(TicketDetails {
+                promises: if living.is_public() { list_promises_to_settle(tx, living.id)? } else { Vec::new() },
                 must_become_public: need.must_become_public(),
                 has_come_back: need.is_open() && need.is_household_affair() && need.comeback.is_some(),
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
@@ -110,6 +115,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
                 answer: fault.answer,
                 must_become_public: false,
                 has_come_back: false,
+                promises: Vec::new(),
                 opened: fault.resident.map(|id| id.uuid()),
             })
         }

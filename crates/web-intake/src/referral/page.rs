@@ -13,6 +13,7 @@ use civic::intake::referral::HandlingParty;
 use civic::people::place::format_full_place_name;
 use civic::token::StrEnum;
 use store::intake::referral::TicketId;
+use web::parts::promise::settle::{OtherPromises, describe_other_promises};
 use web::parts::remit::COMMITTEE_OFFICE_FORM_VALUE;
 use web::parts::voice_note;
 use web::{FormState, Page, PageLayout, RequestContext, serve_private_photo};
@@ -42,6 +43,7 @@ pub(super) struct ReferralPage {
     open: bool,
     acts: bool,
     reports_progress: bool,
+    others: OtherPromises,
     /// URL of the committee's own page for answering.
     own_page: Option<String>,
     fault: bool,
@@ -70,6 +72,7 @@ pub(super) fn build_referral_page(
     Ok(Page(ReferralPage {
         is_organisation: held.party.organisation().is_some(),
         note: None,
+        others: describe_other_promises(&thing.promises, &w),
         href: format!("/referrals/{id}"),
         title: title.unwrap_or_else(|| w.t(if ticket.danger { "noun-danger" } else { "needs-one" })),
         place: format_full_place_name(&held.ancestors),

@@ -2,10 +2,12 @@
 
 use super::access::{load_authorised_ticket, load_ticket_details};
 use super::forms::run_referral_step;
+use app::decide::promise::settle::settle_promises;
 use app::intake::referral::answer::{answer_need_and_notify, save_fault_report_answer};
 use app::{App, Error, Lang, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
+use civic::id::PromiseId;
 use civic::intake::need::{AdoptionDecision, AnswerForm};
 use civic::intake::referral::{HandlingParty, ReferralStep, ReferralStepKind, TicketId};
 use civic::lifecycle::code::ReceiptCode;
@@ -17,12 +19,19 @@ use store::files::FileKind;
 use store::intake::{danger, need, referral};
 use store::manage::inspection;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
+use web::parts::promise::settle::read_ticked_promises;
 use web::{FormState, RequestContext, save_photos, serve_private_photo};
 
 const PROGRESS_STEPS: [ReferralStepKind; 3] =
     [ReferralStepKind::Received, ReferralStepKind::OnTheWay, ReferralStepKind::Repaired];
 
-fn settle_ticket(uow: &mut UnitOfWork<'_, '_>, app: &App, about: TicketId, by: HandlingParty) -> Result<()> {
+fn settle_ticket(
+    uow: &mut UnitOfWork<'_, '_>,
+    app: &App,
+    about: TicketId,
+    by: HandlingParty,
+    ticked: &[PromiseId],
+) -> Result<()> {
     let reply = app.locale(Lang::Zh).t("referral-outcome-mended");
     match about {
         TicketId::Need(id) => {
@@ -30,6 +39,10 @@ fn settle_ticket(uow: &mut UnitOfWork<'_, '_>, app: &App, about: TicketId, by: H
                 let form = AnswerForm { reply: &reply, adoption: Some(AdoptionDecision::Adopted), reason: "" };
                 answer_need_and_notify(uow, app, by, id, &form)?;
             }
+
+            let matter = uow.get(id)?.matter;
+            settle_promises(uow, matter, ticked, uow.today)?;
+
             Ok(danger::end_dangers_of_need(uow, id)?)
         }
         TicketId::Fault(id) => {
@@ -52,10 +65,11 @@ pub(super) async fn submit_progress(
         form.add_error("note", ctx.locale().t("referral-repaired-how"));
     }
     let (app, about, party, note) = (ctx.app.clone(), held.about, held.party, form.value("note").to_owned());
+    let ticked = read_ticked_promises(&form);
     run_referral_step(&ctx, &held, form, "progress", move |uow| {
         let kind = kind.ok_or_else(|| Error::invalid("field-choose", None))?;
         if kind == ReferralStepKind::Repaired {
-            settle_ticket(uow, &app, about, party)?;
+            settle_ticket(uow, &app, about, party, &ticked)?;
         }
         let step = referral::load_ticket(uow.tx, about)?
             .record_progress(uow.new_id(), party, kind, &note, uow.today)

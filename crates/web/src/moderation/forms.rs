@@ -259,7 +259,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     },
     FormModerationSpec {
         routes: "/talks/{id}/doorstep /doorstep/{id}/done /doorstep/{id}/look /doorstep/{id}/drop
-            /m/{number}/job /projects/{id}/done",
+            /doorstep/{id}/free /m/{number}/job /projects/{id}/done",
         pages: "build/doorstep/ build/job/ cash/job_check",
         public: "title spot note opinion reason beneficiaries",
         signed: "doer members payee witness",

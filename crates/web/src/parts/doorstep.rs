@@ -5,8 +5,9 @@ use crate::{ListItemLinkView, RequestContext};
 use app::{Error, Locale, Result};
 use askama::Template;
 use civic::build::doorstep::{self as law, HouseholdWorksJob};
+use civic::cash::cashbook::Cashbook;
 use civic::decide::meeting::Meeting;
-use civic::id::{CashbookId, DoorstepId, PlaceId};
+use civic::id::{DoorstepId, PlaceId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::Action;
@@ -66,7 +67,7 @@ pub struct HouseholdWorksData {
     /// The surviving matter after merges.
     pub matter: Option<Matter>,
     /// The cash book for the job's bill; `None` in a village without one.
-    pub cashbook: Option<CashbookId>,
+    pub cashbook: Option<Cashbook>,
 }
 
 impl HouseholdWorksData {
@@ -83,7 +84,7 @@ pub fn load_household_works(tx: &mut Tx<'_>, id: &str) -> Result<HouseholdWorksD
         ancestors: store::people::place::ancestors(tx, job.place)?,
         agreed_on: tx.get(job.talk)?.held_on.unwrap_or(job.opened_on),
         matter: job.matter.map(|id| store::lifecycle::matter::get_following_merge(tx, id)).transpose()?,
-        cashbook: store::cash::cashbook::find_by_place(tx, job.place)?.map(|book| book.id),
+        cashbook: store::cash::cashbook::find_by_place(tx, job.place)?,
         job,
     })
 }

@@ -1,15 +1,12 @@
-//! The part of every form "done" that concerns the matter: who keeps the result, who benefits, and what else it settles.
+//! The part of every form "done" that concerns the matter: who keeps the result, and who benefits.
 
 use crate::{FormState, RequestContext};
 use app::build::job_result::JobResult;
 use app::{Locale, Result};
 use civic::build::doorstep::JOB_LINE_CHARS_MAX;
-use civic::decide::promise::Promise;
-use civic::decide::promise::source::PromiseSourceKind;
-use civic::id::{MatterId, PromiseId};
+use civic::id::MatterId;
 use civic::lifecycle::matter::Matter;
 use civic::money::Fen;
-use civic::people::standing::StaffRole;
 use civic::stage::MatterKind;
 
 /// What `build/job/result.html` asks.
@@ -18,34 +15,17 @@ pub struct JobResultFields {
     pub matter: MatterId,
     pub asks_keeper: bool,
     pub asks_beneficiaries: bool,
-    /// The matter's other open promises, as options.
-    pub others: Vec<(String, String)>,
 }
 
 impl JobResultFields {
-    /// `own` picks the promise that is being reported.
-    pub async fn load(ctx: &RequestContext, matter: &Matter, own: impl Fn(&Promise) -> bool) -> Result<Self> {
+    pub async fn load(ctx: &RequestContext, matter: &Matter) -> Result<Self> {
         let id = matter.id;
-        let progress = ctx.read_transaction(move |tx| Ok(store::effect::load_matter_progress(tx, id)?)).await?;
-
-        let is_committee = ctx.principal().standings.iter().any(|post| post.role == StaffRole::Committee);
-        let can_be_ticked = |one: &&Promise| {
-            let has_own_report = one.is_reported_on_its_job()
-                || (one.source.kind() == PromiseSourceKind::Resolution
-                    && !(matter.is_small && progress.projects.is_empty()));
-            is_committee && one.is_open() && one.role == StaffRole::Committee && !own(one) && !has_own_report
-        };
+        let facilities = ctx.read_transaction(move |tx| Ok(store::manage::facility::list_by_matter(tx, id)?)).await?;
 
         Ok(Self {
             matter: id,
-            asks_keeper: progress.facilities.is_empty() && matter.kind != MatterKind::Rule,
+            asks_keeper: facilities.is_empty() && matter.kind != MatterKind::Rule,
             asks_beneficiaries: matter.beneficiaries.is_none(),
-            others: progress
-                .promises
-                .iter()
-                .filter(can_be_ticked)
-                .map(|one| (one.id.to_string(), one.title()))
-                .collect(),
         })
     }
 
@@ -60,12 +40,6 @@ impl JobResultFields {
             title: civic::text::truncate(title, civic::manage::facility::FACILITY_NAME_CHARS_MAX - 1),
             keeper: parse_line("keeper").filter(|_| self.asks_keeper),
             beneficiaries: parse_line("beneficiaries").filter(|_| self.asks_beneficiaries),
-            settled: self
-                .others
-                .iter()
-                .filter(|(id, _)| form.has_value("also", id))
-                .filter_map(|(id, _)| PromiseId::parse(id))
-                .collect(),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! This module formats a promise's status line, and backfills promises for data that predates them.
 
+pub mod settle;
 pub(crate) mod timeline;
 
 use crate::{App, Locale, Result};
@@ -40,6 +41,8 @@ pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> Strin
         }
         PromiseState::GivenUp | PromiseState::Void => w.enum_label(one.state),
     };
-    let given = if one.is_noted_for_another() { w.t("promise-given") } else { String::new() };
-    w.join_list(&[&responsible_body_name(one, w), &due, &state, &given])
+    let doer = w.t1("promise-doer", "who", responsible_body_name(one, w));
+    let progress = if state.is_empty() { state } else { w.t1("promise-progress", "state", state) };
+
+    w.join_list(&[&doer, &due, &progress])
 }

@@ -3,6 +3,7 @@
 //!
 //! A promise names no resident. States and limits: `docs/states/promise.md`.
 
+mod settle;
 pub mod source;
 
 use crate::id::{FileId, MatterId, OrganisationId, PlaceId, PromiseId, ResidentId};
@@ -269,13 +270,6 @@ impl Promise {
     /// Whether somebody else made the promise in the organisation's name.
     pub fn was_given_to(&self, organisation: OrganisationId) -> bool {
         self.organisation == Some(organisation) && self.role != StaffRole::Organisation
-    }
-
-    /// Whether staff wrote down somebody else's word, also under a name that the register does not know.
-    pub fn is_noted_for_another(&self) -> bool {
-        let names_another = matches!(self.source, PromiseSource::Point(_))
-            && self.who.as_ref().is_some_and(|who| !who.contains("村委"));
-        self.role != StaffRole::Organisation && (self.organisation.is_some() || names_another)
     }
 
     /// The post that gave the promise away may also have reported it as done or given up.

@@ -42,6 +42,8 @@ pub const LOCATION_TEXT_CHARS_MAX: usize = 60;
 pub const PUBLIC_TEXT_CHARS_MAX: usize = 600;
 /// Maximum length of a reply or reason, in characters.
 pub const REPLY_CHARS_MAX: usize = 1000;
+/// Stored texts are Chinese, whatever language the reader has.
+const ERASED_ANSWER: &str = "（已删除）";
 /// Maximum length of the name of the office to which a need is referred, in characters.
 pub const OFFICE_NAME_CHARS_MAX: usize = 60;
 /// How far a need entered from paper may be backdated.
@@ -422,12 +424,14 @@ impl Need {
         Self { show_surname: false, ..self.clone() }
     }
 
-    /// Erases all personal data. A need that has not been triaged is also withdrawn; the committee's texts and answer
-    /// are kept.
+    /// Erases all personal data. A need that has not been triaged is also withdrawn; the committee's public texts are
+    /// kept. A private answer is about the household, and goes too.
     pub fn erase_personal_data(&self) -> Self {
         // List every field instead of using `..`, so that a new field does not compile until it is explicitly erased
         // or kept.
         let kept = self.clone();
+        let erase_if_private = |text: String| if self.is_household_affair() { ERASED_ANSWER.to_owned() } else { text };
+
         Self {
             what: None,
             audio: None,
@@ -460,9 +464,9 @@ impl Need {
             referred_to: kept.referred_to,
             public_text: kept.public_text,
             answered: kept.answered,
-            reply: kept.reply,
+            reply: kept.reply.map(erase_if_private),
             adoption: kept.adoption,
-            reason: kept.reason,
+            reason: kept.reason.map(erase_if_private),
             desk: kept.desk,
             passed: kept.passed,
             handed: kept.handed,

@@ -1,6 +1,6 @@
 //! The committee's four choices for a need, and which of them are public.
 
-use super::{AdoptionDecision, Need, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, TriageDecision};
+use super::{AdoptionDecision, Need, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, SubmissionChannel, TriageDecision};
 use crate::id::AccountId;
 use crate::intake::complaint::GovernmentLevel;
 use crate::intake::referral::triage_privately_if_untriaged;
@@ -121,6 +121,21 @@ impl Need {
             ..self.clone()
         };
         (need, Matter { plan: DecisionStageState::Raised, ..own.clone() })
+    }
+
+    /// A survey's theme has no raiser who waits for an answer of her own. Once merged, it shares the matter's.
+    pub fn share_answer(&self, siblings: &[Self], today: Day) -> Option<Self> {
+        let has_raiser = self.via != SubmissionChannel::Paper || self.helper.is_some() || self.resident.is_some();
+        let answered = siblings.iter().rfind(|sibling| sibling.state == NeedState::Answered && sibling.is_public())?;
+
+        (self.state == NeedState::Merged && !has_raiser).then(|| Self {
+            state: NeedState::Answered,
+            answered: Some(today),
+            reply: answered.reply.clone(),
+            adoption: answered.adoption,
+            reason: answered.reason.clone(),
+            ..self.clone()
+        })
     }
 
     /// Notes that the committee asked a body without an account. Nothing is published, and the answer stays owed.

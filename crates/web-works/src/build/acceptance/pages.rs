@@ -8,7 +8,7 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{Acceptance, AcceptanceState, Defect, DefectState};
+use civic::build::acceptance::{Acceptance, AcceptanceState, AcceptanceVerdict, Defect, DefectState};
 use civic::build::project::{BudgetResourceKind, ProjectState};
 use civic::id::{AcceptanceId, ProjectId};
 use civic::people::standing::Action;
@@ -21,6 +21,7 @@ use store::files;
 use web::parts::matrix_permissions;
 use web::parts::place::format_letterhead;
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
+use web::parts::promise::settle::{OtherPromises, load_other_promises};
 use web::{FormState, Page, PageLayout, RequestContext, photo_file, render_pdf, wants_pdf};
 
 struct DefectView {
@@ -52,6 +53,8 @@ struct AcceptanceView {
     print: String,
     /// Base URL of the confirm and reject forms, if the current user may use them.
     confirm: Option<String>,
+    /// Whether the next signature makes the works accepted.
+    is_last_step: bool,
 }
 
 #[derive(Template)]
@@ -64,6 +67,7 @@ struct AcceptancesPage {
     project: String,
     list: Vec<AcceptanceView>,
     enter: Option<String>,
+    others: OtherPromises,
 }
 
 /// Builds one planned-versus-actual table each for money, labour and gifts in kind.
@@ -157,7 +161,10 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
     let view = |one: &Acceptance| {
         let own = defects.iter().filter(|defect| defect.acceptance == one.id);
         let confirmed = one.state == AcceptanceState::Confirmed;
+        let unchecked = own.clone().filter(|defect| defect.state != DefectState::Rechecked).count();
+
         AcceptanceView {
+            is_last_step: if confirmed { unchecked == 1 } else { one.verdict == AcceptanceVerdict::Pass },
             id: format!("a-{}", one.id),
             title: w.t2("acceptance-head", "level", w.enum_label(one.level), "verdict", w.enum_label(one.verdict)),
             when: w.format_day(&one.held_on, &today),
@@ -184,6 +191,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
     let ready = matches!(loaded.project.state, ProjectState::Built | ProjectState::Accepted);
     let again = !form.errors().is_empty();
     let page = AcceptancesPage {
+        others: load_other_promises(ctx, checks.then_some(loaded.matter.id)).await?,
         number: loaded.matter_number(),
         title: loaded.project.plan.title.clone(),
         project: format!("/projects/{id}"),

@@ -1,11 +1,12 @@
 //! Handlers that confirm or reject an acceptance, and that change the state of a defect.
 
 use super::pages::{load_acceptance_with_project, render_acceptances};
+use app::decide::promise::settle::settle_promises;
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{Acceptance, AcceptanceRefusal, AcceptanceState, Defect};
-use civic::id::{DefectId, ProjectId};
+use civic::build::acceptance::{Acceptance, AcceptanceRefusal, AcceptanceState, AcceptanceVerdict, Defect};
+use civic::id::{DefectId, ProjectId, PromiseId};
 use civic::record::AuditVerb;
 use civic::stage::StageCondition;
 use store::UnitOfWork;
@@ -13,11 +14,18 @@ use store::build::acceptance;
 use store::lifecycle::matter;
 use web::parts::matrix_permissions;
 use web::parts::project::load_project_data;
+use web::parts::promise::settle::read_ticked_promises;
 use web::{FormState, RequestContext, idempotent_write};
 
 /// Ends the matter's *build* stage once everything is accepted and no defect is left.
-fn end_build_stage_if_accepted(uow: &mut UnitOfWork<'_, '_>, one: &Acceptance) -> Result<()> {
+fn end_build_stage_if_accepted(uow: &mut UnitOfWork<'_, '_>, one: &Acceptance, ticked: &[PromiseId]) -> Result<()> {
     let living = matter::get_following_merge(uow.tx, one.matter)?;
+
+    let has_passed = one.verdict == AcceptanceVerdict::Pass || one.passed_on.is_some();
+    if one.state == AcceptanceState::Confirmed && has_passed {
+        let worked_on = uow.get(one.project)?.built_on.unwrap_or(one.held_on);
+        settle_promises(uow, living.id, ticked, worked_on)?;
+    }
 
     uow.complete_stages_awaiting_condition(living.id, StageCondition::Acceptance)?;
     Ok(uow.touch_matter_last_activity(living.id)?)
@@ -36,10 +44,12 @@ where
     let (one, loaded) = load_acceptance_with_project(ctx, id).await?;
     let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     let (id, of) = (one.id, one.project);
+
+    let ticked = read_ticked_promises(&form);
     let written = idempotent_write(ctx, role, &form, move |uow| {
         let after = step(&uow.get(id)?).refuse()?;
         uow.update(&after, verb)?;
-        end_build_stage_if_accepted(uow, &after)?;
+        end_build_stage_if_accepted(uow, &after, &ticked)?;
         Ok(format!("/projects/{of}/acceptance#a-{id}"))
     })
     .await;
@@ -87,6 +97,8 @@ where
     let role =
         matrix_permissions::authorise_by_responsibility_role(ctx, of.uuid(), &loaded.place_path(), loaded.visibility())
             .await?;
+
+    let ticked = read_ticked_promises(&form);
     let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let judged = uow.get(before.acceptance)?;
@@ -101,7 +113,7 @@ where
         if passed != judged {
             uow.update(&passed, AuditVerb::Change)?;
         }
-        end_build_stage_if_accepted(uow, &passed)?;
+        end_build_stage_if_accepted(uow, &passed, &ticked)?;
         Ok(format!("/projects/{of}/acceptance#defect-{id}"))
     })
     .await;

@@ -20,6 +20,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/doorstep/{id}/done", Action::KeepWorks, transitions::report_household_works_done)
             .with_file_uploads(),
         Route::post("/doorstep/{id}/look", Action::CheckAccount, transitions::inspect_household_works),
+        Route::post("/doorstep/{id}/free", Action::KeepWorks, transitions::declare_job_free),
         Route::post("/doorstep/{id}/drop", Action::KeepWorks, transitions::abandon_household_works),
     ]
 }

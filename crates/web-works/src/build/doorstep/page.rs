@@ -22,6 +22,7 @@ use store::build::doorstep;
 use store::cash::bill::BillChargeTarget;
 use web::parts::doorstep::{HouseholdWorksData, build_household_works_item, load_household_works};
 use web::parts::job_result::JobResultFields;
+use web::parts::promise::settle::{OtherPromises, load_other_promises};
 use web::parts::revision::{self, HistoryLink};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, serve_photo};
 
@@ -54,6 +55,10 @@ pub(super) struct HouseholdWorksPage {
     asks_cost: bool,
     drops: bool,
     looks: bool,
+    /// Whether the job is done, and its cost is not in the cash book.
+    owes_bill: bool,
+    frees: bool,
+    others: OtherPromises,
     pub(super) receipt: Option<ReceiptFields>,
     pub(super) result: Option<JobResultFields>,
 }
@@ -114,7 +119,10 @@ pub(super) async fn build_household_works_page(
     let promise = ctx
         .read_transaction(move |tx| Ok(store::decide::promise::find_by_source(tx, PromiseSource::Job(Some(id)))?))
         .await?;
-    let book = loaded.cashbook.filter(|_| one.can_add_bill(&bills) && ctx.is_allowed(Action::WriteBill, &path));
+    let writes_bills = ctx.is_allowed(Action::WriteBill, &path);
+    let book =
+        loaded.cashbook.as_ref().filter(|book| writes_bills && one.can_add_bill(&bills, book)).map(|book| book.id);
+    let owes_bill = loaded.cashbook.as_ref().is_some_and(|book| one.owes_bill(&bills, book));
     let rule = load_procurement_thresholds(ctx, &path).await?;
     let counts = |job: &HouseholdWorksJob| job.state != HouseholdWorksState::Dropped;
     let alike = |other: &HouseholdWorksJob| {
@@ -129,6 +137,7 @@ pub(super) async fn build_household_works_page(
     let keeps = ctx.is_allowed(Action::KeepWorks, &path);
     let reports =
         one.is_in_progress() && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
+    let looks = one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path);
     let target = BillChargeTarget::Subject(BillSubjectKind::Job, id.uuid());
 
     Ok(Page(HouseholdWorksPage {
@@ -137,9 +146,7 @@ pub(super) async fn build_household_works_page(
             None => None,
         },
         result: match loaded.matter.as_ref().filter(|matter| reports && matter.is_small) {
-            Some(matter) => {
-                Some(JobResultFields::load(ctx, matter, |other| other.source.id() == Some(id.uuid())).await?)
-            }
+            Some(matter) => Some(JobResultFields::load(ctx, matter).await?),
             None => None,
         },
         history: revision::build_history_link(ctx, RevisablePageKind::Doorstep, id, &path, revised),
@@ -177,7 +184,10 @@ pub(super) async fn build_household_works_page(
         asks_after: one.after.is_none(),
         asks_cost: loaded.cashbook.is_none(),
         drops: keeps && one.state == HouseholdWorksState::Agreed,
-        looks: one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path),
+        looks,
+        owes_bill,
+        frees: owes_bill && keeps,
+        others: load_other_promises(ctx, one.matter.filter(|_| reports || looks)).await?,
         here,
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),

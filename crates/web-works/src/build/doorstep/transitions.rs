@@ -1,10 +1,11 @@
 //! Handlers that report a small household work (doorstep job) as done, inspect it, or abandon it.
 
 use super::page::build_household_works_page;
-use app::{OrRefuse, Result};
+use app::decide::promise::settle::settle_promises;
+use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::doorstep::{HouseholdWorksJob, WorksCompletionForm};
+use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal, HouseholdWorksState, WorksCompletionForm};
 use civic::id::FileId;
 use civic::money::Fen;
 use civic::people::standing::{StaffRole, Visibility};
@@ -12,6 +13,7 @@ use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::files::FileKind;
 use web::parts::doorstep::{HouseholdWorksData, load_household_works};
+use web::parts::promise::settle::read_ticked_promises;
 use web::{FormState, Page, RequestContext, StoredPhoto, idempotent_write, save_photos};
 
 async fn load_authorised_household_works(
@@ -42,7 +44,14 @@ where
             let before = uow.get(id)?;
             let after = step(uow, &before, &typed)?;
             uow.update(&after, verb)?;
-            living.map(|matter| uow.touch_matter_last_activity(matter)).transpose()?;
+
+            if let Some(matter) = living {
+                let is_result = matches!(after.state, HouseholdWorksState::Done | HouseholdWorksState::Checked);
+                if let Some(worked_on) = after.ended_on.filter(|_| is_result && after.state != before.state) {
+                    settle_promises(uow, matter, &read_ticked_promises(&typed), worked_on)?;
+                }
+                uow.touch_matter_last_activity(matter)?;
+            }
             Ok(format!("/doorstep/{id}"))
         })
         .await;
@@ -136,6 +145,17 @@ pub(super) async fn abandon_household_works(
     let entered = load_authorised_household_works(&ctx, id).await?;
     apply_transition(&ctx, entered, form, (AuditVerb::End, "reason"), |uow, job, typed| {
         job.abandon(typed.value("reason"), uow.today).refuse()
+    })
+    .await
+}
+
+/// Ends the duty to bill a job that somebody else paid for.
+pub(super) async fn declare_job_free(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let entered = load_authorised_household_works(&ctx, id).await?;
+    let book = entered.0.cashbook.clone().ok_or_else(|| Error::refused(&HouseholdWorksRefusal::NoBillOwed))?;
+
+    apply_transition(&ctx, entered, form, (AuditVerb::Change, "cost"), move |uow, job, _| {
+        job.declare_free(&store::cash::bill::list_by_job_or_work_order(uow.tx, job.id.uuid())?, &book).refuse()
     })
     .await
 }

@@ -2,6 +2,7 @@
 
 use super::receipt::ReceiptFields;
 use crate::build::project::load_authorised_project;
+use app::decide::promise::settle::settle_promises;
 use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -20,6 +21,7 @@ use store::cash::bill::{self, BillChargeTarget};
 use store::files::FileKind;
 use web::parts::job_result::JobResultFields;
 use web::parts::project::ProjectData;
+use web::parts::promise::settle::{OtherPromises, load_other_promises, read_ticked_promises};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other, save_photos};
 
 #[derive(Template)]
@@ -32,6 +34,7 @@ struct DonePage {
     title: String,
     receipt: Option<ReceiptFields>,
     result: Option<JobResultFields>,
+    others: OtherPromises,
 }
 
 async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState) -> Result<DonePage> {
@@ -47,7 +50,8 @@ async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState)
             Some(book) => Some(ReceiptFields::load(ctx, book.id, BillChargeTarget::Project(id)).await?),
             None => None,
         },
-        result: Some(JobResultFields::load(ctx, &loaded.matter, |_| false).await?),
+        result: Some(JobResultFields::load(ctx, &loaded.matter).await?),
+        others: load_other_promises(ctx, Some(loaded.matter.id)).await?,
         number: loaded.matter_number(),
         title: loaded.project.plan.title.clone(),
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
@@ -102,6 +106,8 @@ pub(super) async fn report_project_done(
         if let Some(result) = &result {
             result.save(uow, Some(project.id))?;
         }
+        settle_promises(uow, project.matter, &read_ticked_promises(&typed), on)?;
+
         Ok(format!("/m/{}", loaded.matter_number()))
     })
     .await;

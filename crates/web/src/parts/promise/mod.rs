@@ -3,6 +3,7 @@
 
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
 use std::hash::BuildHasher;
+pub mod settle;
 pub mod view;
 
 use crate::RequestContext;
