@@ -76,6 +76,12 @@ pub const MULTIPLE_DANGERS_ALERT: MessageTemplate<2> =
 /// The weekly message with the number of overdue duties.
 pub const OVERDUE_DUTIES_DIGEST: MessageTemplate<1> =
     MessageTemplate { name: "digest", key: "digest-message", parameters: ["n"] };
+/// The daily message with the numbers of new needs, other new tasks and overdue duties.
+pub const NEW_WORK_DIGEST: MessageTemplate<4> = MessageTemplate {
+    name: "digest.daily",
+    key: "digest-daily-message",
+    parameters: ["needs", "others", "late", "to"],
+};
 /// Tells a member of staff that a bill is waiting for them.
 pub const PENDING_BILL_REMINDER: MessageTemplate<2> =
     MessageTemplate { name: "digest.bill", key: "bill-message", parameters: ["place", "to"] };

@@ -506,13 +506,13 @@ impl Worker {
         app::intake::referral::escalation::escalate_late_tickets(&self.0, county).map_err(to_anyhow)
     }
 
-    /// Queues the weekly digests of overdue work.
+    /// Queues the digests of new and overdue work.
     #[doc(hidden)]
-    pub fn queue_weekly_overdue_digests(&self) -> Result<()> {
-        self.list_active_counties()?.iter().try_for_each(|county| self.queue_county_overdue_digests(county))
+    pub fn queue_digests(&self) -> Result<()> {
+        self.list_active_counties()?.iter().try_for_each(|county| self.queue_county_digests(county))
     }
 
-    fn queue_county_overdue_digests(&self, county: &County) -> Result<()> {
+    fn queue_county_digests(&self, county: &County) -> Result<()> {
         app::lifecycle::work::digest::send_digests(&self.0, county).map_err(to_anyhow)
     }
 

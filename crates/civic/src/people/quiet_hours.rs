@@ -61,12 +61,46 @@ impl QuietHours {
         let end = zone.instant_at(zone.local_day_of(now).plus_days(i32::from(hour >= self.until)), self.until, 0);
         (quiet && expires.is_none_or(|at| at >= end.plus_seconds(3600))).then_some(end)
     }
+
+    /// Returns the expiry of a message that must arrive today and outside the quiet time, however often it is tried.
+    /// `None` if the rest of today is quiet.
+    pub fn find_last_sending_time_today(self, zone: &CountyTimeZone, now: Timestamp) -> Option<Timestamp> {
+        let today = zone.local_day_of(now);
+        let first = self.message_delayed_until(zone, now, None).unwrap_or(now);
+        let quiet_again = zone.instant_at(today, self.from, 0);
+
+        let last = if self.duration_hours() > 0 && first < quiet_again { quiet_again } else { zone.end_of_day(today) };
+        (first < last).then_some(last)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::time::Day;
+
+    #[test]
+    fn a_message_for_today_can_go_neither_in_a_quiet_hour_nor_tomorrow() {
+        let zone = CountyTimeZone::china();
+        let today = zone.local_day_of(Timestamp::from_millis(1_775_000_000_000));
+        let all_hours = (0..24).flat_map(|from| (0..24).filter_map(move |until| QuietHours::new(from, until).ok()));
+
+        for hours in all_hours {
+            let is_quiet = |at| hours.message_delayed_until(&zone, at, None).is_some();
+            for start in 0..24 {
+                let tries: Vec<_> = (start..24).map(|hour| zone.instant_at(today, hour, 10)).collect();
+                let Some(last) = hours.find_last_sending_time_today(&zone, tries[0]) else {
+                    assert!(tries.into_iter().all(is_quiet), "{hours:?} {start}");
+                    continue;
+                };
+
+                let goes = |at: &Timestamp| *at < last && hours.message_delayed_until(&zone, *at, Some(last)).is_none();
+                let sent: Vec<_> = tries.into_iter().filter(goes).collect();
+                assert!(last <= zone.end_of_day(today) && !sent.is_empty(), "{hours:?} {start}");
+                assert!(!sent.into_iter().any(is_quiet), "{hours:?} {start}");
+            }
+        }
+    }
 
     #[test]
     fn any_hours_hold_a_message_until_the_first_hour_that_is_not_quiet() {

@@ -126,7 +126,7 @@ pub fn non_entity_personal_data_columns() -> Vec<PersonalDataColumns> {
             PersonalDataKind::DigestPhone,
             "digest_phone.account_id",
             RetentionPeriod::Closed,
-            "to send the digest of late work",
+            "to send the digest of new and late work",
         )
         .shown_as_description_only()
         .with_erasure_policy(ErasurePolicy::WithAccount),

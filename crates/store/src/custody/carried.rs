@@ -10,7 +10,7 @@ use uuid::Uuid;
 type CountySettingsRow = (Option<String>, Option<String>, Option<String>, Option<i64>, Option<i64>, Option<String>);
 
 /// For each recurring message: a query that reads a page of next send days, and a statement that postpones one.
-const NEXT_SEND_DAY_STATEMENTS: [(&str, &str); 3] = [
+const NEXT_SEND_DAY_STATEMENTS: [(&str, &str); 4] = [
     (
         sql!("SELECT household_id, next_on FROM subscription WHERE county_id = $1 AND household_id > $2 ORDER BY household_id LIMIT 500"),
         sql!("UPDATE subscription SET next_on = $3 WHERE county_id = $1 AND household_id = $2 AND next_on < $3"),
@@ -25,6 +25,13 @@ const NEXT_SEND_DAY_STATEMENTS: [(&str, &str); 3] = [
              ORDER BY account_id LIMIT 500"
         ),
         sql!("UPDATE digest_phone SET bills_on = $3 WHERE county_id = $1 AND account_id = $2 AND bills_on < $3"),
+    ),
+    (
+        sql!(
+            "SELECT account_id, daily_on FROM digest_phone WHERE county_id = $1 AND account_id > $2 AND daily_on IS NOT NULL
+             ORDER BY account_id LIMIT 500"
+        ),
+        sql!("UPDATE digest_phone SET daily_on = $3 WHERE county_id = $1 AND account_id = $2 AND daily_on < $3"),
     ),
 ];
 

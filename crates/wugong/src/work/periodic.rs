@@ -178,7 +178,7 @@ impl Worker {
         let rows = self.delete_expired_rows(county)?;
         let owing = self.create_county_due_disclosures(county)?;
         self.escalate_county_overdue_items(county)?;
-        self.queue_county_overdue_digests(county)?;
+        self.queue_county_digests(county)?;
         self.send_county_follow_up_questions(county)?;
         visited.swept = Some(today);
         tracing::info!(county = county.division_code, owing, rows, "swept");

@@ -58,6 +58,7 @@ mod county_year;
 mod crawl;
 mod crowd;
 mod custody;
+mod daily_digest;
 mod danger;
 mod database_pool;
 mod demo;

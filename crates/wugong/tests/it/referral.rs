@@ -212,7 +212,7 @@ fn an_office_that_keeps_silent_is_seen_climbing() {
         let township = town.staff(StaffRole::Township, town.township);
         assert!(list(&township).says("坡上停水").html().contains(&format!("/referrals/{}", need.id)));
         township.get("/work/digest").form("/work/digest").set("phone", "13900005678").send().is(303);
-        Worker::new(town.app.clone()).queue_weekly_overdue_digests().unwrap();
+        Worker::new(town.app.clone()).queue_digests().unwrap();
         assert_eq!(town.messages().last().unwrap().to, "13900005678");
 
         assert_eq!((climbs_on(town, "04-23"), climbs_on(town, "04-24"), climbs_on(town, "05-24")), (0, 1, 0));

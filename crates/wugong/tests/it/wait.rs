@@ -196,7 +196,7 @@ fn the_digest_goes_once_a_week_by_day_and_only_to_the_post_that_owes() {
         set(town.staff(StaffRole::Township, town.township), "13900005678").is(303);
         let sent = |day: &str| {
             town.at(&format!("{day} 0:10"));
-            Worker::new(town.app.clone()).queue_weekly_overdue_digests().unwrap();
+            Worker::new(town.app.clone()).queue_digests().unwrap();
             assert!(sent_at(town, &format!("{day} 0:11")).is_empty());
             sent_at(town, &format!("{day} 8:00"))
         };

@@ -29,7 +29,7 @@ pub fn set_notifications_enabled(tx: &mut Tx<'_>, account: AccountId, wanted: bo
 }
 
 /// Returns the phones of staff who can take the bill's next step and have had no message today, and marks them as
-/// notified. `actor` made the last step and is skipped.
+/// notified. `actor` made the last step and is skipped. So is whoever gets the daily message, which counts the bill.
 pub fn claim_phones_to_notify(
     tx: &mut Tx<'_>,
     bill: &Bill,
@@ -51,7 +51,10 @@ pub fn claim_phones_to_notify(
             one.is_valid_on(today) && roles_permitted_for_action(wait.kind.required_permission()).contains(&one.role);
         if may && Some(one.account) != actor && !signed(one.account) {
             let row: Option<(String,)> = tx.fetch_optional(
-                sql!("UPDATE digest_phone SET bills_on = $4 WHERE county_id = $1 AND account_id = $2 AND bills_on <= $3 RETURNING phone"),
+                sql!(
+                    "UPDATE digest_phone SET bills_on = $4 WHERE county_id = $1 AND account_id = $2 AND bills_on <= $3
+                     AND daily_on IS NULL RETURNING phone"
+                ),
                 args![one.account, today, today.plus_days(1)],
             )?;
             phones.extend(row.map(|(phone,)| tx.decrypt("digest_phone", None, phone)).transpose()?);
