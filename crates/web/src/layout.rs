@@ -48,6 +48,8 @@ pub struct PageLayout {
     pub acting_for: Option<String>,
     /// The organisation in whose name the user acts.
     pub organisation: Option<String>,
+    /// On a phone that opens only the desk: the link that asks for the password.
+    pub password_href: Option<String>,
     /// What the page's "who does it" fields suggest.
     pub register_names: Option<Vec<String>>,
     pub inlines_style: bool,
@@ -135,6 +137,7 @@ impl PageLayout {
             }),
             staff: role.is_some(),
             acting_for: resident.filter(|r| !r.own).and_then(|r| r.name.clone()),
+            password_href: crate::own_phone::find_strip_href(ctx),
             restore_notice: crate::parts::restore_notice::describe_restore(ctx),
             register_names: ctx.register_names.clone(),
             inlines_style: ctx.inlines_style(),
@@ -504,8 +507,7 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
         return (status, [(header::CONTENT_TYPE, kind)], body.to_string()).into_response();
     }
     if matches!(error, Error::SignIn) && (method == Method::GET || method == Method::HEAD) {
-        let back: String = form_urlencoded::byte_serialize(ctx.here.as_bytes()).collect();
-        return super::idempotency::redirect_see_other(&format!("/sign-in?back={back}"));
+        return super::idempotency::redirect_see_other(&RequestContext::build_password_href(&ctx.here));
     }
     let saved = match error {
         Error::Reused { saved } => Some(saved.clone()),

@@ -47,6 +47,7 @@ mod next_task;
 mod origin;
 mod outbox;
 mod own_origin;
+mod own_phone;
 mod page_cache;
 pub mod parts;
 pub mod pdf_pages;

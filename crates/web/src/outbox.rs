@@ -24,8 +24,10 @@ pub(super) const OUTBOX_KEY_HEADER: HeaderName = HeaderName::from_static("x-outb
 
 pub(super) fn routes() -> [Route; 3] {
     [
-        Route::get("/outbox", Action::EnterSite, MenuEntry::Mine, show_outbox),
-        Route::get("/outbox/writer", Action::EnterSite, MenuEntry::Mine, serve_outbox_session_json),
+        Route::get("/outbox", Action::EnterSite, MenuEntry::Mine, show_outbox)
+            .open_on_own_phone("it lists the unsent needs that she entered"),
+        Route::get("/outbox/writer", Action::EnterSite, MenuEntry::Mine, serve_outbox_session_json)
+            .open_on_own_phone("a need that she entered without a network is sent in her name"),
         Route::get("/worker.js", Action::EnterSite, MenuEntry::Help, serve_service_worker),
     ]
 }

@@ -38,6 +38,8 @@ pub struct Route {
     pub action: Action,
     /// `None` for a POST route, which takes the entry of the nearest page.
     pub menu_entry: Option<MenuEntry>,
+    /// Why a phone that stayed signed in opens this route without the password. `None` is the default.
+    pub own_phone_reason: Option<&'static str>,
     handler: MethodRouter<App>,
     keepable: bool,
 }
@@ -49,6 +51,7 @@ pub(super) type ErasedHandler = Arc<dyn Fn(Request, App) -> ResponseFuture + Sen
 pub(super) struct RouteTable {
     pub(super) cacheable: HashSet<&'static str>,
     pub(super) menu_entries: HashMap<&'static str, MenuEntry>,
+    pub(super) open_on_own_phone: HashSet<(Method, &'static str)>,
 }
 
 impl RouteTable {
@@ -60,6 +63,11 @@ impl RouteTable {
         };
         Self {
             cacheable: routes.iter().filter(|route| route.keepable).map(|route| route.path).collect(),
+            open_on_own_phone: routes
+                .iter()
+                .filter(|route| route.own_phone_reason.is_some())
+                .map(|route| (route.method.clone(), route.path))
+                .collect(),
             menu_entries: routes
                 .iter()
                 .filter_map(|route| Some((route.path, find_nearest_entry(route.path)?)))
@@ -123,7 +131,13 @@ impl Route {
             super::errand::run_with_delegated_task_guard((action, path), own, request, app).await
         });
         let handler = handler.layer(axum::Extension(RouteDeclaredAction(action)));
-        Self { method, path, action, menu_entry: None, handler, keepable: false }
+        Self { method, path, action, menu_entry: None, own_phone_reason: None, handler, keepable: false }
+    }
+    /// Opens the route to a village post's phone that stayed signed in, and so to whoever finds that phone. Below
+    /// `/needs/{id}`, complaints and private cases still ask for the password, and so does a list as a file.
+    #[must_use]
+    pub fn open_on_own_phone(self, reason: &'static str) -> Self {
+        Self { own_phone_reason: Some(reason), ..self }
     }
     /// Allows file uploads (photos, voice notes, tables). Other routes refuse a body above the limit for text forms.
     #[must_use]

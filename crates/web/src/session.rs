@@ -81,7 +81,9 @@ pub fn with_session_cookie(
     lasting: SessionLifetime,
 ) -> Response {
     let age = match lasting {
-        SessionLifetime::Long => format!("; Max-Age={}", lasting.absolute_timeout_seconds()),
+        SessionLifetime::Long | SessionLifetime::OwnPhone => {
+            format!("; Max-Age={}", lasting.absolute_timeout_seconds())
+        }
         SessionLifetime::Short => String::new(),
     };
     set_session_cookies(ctx, response, token, &age)

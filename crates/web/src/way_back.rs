@@ -41,6 +41,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /places/import /polls/{id}/sheets /programmes/import /projects/{id}/acceptance/import /projects/{id}/account/import
                  /projects/{id}/budget/import /projects/{id}/change/import /roll/import /sign-in /sign-in/card
                  /sign-in/code /sign-in/factor /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
+                 /own-phone /standings/account/{account}/own-phone
                  /staff-link/{token} /standings/account/{account}/link /standings/links /talks/kit /terms/{id}/link",
     },
     Declaration {

@@ -2,6 +2,7 @@
 //! from no law.
 
 use crate::id::{AccountId, Entropy, ResidentId};
+use crate::people::place::PlaceLevel;
 use crate::refusals;
 use crate::str_enum;
 use crate::text::{self, TextError};
@@ -21,6 +22,9 @@ pub const PASSWORD_LINK_VALID_SECONDS: i64 = 7 * SECONDS_PER_DAY;
 pub const PASSWORD_CHARS_MIN: usize = 10;
 /// Maximum password length, in characters, to bound the cost of hashing.
 pub const PASSWORD_CHARS_MAX: usize = 128;
+
+/// How long a village post stays signed in on its holder's phone after the password was given. Use does not extend it.
+pub const OWN_PHONE_DAYS: i64 = 30;
 
 const SECONDS_PER_HOUR: i64 = 60 * 60;
 const SECONDS_PER_DAY: i64 = 24 * SECONDS_PER_HOUR;
@@ -227,7 +231,15 @@ str_enum! {
         Long = "long",
         /// For staff, and for anyone on a shared device.
         Short = "short",
+        /// For a village post on its holder's own phone. It begins as a short session, and then opens only the desk and
+        /// ordinary needs.
+        OwnPhone = "own_phone",
     }
+}
+
+/// Whether a post at this level may stay signed in on a phone. A higher post reads the needs of many villages.
+pub const fn can_stay_signed_in(level: PlaceLevel) -> bool {
+    matches!(level, PlaceLevel::Village | PlaceLevel::Hamlet)
 }
 
 impl SessionLifetime {
@@ -236,6 +248,7 @@ impl SessionLifetime {
         match self {
             Self::Long => 60 * SECONDS_PER_DAY,
             Self::Short => 2 * SECONDS_PER_HOUR,
+            Self::OwnPhone => self.absolute_timeout_seconds(),
         }
     }
     /// Absolute timeout, regardless of use.
@@ -243,6 +256,7 @@ impl SessionLifetime {
         match self {
             Self::Long => 365 * SECONDS_PER_DAY,
             Self::Short => 12 * SECONDS_PER_HOUR,
+            Self::OwnPhone => OWN_PHONE_DAYS * SECONDS_PER_DAY,
         }
     }
     /// How often the last use is recorded. Only as precise as expiry needs, so that nobody's time online is tracked
@@ -250,14 +264,14 @@ impl SessionLifetime {
     pub const fn refresh_interval_seconds(self) -> i64 {
         match self {
             Self::Long => 7 * SECONDS_PER_DAY,
-            Self::Short => SECONDS_PER_HOUR,
+            Self::Short | Self::OwnPhone => SECONDS_PER_HOUR,
         }
     }
     /// Rounds a timestamp for storage. The exact time could be correlated with an anonymous submission.
     const fn round_timestamp(self, now: Timestamp) -> Timestamp {
         match self {
             Self::Long => now.floor_to_day(),
-            Self::Short => now.floor_to_hour(),
+            Self::Short | Self::OwnPhone => now.floor_to_hour(),
         }
     }
 }
@@ -295,8 +309,18 @@ pub fn begin_session(
 
 impl Session {
     pub fn is_valid_at(&self, now: Timestamp) -> bool {
-        now < self.noted.plus_seconds(self.lasting.idle_timeout_seconds())
-            && now < self.began.plus_seconds(self.lasting.absolute_timeout_seconds())
+        self.is_within(self.lasting, now)
+    }
+
+    /// Whether a sign-in on the holder's own phone has outlived an ordinary session. Its use must not be noted from then
+    /// on, because that would open everything again.
+    pub fn is_desk_only_at(&self, now: Timestamp) -> bool {
+        self.lasting == SessionLifetime::OwnPhone && !self.is_within(SessionLifetime::Short, now)
+    }
+
+    fn is_within(&self, lifetime: SessionLifetime, now: Timestamp) -> bool {
+        now < self.noted.plus_seconds(lifetime.idle_timeout_seconds())
+            && now < self.began.plus_seconds(lifetime.absolute_timeout_seconds())
     }
 
     pub fn is_idle_for(&self, minutes: i64, now: Timestamp) -> bool {
@@ -305,12 +329,12 @@ impl Session {
 
     /// A limit in minutes needs the last use to the minute.
     pub fn refresh_each_minute(&self, now: Timestamp) -> Option<Self> {
-        self.is_idle_for(1, now).then(|| Self { noted: now, ..self.clone() })
+        (self.is_idle_for(1, now) && !self.is_desk_only_at(now)).then(|| Self { noted: now, ..self.clone() })
     }
 
     /// Returns the session with its last use updated, or `None` if no write is due.
     pub fn refresh_if_due(&self, now: Timestamp) -> Option<Self> {
-        (now >= self.noted.plus_seconds(self.lasting.refresh_interval_seconds()))
+        (now >= self.noted.plus_seconds(self.lasting.refresh_interval_seconds()) && !self.is_desk_only_at(now))
             .then(|| Self { noted: self.lasting.round_timestamp(now), ..self.clone() })
     }
 }
@@ -421,6 +445,18 @@ mod tests {
         assert_eq!(validate_new_password("abcdefghij\u{0}k", &names), Err(SignInRefusal::PasswordCharacters));
         // Typed on two devices that spell an accent differently.
         assert_eq!(validate_new_password("cafe\u{301} au lait", &[]), validate_new_password("café au lait", &[]));
+    }
+
+    #[test]
+    fn an_own_phone_narrows_when_a_short_session_would_end_and_use_does_not_widen_it() {
+        let hour = |n| at(0).floor_to_day().plus_seconds(n * SECONDS_PER_HOUR);
+        let (_, idle) = begin_session(account(), SessionLifetime::OwnPhone, hour(0), &mut Counter(0));
+        assert!(!idle.is_desk_only_at(hour(1)) && idle.is_desk_only_at(hour(2)));
+        assert_eq!((idle.refresh_if_due(hour(2)), idle.refresh_each_minute(hour(2))), (None, None));
+
+        let busy = (1..12).fold(idle, |session, n| session.refresh_if_due(hour(n)).unwrap());
+        assert!(!busy.is_desk_only_at(hour(11)) && busy.is_desk_only_at(hour(12)));
+        assert!(busy.is_valid_at(hour(OWN_PHONE_DAYS * 24 - 1)) && !busy.is_valid_at(hour(OWN_PHONE_DAYS * 24)));
     }
 
     #[test]

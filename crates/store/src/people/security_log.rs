@@ -13,6 +13,7 @@ pub enum SignInResult {
     LockedOut,
     OtherNetwork,
     PasswordSet,
+    OwnPhoneEnded,
 }
 
 impl SignInResult {
@@ -24,6 +25,7 @@ impl SignInResult {
             Self::LockedOut => "locked_out",
             Self::OtherNetwork => "other_network",
             Self::PasswordSet => "password_set",
+            Self::OwnPhoneEnded => "own_phone_ended",
         }
     }
 }

@@ -95,6 +95,34 @@ pub fn delete_by_account(tx: &mut Tx<'_>, account: AccountId, except: Option<[u8
     )
 }
 
+/// Ends the account's sign-ins that stay on a phone, also those that still open everything.
+pub fn delete_on_own_phones(tx: &mut Tx<'_>, account: AccountId) -> Result<u64> {
+    tx.execute(
+        sql!("DELETE FROM session WHERE county_id = $1 AND account_id = $2 AND lasting = $3"),
+        args![account, SessionLifetime::OwnPhone.as_str()],
+    )
+}
+
+/// Makes a sign-in that would stay on a phone an ordinary short one.
+pub fn shorten(tx: &mut Tx<'_>, hash: [u8; 32]) -> Result<()> {
+    tx.execute(
+        sql!("UPDATE session SET lasting = $3 WHERE county_id = $1 AND hash = $2 AND lasting = $4"),
+        args![hash, SessionLifetime::Short.as_str(), SessionLifetime::OwnPhone.as_str()],
+    )
+    .map(drop)
+}
+
+/// Counts the phones on which the account is still signed in.
+pub fn count_own_phones(tx: &mut Tx<'_>, account: AccountId, now: Timestamp) -> Result<i64> {
+    let lasting = SessionLifetime::OwnPhone;
+    tx.fetch_number(
+        sql!(
+            "SELECT COUNT(*) FROM session WHERE county_id = $1 AND account_id = $2 AND lasting = $3 AND began_at > $4"
+        ),
+        args![account, lasting.as_str(), now.plus_seconds(-lasting.absolute_timeout_seconds())],
+    )
+}
+
 pub fn delete_expired(tx: &mut Tx<'_>, now: Timestamp) -> Result<u64> {
     let mut gone = 0;
     for lasting in SessionLifetime::ALL {

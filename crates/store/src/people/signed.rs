@@ -7,9 +7,9 @@ use civic::people::account::{Account, AccountKind, AccountState};
 use civic::people::consent::Consent;
 use civic::people::organisation::Organisation;
 use civic::people::place::PlaceCode;
-use civic::people::sign_in::Session;
+use civic::people::sign_in::{Session, can_stay_signed_in};
 use civic::people::standing::{AccessDecision, Action, Appointment, Principal, StaffRole, Visibility, decide_access};
-use civic::time::{Day, Timestamp};
+use civic::time::{CountyTimeZone, Day, Timestamp};
 
 /// The identity and permissions of the signed-in user.
 #[derive(Clone, Debug)]
@@ -20,6 +20,8 @@ pub struct SignedInUser {
     pub account_state: AccountState,
     /// The display name of a staff member, or the name that a registrant gave.
     pub shown_name: Option<String>,
+    /// A staff member's user name.
+    pub login: Option<String>,
     /// The resident that the account acts as. For a helper, set only on the routes that the resident's consent covers.
     pub resident: Option<ActingResident>,
     /// The resident whom a helper is helping now.
@@ -161,21 +163,46 @@ fn collect_name_and_home(rows: &[ResidentRow]) -> Option<(Option<String>, Vec<Pl
     Some((rows.first()?.0.clone(), home))
 }
 
+/// Keeps the posts that may stay signed in on a phone.
+pub fn filter_village_posts(tx: &mut Tx<'_>, posts: Vec<Appointment>) -> Result<Vec<Appointment>> {
+    let mut kept = Vec::new();
+    for post in posts {
+        if can_stay_signed_in(tx.get(post.place)?.kind.level()) {
+            kept.push(post);
+        }
+    }
+    Ok(kept)
+}
+
 /// Loads the user of a session. Returns `None` if the session is unknown or expired, or the account is closed.
+/// A session that opens only the desk has only the village posts with which it began, and ends with the last of them.
 pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timestamp) -> Result<Option<SignedInUser>> {
     let Some(row) = find_session_row(tx, hash, today)? else { return Ok(None) };
-    let (session, account) = (row.session, row.account);
+    let (mut session, account) = (row.session, row.account);
     if !session.is_valid_at(now) || account.state == AccountState::Closed {
         return Ok(None);
     }
-    let standings =
+    let mut standings =
         if row.has_appointments { standing::list_valid_by_account(tx, account.id, today)? } else { Vec::new() };
+
+    let is_desk_only = session.is_desk_only_at(now);
+    if is_desk_only {
+        standings.retain(|post| post.from <= CountyTimeZone::china().local_day_of(session.began));
+        standings = filter_village_posts(tx, standings)?;
+        // Whoever finds the phone must not go on acting in a resident's name.
+        session.helping = None;
+    }
+
     let may_have_term = account.kind == AccountKind::Staff && standings.is_empty();
     let organisation = if may_have_term { term::find_organisation_of_account(tx, account.id, today)? } else { None };
     let posts = standings.iter().map(|one| one.role).chain(organisation.as_ref().map(|_| StaffRole::Organisation));
     let owes_factor = account.kind == AccountKind::Staff
         && row.has_factor_rule
         && factor_rule::get_unmet_second_factor_requirement(tx, account.id)?.applies_to_roles(posts);
+    if is_desk_only && (owes_factor || standings.is_empty()) {
+        return Ok(None);
+    }
+
     let (standings, organisation) = if owes_factor { (Vec::new(), None) } else { (standings, organisation) };
     let mut homes = Vec::new();
     let (resident, helped) = match (session.helping, session.resident) {
@@ -203,6 +230,7 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         account_kind: account.kind,
         account_state: account.state,
         shown_name: account.name,
+        login: account.login,
         resident,
         helped,
         standings,

@@ -29,27 +29,39 @@ use web::{MenuEntry, Route};
 pub(crate) use handle::save_manual_answer_delivery;
 pub(crate) use slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view};
 
+// Why a route opens on a phone that stayed signed in.
+const ENTERS: &str = "she enters a need where she is told of it";
+const READS: &str = "she reads an ordinary need, with its photo and recording";
+const HANDLES: &str = "she sorts and answers an ordinary need";
+
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/need", Action::RaiseNeed, MenuEntry::Needs, form::show_need_form).with_browser_history_restore(),
         Route::post("/need", Action::RaiseNeed, intake::submit_need).with_file_uploads(),
-        Route::get("/need/help", Action::HelpRaise, MenuEntry::Helper, form::show_helper_form),
-        Route::post("/need/help", Action::HelpRaise, intake::submit_need_as_helper).with_file_uploads(),
+        Route::get("/need/help", Action::HelpRaise, MenuEntry::Helper, form::show_helper_form)
+            .open_on_own_phone(ENTERS),
+        Route::post("/need/help", Action::HelpRaise, intake::submit_need_as_helper)
+            .with_file_uploads()
+            .open_on_own_phone(ENTERS),
         Route::post("/needs/alike", Action::ReadPublic, look_alikes::suggest_similar_matters),
-        Route::get("/needs", Action::ReadNeeds, MenuEntry::Needs, work::list_needs),
-        Route::get("/needs/sort", Action::HandleNeeds, MenuEntry::Needs, batch::show_batch_form),
-        Route::post("/needs/sort", Action::HandleNeeds, batch::triage_needs),
+        Route::get("/needs", Action::ReadNeeds, MenuEntry::Needs, work::list_needs).open_on_own_phone(READS),
+        Route::get("/needs/sort", Action::HandleNeeds, MenuEntry::Needs, batch::show_batch_form)
+            .open_on_own_phone(HANDLES),
+        Route::post("/needs/sort", Action::HandleNeeds, batch::triage_needs).open_on_own_phone(HANDLES),
         Route::get("/needs/answers", Action::ReadNeeds, MenuEntry::Needs, delivery::list_undelivered_answers),
         Route::get("/needs/answers/print", Action::ReadNeeds, MenuEntry::Needs, delivery::print_delivery_list),
         Route::post("/needs/answers", Action::HandleNeeds, delivery::record_deliveries),
-        Route::get("/needs/{id}", Action::ReadNeeds, MenuEntry::Needs, detail::show_need),
-        Route::get("/needs/{id}/voice", Action::ReadNeeds, MenuEntry::Needs, detail::download_voice_note),
-        Route::post("/needs/{id}/transcript", Action::HandleNeeds, handle::save_transcript),
-        Route::get("/needs/{id}/photo", Action::ReadNeeds, MenuEntry::Needs, detail::download_photo),
-        Route::post("/needs/{id}/sort", Action::HandleNeeds, handle::submit_triage),
-        Route::post("/needs/{id}/merge", Action::HandleNeeds, handle::merge_need),
-        Route::post("/needs/{id}/answer", Action::HandleNeeds, handle::submit_answer),
-        Route::post("/needs/{id}/arrived", Action::HandleNeeds, handle::record_answer_delivery),
+        Route::get("/needs/{id}", Action::ReadNeeds, MenuEntry::Needs, detail::show_need).open_on_own_phone(READS),
+        Route::get("/needs/{id}/voice", Action::ReadNeeds, MenuEntry::Needs, detail::download_voice_note)
+            .open_on_own_phone(READS),
+        Route::post("/needs/{id}/transcript", Action::HandleNeeds, handle::save_transcript).open_on_own_phone(HANDLES),
+        Route::get("/needs/{id}/photo", Action::ReadNeeds, MenuEntry::Needs, detail::download_photo)
+            .open_on_own_phone(READS),
+        Route::post("/needs/{id}/sort", Action::HandleNeeds, handle::submit_triage).open_on_own_phone(HANDLES),
+        Route::post("/needs/{id}/merge", Action::HandleNeeds, handle::merge_need).open_on_own_phone(HANDLES),
+        Route::post("/needs/{id}/answer", Action::HandleNeeds, handle::submit_answer).open_on_own_phone(HANDLES),
+        Route::post("/needs/{id}/arrived", Action::HandleNeeds, handle::record_answer_delivery)
+            .open_on_own_phone(HANDLES),
         Route::post("/needs/{id}/pass", Action::ReadNeeds, handle::escalate_to_higher_office),
         Route::post("/needs/{id}/hand-over", Action::HandleNeeds, handle::hand_over_private_case),
         Route::get("/needs/{id}/note", Action::ReadNeeds, MenuEntry::Needs, handle::show_hand_over_note),

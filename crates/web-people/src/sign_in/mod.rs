@@ -8,6 +8,7 @@ mod demo;
 mod enrol;
 mod factor_rule;
 mod factors;
+mod own_phone;
 mod password;
 mod phone;
 mod proof;
@@ -29,7 +30,7 @@ use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, Entropy, ResidentId};
 use civic::people::factor_rule::SecondFactorRequirement;
-use civic::people::sign_in::SessionLifetime;
+use civic::people::sign_in::{OWN_PHONE_DAYS, SessionLifetime};
 use civic::people::standing::{Action, Visibility};
 use civic::time::Timestamp;
 use store::people::security_log::SignInResult;
@@ -41,6 +42,7 @@ use web::{
 };
 
 pub use factor_rule::needs_second_factor_policy;
+pub(super) use own_phone::end_on_own_phones;
 pub(super) use phone::mask_phone;
 
 pub fn routes() -> Vec<Route> {
@@ -57,7 +59,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/sign-in/provider/back", Action::EnterSite, MenuEntry::Mine, provider::handle_callback),
         Route::get("/sign-in/who", Action::OwnThings, MenuEntry::Mine, choose_resident::show_resident_choice),
         Route::post("/sign-in/who", Action::OwnThings, choose_resident::select_resident),
-        Route::post("/sign-out", Action::EnterSite, sign_out),
+        Route::post("/sign-out", Action::EnterSite, sign_out).open_on_own_phone("it only ends the sign-in"),
+        Route::get("/own-phone", Action::OwnThings, MenuEntry::Mine, own_phone::show_own_phones),
+        Route::post("/own-phone", Action::OwnThings, own_phone::sign_out_own_phones),
         Route::get("/staff-link/{token}", Action::EnterSite, MenuEntry::Mine, staff::show_set_password_by_link_form),
         Route::post("/staff-link/{token}", Action::EnterSite, staff::set_password_by_link),
         Route::get("/password", Action::OwnThings, MenuEntry::Mine, staff::show_password_form),
@@ -123,6 +127,10 @@ struct SignInPage {
     /// A message that explains why the previous sign-in attempt failed.
     note: Option<String>,
     offers_wechat: bool,
+    /// The note under the tick that keeps a phone signed in. A county's idle time leaves nothing to offer.
+    own_phone_note: Option<String>,
+    /// The user name of the owner of a phone that stayed signed in. She gives only her password.
+    owner_login: Option<String>,
 }
 
 impl SignInPage {
@@ -143,6 +151,14 @@ impl SignInPage {
             provider,
             note: None,
             offers_wechat: false,
+            own_phone_note: ctx
+                .app
+                .setup()
+                .staff_access
+                .idle_minutes
+                .is_none()
+                .then(|| ctx.locale().t1("own-phone-tick-note", "days", OWN_PHONE_DAYS)),
+            owner_login: ctx.phone_owner.as_ref().and_then(|owner| owner.login.clone()),
         }
     }
 
@@ -172,6 +188,7 @@ async fn show_sign_in(ctx: RequestContext, fields: FormState) -> Result<Response
     ctx.authorise(&[], Visibility::Public)?;
     let texts = TextService::load(&ctx.app, ctx.county.id).await?;
     let by = match fields.value("by") {
+        "" if ctx.is_desk_only() => SignInMethod::Staff,
         "" if texts == TextService::Absent => SignInMethod::Card,
         asked => SignInMethod::parse(asked),
     };
@@ -187,7 +204,10 @@ async fn show_sign_in(ctx: RequestContext, fields: FormState) -> Result<Response
 /// offered for resubmission at the end. POST only, so that its content never appears in a URL.
 async fn show_sign_in_with_pending_form(ctx: RequestContext, fields: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let by = SignInMethod::parse(fields.value("by"));
+    let by = match fields.value("by") {
+        "" if ctx.is_desk_only() => SignInMethod::Staff,
+        asked => SignInMethod::parse(asked),
+    };
     let sent = fields.value(SENT);
     let sent = if SubmittedForm::from_signed_string(&ctx, sent).is_some() { sent } else { "" };
     let form = FormState::default().with_value("back", fields.value("back")).with_value(SENT, sent);
@@ -296,9 +316,10 @@ fn start_session(
     }
     security_log::log_result(tx, ctx, &account, SignInResult::SignedIn)?;
 
-    if let Some(before) = &ctx.signed {
+    if let Some(before) = ctx.signed.as_ref().or(ctx.phone_owner.as_ref()) {
         session::delete(tx, before.session.hash)?;
     }
+    let lasting = own_phone::limit_lifetime(tx, ctx, lasting, &posts)?;
     let serves = account::list_linked_residents(tx, id, ctx.today)?;
     let resident = match serves.as_slice() {
         [(one, _)] => Some(*one),

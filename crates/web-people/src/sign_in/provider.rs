@@ -291,8 +291,9 @@ async fn complete_oidc_flow(
                 } else {
                     complete_first_step
                 };
-                let mut signed =
-                    step(uow.tx, &own, account, SessionLifetime::Short, staff::staff_landing_url(&value), uow.chance)?;
+                let stays = own.phone_owner.as_ref().is_some_and(|owner| owner.account == account);
+                let lasting = if stays { SessionLifetime::OwnPhone } else { SessionLifetime::Short };
+                let mut signed = step(uow.tx, &own, account, lasting, staff::staff_landing_url(&value), uow.chance)?;
                 // Skip re-authentication for enrolling a second factor only after a fresh login at the provider,
                 // because somebody else may have left a session open there.
                 if let FirstSignInStepOutcome::Session(begun) = &mut signed {

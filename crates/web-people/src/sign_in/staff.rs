@@ -54,12 +54,12 @@ pub(super) async fn sign_in_with_password(ctx: RequestContext, mut fields: FormS
         return Page(SignInPage::new(&ctx, fields, SignInMethod::Staff)).render_unprocessable();
     };
     let (own, back) = (ctx.clone(), staff_landing_url(fields.value("back")).to_owned());
+    let lasting = if fields.has_value("own_phone", "1") { SessionLifetime::OwnPhone } else { SessionLifetime::Short };
     let signed = ctx
         .app
         .db()
         .write(ctx.county.id, move |tx| {
-            let signed =
-                complete_first_step(tx, &own, found.id, SessionLifetime::Short, &back, &mut own.app.entropy())?;
+            let signed = complete_first_step(tx, &own, found.id, lasting, &back, &mut own.app.entropy())?;
             Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Session, signed))
         })
         .await?;
@@ -222,7 +222,7 @@ fn requires_old_password(ctx: &RequestContext, account: &Account) -> bool {
     account.password.is_some() || !confirm::is_recently_reauthenticated(ctx)
 }
 
-/// Changes one's own password; every other session of the account ends.
+/// Changes one's own password; every other session of the account ends, and this one no longer stays on its phone.
 pub(super) async fn change_password(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let account = load_own_staff_account(&ctx).await?;
@@ -243,6 +243,9 @@ pub(super) async fn change_password(ctx: RequestContext, mut fields: FormState) 
         let changed = before.with_password(hash.clone()).refuse()?;
         uow.update(&changed, AuditVerb::Change)?;
         session::delete_by_account(uow.tx, id, here)?;
+        if let Some(here) = here {
+            session::shorten(uow.tx, here)?;
+        }
         log_result(uow.tx, &own, &changed, SignInResult::PasswordSet)?;
         Ok(())
     })

@@ -1,5 +1,5 @@
-//! The page of a staff account: creating a password link, resetting its factors, and closing it once all appointments
-//! have ended.
+//! The page of a staff account: creating a password link, resetting its factors, signing its phones out, and closing it
+//! once all appointments have ended.
 
 use super::format_period;
 use app::{Error, Result};
@@ -14,7 +14,7 @@ use civic::people::standing::{Appointment, AppointmentRefusal, StaffRole, Visibi
 use civic::token::StrEnum;
 use store::UnauditedWriteReason;
 use store::people::{credential, erasure, password_link, place, standing};
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, staff_role_label};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other, staff_role_label};
 
 struct StaffAccountData {
     account: Account,
@@ -86,6 +86,9 @@ struct AccountPage {
     credentials: String,
     own: bool,
     was_reset: bool,
+    /// Whether it holds a post that can stay signed in. The page never tells whether it does: that would be a check-in.
+    has_village_post: bool,
+    was_signed_out: bool,
 }
 
 fn build_account_page(
@@ -112,6 +115,8 @@ fn build_account_page(
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
         was_reset: form.has_value("done", "reset"),
+        has_village_post: staff.standings.iter().any(|(post, _)| can_grant_role(StaffRole::Township, post.role)),
+        was_signed_out: form.has_value("done", "phone"),
         layout: PageLayout::new(ctx),
         form,
         id: staff.account.id.to_string(),
@@ -177,6 +182,19 @@ pub(super) async fn reset_staff_factors(
         _ => Ok(format!("/standings/account/{id}?done=reset")),
     })
     .await
+}
+
+/// Ends the account's sign-ins on phones. That gives the officer nothing, so the account's other posts do not matter.
+/// `FormState` is extracted only to check the form token.
+pub(super) async fn sign_out_staff_phones(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    _: FormState,
+) -> Result<Response> {
+    let id = load_authorised_staff(&ctx, &id, false).await?.account.id;
+
+    crate::sign_in::end_on_own_phones(&ctx, id).await?;
+    Ok(redirect_see_other(&format!("/standings/account/{id}?done=phone")))
 }
 
 /// Closes an account whose appointments have all ended, erasing its name and password.

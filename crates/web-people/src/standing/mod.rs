@@ -62,6 +62,7 @@ pub fn routes() -> Vec<Route> {
         ),
         Route::post("/standings/account/{account}/link", Action::GrantStanding, account::issue_password_link),
         Route::post("/standings/account/{account}/reset", Action::GrantStanding, account::reset_staff_factors),
+        Route::post("/standings/account/{account}/own-phone", Action::GrantStanding, account::sign_out_staff_phones),
         Route::post("/standings/account/{account}/close", Action::GrantStanding, account::close_staff_account),
     ]
 }

@@ -530,7 +530,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /s/{code}/unpublish /lost-phone /s/{code}/withdraw /sign-in
     /sign-in/card /sign-in/code /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
     /sign-in/factor /factors/app /factors/confirm /factors/passkey /factors/recovery /factors/remove /operator/factors
-    /standings/account/{account}/reset /terms/{id}/factors
+    /standings/account/{account}/reset /standings/account/{account}/own-phone /own-phone /terms/{id}/factors
     /bills/{id}/witness /bills/{id}/check /bills/{id}/agreed /bills/{id}/resolution /bills/{id}/approve /bills/{id}/pay
     /bills/{id}/take-back /bills/{id}/withdraw /bills/{id}/answer /bills/{id}/take /cashbooks/{id}/bundles
     /staff-link/{token} /standings /standings/account/{account}/close /standings/account/{account}/link

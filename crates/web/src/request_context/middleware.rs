@@ -197,6 +197,7 @@ async fn handle_request(
         route: route.clone(),
         menu_entry: routes.menu_entries.get(route.as_str()).copied().unwrap_or(crate::MenuEntry::Help),
         signed: None,
+        phone_owner: None,
         client,
         address,
         request_id: request_id.clone(),
@@ -214,6 +215,14 @@ async fn handle_request(
         asked: Arc::new(AtomicBool::new(false)),
         let_in: Arc::default(),
         app: app.clone(),
+    };
+    let loaded = match loaded {
+        Ok(Some(owner)) if owner.session.is_desk_only_at(started) => {
+            ctx.phone_owner = Some(Arc::new(owner.clone()));
+            let opens = Box::pin(crate::own_phone::opens_without_password(&ctx, routes, &method)).await;
+            opens.map(|opens| opens.then_some(owner))
+        }
+        loaded => loaded,
     };
     let mut response = match loaded {
         Err(error) => {

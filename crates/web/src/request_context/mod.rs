@@ -99,6 +99,8 @@ pub struct RequestContext {
     /// Path and query, for links back to this page.
     pub here: String,
     pub signed: Option<Arc<SignedInUser>>,
+    /// Whose phone this is, while it opens only the desk. It grants nothing: `signed` is set only on routes that opt in.
+    pub phone_owner: Option<Arc<SignedInUser>>,
     /// The hashed group of the client's address, for rate limits only (see `hashed_rate_limit_key`).
     pub client: String,
     /// Only for the limits on staff and their security log. A resident's is never stored.
@@ -311,7 +313,7 @@ impl RequestContext {
     /// Returns a copy of the context without the signed-in user. Use it to store the idempotency key of an anonymous
     /// submission, because a row linked to the account would reveal the author.
     pub fn to_anonymous(&self) -> Self {
-        Self { signed: None, ..self.clone() }
+        Self { signed: None, phone_owner: None, ..self.clone() }
     }
 
     /// The owner under which the user's idempotency keys are stored.
@@ -389,7 +391,8 @@ impl RequestContext {
             return Err(Error::Stale);
         }
         if super::outbox::is_queued_by_other_user(self, &self.cookies) {
-            return Err(Error::Stale);
+            let lacks_password = self.is_desk_only() && self.signed.is_none();
+            return Err(if lacks_password { Error::SignIn } else { Error::Stale });
         }
         Ok(())
     }

@@ -139,6 +139,7 @@ mod outbox;
 mod overlay;
 mod overview;
 mod own_files;
+mod own_phone;
 mod own_words;
 #[allow(dead_code, reason = "what stories need; each uses a part")]
 mod page;

@@ -1016,6 +1016,8 @@ const TABLE: &[Row] = &[
     get("/in-browser", Who::Anybody),
     also(404, get("/MP_verify_{name}", Who::Anybody)),
     get("/sign-in/provider/back", Who::Anybody),
+    get("/own-phone", Who::Staff),
+    post("/own-phone", Who::Staff),
     get("/factors", Who::Staff),
     post("/factors/confirm", Who::Staff),
     get("/factors/app", Who::Staff),
@@ -1309,6 +1311,7 @@ const TABLE: &[Row] = &[
     private(get("/standings/account/{account}", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/link", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/reset", Who::Here(&[StaffRole::Township, StaffRole::County]))),
+    private(post("/standings/account/{account}/own-phone", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/close", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     // The last row: it ends the sessions of everybody who asks.
     post("/sign-out", Who::Anybody),

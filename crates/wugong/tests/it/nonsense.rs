@@ -53,7 +53,8 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 62] = [
+const LATER: [(&str, &str); 63] = [
+    ("/own-phone", "while a phone stays signed in: pressed in its story"),
     ("/announcements/{id}/files", "once an announcement has a file; nothing is typed"),
     ("/surveys/{id}/collectors", "while a field survey runs: sent in the story of the county's year"),
     ("/mine/wechat", "once WeChat is linked: pressed in its story"),

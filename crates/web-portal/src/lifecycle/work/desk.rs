@@ -10,7 +10,7 @@ use civic::people::place::Place;
 use civic::people::standing::Action;
 use civic::time::Day;
 use civic::token::StrEnum;
-use civic::wait::PendingTaskKind;
+use civic::wait::{PendingTaskKind, PendingTaskVisibility};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use store::lifecycle::work::TaskListRow;
@@ -52,6 +52,9 @@ struct DeskPage {
     later_count: String,
     meetings: Vec<ListItemLinkView>,
     similar: Vec<ListItemLinkView>,
+    is_desk_only: bool,
+    /// On a phone that stayed signed in: the kinds of task that it does not show, with their numbers.
+    behind_password: Vec<ListItemLinkView>,
     /// The places of the user's further posts, each of which has its own whole list.
     other_places: Vec<Place>,
     /// The HTML of the offer to take the offline kit.
@@ -127,6 +130,29 @@ fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListIte
     counts.into_iter().take(SIMILAR_KINDS_MAX).map(link).collect()
 }
 
+fn is_ordinary_need(task: &ListedPendingTask) -> bool {
+    matches!(task.kind, PendingTaskKind::NeedSort | PendingTaskKind::NeedAnswer | PendingTaskKind::AnswerHand)
+        && matches!(task.audience, PendingTaskVisibility::Public | PendingTaskVisibility::Staff)
+}
+
+/// Takes all but ordinary needs out of `lines` and counts them by kind. Whoever finds the phone thus reads no name, sum
+/// or title of other work.
+fn withhold_other_work(lines: &mut Vec<TaskListRow>, ctx: &RequestContext) -> Vec<ListItemLinkView> {
+    let mut counts = BTreeMap::<PendingTaskKind, usize>::new();
+    for line in lines.iter().filter(|line| !is_ordinary_need(&line.wait)) {
+        *counts.entry(line.wait.kind).or_default() += 1;
+    }
+    lines.retain(|line| is_ordinary_need(&line.wait));
+
+    let w = ctx.locale();
+    let link = |(kind, n): (PendingTaskKind, usize)| ListItemLinkView {
+        href: format!("/work?tab=all&who=me&kind={}", kind.as_str()),
+        name: w.enum_label(kind),
+        text: w.t1("stage-n", "n", n),
+    };
+    counts.into_iter().map(link).collect()
+}
+
 fn has_danger_words(line: &TaskListRow) -> bool {
     [&line.words, &line.wait.title, &line.wait.matter_title]
         .into_iter()
@@ -139,13 +165,21 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     let (mut loaded, w) = (load_own_tasks(ctx, TASKS_MAX + 1).await?, ctx.locale());
     let is_cut_off = loaded.lines.len() > usize::try_from(TASKS_MAX).unwrap_or(usize::MAX);
     let place = loaded.ancestors.first().ok_or(Error::NotFound)?;
-    let similar = list_similar_work(&loaded.lines, ctx);
+    let is_desk_only = ctx.is_desk_only();
+    let mut similar = list_similar_work(&loaded.lines, ctx);
     let mut promised = load_own_promises(ctx, TASKS_MAX).await?.lines;
     // A small job is often done long before its day.
     promised.retain(|one| one.wait.is_small_matter || has_danger_words(one));
     promised
         .retain(|one| loaded.lines.iter().all(|line| (line.wait.id, line.wait.kind) != (one.wait.id, one.wait.kind)));
     loaded.lines.extend(promised);
+
+    let mut behind_password = Vec::new();
+    if is_desk_only {
+        behind_password = withhold_other_work(&mut loaded.lines, ctx);
+        similar = list_similar_work(&loaded.lines, ctx);
+    }
+
     // An older or a partner's need was never asked whether it is a danger, and an answer with a day mends nothing yet.
     for line in &mut loaded.lines {
         line.wait.urgent |= matches!(
@@ -233,8 +267,12 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         calendar_reminders: crate::record::list_calendar_reminders(ctx).await?,
         lacks_factor_rule: web_people::needs_second_factor_policy(ctx).await?,
         // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.
-        setup: if today.len() < TODAY_ROWS { super::setup::find_next_step(ctx, place).await? } else { None },
-        kit: web_decide::kit_shell::render_unscheduled_kit_offer(ctx, None)?,
+        setup: if today.len() < TODAY_ROWS && !is_desk_only {
+            super::setup::find_next_step(ctx, place).await?
+        } else {
+            None
+        },
+        kit: if is_desk_only { String::new() } else { web_decide::kit_shell::render_unscheduled_kit_offer(ctx, None)? },
         layout: PageLayout::for_place(ctx, &loaded.ancestors).with_compact_table_style(),
         shortcuts,
         today,
@@ -242,6 +280,8 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         later_count,
         meetings,
         similar,
+        is_desk_only,
+        behind_password,
         other_places: loaded.other_posts.iter().filter_map(|ancestors| ancestors.first().cloned()).collect(),
     })
     .render_ok()

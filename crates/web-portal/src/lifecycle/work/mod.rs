@@ -12,7 +12,8 @@ use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/work", Action::ReadWork, MenuEntry::Work, pages::show_work_list),
+        Route::get("/work", Action::ReadWork, MenuEntry::Work, pages::show_work_list)
+            .open_on_own_phone("the desk then shows ordinary needs, and only counts all else"),
         Route::get("/work.csv", Action::ReadWork, MenuEntry::Work, pages::download_work_list),
         Route::get("/work/digest", Action::ReadWork, MenuEntry::Mine, digest::show_digest_form),
         Route::post("/work/digest", Action::ReadWork, digest::save_digest_settings),

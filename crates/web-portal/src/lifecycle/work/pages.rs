@@ -268,6 +268,11 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     if !asked.pairs().iter().any(|(name, _)| LIST_PARAMS.contains(&name.as_str())) {
         return super::desk::show_desk(&ctx, &asked).await;
     }
+    // The whole list names bills, gifts and people.
+    if ctx.is_desk_only() {
+        return Err(Error::SignIn);
+    }
+
     let wanted = WorkListParams::from_query(&asked)?;
     let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1, true).await?;
     let w = ctx.locale();
