@@ -38,6 +38,7 @@ pub mod revision;
 pub mod rules;
 pub mod share;
 pub mod small_counts;
+pub mod spelling;
 pub mod stage;
 #[cfg(test)]
 mod states;

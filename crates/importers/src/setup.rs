@@ -151,7 +151,7 @@ impl<'p> PlaceIndex<'p> {
 /// 一组, 1组 and 第一组 are one hamlet, and so are 柳塆 and 柳湾.
 fn normalise_spelling(name: &str) -> String {
     let to_numeral = |c: char| "123456789".find(c).and_then(|at| "一二三四五六七八九".chars().nth(at)).unwrap_or(c);
-    name.trim_start_matches('第').replace(['湾', '垸'], "塆").chars().map(to_numeral).collect()
+    civic::spelling::fold_spelling(name).trim_start_matches('第').chars().map(to_numeral).collect()
 }
 
 pub fn list_grantable_roles(place: &Place, giver: StaffRole) -> Vec<StaffRole> {

@@ -44,10 +44,3 @@ fn decode_gb18030(bytes: &[u8]) -> Option<Cow<'_, str>> {
     }
     GB18030.decode_without_bom_handling_and_without_replacement(bytes)
 }
-
-/// Whether a character is a traditional form: common in Big5 and missing from GB 2312.
-pub fn is_traditional(c: char) -> bool {
-    let text = c.to_string();
-    matches!(*encoding_rs::BIG5.encode(&text).0, [0xa4..=0xc6, _])
-        && !matches!(*encoding_rs::GBK.encode(&text).0, [0xb0..=0xf7, 0xa1..=0xfe])
-}

@@ -34,7 +34,7 @@ mod table;
 mod workbook;
 
 pub use date::{Date, DateError, date, date_range};
-pub use encoding::{decode, is_traditional};
+pub use encoding::decode;
 pub use faults::{Error, cell_name, column_name, group, row_ranges};
 pub use footer::{Mismatch, Total};
 pub use formula::{is_formula, marked, unmarked};

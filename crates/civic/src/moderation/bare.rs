@@ -65,7 +65,7 @@ fn push_normalised_char(text: &mut String, typed: char, pauses: bool, simplify: 
     }
 }
 
-fn simplify_char(c: char) -> char {
+pub(crate) fn simplify_char(c: char) -> char {
     // Indexed by the position in `COMMON_IDEOGRAPHS`, because a desk looks up thousands of characters.
     static SIMPLIFIED: LazyLock<Vec<char>> = LazyLock::new(|| {
         let lines = include_str!("traditional.txt").lines().filter(|line| !line.starts_with('#'));

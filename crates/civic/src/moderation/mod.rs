@@ -11,6 +11,7 @@ pub mod speaker;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use bare::simplify_char;
 pub use bare::{normalise_for_matching, normalise_letters, split_sentences};
 pub use check::{
     HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content, may_concern_collection,

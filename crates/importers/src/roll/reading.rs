@@ -11,6 +11,7 @@ use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::{NAME_CHARS_MAX, coarsen_adulthood_date, placeholder_adulthood_date};
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, find_total_row_count_mismatch, parse_text_cell, unmarked};
+use civic::spelling::fold_spelling;
 use civic::text::strip_name_padding;
 use civic::time::Day;
 use std::collections::BTreeMap;
@@ -246,15 +247,17 @@ fn apply_registered_spellings(
     people.into_iter().map(spelled).collect()
 }
 
-/// Finds the only hamlet with this code or name. Tries the exact name, then the normalised name, then the group number.
+/// Finds the only hamlet with this code or name. Tries the exact name, then the normalised name, then other spellings, then the group number.
 pub(super) fn find_hamlet(typed: &str, roll: &CurrentResidentRegister<'_>, today: Day) -> Option<PlaceId> {
     let number =
         |name: &str| table::whole(name.trim_start_matches('第').trim_end_matches(['村', '民', '小', '组'])).ok();
     let (code, seen) = (PlaceCode::parse(typed), plain(typed));
     let own = seen.strip_prefix(&roll.village.name).filter(|rest| !rest.is_empty()).unwrap_or(&seen);
-    let tests: [&dyn Fn(&Place) -> bool; 3] = [
+    let folded = [seen.as_str(), own].map(fold_spelling);
+    let tests: [&dyn Fn(&Place) -> bool; 4] = [
         &|place| place.name == typed || Some(place.code) == code,
         &|place| [seen.as_str(), own].contains(&plain(&place.name).as_str()),
+        &|place| folded.contains(&fold_spelling(&plain(&place.name))),
         &|place| number(own).is_some_and(|own| number(&plain(&place.name)) == Some(own)),
     ];
     let places = || roll.hamlets.iter().chain([roll.village]).filter(|place| place.is_valid_on(today));

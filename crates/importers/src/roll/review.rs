@@ -6,11 +6,11 @@ use super::columns::{
     HOUSEHOLD_NUMBER_COLUMN, IS_ADULT_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
 use super::reading::find_hamlet;
-use civic::moderation::normalise_letters;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, add_missing_column, find_total_row_count_mismatch, set_cell, unmarked};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, split_names};
+use civic::spelling::fold_spelling;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{IGNORED_MARK, Row, Table, plain};
@@ -126,30 +126,15 @@ fn ask_about_spellings(table: &mut Table, review: &mut TableReview, roll: &Curre
         (names().map(|name| plain(name)).collect(), table.rows.iter().map(|row| plain(row.get(column))).collect());
     let missing: BTreeMap<_, _> =
         names().filter(|name| !listed.contains(&plain(name))).map(|name| (blur_name(name), name)).collect();
-    // The known names without the characters at some positions, for each set of positions that occurs.
-    let mut by_mask = BTreeMap::<Vec<bool>, BTreeMap<String, &String>>::new();
-    let mut find_simplified = |name: &str| {
-        let mask: Vec<bool> = normalise_letters(name).chars().map(table::is_traditional).collect();
-        let hide = |name: &str| {
-            normalise_letters(name)
-                .chars()
-                .enumerate()
-                .map(|(at, c)| if mask.get(at) == Some(&true) { '?' } else { c })
-                .collect::<String>()
-        };
-        if mask.len() > 4 || !mask.contains(&false) {
-            return None;
-        }
-        by_mask
-            .entry(mask.clone())
-            .or_insert_with(|| missing.values().map(|old| (hide(old), *old)).collect())
-            .get(&hide(name))
-            .copied()
-    };
+    let by_folded: BTreeMap<_, _> = missing.values().map(|old| (fold_spelling(&plain(old)), *old)).collect();
+
     let mut same = BTreeMap::new();
     for row in table.rows.iter().filter(|row| !known.contains(&plain(row.get(column)))) {
         let name = row.get(column);
-        let Some(old) = missing.get(&blur_name(name)).copied().or_else(|| find_simplified(name)) else { continue };
+        let Some(old) = missing.get(&blur_name(name)).or_else(|| by_folded.get(&fold_spelling(&plain(name)))).copied()
+        else {
+            continue;
+        };
         let options = || {
             vec![
                 ("same".to_owned(), "table-answer-same", old.clone()),

@@ -4,11 +4,11 @@
 //! is segmented once, in reading order. So a word is found however its neighbours would be segmented: 巷口 (lane
 //! entrance) finds 西巷口 (west lane entrance). Words that the dictionary lacks are found by their characters.
 
+use civic::spelling::fold_spelling;
 use civic::synonyms::{is_ambiguous_word, synonym_groups};
 use jieba_rs::Jieba;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
-use unicode_normalization::UnicodeNormalization;
 
 /// Maximum word length in characters. Longer words are truncated, in both texts and queries.
 const WORD_CHARS_MAX: usize = 40;
@@ -17,11 +17,6 @@ pub const QUERY_WORDS_MAX: usize = 12;
 
 /// The Jieba word segmenter. Loaded on first use, which takes a tenth of a second.
 static WORD_SEGMENTER: LazyLock<Jieba> = LazyLock::new(Jieba::new);
-
-/// Normalises a text for comparison: NFKC (full-width letters and digits become narrow), then lower case.
-pub fn normalise_text(text: &str) -> String {
-    text.nfkc().flat_map(char::to_lowercase).collect()
-}
 
 /// Whether `c` is a Chinese character.
 pub fn is_chinese_char(c: char) -> bool {
@@ -62,7 +57,7 @@ fn truncate_word(word: &str) -> String {
 /// The words under which a text is indexed.
 pub fn tokenise_text(text: &str) -> BTreeSet<String> {
     let mut words = BTreeSet::new();
-    for run in split_by_script(&normalise_text(text)) {
+    for run in split_by_script(&fold_spelling(text)) {
         match run {
             SameScriptSegment::Han(run) => {
                 words.extend(WORD_SEGMENTER.cut_all(run).into_iter().map(|token| token.word.to_owned()));
@@ -77,7 +72,7 @@ pub fn tokenise_text(text: &str) -> BTreeSet<String> {
 /// The distinct words of a query in order, at most `QUERY_WORDS_MAX`.
 pub fn tokenise_query(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
-    for run in split_by_script(&normalise_text(text)) {
+    for run in split_by_script(&fold_spelling(text)) {
         let cut = match run {
             // Do not guess words outside the dictionary, because the guess would differ inside a longer text.
             SameScriptSegment::Han(run) => {

@@ -236,7 +236,7 @@ fn find_partial_matches(tx: &mut Tx<'_>, asked: &SearchQuery, rows_max: u32) -> 
 
     let mut rows: Vec<SearchHit> = found.into_values().rev().collect();
     rows.sort_by_cached_key(|hit| {
-        let text = format!("{} {}", hit.title, hit.text).to_lowercase();
+        let text = civic::spelling::fold_spelling(&format!("{} {}", hit.title, hit.text));
         std::cmp::Reverse(
             words.iter().filter(|word| cut::expand_synonyms(word).iter().any(|one| text.contains(one))).count(),
         )

@@ -1,6 +1,7 @@
 //! Highlights query words in a text, and cuts a snippet around the first match.
 
-use store::search::cut::{is_chinese_char, normalise_text};
+use civic::spelling::fold_spelling;
+use store::search::cut::is_chinese_char;
 
 /// A span of text that is either highlighted or not.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +23,7 @@ fn mark_matches(chars: &[char], words: &[String]) -> Vec<bool> {
     let mut flat: Vec<char> = Vec::new();
     let mut from: Vec<usize> = Vec::new();
     for (at, c) in chars.iter().enumerate() {
-        for c in normalise_text(&c.to_string()).chars() {
+        for c in fold_spelling(&c.to_string()).chars() {
             flat.push(c);
             from.push(at);
         }

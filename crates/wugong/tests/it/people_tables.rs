@@ -238,3 +238,15 @@ fn no_row_is_lost_or_misread_in_silence() {
         upload(&who, repeated.as_bytes()).is(422);
     });
 }
+
+#[test]
+fn a_roll_in_other_spellings_keeps_its_hamlets_and_asks_about_its_names() {
+    on_both(|town| {
+        let clerk = committee(town);
+        town.villager(town.hamlet, town.household(town.hamlet, "1号"), "陳麗雲");
+
+        let asked = form(&clerk).set("table", "塆,户,姓名,成年\n柳灣,1号,陈丽云,是").set("extent", "whole").send();
+
+        asked.hides("本村没有").says("陳麗雲").says("是另一个人");
+    });
+}

@@ -206,3 +206,35 @@ fn what_was_decided_and_what_came_of_it_are_found_by_their_own_words() {
         }
     });
 }
+
+#[test]
+fn each_spelling_of_a_word_finds_the_others() {
+    on_both(|town| {
+        town.public_matter(town.village, "柳塆的路灯");
+        town.public_matter(town.village, "柳灣口的路燈");
+        town.public_matter(town.village, "柳树下的路");
+
+        for word in ["柳塆", "柳湾", "路灯", "路燈"] {
+            look(&town.visitor(), &[("q", word)]).ok().says("找到2条").hides("柳树下");
+        }
+        assert!(look(&town.visitor(), &[("q", "路灯")]).html().contains("<mark>路燈</mark>"));
+    });
+}
+
+#[test]
+fn a_rebuild_renews_an_index_without_folded_spellings() {
+    on_both(|town| {
+        town.public_matter(town.village, "柳塆的路燈");
+        town.write(|tx| {
+            let unfold =
+                "UPDATE search_text SET words = REPLACE(REPLACE(words, '湾', '塆'), '灯', '燈') WHERE county_id = $1";
+            tx.execute(unfold, &[])
+        });
+        assert!(!town.verify().problems.is_empty());
+
+        store::search::rebuild_index(town.app.db(), town.county).unwrap();
+
+        assert_eq!(town.verify().problems, []);
+        look(&town.visitor(), &[("q", "柳湾 路灯")]).ok().says("找到1条");
+    });
+}
