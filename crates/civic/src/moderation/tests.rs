@@ -57,11 +57,14 @@ fn frozen_sentences_come_out_at_the_documented_rates() {
 
 #[test]
 fn frozen_announcements_reach_a_second_reader_at_the_documented_rates() {
-    let count_held = |label| {
-        let texts = include_str!("sentences-frozen.txt").lines().filter_map(|line| line.strip_prefix(label));
-        texts.filter(|text| !alarms(text).is_empty() || crate::synonyms::may_put_pressure(text)).count()
+    let count_missed_and_held = |list: &str| {
+        let texts = |label| list.lines().filter_map(move |line| line.strip_prefix(label));
+        let is_held = |text: &&str| !alarms(text).is_empty() || crate::synonyms::may_put_pressure(text);
+        (texts("+ ").filter(|text| !is_held(text)).count(), texts("- ").filter(is_held).count())
     };
-    assert_eq!((110 - count_held("+ "), count_held("- ")), (7, 15));
+
+    assert_eq!(count_missed_and_held(include_str!("sentences-frozen.txt")), (6, 16));
+    assert_eq!(count_missed_and_held(include_str!("sentences-groups.txt")), (4, 0));
 }
 
 #[test]
