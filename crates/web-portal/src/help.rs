@@ -6,6 +6,7 @@ use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use civic::people::standing::{Action, Visibility};
+use civic::spelling::fold_spelling;
 use civic::token::StrEnum;
 use web::manual::{self, ManualPage};
 use web::parts::place::read_at_requested_place;
@@ -87,21 +88,34 @@ async fn print_leaflet(ctx: RequestContext, Path(code): Path<String>) -> Result<
     Page(LeafletPage { qr: qr.map_err(|error| Error::Internal(error.to_string()))?, layout }).render_ok()
 }
 
-/// Finds the user's menu entries and the manual's tasks that match a query.
-/// If public records match it, a page that is merely near must not push them down.
-pub(crate) fn search_functions_and_tasks(layout: &PageLayout, query: &str, has_records: bool) -> Vec<ListItemLinkView> {
-    let query = query.to_lowercase();
+/// The user's menu entries and the manual's tasks that match a query.
+#[derive(Default)]
+pub(crate) struct HelpHits {
+    pub(crate) links: Vec<ListItemLinkView>,
+    /// Whether the query names a menu entry or the first task. Other hits merely share some characters with it.
+    pub(crate) is_sure: bool,
+}
+
+/// If public records match the query, a page that is merely near must not push them down.
+pub(crate) fn search_functions_and_tasks(layout: &PageLayout, query: &str, has_records: bool) -> HelpHits {
+    let query = fold_spelling(query);
     // A single character stands in most titles.
     if query.chars().count() < 2 {
-        return Vec::new();
+        return HelpHits::default();
     }
+
     let entries = MenuEntry::ALL.iter().filter_map(|entry| layout.menu.describe_entry(*entry));
-    let entries = entries.filter(|link| format!("{} {}", link.name, link.text).to_lowercase().contains(&query));
-    let tasks = manual::search_tasks(&query, layout.menu.is_for_staff()).into_iter();
-    let tasks = tasks.filter(|page| !has_records || page.is_named_in(&query)).map(|page| ListItemLinkView {
+    let entries = entries.filter(|link| fold_spelling(&format!("{} {}", link.name, link.text)).contains(&query));
+    let mut links: Vec<_> = entries.take(SEARCH_HITS_MAX).collect();
+
+    let mut tasks = manual::search_tasks(&query, layout.menu.is_for_staff());
+    tasks.retain(|page| !has_records || page.is_named_in(&query));
+    let is_sure = !links.is_empty() || tasks.first().is_some_and(|page| page.is_named_in(&query));
+
+    links.extend(tasks.into_iter().take(SEARCH_HITS_MAX).map(|page| ListItemLinkView {
         href: page.href(),
         name: page.title.clone(),
         text: layout.t("help-title"),
-    });
-    entries.take(SEARCH_HITS_MAX).chain(tasks.take(SEARCH_HITS_MAX)).collect()
+    }));
+    HelpHits { links, is_sure }
 }

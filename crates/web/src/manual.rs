@@ -1,6 +1,7 @@
 //! The Chinese manual, embedded from `docs/manual`. `docs/developing/navigation.md` describes its front matter.
 
 use crate::MenuEntry;
+use civic::spelling::fold_spelling;
 use civic::synonyms::TextIndex;
 use civic::token::StrEnum;
 use pulldown_cmark::{Event, Parser, Tag};
@@ -64,8 +65,14 @@ impl ManualPage {
         self.readers != if staff { "residents" } else { "staff" }
     }
 
+    /// Whether the whole query is part of the title, or a keyword.
+    fn is_about(&self, query: &str) -> bool {
+        fold_spelling(&self.title).contains(query) || self.keywords.iter().any(|word| fold_spelling(word) == query)
+    }
+
+    /// `query` must be folded.
     pub fn is_named_in(&self, query: &str) -> bool {
-        self.title.contains(query) || self.keywords.iter().any(|word| query.contains(word))
+        self.is_about(query) || self.keywords.iter().any(|word| query.contains(&fold_spelling(word)))
     }
 
     pub fn render_html(&self) -> String {
@@ -109,16 +116,23 @@ pub(crate) fn find_task_for_page(route: &str, entry: MenuEntry, staff: bool) -> 
     })
 }
 
-/// Ranks whole pages, the nearest first. Title and keywords count three times, and the reader's own pages half as much again.
+/// Ranks whole pages, the nearest first. Title and keywords count three times. `query` must be folded.
+///
+/// Staff also help residents, so their own pages only count half as much again. Anybody else gets the staff's pages last,
+/// unless the query names one exactly, as that of a clerk who cannot sign in.
 pub fn search_tasks(query: &str, staff: bool) -> Vec<&'static ManualPage> {
     static INDEX: LazyLock<TextIndex> = LazyLock::new(|| {
-        TextIndex::new(
-            PAGES.iter().map(|page| format!("{} {} ", page.title, page.keywords.join(" ")).repeat(3) + &page.markdown),
-        )
+        let texts =
+            PAGES.iter().map(|page| format!("{} {} ", page.title, page.keywords.join(" ")).repeat(3) + &page.markdown);
+        TextIndex::new(texts.map(|text| fold_spelling(&text)))
     });
 
     let weights = INDEX.weigh_texts(query).into_iter();
     let mut found: Vec<_> = weights.filter_map(|(at, weight)| Some((PAGES.get(at)?, weight))).collect();
-    found.sort_by_key(|(page, weight)| -weight * if page.is_written_for(staff) { 3 } else { 2 });
+    found.sort_by_cached_key(|(page, weight)| {
+        let is_own = page.is_written_for(staff);
+        let is_last = !staff && !is_own && !page.is_about(query);
+        (is_last, -weight * if is_own { 3 } else { 2 })
+    });
     found.into_iter().map(|(page, _)| page).collect()
 }

@@ -42,3 +42,6 @@ search-kind-task = task
 search-kind-retirement = notice of closure
 search-kind-bill = Bill
 search-whom-to-ask = Whom to ask
+search-doors = Not found? Go straight to one of these
+search-complain = Complain about an officer
+help-near = Help that may be related

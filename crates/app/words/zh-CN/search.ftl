@@ -42,3 +42,6 @@ search-kind-task = 任务
 search-kind-retirement = 停用公告
 search-kind-bill = 报账单
 search-whom-to-ask = 找人问一问
+search-doors = 没找到？可以直接办
+search-complain = 投诉干部
+help-near = 可能相关的说明

@@ -1,6 +1,7 @@
 //! The search page.
 
 use super::highlight::{TextSpan, highlight_snippet, highlight_text};
+use crate::help::{HelpHits, search_functions_and_tasks};
 use app::Result;
 use app::list_limits::truncate_to_page;
 use askama::Template;
@@ -56,7 +57,10 @@ struct SearchPage {
     wider: Option<String>,
     first: Option<String>,
     next: Option<String>,
-    raise: String,
+    /// The code of the place for the doors. Empty for the whole county, whose forms ask for it.
+    door_place: String,
+    /// Whether nothing fits well, so that the doors stand above the results.
+    is_weak: bool,
     has_match: bool,
 }
 
@@ -155,12 +159,10 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     seals.sort_unstable();
     seals.dedup();
     let layout = PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?;
+    let help = if after.is_none() { search_functions_and_tasks(&layout, &q, has_match) } else { HelpHits::default() };
     let page = SearchPage {
-        functions: if after.is_none() {
-            crate::help::search_functions_and_tasks(&layout, &q, has_match)
-        } else {
-            Vec::new()
-        },
+        is_weak: asked && !has_match && !help.is_sure,
+        functions: help.links,
         places: ancestors
             .iter()
             .map(|place| (place.code.to_string(), place.name.clone(), place.code.to_string() == at))
@@ -194,7 +196,7 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
             .map(|(own, wide)| w.t2("search-widened", "place", &own.name, "wider", &wide.name)),
         first: after.map(|_| format!("/search?{}", build_query_string(&here))),
         has_match,
-        raise: if ancestors.len() > 1 { format!("/need?at={at}") } else { "/need".to_owned() },
+        door_place: if ancestors.len() > 1 { at } else { String::new() },
         layout,
         q,
         asked,

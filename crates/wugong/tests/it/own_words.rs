@@ -1,7 +1,8 @@
 //! A town reads its own terms, and everyday words find help or a second reader.
 
 use crate::harm_pillory::notice;
-use crate::page::Form;
+use crate::page::{Form, Page, Visitor};
+use crate::search::look;
 use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
 
@@ -70,5 +71,31 @@ fn a_veiled_threat_waits_for_a_second_reader() {
         let clerk = town.staff(StaffRole::Committee, town.village);
         notice(&clerk, "明天有人来走访", "想说什么就说什么。").send().is(303);
         pass_second_reader(town, &notice(&clerk, "后天有人来走访", "谁多嘴我们都知道，到时候别怪我们。"));
+        pass_second_reader(town, &notice(&clerk, "关于酒席的通知", "二组有人摆酒，二组的路不修了。"));
     });
+}
+
+#[test]
+fn doors_stand_above_weak_results_and_residents_get_their_own_pages_on_sqlite() {
+    let town = Town::on_sqlite();
+    let search = |who: &Visitor, words| look(who, &[("q", words), ("at", "429990101201")]).ok();
+    let has_doors_first = |page: &Page| page.html().find("id=\"doors\"") < page.html().find("id=\"functions\"");
+
+    let weak = search(&town.visitor(), "想告村长");
+    assert!(has_doors_first(&weak));
+    assert_eq!(weak.click("投诉干部").ok().need_form().value("concern"), Some("staff"));
+    for door in ["说一件事", "有危险，马上报", "找人问一问"] {
+        weak.click(door).ok();
+    }
+    assert!(!has_doors_first(&search(&town.visitor(), "我要举报")));
+
+    let offers_staff_page = |page: Page| {
+        let mut tasks = web::manual::list_pages().iter().filter(|task| !task.is_written_for(false));
+        tasks.any(|task| page.links(&task.title).contains(&task.href()))
+    };
+    for question in ["奖补的钱去哪了", "反映了没人受理"] {
+        assert!(!offers_staff_page(search(&town.visitor(), question)), "{question}");
+        assert!(offers_staff_page(search(&town.staff(StaffRole::Committee, town.village), question)), "{question}");
+    }
+    assert!(offers_staff_page(search(&town.visitor(), "忘记密码")));
 }
