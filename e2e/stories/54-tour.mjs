@@ -30,6 +30,8 @@ export async function run({ open, step, shot, axe, noSideways, bigEnough }) {
     await step(`${locale}: the first page leads to a finished matter`, async () => {
       await page.goto("/demo");
       await shot(`${mode}-first`, page);
+      const start = await button(page, "tour-title").boundingBox();
+      assert.ok(start.y + start.height < page.viewportSize().height, "the tour begins on the first screen");
       await link(page, "tour-see").click();
       await showsFiveStages();
       await picture(mode === "en" ? "finished" : "finished-zh");
@@ -43,6 +45,8 @@ export async function run({ open, step, shot, axe, noSideways, bigEnough }) {
         await page.locator("#tour").getByText(t(`tour-text-${key}`)).waitFor();
         await page.waitForLoadState();
         if (mode === "en" && key === "job") await picture("tour");
+
+        if (mode === "en") assert.doesNotMatch((await page.locator("[name=doer] option, [name=keeper] option").allInnerTexts()).join(), /\p{Script=Han}/u);
 
         const fill = button(page, "tour-fill");
         if (await fill.isVisible()) await fill.click();

@@ -7,7 +7,7 @@ use axum::http::header;
 use axum::response::Response;
 
 /// Longer texts stand before their beginnings.
-const KEYS: [&str; 15] = [
+const KEYS: [&str; 36] = [
     "demo-text-pond-need",
     "demo-text-pond-work",
     "demo-text-pond-who",
@@ -23,6 +23,28 @@ const KEYS: [&str; 15] = [
     "demo-text-cash",
     "demo-text-shop",
     "demo-text-unknown",
+    // The parts of the names in a list of doers.
+    "demo-text-water",
+    "demo-text-power",
+    "demo-text-road",
+    "demo-text-school",
+    "demo-text-team",
+    "demo-text-firm",
+    "demo-text-chamber",
+    "demo-text-government",
+    "demo-text-office",
+    "demo-text-group",
+    "demo-text-intellectuals",
+    "demo-text-strata",
+    "demo-text-branch",
+    "demo-text-supervision",
+    "demo-text-any-council",
+    "demo-text-hotline",
+    "demo-text-gejia",
+    "demo-text-dujia",
+    "demo-text-shangwu",
+    "demo-text-zhoujia",
+    "demo-text-xiongjia",
 ];
 
 fn is_han(c: char) -> bool {
