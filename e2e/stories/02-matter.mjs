@@ -487,15 +487,11 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await p.locator("#corrections ins").first().waitFor();
     await look(p);
   });
-  await step("it hangs its fifteen full days and cannot be taken down before", async () => {
+  await step("it hangs its fifteen full days and then ends by itself", async () => {
     const p = committee;
-    assert.equal(await link(p, "take-down-make").count(), 0);
     await pass(16);
     await p.reload();
-    await link(p, "take-down-make").click();
-    await look(p);
-    await button(p, "take-down-go").click();
-    await says(p, t("posting-taken-down"));
+    await says(p, t("posting-over"));
     await look(p);
   });
   await step("an objection that comes late is refused with the day, and shown another way", async () => {

@@ -2,7 +2,6 @@
 
 use crate::Locale;
 use civic::time::Day;
-use civic::token::StrEnum;
 use civic::wait::PendingTaskKind;
 use store::wait::ListedPendingTask;
 
@@ -22,10 +21,10 @@ pub const fn is_dated_by_event(kind: PendingTaskKind) -> bool {
     )
 }
 
-/// The sentence that tells residents of a task, without a full stop. Pages, the loudspeaker and messages all use it.
+/// A task and its labelled fields, without a last full stop. Pages, the loudspeaker and messages all use it.
 pub fn describe_pending_task(one: &ListedPendingTask, w: &Locale, today: Day) -> String {
     let day = find_first_day(one).zip(one.due).map(|(first, last)| format_days(first, last, w, today));
-    format_task_sentence(one, day, w)
+    format_task_fields(one, day, w)
 }
 
 pub fn format_days(first: Day, last: Day, w: &Locale, today: Day) -> String {
@@ -38,18 +37,55 @@ pub fn find_first_day(one: &ListedPendingTask) -> Option<Day> {
     one.since.filter(|_| one.kind == PendingTaskKind::RosterTurn).or(one.due)
 }
 
-/// Like `describe_pending_task`, with the day already formatted, or without one.
-pub fn format_task_sentence(one: &ListedPendingTask, day: Option<String>, w: &Locale) -> String {
-    let whole = one.about.as_ref().or(one.title.as_ref()).map_or("", |text| text.trim_end_matches(['。', '.']));
-    let what = civic::text::truncate(whole, TASK_DETAILS_CHARS_MAX);
-    let key = match one.kind {
-        PendingTaskKind::RosterTurn if one.took_part => "duty-own-turn".to_owned(),
-        _ if one.took_part => "duty-took-part".to_owned(),
-        kind => format!("duty-{}", kind.as_str()),
+/// Whether a task's line quotes its details, without which nobody knows what is meant. Details of other kinds may be private.
+const fn quotes_details(kind: PendingTaskKind) -> bool {
+    use PendingTaskKind as K;
+    matches!(
+        kind,
+        K::DefectMend
+            | K::DefectRecheck
+            | K::Rectify
+            | K::RectifyRecheck
+            | K::WorkOrderDo
+            | K::MilestoneReach
+            | K::MilestoneCheck
+            | K::PointSettle
+            | K::PromiseKeep
+            | K::MeetingCome
+            | K::RosterTurn
+    )
+}
+
+/// The task's name on the desks, with details that its title does not give already.
+fn format_task_step(task: &ListedPendingTask, w: &Locale) -> String {
+    let step = if task.took_part { w.t("duty-own-turn") } else { w.enum_label(task.kind) };
+    let subject = crate::pending_task::format_task_subject_title(task, w);
+    let details = task.about.as_ref().or(task.title.as_ref());
+    let Some(details) = details.filter(|details| quotes_details(task.kind) && **details != subject) else {
+        return step;
     };
-    let [by, on] = ["duty-by", "duty-on"].map(|key| day.as_ref().map(|day| w.t1(key, "day", day)).unwrap_or_default());
-    let who = crate::pending_task::format_responsible_body(one, w);
-    w.translate_with_args(&key, &[("who", who.into()), ("what", what.into()), ("by", by.into()), ("on", on.into())])
+
+    let details = civic::text::truncate(details.trim_end_matches(['。', '.']), TASK_DETAILS_CHARS_MAX);
+    w.t2("duty-with-details", "step", step, "what", details)
+}
+
+/// Like `describe_pending_task`, with the day already formatted, or without one.
+pub fn format_task_fields(task: &ListedPendingTask, day: Option<String>, w: &Locale) -> String {
+    if task.took_part && task.kind != PendingTaskKind::RosterTurn {
+        return w.t("duty-took-part");
+    }
+
+    let mut line = format_task_step(task, w);
+    let who = crate::pending_task::format_responsible_body(task, w);
+    if !who.is_empty() {
+        line = w.t2("duty-with-body", "line", line, "who", who);
+    }
+
+    let key = if is_dated_by_event(task.kind) { "duty-with-day" } else { "duty-with-deadline" };
+    match day {
+        Some(day) => w.t2(key, "line", line, "day", day),
+        None => line,
+    }
 }
 
 /// Removes redundant pending tasks (waits). Keeps one vacant shift per roster and one of each set of identical staff
@@ -65,8 +101,7 @@ pub fn drop_redundant_pending_tasks(waits: &[ListedPendingTask], today: Day) -> 
                     && (&other.number, &other.title, &other.about) == (&one.number, &one.title, &one.about)
             }
         };
-        let date = matches!(one.kind, PendingTaskKind::PostingEnd | PendingTaskKind::MeetingKeep)
-            && one.due.is_some_and(|due| today <= due);
+        let date = one.kind == PendingTaskKind::MeetingKeep && one.due.is_some_and(|due| today <= due);
         if !date && !kept.iter().any(same) {
             kept.push(one);
         }

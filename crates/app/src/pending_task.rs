@@ -50,14 +50,6 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
     })
 }
 
-/// A short label for the next step of a pending task.
-pub fn format_task_step_label(wait: &ListedPendingTask, w: &Locale) -> String {
-    match (wait.kind, wait.due) {
-        (PendingTaskKind::PostingEnd, None) => w.t("work-kind-posting_end-over"),
-        (kind, _) => w.enum_label(kind),
-    }
-}
-
 /// Names the body responsible for a staff task. Empty if the item only invites residents to take part.
 pub fn format_responsible_body(wait: &ListedPendingTask, w: &Locale) -> String {
     let Some(role) = wait.role else { return String::new() };

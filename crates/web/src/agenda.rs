@@ -5,7 +5,7 @@ use crate::parts::own_data::load_own_visible_rows;
 use crate::{PageLayout, RequestContext, pending_task};
 use app::Result;
 use app::agenda::{
-    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, find_first_day, format_task_sentence,
+    DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, find_first_day, format_task_fields,
     is_dated_by_event,
 };
 use civic::id::PlaceId;
@@ -37,7 +37,7 @@ pub struct PendingTaskView {
     /// The URL of the task's page; empty if the user cannot open one.
     pub href: String,
     pub title: String,
-    /// The task's sentence.
+    /// The task with its labelled fields.
     pub text: String,
     /// Like `text` without the day, for a table that has a date column.
     pub undated: String,
@@ -64,7 +64,7 @@ impl PendingTaskView {
             href: pending_task::href_for_user(one, ctx).unwrap_or_default(),
             title: app::pending_task::format_task_subject_title(one, &w),
             text: describe_pending_task(one, &w, today),
-            undated: format_task_sentence(one, None, &w),
+            undated: format_task_fields(one, None, &w),
             deadline: !is_dated_by_event(one.kind),
             left,
             took_part: one.took_part,

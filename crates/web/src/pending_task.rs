@@ -19,7 +19,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
     let of = wait.of;
     Some(match wait.kind {
         K::PointSettle | K::MeetingKeep | K::MeetingCome => format!("/meetings/{of}"),
-        K::PostingEnd | K::PostingObject => format!("/postings/{of}"),
+        K::PostingObject => format!("/postings/{of}"),
         K::ConventionEnd => format!("/conventions/{of}"),
         K::ClaimSettle | K::AwardReturn => format!("/claims/{of}"),
         K::ClaimDecide | K::ClaimReview | K::ClaimApprove | K::PaymentConfirm => format!("/claims/{of}"),
@@ -230,8 +230,7 @@ pub fn href_for_user(wait: &ListedPendingTask, ctx: &RequestContext) -> Option<S
 
 /// The label of the button that leads to `href_for_user`. It names the act.
 pub fn button_label(wait: &ListedPendingTask, ctx: &RequestContext) -> String {
-    let only_waits = wait.kind == PendingTaskKind::PostingEnd && wait.due.is_some();
-    let acts = !wait.took_part && !only_waits && can_user_act_on_task(wait, ctx);
+    let acts = !wait.took_part && can_user_act_on_task(wait, ctx);
     ctx.locale().t(if acts { find_verb_key(wait.kind) } else { "wait-go-see" })
 }
 
@@ -317,7 +316,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::TextSend
         | K::SelectionPost => "wait-go-post",
         K::PostingCorrect | K::BillMend | K::AccountAnew => "wait-go-correct",
-        K::PostingEnd | K::LevyClose => "wait-go-end",
+        K::LevyClose => "wait-go-end",
         K::LevyCheck
         | K::BillCheck
         | K::MonthCheck

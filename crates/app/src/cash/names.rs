@@ -6,8 +6,10 @@ use civic::cash::Month;
 use civic::cash::movement::{CashCategory, Movement, MovementCauseKind};
 use civic::cash::till::Till;
 use civic::id::CashbookId;
+use civic::people::vocabulary::Vocabulary;
 use civic::token::StrEnum;
 use store::cash::purse::FundWithTitle;
+use table::Table;
 
 /// URL of a cash book's page.
 pub fn cashbook_href(book: CashbookId) -> String {
@@ -20,6 +22,37 @@ pub fn fund_display_name(w: &Locale, named: &FundWithTitle) -> String {
     match &named.title {
         Some(title) => w.t2("cash-purse-name", "title", title.clone(), "kind", kind),
         None => kind,
+    }
+}
+
+/// Today's names of funds, and those that tables of earlier releases hold.
+const FORMER_FUND_NAMES: [(&str, &str); 5] = [
+    ("日常经费", "村里平常用"),
+    ("捐款", "大家捐的"),
+    ("一事一议筹资款", "一事一议筹的"),
+    ("上级专项资金", "上级专项拨的"),
+    ("管护经费", "管护用"),
+];
+
+/// Replaces a former name at the end of a table's cell, where `fund_display_name` puts it.
+fn renew_fund_name(cell: &str) -> Option<String> {
+    FORMER_FUND_NAMES.iter().find_map(|(name, former)| {
+        let former =
+            [false, true].map(|is_community| Vocabulary { is_community, ..Vocabulary::default() }.reword(former));
+        let title = former.iter().find_map(|former| cell.trim_end().strip_suffix(former.as_ref()))?;
+        Some(format!("{title}{name}"))
+    })
+}
+
+/// Gives the funds in an uploaded table today's names, so that an earlier export can still be imported and compared.
+pub fn renew_fund_names(table: &mut Table) {
+    let headings = table.header.row.cells.clone();
+    for row in &mut table.rows {
+        for (cell, _) in row.cells.iter_mut().zip(&headings).filter(|(_, heading)| heading.contains("专款")) {
+            if let Some(renewed) = renew_fund_name(cell) {
+                *cell = renewed;
+            }
+        }
     }
 }
 

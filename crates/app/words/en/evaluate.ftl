@@ -126,7 +126,7 @@ rectification-times = { $n ->
    *[other] { $n } times
 }
 rectification-say = { $issue }: { $state }
-rectification-who = { $owner }, until { $day }
+rectification-who = Responsible: { $owner }, due: { $day }
 rectification-read = Read about it
 refusal-rectification-due-behind = The day must not lie behind.
 refusal-rectification-not-open = Somebody said already that it is done.

@@ -109,3 +109,5 @@ waivers-col-link = Page
 stage-agreed = agreed
 stage-not-needed = not needed
 stage-kept = kept
+stage-to-evaluate = to be judged
+stage-to-do = to do

@@ -123,7 +123,7 @@ rectification-asked-again = 再问的结果
 rectification-reopened = 退回过
 rectification-times = { $n }次
 rectification-say = { $issue }：{ $state }
-rectification-who = { $owner }，{ $day }以前改好
+rectification-who = 承办：{ $owner }，期限：{ $day }
 rectification-read = 查看整改事项
 refusal-rectification-due-behind = 期限不能早于今天。
 refusal-rectification-not-open = 这件已经报过改好了。
@@ -315,7 +315,7 @@ survey-type-one-note = { $n ->
     }
 survey-unheard = 还一户都没有问到的：{ $places }
 survey-visit = 入户调查、发问卷
-survey-visit-open = 还没有问到的人家
+survey-visit-open = 尚未受访的户
 survey-visit-note = 答不答自愿。家里没人的，可以先不记，下次再去。记下以后，这一户不能再在手机上答，有手机的会收到通知。
 survey-visit-outcome = 或者记下别的情况
 survey-visit-sheet = 发了纸质问卷

@@ -12,7 +12,7 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::rules::{ObjectionPeriod, RuleRef, RuleRefusal, RulesInForce};
 use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
-use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits, never_waits};
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits, never_waits};
 use crate::{refusals, str_enum};
 use uuid::Uuid;
 
@@ -322,14 +322,6 @@ impl Waits for PublicNotice {
         let on = |day| PostingOnDay { posting: self, day, is_reopened: resolution.is_overturned };
 
         let mut waits = duty(PendingTaskKind::PostingCorrect).into_vec_if(resolution.outdated);
-        if on(self.until.plus_days(1)).allows(PostingStep::TakeDown) {
-            // The paper may stay up longer than required, so taking it down is never overdue.
-            let end = duty(PendingTaskKind::PostingEnd).with_visibility(PendingTaskVisibility::Staff);
-            waits.extend([
-                end.clone().with_due_day(self.until).with_last_shown_day(self.until),
-                end.with_first_shown_day(self.until.plus_days(1)),
-            ]);
-        }
         if on(self.objections_until).allows(PostingStep::Object)
             && self.taken_down_on.is_none_or(|day| day <= self.objections_until)
         {

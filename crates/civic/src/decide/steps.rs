@@ -85,7 +85,6 @@ pub enum PostingStep {
     Object,
     RecordObjection,
     Correct,
-    TakeDown,
 }
 
 /// A posting's steps depend on the day and on its resolution.
@@ -104,14 +103,12 @@ impl Steps for PostingOnDay<'_> {
         (PostingStep::Object, Action::ReadPublic),
         (PostingStep::RecordObjection, Action::RecordObjection),
         (PostingStep::Correct, Action::Post),
-        (PostingStep::TakeDown, Action::Post),
     ];
 
     fn allows(&self, step: PostingStep) -> bool {
         match step {
             PostingStep::Object => !self.is_reopened && self.posting.accepts_objections_on(self.day),
             PostingStep::RecordObjection | PostingStep::Correct => !self.is_reopened,
-            PostingStep::TakeDown => super::posting::take_down_public_notice(self.posting, self.day, self.day).is_ok(),
         }
     }
 }

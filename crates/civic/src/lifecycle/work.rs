@@ -32,8 +32,6 @@ str_enum! {
         Post = "post",
         /// A public notice shows outdated numbers after a recount and must be corrected.
         PostingCorrect = "posting_correct",
-        /// A public notice is on display, or may be taken down.
-        PostingEnd = "posting_end",
         /// A facility was reported broken and must be repaired.
         FaultMend = "fault_mend",
         /// An inspection from a facility's plan is due.
@@ -361,12 +359,9 @@ impl PendingTaskKind {
             Self::StepIn => Action::StepIn,
             Self::PointSettle | Self::MatterTalk => Action::HoldTalk,
             Self::MeetingKeep | Self::KitEnter | Self::Certify => Action::KeepMeeting,
-            Self::Resolve
-            | Self::Post
-            | Self::PostingCorrect
-            | Self::PostingEnd
-            | Self::DiscloseGeneral
-            | Self::DiscloseFinance => Action::Post,
+            Self::Resolve | Self::Post | Self::PostingCorrect | Self::DiscloseGeneral | Self::DiscloseFinance => {
+                Action::Post
+            }
             Self::ObjectionAnswer => Action::AnswerObjection,
             Self::MonthClose => Action::KeepCash,
             Self::MonthCheck => Action::CheckAccount,

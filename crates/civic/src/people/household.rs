@@ -27,6 +27,12 @@ pub struct Household {
     pub version: i64,
 }
 
+/// Whether a household's label is a number, as 013 or 第7户, which tells a roll call nothing.
+pub fn is_bare_number(label: &str) -> bool {
+    label.chars().any(char::is_numeric)
+        && label.chars().all(|c| !crate::text::is_chinese_char(c) || "第号户".contains(c))
+}
+
 impl HasPersonalData for Household {
     fn persons() -> Vec<PersonalDataColumns> {
         vec![

@@ -5,6 +5,7 @@ use crate::entity::{self, Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::decide::roll::{FrozenVoterRegister, PotentialVoter, VoteWeight, VoterRegister, VoterRegisterRow};
 use civic::id::{HouseholdId, PlaceId, ResidentId, RollId};
+use civic::people::household::is_bare_number;
 use civic::people::membership::MembershipKind;
 use civic::people::place::shorten_place_name;
 use civic::record::AuditVerb;
@@ -191,6 +192,40 @@ pub fn list_named_voter_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMo
             args![roll],
         ),
     }
+}
+
+/// Like `list_named_voter_rows`, with a name beside each household that has only a number. Never for a public page.
+///
+/// The roll stores no head of household. Registers list the head first, so this takes the first adult who was entered.
+pub fn list_roll_call_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMode) -> Result<Vec<NamedVoterRow>> {
+    let mut rows = list_named_voter_rows(tx, roll, mode)?;
+    let has_only_number = |row: &NamedVoterRow| row.name.as_deref().is_some_and(is_bare_number);
+    if mode != VoteCountingMode::Household || !rows.iter().any(has_only_number) {
+        return Ok(rows);
+    }
+
+    let adults: Vec<(Uuid, String)> = tx.fetch_all(
+        sql!(
+            "SELECT w.unit_id, r.name FROM roll_row w JOIN roll o ON o.county_id = w.county_id AND o.id = w.roll_id
+                 JOIN membership m ON m.county_id = w.county_id AND m.household_id = w.unit_id
+                 JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
+             WHERE w.county_id = $1 AND w.roll_id = $2 AND r.name IS NOT NULL AND r.adult_from <= o.day
+                 AND m.from_day <= o.day AND (m.until_day IS NULL OR m.until_day >= o.day)
+             ORDER BY r.id LIMIT 200000"
+        ),
+        args![roll],
+    )?;
+    let mut heads = std::collections::BTreeMap::new();
+    for (household, name) in adults {
+        heads.entry(household).or_insert(name);
+    }
+
+    for row in rows.iter_mut().filter(|row| has_only_number(row)) {
+        if let Some((label, head)) = row.name.as_mut().zip(heads.get(&row.unit)) {
+            *label = format!("{label}（{head}）");
+        }
+    }
+    Ok(rows)
 }
 
 /// A resident who could attend a meeting, with the day they come of age.

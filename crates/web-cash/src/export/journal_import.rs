@@ -185,7 +185,9 @@ pub(super) async fn submit_import(
     let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
     let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, JOURNAL_COLUMNS).await?);
     let read = web::parts::import_upload::parse_upload(&ctx, text, JOURNAL_COLUMNS, |table, words| {
-        Ok((law::read_rows(table, words)?, table.header.columns.iter().map(|at| at.map_or(0, |at| at + 1)).collect()))
+        let mut table = table.clone();
+        app::cash::names::renew_fund_names(&mut table);
+        Ok((law::read_rows(&table, words)?, table.header.columns.iter().map(|at| at.map_or(0, |at| at + 1)).collect()))
     });
     let (mut rows, columns) = match read.await? {
         Ok(_) if form.has_value("back", "1") => return build_import_pages(&loaded, &w).show_form(&ctx, form),

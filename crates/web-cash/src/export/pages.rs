@@ -222,11 +222,12 @@ pub(super) async fn compare_upload(
 ) -> Result<Response> {
     let (loaded, kind) = load_book_and_table(&ctx, &path).await?;
     let (w, text) = (ctx.locale(), read_table_upload(&ctx, &mut form, kind.columns).await?);
-    let table =
+    let mut table =
         match web::parts::import_upload::parse_upload(&ctx, text, kind.columns, |table, _| Ok(table.clone())).await? {
             Ok(table) => table,
             Err(faults) => return build_compare_form(&loaded, kind, &w).show_errors(&ctx, form, faults),
         };
+    app::cash::names::renew_fund_names(&mut table);
     let (book, words, period) =
         (loaded.book.id, detect_locale(&table, &w), detect_period(&table, kind.when, ctx.today));
     let grid = ctx.read_transaction(move |tx| {

@@ -59,7 +59,7 @@ fn list_eligible_voters_as_json(
     let of = |household: Option<HouseholdId>| household.and_then(|id| households.get(&id)).cloned().unwrap_or_default();
     let erased = w.t("meeting-name-erased");
     let rows =
-        sort_register_entries_by_name(roll::list_named_voter_rows(tx, own.id, own.mode)?).into_iter().map(|named| {
+        sort_register_entries_by_name(roll::list_roll_call_rows(tx, own.id, own.mode)?).into_iter().map(|named| {
             let (group, label) = (named.home.unwrap_or_default(), named.name.unwrap_or_else(|| erased.clone()));
             let label = label.strip_prefix(&format!("{group} ")).unwrap_or(&label);
             let (adults, head) = if own.mode == VoteCountingMode::Household {

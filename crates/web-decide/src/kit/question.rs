@@ -51,7 +51,7 @@ impl DisplayNames {
         let rolls: BTreeSet<_> = loaded.phones.iter().filter_map(|phone| phone.kit.roll).chain(meeting.roll).collect();
         for id in rolls {
             names.units.extend(
-                sort_register_entries_by_name(roll::list_named_voter_rows(tx, id, mode)?)
+                sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?)
                     .into_iter()
                     .filter_map(|one| Some((one.unit, one.name?))),
             );

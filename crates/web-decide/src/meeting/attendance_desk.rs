@@ -149,7 +149,7 @@ async fn render_attendance_page(
             let (id, day, place, kind) = (own.id, own.day, loaded.meeting.place, membership_required_to_vote(body));
             ctx.read_transaction(move |tx| {
                 let people = roll::list_members(tx, place, kind, day)?;
-                let named = sort_register_entries_by_name(roll::list_named_voter_rows(tx, id, mode)?);
+                let named = sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?);
                 let attendances = attendance::list_by_voter_list(tx, id)?;
                 Ok(AttendanceListData { named, people, attendances })
             })

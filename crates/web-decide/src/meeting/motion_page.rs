@@ -125,7 +125,7 @@ pub(super) async fn render_motions_page(
             }
             let (names, there) = match own_roll {
                 Some(id) => (
-                    sort_register_entries_by_name(roll::list_named_voter_rows(tx, id, mode)?),
+                    sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?),
                     collect_present_voter_ids(&attendance::list_by_voter_list(tx, id)?),
                 ),
                 None => (Vec::new(), std::collections::BTreeSet::new()),

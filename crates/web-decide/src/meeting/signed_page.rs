@@ -55,7 +55,7 @@ async fn load_page_rows(
     let (named, marks) = ctx
         .read_transaction(move |tx| {
             Ok((
-                sort_register_entries_by_name(roll::list_named_voter_rows(tx, id, mode)?),
+                sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?),
                 attendance::list_by_voter_list(tx, id)?,
             ))
         })

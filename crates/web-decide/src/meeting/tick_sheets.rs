@@ -23,7 +23,7 @@ async fn load_voter_names(ctx: &RequestContext, loaded: &MeetingData) -> Result<
     let Some((id, mode)) = loaded.roll.as_ref().map(|roll| (roll.id, roll.mode)) else { return Ok(Vec::new()) };
     let (w, names) = (
         ctx.locale(),
-        ctx.read_transaction(move |tx| Ok(sort_register_entries_by_name(roll::list_named_voter_rows(tx, id, mode)?)))
+        ctx.read_transaction(move |tx| Ok(sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?)))
             .await?,
     );
     Ok(names.into_iter().map(|one| (one.unit, one.name.unwrap_or_else(|| w.t("meeting-name-erased")))).collect())

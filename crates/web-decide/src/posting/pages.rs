@@ -80,7 +80,6 @@ struct PostingPage {
     until: String,
     object_for: Option<String>,
     correct: Option<String>,
-    take_down: Option<String>,
 }
 
 pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
@@ -150,7 +149,6 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         until: w.format_day(&posting.objections_until, &today),
         object_for: offered.contains(&PostingStep::RecordObjection).then(|| format!("/postings/{id}/object-for")),
         correct: offered.contains(&PostingStep::Correct).then(|| format!("/postings/{id}/correct")),
-        take_down: offered.contains(&PostingStep::TakeDown).then(|| format!("/postings/{id}/take-down")),
         number,
         layout: PageLayout::for_place(&ctx, &loaded.ancestors)
             .with_history(&ctx, RevisablePageKind::Resolution, posting.resolution.uuid())

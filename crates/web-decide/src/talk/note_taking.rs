@@ -26,6 +26,9 @@ use web::{FormState, Page, PageLayout, RequestContext, write_unless_duplicate_te
 /// The value of the form field `kind` for a discussion point that is assigned to a responsible body.
 const PROMISE_POINT_FORM_VALUE: &str = "promise";
 
+/// The value of the form field `matter` for a point about something else.
+const ASIDE_FORM_VALUE: &str = "aside";
+
 /// One point in a numbered list.
 pub(super) struct DiscussionPointListItem {
     pub href: String,
@@ -92,6 +95,19 @@ struct NoteTakingPage {
     over: bool,
 }
 
+/// The options of the field `matter`. Empty for a talk without a matter.
+fn list_matter_options(loaded: &InformalMeetingData, w: &Locale) -> Vec<(String, String)> {
+    let mut options: Vec<_> =
+        loaded.matters.iter().filter_map(|matter| Some((matter.id.to_string(), matter.title.clone()?))).collect();
+
+    // With a single matter, an empty field means that matter.
+    let aside = if loaded.matters.len() > 1 { "" } else { ASIDE_FORM_VALUE };
+    if !options.is_empty() {
+        options.push((aside.to_owned(), w.t("point-no-matter")));
+    }
+    options
+}
+
 async fn build_note_page(
     ctx: &RequestContext,
     loaded: &InformalMeetingData,
@@ -103,8 +119,6 @@ async fn build_note_page(
         ctx.read_transaction(move |tx| Ok(place::list_children(tx, own, today, "", LISTED_CHILD_PLACES_MAX)?)).await?;
     let mut kinds = vec![(String::new(), w.t("point-as-sentence"))];
     kinds.extend(passes.iter().cloned().chain([(PROMISE_POINT_FORM_VALUE.to_owned(), w.t("point-as-promise"))]));
-    let matters = loaded.matters.iter().filter_map(|one| Some((one.id.to_string(), one.title.clone()?)));
-    let matters = matters.chain([(String::new(), w.t("point-no-matter"))]).filter(|_| loaded.matters.len() > 1);
     Ok(Page(NoteTakingPage {
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
         form,
@@ -116,7 +130,7 @@ async fn build_note_page(
         meta: w.join_list(&[&loaded.format_start_date_and_time(&w, today), &loaded.venue()]),
         done: None,
         struck: false,
-        matters: matters.collect(),
+        matters: list_matter_options(loaded, &w),
         kinds,
         passes,
         lines: loaded.points.iter().map(|one| DiscussionPointListItem::new(loaded, one, &w, today)).collect(),
@@ -140,7 +154,7 @@ pub(super) async fn show_note_form(ctx: RequestContext, Path(id): Path<String>, 
     Page(NoteTakingPage { done, struck: asked.has_value("done", "struck"), ..page }).render_ok()
 }
 
-/// Parses the form fields `point`, `taken_by` and `due_on`, each with the suffix `tail`. If `spoken` is set, a voice
+/// Parses the form fields `point`, `matter`, `taken_by` and `due_on`, each with the suffix `tail`. If `spoken` is set, a voice
 /// recording replaces the text. Returns `None` if nothing was entered or a field is invalid.
 pub(super) fn parse_point_fields(
     form: &mut FormState,
@@ -165,7 +179,14 @@ pub(super) fn parse_point_fields(
         form.add_error(&by_name, w.t("point-due-needs-who"));
         return None;
     }
-    Some(DiscussionPointInput { text: text.unwrap_or_default(), taken_by, due_on, ..DiscussionPointInput::default() })
+    let is_aside = form.has_value(&format!("matter{tail}"), ASIDE_FORM_VALUE);
+    Some(DiscussionPointInput {
+        text: text.unwrap_or_default(),
+        is_aside,
+        taken_by,
+        due_on,
+        ..DiscussionPointInput::default()
+    })
 }
 
 /// Adds a discussion point. If the form has no `kind` field, it came from the talk's main page, and the response

@@ -63,6 +63,7 @@ struct InformalMeetingPage {
     keeps: bool,
     /// Whether the page offers a form to add a discussion point that was not noted during the talk.
     adds: bool,
+    has_one_matter: bool,
 }
 
 fn format_meeting_status(loaded: &InformalMeetingData, w: &Locale, today: Day) -> String {
@@ -162,6 +163,7 @@ pub(super) async fn show_informal_meeting(
         outcomes: DiscussionPointOutcome::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         keeps,
         adds: keeps && talk.state == MeetingState::Closed,
+        has_one_matter: talk.matters.len() == 1,
         here,
     };
     Page(page).render_ok()

@@ -23,7 +23,7 @@ const DISCUSSION_POINTS_PER_FORM_MAX: usize = 6;
 struct PastInformalMeetingPage {
     layout: PageLayout,
     form: FormState,
-    rows: Vec<[String; 3]>,
+    rows: Vec<[String; 4]>,
     forms: Vec<(String, String)>,
     own_forms: Vec<(String, String)>,
     matter: Option<(String, String)>,
@@ -39,7 +39,7 @@ fn build_past_meeting_page(
     f: FormState,
 ) -> Result<Page<PastInformalMeetingPage>> {
     let w = ctx.locale();
-    let names = |i: usize| ["point", "taken_by", "due_on"].map(|name| format!("{name}_{i}"));
+    let names = |i: usize| ["point", "taken_by", "due_on", "matter"].map(|name| format!("{name}_{i}"));
     Ok(Page(PastInformalMeetingPage {
         rows: (0..DISCUSSION_POINTS_PER_FORM_MAX).map(names).collect(),
         own_forms: ground.own_forms.clone(),

@@ -83,11 +83,7 @@ fn build_task_view(one: &ListedPendingTask, ctx: &RequestContext) -> TaskView {
         }),
         href,
         title,
-        what: if one.kind == PendingTaskKind::TermRenew {
-            w.t("office-term-ends")
-        } else {
-            app::pending_task::format_task_step_label(one, &w)
-        },
+        what: if one.kind == PendingTaskKind::TermRenew { w.t("office-term-ends") } else { w.enum_label(one.kind) },
         details: w.join_list(&details.map(Option::unwrap_or_default)),
         due: one.due.map(|due| w.format_days_left(ctx.today.days_until(due))).unwrap_or_default(),
         over: one.is_overdue(ctx.today),

@@ -82,7 +82,7 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         let page = format!("{project}/acceptance");
         let anybody = town.visitor();
         let manage = || anybody.get(&format!("/m/{number}/stages/manage")).ok();
-        manage().says("未具备");
+        manage().says("未满足");
         let sent = said(form(&who, &project)).set("verdict", "conditional");
         let sent = sent
             .forge("defect-1-what", "盖板缺两块")

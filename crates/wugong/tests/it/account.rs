@@ -75,7 +75,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         form(&who, &project).set("rest_use", "村集体先垫，质保金到了补上").send().is(303);
 
         let share = || anybody.get(&format!("/m/{number}/stages/share")).ok();
-        share().says("未具备");
+        share().says("未满足");
         supervision.get(&page).ok().form_ending("/check").set("note", "和票据一致").send().is(303);
         let shown = anybody.get(&page).ok().says("已核对").says("还差4,000.50元").says("和票据一致").says("票3少一张");
         let shown = shown.says("钱（元）").says("118,000.50").says("14.5").says("6月22日起公示，到7月7日");

@@ -78,7 +78,7 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
             .says("只有推选的代表");
         office.set("people", "葛长9").set("from", "2026-01-01").send().is(303);
         let page = members(&who, VILLAGE, "representative").ok();
-        page.says("推选的代表太少：3人里只有2人，要3人").says("村（居）委会成员");
+        page.says("推选的代表太少：3人里只有2人，要3人").says("村委会成员");
 
         // One ends and another stands for the same households from the next day on.
         let page = members(&who, VILLAGE, "representative").ok();

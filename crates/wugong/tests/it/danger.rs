@@ -124,14 +124,14 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         );
         let form = open(&office, &need).says(WORDS).form_ending("/answer");
         form.set("adoption", "adopted").set("reply", "线接好了。").send().is(303);
-        slip(town, &need).says("供电所答复了").says("线接好了").says("还没修好").hides("了结");
+        slip(town, &need).says("供电所答复了").says("线接好了").says("还没修好").hides("办结时间");
         office.get("/dangers").ok().says("还没修好");
         let form = open(&office, &need).says(WORDS).form_ending("/progress");
         form.clone().press("step", "repaired").is(422).says("请拍张照");
         form.upload("work_photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1))
             .press("step", "repaired")
             .is(303);
-        let ended = slip(town, &need).says("供电所说修好了").says("4月13日3:10了结");
+        let ended = slip(town, &need).says("供电所说修好了").says("办结时间：4月13日3:10");
         town.visitor().get(ended.links("").iter().find(|href| href.contains("/photo")).unwrap()).ok();
         office.get("/dangers").ok().says("现在没有");
         town.wait_minutes(300);
@@ -253,7 +253,7 @@ fn a_prankster_neither_runs_up_the_bill_nor_silences_a_real_danger() {
         assert_eq!(committee(town).get("/work").ok().links("电线，").len(), 14, "the desk cuts no danger off");
         let first = committee(town).get("/work?tab=soon").ok();
         assert_eq!(committee(town).get("/work?next=1").location(), first.links("电线，")[0]);
-        assert_eq!((first.links("电线，").len(), first.click("还有别的危险").ok().links("电线，").len()), (5, 9));
+        assert_eq!((first.links("电线，").len(), first.click("更多险情").ok().links("电线，").len()), (5, 9));
     });
 }
 
@@ -328,10 +328,10 @@ fn a_fault_can_be_a_danger_with_the_hours_of_a_rule() {
         let form = town.visitor().get(&format!("{facility}/report")).ok().form_ending("/report");
         let report = form.set("hazard", "collapse").set("words", "路塌了半边").send().is(303);
         assert_eq!(alerted(town), [VILLAGE]);
-        report.follow().ok().says("危险：要塌、塌了").says("还有1小时");
+        report.follow().ok().says("险情：要塌、塌了").says("还有1小时");
         town.staff(StaffRole::Township, town.township).get("/dangers").click("要塌").ok().says("路塌了半边");
         keeper.get("/work").click("要塌").ok().form_ending("/mend").set("answer", "填好了。").send().is(303);
-        report.follow().ok().says("了结");
+        report.follow().ok().says("办结时间");
         assert_eq!(town.verify().problems, []);
     });
 }

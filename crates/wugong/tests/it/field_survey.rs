@@ -224,7 +224,7 @@ fn an_acceptance_takes_its_satisfaction_from_an_associations_counted_survey() {
         let source = form.first("survey");
         let form = form.set("survey", &source).set("verdict", "pass");
         form.send().is(422).says("这两格请留空");
-        form.set("content", "").set("asked", "").send().is(303).follow().says("来自数过的问卷：“路面满意吗？”");
+        form.set("content", "").set("asked", "").send().is(303).follow().says("来自已统计的问卷：“路面满意吗？”");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -115,7 +115,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
             .send()
             .is(303)
             .follow()
-            .says("5月20日前办“沟上加盖板”")
+            .says("期限：5月20日")
             .says("钱够一次修完");
         staff.get("/work?kind=finding_answer").hides("西巷排水");
 

@@ -110,7 +110,7 @@ fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
         done(town, code);
         own.get("/mine").ok().says("采纳，灯泡换了");
         asked_on(town, "2026-04-26");
-        own.get("/").ok().says("请您说说好了没有");
+        own.get("/").ok().says("请确认是否办好");
         let stale = slip(town, code).form_ending("/mended");
         own.get("/mine").click(ASKS).ok().form_ending("/mended").press("is", "not").is(303).follow().says("退回去再办");
         stale.press("is", "done").is(409);

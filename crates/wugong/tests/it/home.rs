@@ -104,7 +104,7 @@ fn a_free_turn_is_open_to_all_and_a_taken_turn_is_ones_own() {
 fn tomorrows_water_cut_stands_before_newer_announcements() {
     on_both(|town| {
         water_cut(town, "2026-05-01").is(422).says("要在4月12日到4月30日之间").says("请先接好水");
-        water_cut(town, "2026-04-13").is(303).follow().ok().says("4月13日（周一）的事");
+        water_cut(town, "2026-04-13").is(303).follow().ok().says("时间：4月13日（周一）");
         for n in 0..3 {
             town.wait_minutes(1);
             announcement::announce(&committee(town), "429990101201", &format!("电工班{n}"));
@@ -147,7 +147,7 @@ fn a_road_under_construction_says_so_everywhere() {
     on_both(|town| {
         let (_, passed, _) = project::building(town);
         let (anybody, matter) = (town.visitor(), format!("/m/{}", passed.number));
-        let page = anybody.get(&matter).ok().says("正在建，").says("前完工，钱有着落了").hides("公示结束");
+        let page = anybody.get(&matter).ok().says("正在建。完工期限：").says("资金：已落实").hides("公示结束");
         assert!(page.html().contains("<details class=\"fold\">"));
         for end in ["", "/stages/build", "/matters?as=csv"] {
             anybody.get(&format!("{HOME}{end}")).ok().says("正在共建").hides("公示结束");

@@ -101,7 +101,7 @@ fn erasing_everything_leaves_nothing_of_the_person_in_any_table() {
 fn staff_in_office_keeps_its_account() {
     on_both(|town| {
         let staff = town.staff(StaffRole::Committee, town.village);
-        staff.get("/mine").ok().says("竹溪村 村（居）委会").says("改密码").hides("我的反映");
+        staff.get("/mine").ok().says("竹溪村 村委会").says("改密码").hides("我的反映");
         let data = staff.get("/mine/data").ok().says("柳村官").hides("/mine/erase");
         staff.get("/mine/erase").ok().says("您还在任");
         let csrf = data.click("我的").form("/sign-out").value("csrf").unwrap().to_owned();

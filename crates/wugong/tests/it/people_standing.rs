@@ -46,13 +46,8 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
         form.clone().forge("post", "king").send().is(422).says("请选择一项");
         let account = form.send().is(303);
         form.send().is(303);
-        let account = account
-            .follow()
-            .ok()
-            .says("王芳")
-            .says("用户名：王芳")
-            .says("竹溪村 村（居）委会")
-            .says("换届选举结果公告");
+        let account =
+            account.follow().ok().says("王芳").says("用户名：王芳").says("竹溪村 村委会").says("换届选举结果公告");
         officer.get(VILLAGE).ok().says("王芳").says("还没设密码");
         begin(&officer.get(VILLAGE), "committee", "王芳", "2026-04-02")
             .set("login", "王芳")
@@ -65,7 +60,7 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
         let second = staff_link(&account.form_ending("/link").send().ok());
         town.visitor().get(&first).is(409);
         let own = set_password(town, &second);
-        own.get("/mine").ok().says("王芳").says("竹溪村 村（居）委会");
+        own.get("/mine").ok().says("王芳").says("竹溪村 村委会");
         own.get("/roll").is(303);
         officer.get(VILLAGE).ok().hides("还没设密码");
         assert!(town.verify().problems.is_empty());
@@ -157,7 +152,7 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
             let forms = page.forms();
             forms.into_iter().find(|f| f.action == "/standings/change" && f.value("post") == Some("committee")).unwrap()
         };
-        let page = county.get(VILLAGE).ok().says("换届：村（居）委会");
+        let page = county.get(VILLAGE).ok().says("换届：村委会");
         let stays = form(&page).values("stays").iter().map(|s| (*s).to_owned()).collect::<Vec<_>>();
         assert_eq!(stays.len(), 3);
         let new = form(&page).set("from", "2026-04-20").set("document", "第12届选举结果公告");

@@ -18,7 +18,7 @@ fn clerk(town: &Town) -> Visitor {
     town.staff(StaffRole::Committee, town.village)
 }
 
-fn form(who: &Visitor) -> Form {
+pub fn form(who: &Visitor) -> Form {
     who.get("/roll/import?village=429990101201").form("/roll/import")
 }
 
@@ -30,7 +30,7 @@ fn upload(who: &Visitor, bytes: &[u8]) -> Page {
     form(who).upload("file", "roll", "application/octet-stream", bytes).send()
 }
 
-fn take(preview: Page) -> Page {
+pub fn take(preview: Page) -> Page {
     preview.ok().form_ending("/import/take").send().is(303).follow()
 }
 
@@ -242,7 +242,7 @@ fn no_row_is_lost_or_misread_in_silence() {
 #[test]
 fn a_roll_in_other_spellings_keeps_its_hamlets_and_asks_about_its_names() {
     on_both(|town| {
-        let clerk = committee(town);
+        let clerk = town.staff(StaffRole::Committee, town.village);
         town.villager(town.hamlet, town.household(town.hamlet, "1号"), "陳麗雲");
 
         let asked = form(&clerk).set("table", "塆,户,姓名,成年\n柳灣,1号,陈丽云,是").set("extent", "whole").send();

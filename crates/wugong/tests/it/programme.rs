@@ -70,7 +70,7 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         // Nothing is laid upon a village without saying who pays for it.
         let asked = task_form(&county, &page, &village);
         asked.clone().send().is(422).says("要写清哪个部门出钱");
-        asked.set("funding", "县财政局").send().is(303).follow().ok().says("钱由县财政局出");
+        asked.set("funding", "县财政局").send().is(303).follow().ok().says("资金来源：县财政局");
         let helper = village.trim_start_matches("/organisations/").to_owned();
         let form = task_form(&county, &page, &office).set("goal", "修好十条巷子").set("due", "2026-04-20");
         form.tick("helpers", &helper).send().is(303);

@@ -126,7 +126,7 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         let who = committee(town);
         let gate = |number: &str| who.get(&format!("/m/{number}/stages/build")).ok();
         // Nothing is there: no resolution, and so no project either.
-        gate(&number).says("每项支出都有资金来源").says("未具备");
+        gate(&number).says("每项支出都有资金来源").says("未满足");
         gate(&number).says("缺一样都不能开始");
         let refused =
             said(who.get(&format!("/m/{number}/project")).ok().says("还没有作数的决议").form_ending("/project"));

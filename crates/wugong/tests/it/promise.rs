@@ -137,15 +137,15 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
         let forged =
             |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
         for stranger in [&other, &committee(town)] {
-            stranger.get(HOME).ok().hides("请您看看是不是");
+            stranger.get(HOME).ok().hides("已报告完成，请您确认");
             stranger.get(LIST).ok().hides("是不是好了");
             forged(stranger, format!("{promise}/verdict")).is(403);
         }
         forged(&other, format!("/s/{}{promise}", raised(town, &other).to_digit_string())).is(404);
-        assert!(she.get(HOME).ok().says("请您看看是不是").html().contains(&promise));
+        assert!(she.get(HOME).ok().says("已报告完成，请您确认").html().contains(&promise));
         verifies(town);
         she.get(LIST).ok().says("是不是好了").form_ending("/verdict").press("is", "done").is(303);
-        she.get(HOME).ok().hides("请您看看是不是");
+        she.get(HOME).ok().hides("已报告完成，请您确认");
         she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
         committee(town).get(&promise).ok().says("村民说还没好").hides("李秀英");
         assert_eq!(

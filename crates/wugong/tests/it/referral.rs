@@ -152,7 +152,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
         let second = row(town, code_of(&form.send().is(303)));
         page_of(&committee(town), &second).form_ending("/merge").set("number", &number).send().is(303);
         slip(town, &second).says("水管站应在4月17日前答复");
-        town.visitor().get("/p/429990101201").ok().says("水管站应在");
+        town.visitor().get("/p/429990101201").ok().says("承办：水管站。期限：4月17日");
         assert_eq!(api(town, &number)["lies_with"], "水管站");
         open(&office, &second).ok().hides("13900001234").hides("龙头不出水");
         open(&town.office("供电所", town.township).1, &first).is(404);

@@ -300,3 +300,30 @@ fn households_of_one_label_in_two_hamlets_are_told_apart_at_the_door_and_on_pape
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_numbered_household_has_its_heads_name_at_the_roll_call_and_nowhere_in_public() {
+    on_both(|town| {
+        let (keeper, number) = topic(town);
+        let roll =
+            "塆,户号,姓名,与户主关系,年龄\n柳塆,013,禾立秋,户主,45\n柳塆,013,禾满仓,父,70\n柳塆,014,谷雨生,户主,50";
+        let preview = crate::people_tables::form(&keeper).set("table", roll);
+        crate::people_tables::take(preview.set("extent", "additions").send());
+
+        let called = call_form(&keeper, &number, "2026-04-12", "2026-04-16").send().is(303);
+        let meeting = address(&called);
+        called.follow().ok().form_ending("/freeze").send().is(303);
+        town.at("2026-04-16 19:30");
+        let room = keeper.get(&format!("{meeting}/roll")).ok();
+        room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
+        come(&keeper, &meeting, 2);
+        motion(&keeper, &meeting);
+
+        for page in ["roll", "sign-in", "motions"] {
+            keeper.get(&format!("{meeting}/{page}")).ok().says("013（禾立秋）").says("014（谷雨生）");
+        }
+        for page in ["", "/minutes", "/roll", "/sign-in", "/motions"] {
+            town.visitor().get(&format!("{meeting}{page}")).hides("禾立秋");
+        }
+    });
+}

@@ -4,13 +4,11 @@ use crate::page::Visitor;
 use crate::resolution::committee;
 use crate::town::on_both;
 use app::Lang;
-use civic::token::StrEnum;
-use civic::wait::PendingTaskKind;
 use std::collections::BTreeSet;
 
 const HOME: &str = "/p/429990101201-H01";
 const DAY: &str = r"\d+月\d+日";
-const BODY: &str = "理事会|村委会|村（居）委会|网格员";
+const BODY: &str = "理事会|村委会|网格员";
 
 /// What matches `pattern` in the page's smallest block that has both `subject` and a match.
 fn read_facts(who: &Visitor, path: &str, subject: &str, pattern: &str) -> BTreeSet<String> {
@@ -31,16 +29,6 @@ fn read_facts(who: &Visitor, path: &str, subject: &str, pattern: &str) -> BTreeS
 fn assert_same(who: &Visitor, paths: &[&str], subject: &str, pattern: &str, wanted: &[&str]) {
     for path in paths {
         assert_eq!(Vec::from_iter(read_facts(who, path, subject, pattern)), wanted, "{path}");
-    }
-}
-
-#[test]
-fn every_kind_of_task_has_its_own_sentence_in_both_languages() {
-    let words = app::locale::Translations::load();
-    for lang in [Lang::Zh, Lang::En] {
-        for kind in PendingTaskKind::ALL {
-            assert!(words.has_key(lang, &format!("duty-{}", kind.as_str())), "{kind:?}");
-        }
     }
 }
 
@@ -68,6 +56,7 @@ fn a_late_promise_has_one_body_and_one_day_on_page_wall_and_loudspeaker() {
         wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();
         let paths = ["/promises?at=429990101201-H01", &talk, &format!("{HOME}/week"), &format!("{HOME}/week/loud")];
         assert_same(&town.visitor(), &paths, "先拉道绳子", BODY, &["理事会"]);
+        town.visitor().get(&format!("{HOME}/week/loud")).ok().says("先拉道绳子。承办：理事会。期限：4月18日");
         for path in paths {
             assert!(read_facts(&town.visitor(), path, "先拉道绳子", DAY).contains("4月18日"), "{path}");
         }

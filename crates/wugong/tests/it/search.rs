@@ -228,7 +228,8 @@ fn a_rebuild_renews_an_index_without_folded_spellings() {
         town.write(|tx| {
             let unfold =
                 "UPDATE search_text SET words = REPLACE(REPLACE(words, '湾', '塆'), '灯', '燈') WHERE county_id = $1";
-            tx.execute(unfold, &[])
+            tx.execute(unfold, &[])?;
+            Ok(tx.commit_unaudited(store::UnauditedWriteReason::Index, ()))
         });
         assert!(!town.verify().problems.is_empty());
 

@@ -416,7 +416,7 @@ fn only_the_township_ends_its_inquiry() {
         }
         step(&who, &plan, "answer").tick("others", "1").send().is(303);
         step(&township, &plan, "dispute").set("numbers", "2").send().is(303);
-        step(&who, &plan, "answer").set("numbers", "2").send().is(422).says("乡镇在查");
+        step(&who, &plan, "answer").set("numbers", "2").send().is(422).says("乡镇核查中");
         step(&township, &plan, "dispute")
             .set("numbers", "2")
             .press("settled", "missing")

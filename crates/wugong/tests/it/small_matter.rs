@@ -350,3 +350,18 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
         road.public(MATTER).says("办好了");
     });
 }
+
+#[test]
+fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
+    on_both(|town| {
+        let road = Road::begin(town, "self_governance");
+        let call = road.clerk.get("/talks/call?matter=ZX-2026-001").ok().form("/talks/call");
+        call.set("venue", "葛家院子").set("held_on", "2026-04-13").send().is(303);
+        let buttons = |label| road.clerk.get("/work").ok().links(label);
+
+        town.at("2026-04-13 9:00");
+
+        assert_eq!(buttons("记会议").len(), 1);
+        assert!(buttons("记结果").is_empty());
+    });
+}

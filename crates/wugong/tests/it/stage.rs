@@ -23,7 +23,7 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         let gate = format!("{matter}/stages/build");
 
         // Nothing is decided in writing yet: everything is missing, nobody can begin, everybody can read why.
-        town.visitor().get(&matter).ok().click("共建").ok().says("有一份生效的决议").says("未具备");
+        town.visitor().get(&matter).ok().click("共建").ok().says("有一份生效的决议").says("未满足");
         committee.get(&gate).ok().says("缺一样都不能开始");
         crate::resolution::resolve(&committee, &passed);
         let refused = by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422);
@@ -33,7 +33,7 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         by_hand(town, &committee, &format!("{gate}/waive"), &[("condition", "notice")]).is(403);
         let waive = || township.get(&gate).ok().form(&format!("{gate}/waive"));
         let empty = waive().set("condition", "notice").set("name", " ").send().is(422);
-        empty.says("未具备");
+        empty.says("未满足");
         let notice = waive().set("condition", "notice").set("name", "李国平 副镇长").set("reason", "汛期到了");
         notice.send().is(303);
         notice.send().is(303);

@@ -162,7 +162,7 @@ impl<'t> Walk<'t> {
         assert_eq!(self.next(), ["matter_evaluate"]);
         assert!(self.page("/stages/evaluate").links("").contains(&format!("/m/{}/survey", self.passed.number)));
         let path = survey::begun(&committee(self.town), &self.passed.number);
-        self.shut("share", "问过大家");
+        self.shut("share", "做过满意度调查");
         self.town.at("2026-06-01 9:00");
         committee(self.town).get(&format!("{path}/keep")).ok().form_ending("/close").send().is(303);
     }
@@ -216,10 +216,10 @@ fn a_waiver_does_not_end_the_building_while_a_promise_is_owed() {
 fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
     on_both(|town| {
         let walk = Walk::managed(town, "service");
-        walk.shut("evaluate", "登记了谁来管");
+        walk.shut("evaluate", "已登记管护方");
         assert_eq!(walk.next(), ["matter_manage"]);
         let form =
-            walk.page("/stages/manage").click("登记谁来管").ok().hides("项目").hides("保修").form_ending("/facility");
+            walk.page("/stages/manage").click("登记管护方").ok().hides("项目").hides("保修").form_ending("/facility");
         let form = form
             .set("name", "课后照看")
             .set("kind", "venue")

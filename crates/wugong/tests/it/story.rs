@@ -138,7 +138,7 @@ fn the_yard_talks_it_over(here: &Village<'_>, number: &str) {
     here.town.at("2026-04-16 19:00");
     topic::make_topic(&here.committee, number);
     let talk = topic::hold_talk(&here.town.staff(StaffRole::Facilitator, here.town.village), number);
-    here.anybody.get(&talk).ok().says("路要高出门前沟").hides("还没人接");
+    here.anybody.get(&talk).ok().says("路要高出门前沟").hides("未定承办方");
     let matter = here.anybody.get(&format!("/m/{number}")).ok();
     matter.says("西巷排水怎么修").says("150,000元").says("3,000元").says("屋场会上大家发了言");
 }

@@ -364,3 +364,24 @@ fn the_desk_lists_todays_meetings_by_their_hour() {
         assert!(["9:05 葛家", "10:00 葛家", "19:00 葛家"].map(|text| desk.html().find(text).unwrap()).is_sorted());
     });
 }
+
+#[test]
+fn a_point_about_something_else_stays_off_the_only_matter() {
+    on_both(|town| {
+        let keeper = town.staff(StaffRole::Committee, town.village);
+        let number = town.public_matter(town.hamlet, "弯道装反光镜");
+
+        let past = keeper.get(&format!("/talks/new?matter={number}")).ok().form("/talks/new");
+        let past = past.set("point_0", "镜子装在坡顶").set("taken_by_0", "村委会").set("kept_by", "网格员");
+        let talk =
+            page_of(past.set("point_1", "打扫公厕").set("taken_by_1", "村委会").tick("matter_1", "aside").send());
+        note(&keeper, &talk, "修剪树枝").set("matter", "aside").set("taken_by", "村委会").send().is(303);
+        note(&keeper, &talk, "镜子选大号").set("taken_by", "村委会").send().is(303);
+
+        town.visitor().get(&talk).ok().says("打扫公厕").says("修剪树枝");
+        assert_eq!(count(town, "SELECT COUNT(*) FROM point WHERE county_id = $1 AND matter_id IS NULL"), 2);
+        assert_eq!(count(town, "SELECT COUNT(*) FROM promise WHERE county_id = $1 AND matter_id IS NULL"), 2);
+        town.visitor().get(&format!("/m/{number}")).ok().says("镜子选大号").hides("打扫公厕").hides("修剪树枝");
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -135,7 +135,7 @@ fn a_yard_meeting_asks_for_five_things_and_its_points_are_followed_up() {
         assert!(needed <= 5, "{needed} required fields");
         blank.form("/talks/new").set("kept_by", "小熊").set("talk_form", "yard").send().is(422).says("至少写一条");
         let talk = hold_talk(&keeper, &number);
-        town.visitor().get(&talk).ok().says("路要高出门前沟").hides("还没人接");
+        town.visitor().get(&talk).ok().says("路要高出门前沟").hides("未定承办方");
         town.visitor().get(&format!("/m/{number}")).ok().says("屋场会").says("议过了");
         let settle = committee
             .get(&talk)

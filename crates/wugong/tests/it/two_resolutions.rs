@@ -76,7 +76,7 @@ fn no_page_vouches_for_an_overturned_resolution() {
             check_api(true);
             who.get("/resolutions").ok().says(label);
             for path in pages {
-                who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见请在").hides("生效日期");
+                who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见可以提").hides("生效日期");
             }
             who.get("/postings").ok().says("已失效");
             who.get(&format!("{}/answers", one.posting)).ok().says("已失效");

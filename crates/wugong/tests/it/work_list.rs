@@ -37,7 +37,7 @@ fn each_step_after_a_passed_motion_stands_in_the_committees_list_until_it_is_don
         let late = list("over");
         assert!(row(&rows(&late), "张贴公示").contains("class=\"act\""), "what is mine and due is red");
         let posting = post(&who, &resolution, "2026-04-13");
-        assert!(says(&list("soon"), "公示到期") && says(&list("soon"), "剩15天") && !says(&list("soon"), "张贴公示"));
+        assert!(!says(&list("soon"), "张贴公示"));
 
         town.at("2026-04-15 9:00");
         object(&town.visitor(), &posting, "水往后墙排").is(303);
@@ -58,7 +58,7 @@ fn each_step_after_a_passed_motion_stands_in_the_committees_list_until_it_is_don
             page.hides("后墙");
         }
         town.at("2026-04-29 9:00");
-        assert!(says(&list("soon"), "揭下公示单") && !says(&list("soon"), "公示到期"));
+        assert!(!list("all").html().contains(&format!("href=\"{posting}\"")), "a posting ends by its date");
         assert!(town.verify().problems.is_empty());
     });
 }

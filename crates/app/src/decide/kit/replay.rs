@@ -157,6 +157,7 @@ impl OfflineMeetingReplayer<'_> {
     ) -> Result<()> {
         let ([voice, photo], became) = (own, said.became);
         let said = DiscussionPointInput {
+            is_aside: false,
             text: said.text.clone(),
             // Keep the discussion point even if its matter left the agenda or its motion was discarded.
             matter: said.matter.filter(|matter| self.meeting.matters.contains(matter)),

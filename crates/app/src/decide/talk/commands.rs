@@ -18,6 +18,8 @@ pub struct DiscussionPointInput {
     pub text: String,
     /// The matter that the point is about. `None` means the motion's matter, or the meeting's only matter.
     pub matter: Option<MatterId>,
+    /// Whether the point is about none of the meeting's matters, even if there is only one.
+    pub is_aside: bool,
     /// The motion of a formal meeting that the point refers to.
     pub motion: Option<MotionId>,
     pub taken_by: Option<String>,
@@ -58,7 +60,8 @@ pub fn add_discussion_point(
     }
     let (matter, at) = (motion.map(|motion| motion.matter).or(said.matter), said.at.unwrap_or(uow.now).min(uow.now));
     let bare = law::create_discussion_point(&meeting, uow.new_id(), matter, said.text, at).refuse()?;
-    let mut one = DiscussionPoint { motion: said.motion, voice: said.voice, photo: said.photo, ..bare };
+    let matter = bare.matter.filter(|_| !said.is_aside);
+    let mut one = DiscussionPoint { matter, motion: said.motion, voice: said.voice, photo: said.photo, ..bare };
     if let Some(by) = said.taken_by {
         if let Some(host) = meeting.organisation
             && !uow.get(host)?.is_called(&by)

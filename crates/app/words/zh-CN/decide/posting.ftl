@@ -57,7 +57,6 @@ correct-forced = 重新点过票。表决的原话不变，下面添一句结果
 correct-go = 更正，两份都公开
 correct-back = 返回公示
 take-down-title = 登记揭下日期
-take-down-make = 登记揭下日期
 take-down-until = 要贴到{ $day }24点。
 take-down-not-yet = 还没有贴满，不能揭下。写错了可以更正。
 take-down-on = 揭下日期

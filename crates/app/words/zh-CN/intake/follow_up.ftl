@@ -1,6 +1,6 @@
 noun-follow_up = 回访
 work-kind-follow_up_carry = 回访
-work-kind-follow_up_answer = 请您说说好了没有
+work-kind-follow_up_answer = 回访：请确认是否办好
 follow-up-title = 待回访的事
 follow-up-state-waiting = 办好以后会问您
 follow-up-state-asked = 说是办了，您看好了没有

@@ -63,7 +63,12 @@ fn build_stage_view(
         },
         (Stage::Manage, _) if is_small && own == StageState::Open => (w.t("stage-kept"), "done"),
         _ if is_small && loaded.matter.is_work_done() && own == StageState::Ahead => {
-            (w.t(if stage == Stage::Manage { "stage-not-needed" } else { "condition-missing" }), "todo")
+            let key = match stage {
+                Stage::Manage => "stage-not-needed",
+                Stage::Evaluate => "stage-to-evaluate",
+                _ => "stage-to-do",
+            };
+            (w.t(key), "todo")
         }
         (Stage::Decide, DecisionStageState::Disclosed) if present.is_some() => {
             (w.enum_label(DecisionStageState::Decided), "done")

@@ -6,6 +6,7 @@ use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::health::{Finding, Severity};
+use civic::id::MeetingId;
 use civic::people::place::Place;
 use civic::people::standing::Action;
 use civic::time::Day;
@@ -134,6 +135,35 @@ fn has_danger_words(line: &TaskListRow) -> bool {
         .any(|text| app::intake::need::find_danger_words(text).is_some())
 }
 
+/// A matter that a meeting takes up today leads to that meeting, because nobody can report its promise as kept before.
+async fn put_meetings_before_promises(
+    ctx: &RequestContext,
+    meetings: &[TaskListRow],
+    lines: &mut Vec<TaskListRow>,
+) -> Result<()> {
+    for meeting in meetings {
+        let id = MeetingId::from(meeting.wait.id);
+        let matters = ctx
+            .read_transaction(move |tx| {
+                let agenda = tx.get(id)?.matters;
+                Ok(store::lifecycle::matter::list_by_ids(tx, &agenda)?)
+            })
+            .await?;
+
+        for matter in matters {
+            let number = matter.number.as_ref().map(ToString::to_string);
+            let is_its_promise = |line: &TaskListRow| {
+                line.wait.kind == PendingTaskKind::PromiseKeep && number.is_some() && line.wait.number == number
+            };
+            if let Some(at) = lines.iter().position(is_its_promise) {
+                let wait = ListedPendingTask { number, matter_title: matter.title, ..meeting.wait.clone() };
+                lines.insert(at, TaskListRow { wait, ..meeting.clone() });
+            }
+        }
+    }
+    Ok(())
+}
+
 /// Shows the desk. With `next=1`, opens its first danger or task instead.
 pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result<Response> {
     let (mut loaded, w) = (load_own_tasks(ctx, TASKS_MAX + 1).await?, ctx.locale());
@@ -166,6 +196,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         .partition(|line| line.wait.kind == PendingTaskKind::MeetingKeep && line.wait.due == Some(ctx.today));
     // The detail of a meeting begins with its hour.
     meetings.sort_by_key(|line| parse_time_of_day(line.wait.about.as_deref()?.split(' ').next()?));
+    put_meetings_before_promises(ctx, &meetings, &mut lines).await?;
     // A danger stands above the rows, and not among them again.
     let dangers =
         DangersOfPosts::load(ctx, std::iter::once(&loaded.ancestors).chain(&loaded.other_posts).collect(), DANGERS_MAX)

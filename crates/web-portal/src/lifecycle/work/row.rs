@@ -71,7 +71,7 @@ impl WorkRowView {
             button: if mine { pending_task::button_label(one, ctx) } else { w.t("wait-go-see") },
             number: one.number.clone().unwrap_or_default(),
             place,
-            what: app::pending_task::format_task_step_label(one, &w),
+            what: w.enum_label(one.kind),
             only_me: mine && named.is_none(),
             who: named.unwrap_or_else(|| {
                 if mine { w.t("work-who-me") } else { app::pending_task::format_responsible_body(one, &w) }
