@@ -172,6 +172,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     475 "0475_operation"
     476 "0476_daily_digest"
     477 "0477_private_answers"
+    478 "0478_spellings"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.
