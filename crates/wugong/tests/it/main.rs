@@ -169,6 +169,7 @@ mod proposal;
 mod province_bench;
 mod proxy;
 mod public_log;
+mod quarter;
 mod record;
 mod referral;
 mod relative;

@@ -214,6 +214,24 @@ impl Town {
         Self::on_file(data).like(model)
     }
 
+    /// A real county on SQLite as its operator makes it: one township with one village, no hamlet and no local rule.
+    pub fn with_places_alone(day: &str) -> Self {
+        let mut town = Self::on_file(Self::folder());
+        town.at(&format!("{day} 8:00"));
+        town.app = town.app_with(|setup| (setup.demo, setup.passage) = (false, None));
+        town.router = site::build_router(town.app.clone());
+        store::migrate::migrate(&town.db, None, town.now()).unwrap();
+
+        town.county = town.id();
+        let county = County { demo: false, ..town.build_county(town.county, "嘉禾县", None) };
+        town.deed(move |deed| store::people::county::insert(deed, &county));
+
+        town.root = town.put_place("429990000000", "嘉禾县", "JH", None);
+        town.township = town.put_place("429990101000", "官桥镇", "GQ", Some(town.root));
+        town.village = town.put_place("429990101201", "竹溪村", "ZX", Some(town.township));
+        town
+    }
+
     fn on_file(data: PathBuf) -> Self {
         let url = data.join("wugong.db").display().to_string();
         Self::bare("sqlite", url, data, None)
@@ -410,7 +428,12 @@ impl Town {
 
     /// Another county of the installation, asked for under its own host name.
     pub fn put_county(&self, id: CountyId, name: &str, host: Option<&str>) {
-        let row = County {
+        let row = self.build_county(id, name, host);
+        self.deed_in(id, move |deed| store::people::county::insert(deed, &row));
+    }
+
+    fn build_county(&self, id: CountyId, name: &str, host: Option<&str>) -> County {
+        County {
             id,
             name: name.to_owned(),
             division_code: "429990000000".to_owned(),
@@ -419,8 +442,7 @@ impl Town {
             phone: Some("0715-6300000".to_owned()),
             demo: true,
             created_at: self.now(),
-        };
-        self.deed_in(id, move |deed| store::people::county::insert(deed, &row));
+        }
     }
 
     /// A place below another; an empty `letters` means that numbers use those of the place above.

@@ -1,0 +1,146 @@
+//! One village of an empty county lives its first quarter, by desks and menus alone. The story counts everybody's forms.
+//!
+//! A form is a page that somebody sends, a preview too. Signing in is counted apart.
+
+mod jobs;
+mod money;
+mod needs;
+mod start;
+mod village;
+
+use needs::Channel::{Door, Online};
+use village::Person::{Chair, Clerk, County, Resident, Supervisor, Township};
+use village::Subject::{Disclosures, Jobs, Money, Needs, SetUp};
+use village::Village;
+
+const LAMP: &str = "村口路灯不亮";
+const DITCH: &str = "西巷水沟堵了";
+const BINS: &str = "垃圾桶满了没人清";
+const POTHOLE: &str = "村道上有个坑";
+const SPEAKER: &str = "广播喇叭不响";
+const TAP: &str = "公厕水龙头坏了";
+const WEEDS: &str = "路边杂草太高";
+
+const STEPS: jobs::Job = jobs::Job { title: "塘边修台阶", yuan: 2500 };
+const MIRROR: jobs::Job = jobs::Job { title: "路口装反光镜", yuan: 120 };
+const CHANNEL: jobs::Job = jobs::Job { title: "修灌溉渠", yuan: 5000 };
+
+fn live_april(village: &Village) {
+    village.begin_day("2026-04-02");
+    needs::promise(village, Online, LAMP);
+    needs::answer(village, Online, "我儿子得了尿毒症，想申请低保", "申请低保", "带上材料到村委会填表");
+    needs::open_discussion(village, CHANNEL.title);
+
+    village.begin_day("2026-04-08");
+    needs::report_done(village, LAMP);
+    needs::settle_on_the_spot(village, "晒场上停了车", "已经挪走了");
+    let meeting = jobs::call_formal_meeting(village, CHANNEL, "2026-04-14");
+    money::pay_bills(village, &[("灯泡", 35), ("打印纸", 120)]);
+
+    village.begin_day("2026-04-14");
+    needs::answer(village, Online, "今年的医保怎么交", "医保缴费", "在手机上交，也可以到村委会交");
+    needs::promise(village, Door, DITCH);
+    jobs::hold_formal_meeting(village, &meeting);
+
+    village.begin_day("2026-04-20");
+    needs::report_done(village, DITCH);
+    needs::open_discussion(village, STEPS.title);
+    needs::merge(village, "塘边洗衣的地方该有台阶", STEPS.title);
+    jobs::agree_in_the_yard(village, STEPS);
+    money::pay_bills(village, &[("清沟的工钱", 300), ("村部电费", 186)]);
+
+    village.begin_day("2026-04-27");
+    needs::settle_on_the_spot(village, "有人在田里烧秸秆", "已经去劝住了");
+    needs::promise(village, Online, BINS);
+    jobs::finish_small_job(village, STEPS);
+    money::pay_bills(village, &[("扫帚和铁锹", 96), ("宽带费", 100)]);
+}
+
+fn live_may(village: &Village) {
+    village.begin_day("2026-05-06");
+    needs::report_done(village, BINS);
+    needs::answer(village, Door, "老伴中风了，残疾证怎么办", "办证咨询", "到村委会领申请表");
+    money::close_month(village);
+    money::disclose(village, "财务");
+    jobs::begin_resolved_job(village, CHANNEL);
+
+    village.begin_day("2026-05-12");
+    needs::remove_danger(village, "大树倒在路上", "下午叫人锯开");
+    needs::promise(village, Online, POTHOLE);
+    money::pay_bills(village, &[("锯树的工钱", 200), ("垃圾清运", 900)]);
+
+    village.begin_day("2026-05-18");
+    needs::report_done(village, POTHOLE);
+    needs::refuse(village, "想在村口建牌楼", "村里没有这笔钱");
+    jobs::finish_resolved_job(village, CHANNEL);
+    money::pay_bills(village, &[("补路的水泥", 260), ("村部电费", 174)]);
+
+    village.begin_day("2026-05-25");
+    needs::answer(village, Online, "养老金认证怎么做", "养老金认证", "带身份证到村委会，我们帮您做");
+    needs::settle_on_the_spot(village, "活动室的门锁着", "已经开了门");
+    needs::promise(village, Door, SPEAKER);
+
+    village.begin_day("2026-05-29");
+    needs::report_done(village, SPEAKER);
+    needs::pass_on(village, "手机信号太差", "镇电信所");
+    money::pay_bills(village, &[("修喇叭", 80), ("桶装水", 60)]);
+}
+
+fn live_june(village: &Village) {
+    village.begin_day("2026-06-03");
+    needs::answer(village, Online, "儿媳妇的户口怎么迁过来", "户口迁移", "带结婚证和户口本到派出所办");
+    needs::open_discussion(village, MIRROR.title);
+    money::close_month(village);
+    money::disclose(village, "财务");
+    jobs::agree_in_the_yard(village, MIRROR);
+
+    village.begin_day("2026-06-09");
+    needs::promise(village, Online, TAP);
+    needs::settle_on_the_spot(village, "巷子里堆了沙", "已经叫人铲走了");
+    jobs::finish_small_job(village, MIRROR);
+    money::pay_bills(village, &[("水龙头", 45), ("硒鼓", 150)]);
+
+    village.begin_day("2026-06-15");
+    needs::report_done(village, TAP);
+    needs::answer(village, Door, "我满八十了，高龄津贴怎么领", "高龄津贴", "带身份证和存折来登记");
+
+    village.begin_day("2026-06-22");
+    needs::promise(village, Online, WEEDS);
+    needs::answer(village, Online, "我家想翻建老屋，要什么手续", "建房手续", "先到村委会填申请表");
+    money::pay_bills(village, &[("村部电费", 210), ("公开栏的玻璃", 130)]);
+
+    village.begin_day("2026-06-26");
+    needs::report_done(village, WEEDS);
+    needs::settle_on_the_spot(village, "水渠的闸没有开", "已经开闸放水");
+    money::pay_bills(village, &[("割草的工钱", 240)]);
+}
+
+#[test]
+fn a_village_lives_its_first_quarter_on_sqlite() {
+    let village = start::set_up("2026-04-01");
+    live_april(&village);
+    live_may(&village);
+    live_june(&village);
+
+    village.begin_day("2026-07-02");
+    money::close_month(&village);
+    money::disclose(&village, "财务");
+    money::disclose(&village, "村务");
+
+    println!("{}", village.format_counts());
+    assert_eq!(["need", "meeting", "bill"].map(|table| village.count_rows(table)), [26, 4, 20]);
+    assert_eq!(village.town.verify().problems, []);
+
+    let desk = village.employ(Clerk, Needs).open("/work?tab=all&who=me");
+    let owed = ["/needs/", "/promises/", "/bills/", "/doorstep/", "/hang-out"];
+    let left: Vec<_> = desk.links("").into_iter().filter(|link| owed.iter().any(|part| link.contains(part))).collect();
+    assert_eq!(left, [""; 0], "{}", desk.text());
+
+    let forms = |subject| [Clerk, Chair, Supervisor, Township, County, Resident].map(|who| village.forms(who, subject));
+    assert_eq!(forms(SetUp), [9, 1, 1, 1, 8, 0]);
+    assert_eq!(forms(Needs), [45, 0, 0, 0, 0, 17]);
+    assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
+    assert_eq!(forms(Money), [46, 20, 23, 20, 0, 0]);
+    assert_eq!(forms(Disclosures), [4, 0, 0, 0, 0, 0]);
+    assert_eq!(village.sign_ins(Clerk, Needs), 15);
+}

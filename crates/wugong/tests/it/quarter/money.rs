@@ -1,0 +1,65 @@
+//! Bills, month ends and disclosures.
+
+use super::village::Person::{Chair, Clerk, Supervisor, Township};
+use super::village::Subject::{Disclosures, Money};
+use super::village::{Actor, Village};
+use crate::page::Page;
+
+fn open_bills(clerk: &Actor<'_>) -> Page {
+    clerk.open(&clerk.desk().menu(&["财务", "报账单"]).path)
+}
+
+pub fn pay_bills(village: &Village, purchases: &[(&str, u32)]) {
+    let clerk = village.employ(Clerk, Money);
+    for (purpose, yuan) in purchases {
+        let form = clerk.click(&open_bills(&clerk), "填写报账单").form_ending("/bills/new");
+        let form = village.attach_photo(form, "photos").set("item", "office").set("witness", "任大山");
+        clerk.send(form.set("purpose", purpose).set("payee", "官桥供销社").set("amount", &yuan.to_string()));
+
+        let supervisor = village.employ(Supervisor, Money);
+        supervisor.send(supervisor.take_task("", "/bills/").form_ending("/check"));
+        approve_and_pay(village, *yuan);
+    }
+}
+
+/// Takes the one bill that waits for its approval.
+pub fn approve_and_pay(village: &Village, yuan: u32) {
+    let chair = village.employ(Chair, Money);
+    let bill = chair.take_task("批准", "/bills/");
+    chair.send(bill.form_ending("/approve"));
+
+    let clerk = village.employ(Clerk, Money);
+    let balance = village.balance.get() - yuan;
+    clerk.send(clerk.take_task("", &bill.path).form_ending("/pay").set("reference", &format!("ZZ{balance}")));
+    village.balance.set(balance);
+}
+
+fn hand_in_bills(village: &Village) {
+    let clerk = village.employ(Clerk, Money);
+    clerk.send(clerk.follow(&open_bills(&clerk), "/bundles").form_ending("/bundles"));
+
+    let township = village.employ(Township, Money);
+    while let Some(bill) = township.find_task("", "/bills/") {
+        let voucher = format!("记字第{}号", village.forms(Township, Money) + 1);
+        township.send(bill.form_ending("/take").set("voucher", &voucher));
+    }
+}
+
+/// Call it before the new month's first payment.
+pub fn close_month(village: &Village) {
+    hand_in_bills(village);
+
+    let clerk = village.employ(Clerk, Money);
+    let month = clerk.take_task("", "/month-ends/");
+    let balance = village.balance.get().to_string();
+    clerk.send(clerk.click(&month, "对账：").form_ending("/balance").set("balance", &balance));
+    clerk.send(clerk.open(&month.path).form_ending("/close"));
+
+    let supervisor = village.employ(Supervisor, Money);
+    supervisor.send(supervisor.take_task("", "/month-ends/").form_ending("/check").set("verdict", "agreed"));
+}
+
+pub fn disclose(village: &Village, kind: &str) {
+    let clerk = village.employ(Clerk, Disclosures);
+    clerk.send(clerk.take_task(kind, "/hang-out").form_ending("/hang-out"));
+}
