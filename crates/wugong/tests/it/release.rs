@@ -8,10 +8,13 @@ use crate::crawl::Seen;
 use crate::harm_time::{TIMES, UNNAMED, none_shows};
 use crate::program::Place;
 use crate::public_log::ends;
-use civic::time::Timestamp;
+use crate::town::Town;
+use civic::people::standing::StaffRole;
+use civic::time::{Day, Timestamp};
 use count::command::Command;
 use count::said::Lang;
 use std::io::Read;
+use wugong::city_report::{SumReports, write_city_report};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/release-0124");
 
@@ -200,4 +203,96 @@ fn the_proof_and_the_receipt_of_820bc91e_verify_and_its_witness_goes_on() {
     let witness = city.serve(&["serve", "--migrate", "--no-worker"]);
     assert_eq!(witness.get("/witness/policy"), (200, read("policy.txt")));
     assert_eq!(witness.get("/witness/leaves?origin=wugong/429990/f9059095"), (200, read("leaves.txt")));
+}
+
+/// Commit `06a37b19` wrote these files from one village on 2 October 2026. `slips.txt` has the code of each need.
+/// The logins are `officer`, `township`, `clerk`, `chair` and `supervisor`.
+/// After the backup, a need was withdrawn and the chair changed her password. Only `erased.log` knows that.
+fn locate_0475(name: &str) -> String {
+    format!("{}/tests/it/release-0475/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+/// What each need's slip must go on saying.
+const SLIPS_0475: [(&str, &str); 17] = [
+    ("raised", "晒场边的护栏松了"),
+    ("withdrawn", "已撤回"),
+    ("withdrawn-later", "已撤回"),
+    ("sorted", "村道要加宽"),
+    ("affair", "带上材料到村委会填表"),
+    ("advice", "也可以到村委会交"),
+    ("promised", "明天来掏"),
+    ("kept", "办好了"),
+    ("at-the-door", "已经挪走了"),
+    ("refused", "村里没有这笔钱"),
+    ("government", "已经转给电信所"),
+    ("mediation", "镇司法所"),
+    ("legal-channel", "镇纪委"),
+    ("complaint", "官桥镇"),
+    ("job", "办好了"),
+    ("merged", "塘边修台阶"),
+    ("danger", "还没修好"),
+];
+
+#[test]
+#[ignore = "ci: starts the program"]
+fn the_backup_of_06a37b19_is_restored_with_its_log_and_its_slips_and_links_answer() {
+    let slips = std::fs::read_to_string(locate_0475("slips.txt")).unwrap();
+    let codes: std::collections::BTreeMap<_, _> = slips.lines().filter_map(|line| line.split_once(' ')).collect();
+    let links = std::fs::read_to_string(locate_0475("links.txt")).unwrap();
+
+    crate::trouble::on_empty("release_0475", |engine, place, url| {
+        let restore =
+            ["restore", &locate_0475("backup.zip"), "--erased", &locate_0475("erased.log"), "--database", url];
+        let said = ends(place.run(&restore), 0, "The backup is restored");
+        assert!(!said.contains("erase-again"), "{engine}: the log is whole: {said}");
+        ends(place.run(&["verify", "--database", url]), 0, "Nothing was changed");
+
+        let db = store::Db::open(&store::DbOptions { url: url.to_owned(), threads: 1 }).unwrap();
+        let county = installation::select_county(&db, None).unwrap().id;
+        let sql = "SELECT login FROM account WHERE county_id = $1 AND password IS NULL";
+        let locked_out: Vec<(String,)> = db.read_blocking(county, move |tx| tx.fetch_all(sql, &[])).unwrap();
+        assert_eq!(locked_out, [("chair".to_owned(),)], "{engine}");
+
+        let server = place.serve(&["serve", "--no-worker", "--database", url]);
+        let expect = |path: &str, words: &str| {
+            let (status, body) = server.get(path);
+            assert!(status == 200 && body.contains(words), "{engine}: {path} ({status}) lacks {words}: {body}");
+        };
+        for (need, words) in SLIPS_0475 {
+            expect(&format!("/s/{}", codes[need]), words);
+        }
+        for (link, words) in links.lines().filter_map(|line| line.split_once(' ')) {
+            expect(link, words);
+        }
+    });
+}
+
+#[test]
+fn the_report_of_06a37b19_is_summed_from_its_json_and_from_its_table() {
+    let place = Place::new();
+    let sum = |name: &str| {
+        let command = SumReports {
+            name: "江城市".to_owned(),
+            out: place.0.join(format!("{name}.docx")),
+            files: vec![locate_0475(name).into()],
+            lang: "zh-CN".to_owned(),
+        };
+        write_city_report(&command, Day::new(2027, 1, 4).unwrap()).unwrap();
+        crate::annual_report::read_word(&std::fs::read(&command.out).unwrap())
+    };
+
+    let word = sum("report.json");
+    assert!(word.contains("公开事项10件") && word.contains("屋场会1次"), "{word}");
+    assert_eq!(sum("report.xlsx"), word);
+}
+
+#[test]
+fn the_programme_table_of_06a37b19_gives_the_following_programme_on_sqlite() {
+    let town = Town::on_sqlite();
+    town.at("2027-01-10 9:00");
+    let table = std::fs::read(locate_0475("programme.xlsx")).unwrap();
+
+    let form = town.staff(StaffRole::County, town.root).get("/programmes/import").ok().form("/programmes/import");
+    let draft = form.upload("file", "programme.xlsx", "application/zip", &table).send().ok().form("/programmes/new");
+    draft.send().is(303).follow().ok().says("同心行动").says("开展大调研").says("常开屋场会").says("长期坚持");
 }
