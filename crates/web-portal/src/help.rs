@@ -50,11 +50,11 @@ async fn show_contents(ctx: RequestContext, query: FormState) -> Result<Response
 
 async fn show_task(ctx: RequestContext, Path(slug): Path<String>, query: FormState) -> Result<Response> {
     let layout = build_layout(&ctx, &query).await?;
-    let task = manual::list_pages().iter().find(|page| page.slug == slug).ok_or(Error::NotFound)?;
+    let task = manual::find_page(&slug).ok_or(Error::NotFound)?;
     let (entry, staff) = (task.entries.first().copied().unwrap_or(MenuEntry::Help), layout.menu.is_for_staff());
     let related = manual::list_pages()
         .iter()
-        .filter(|page| page.slug != slug && page.entries.contains(&entry) && page.is_written_for(staff));
+        .filter(|page| page.slug != task.slug && page.entries.contains(&entry) && page.is_written_for(staff));
     Page(HelpPage {
         title: task.title.clone(),
         html: task.render_html(),

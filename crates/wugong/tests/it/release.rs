@@ -296,3 +296,14 @@ fn the_programme_table_of_06a37b19_gives_the_following_programme_on_sqlite() {
     let draft = form.upload("file", "programme.xlsx", "application/zip", &table).send().ok().form("/programmes/new");
     draft.send().is(303).follow().ok().says("同心行动").says("开展大调研").says("常开屋场会").says("长期坚持");
 }
+
+#[test]
+fn every_released_chapter_of_the_manual_keeps_its_address_on_sqlite() {
+    let town = Town::on_sqlite();
+    let reader = town.visitor();
+
+    let gone: Vec<_> =
+        include_str!("released-help.txt").lines().filter(|path| reader.get(path).status != 200).collect();
+    assert_eq!(gone, [""; 0], "name each under `formerly:` in the chapter that took its place");
+    reader.get("/help/open-a-stage").says("特批");
+}
