@@ -233,6 +233,7 @@ fn create_places(
             valid_until: None,
             became: None,
             phone: (row.kind.level() == PlaceLevel::Village).then(|| format!("0715-631{:04}", places.len())),
+            declines_cashbook: false,
             version: 1,
         };
         book.queue_insert(&place, AuditVerb::Create, Actor::ANONYMOUS_OR_SYSTEM, at);

@@ -212,6 +212,7 @@ pub fn build_places(
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     };
     rows.iter().map(place).collect()

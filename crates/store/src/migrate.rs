@@ -170,6 +170,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     473 "0473_hand_overs"
     474 "0474_county_year"
     475 "0475_operation"
+    478 "0478_village_start"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -13,6 +13,7 @@ pub mod sharing;
 pub mod slots;
 mod tick_sheet;
 
+pub use cashbook::{BookChoices, BookOpening};
 use web::Route;
 
 pub fn routes() -> Vec<Route> {

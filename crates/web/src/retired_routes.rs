@@ -30,6 +30,7 @@ pub const RETIRABLE_CREATION_ROUTES: &[(&str, RetirableFeature)] = &[
     ("/surveys/new", RetirableFeature::Installation),
     ("/p/{code}/facility", RetirableFeature::Installation),
     ("/p/{code}/cashbook", RetirableFeature::Installation),
+    ("/p/{code}/start", RetirableFeature::Installation),
     ("/f/{number}/convention", RetirableFeature::Installation),
     ("/announcements/new", RetirableFeature::Installation),
     ("/organisations/import", RetirableFeature::Installation),

@@ -54,6 +54,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /r/{id}/post /talks/{id}/point/{point} /work-orders/{id}/done",
     },
     Declaration { way: WayBack::FinalForOthers, words: "way-back-book", routes: "/p/{code}/cashbook" },
+    Declaration { way: WayBack::FinalForOthers, words: "way-back-start", routes: "/p/{code}/start" },
     Declaration { way: WayBack::FinalForOthers, words: "way-back-month", routes: "/month-ends/{id}/close" },
     Declaration {
         way: WayBack::FinalForOthers,

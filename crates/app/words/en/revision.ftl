@@ -118,6 +118,7 @@ revision-reason-kept = It stays in the history, where others can read it. Name n
 revision-slip = A slip
 way-back-correction = Triage, answers, outcomes, days and sums: the post that entered it follows “A slip?” on its page.
 way-back-book = A book and its first day stay for good. Every month from that day must be closed, so check the year.
+way-back-start = Hamlets and phones can be changed later. If you entered an account, the book and its first day stay for good, so check the year.
 way-back-month = A closed month takes no further entry. A mistake that is found later is reversed in the next month.
 way-back-erasure = Erased personal data cannot be restored, and no longer signs anybody in.
 way-back-count = After this step nobody can vote or answer, and it cannot be reopened.

@@ -110,6 +110,7 @@ mod tests {
                 became: None,
                 listed_name: None,
                 phone: None,
+                declines_cashbook: false,
                 version: 1,
             }
         };

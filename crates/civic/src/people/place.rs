@@ -227,6 +227,8 @@ pub struct Place {
     pub became: Option<PlaceId>,
     /// The public telephone number of a village's office. Its hamlets show it too.
     pub phone: Option<String>,
+    /// The village has said that it keeps no cash book here, so its desk does not ask for one. It can still open one.
+    pub declines_cashbook: bool,
     pub version: i64,
 }
 
@@ -376,6 +378,7 @@ impl Place {
                 became: None,
                 listed_name: None,
                 phone: None,
+                declines_cashbook: false,
                 version: 1,
             }),
             Ok(_) => Err(refusals),
@@ -517,6 +520,9 @@ impl Auditable for Place {
         // Omit the field if there is no phone number, so that older audit log entries still match the row.
         if let Some(phone) = &self.phone {
             sheet.write_text_digest("phone", phone);
+        }
+        if self.declines_cashbook {
+            sheet.write_bool("declines_cashbook", true);
         }
     }
 }
@@ -661,6 +667,7 @@ mod tests {
             became: None,
             listed_name: None,
             phone: None,
+            declines_cashbook: false,
             version: 1,
         }
     }

@@ -42,6 +42,7 @@ fn place(n: u128, kind: PlaceKind, code: &str, name: &str) -> Place {
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     }
 }

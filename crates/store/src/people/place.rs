@@ -28,6 +28,7 @@ entity_table! {
         valid_until: mutable,
         became: mutable "became_id",
         phone: mutable,
+        declines_cashbook: mutable,
         version: fixed,
     } then {} => one.with_short_name()
 }

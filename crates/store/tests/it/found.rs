@@ -48,6 +48,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, letters: &str, parent: Option
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     };
     let done = ground.db.write_blocking(ground.county, move |tx| deed(tx, |deed| deed.insert(&one, AuditVerb::Create)));

@@ -80,6 +80,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, letters: &str, parent: Option
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     };
     keep(ground, &new);

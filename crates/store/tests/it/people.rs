@@ -72,6 +72,7 @@ fn put_place(ground: &Ground, n: u128, code: &str, name: &str, letters: &str, pa
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     };
     write(ground, move |tx| deed(tx, |deed| deed.insert(&place, AuditVerb::Create)));

@@ -14,6 +14,7 @@ mod page;
 use civic::people::standing::Action;
 use older_projects::list_older_projects;
 pub(crate) use older_projects::refuse_project_outside_books;
+pub use open::{BookChoices, BookOpening};
 use web::{MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {

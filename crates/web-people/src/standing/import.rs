@@ -1,5 +1,6 @@
 //! Appoints staff from a table, after a preview that shows which post each title was read as.
 
+use super::links::{ACCOUNTS_PER_SHEET_MAX, SlipRecipients, print_slips};
 use super::{
     AppointeeInput, LISTED_APPOINTMENTS_MAX, NewAppointmentDetails, PlaceAppointmentsContext, insert_appointment,
     load_authorised_place,
@@ -86,9 +87,12 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         };
         let sections =
             vec![(w.t1("staff-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
+        let fits_a_sheet = u32::try_from(new.len()).is_ok_and(|slips| slips <= ACCOUNTS_PER_SHEET_MAX);
+        let page = ImportPageConfig { go_on: fits_a_sheet.then_some("staff-import-with-slips"), ..page };
         return page.show_report(&ctx, form, notes, sections, confirm);
     }
 
+    let listed = rows.iter().map(|(row, _)| (row.place.id, row.name.clone())).collect();
     let document = Some(ctx.app.locale(app::Lang::Zh).t("staff-import-document"));
     let written = idempotent_write(&ctx, Some(giver), &form, move |uow| {
         let (new, _) = partition_new_staff(uow.tx, &rows, today)?;
@@ -110,6 +114,10 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         Ok("/standings/links".to_owned())
     })
     .await;
-    form.catch_refusal_as_field_error(written, "table", &ctx)?
-        .map_or_else(|| page.show_errors(&ctx, form, Vec::new()), Ok)
+
+    match form.catch_refusal_as_field_error(written, "table", &ctx)? {
+        None => page.show_errors(&ctx, form, Vec::new()),
+        Some(_) if form.has_value("go_on", "1") => print_slips(&ctx, &seat, SlipRecipients::Listed(listed)).await,
+        Some(saved) => Ok(saved),
+    }
 }

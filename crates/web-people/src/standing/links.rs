@@ -9,13 +9,14 @@ use civic::id::{AccountId, PlaceId};
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
 use civic::people::standing::{Action, StaffRole, can_grant_role};
+use std::collections::BTreeSet;
 use store::people::{password_link, standing};
 use store::{Tx, UnauditedWriteReason};
 use web::parts::place::requested_or_own_place_code;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, staff_role_label};
 
 /// Maximum number of accounts on one sheet. A township with more prints village by village.
-const ACCOUNTS_PER_SHEET_MAX: u32 = 1000;
+pub(super) const ACCOUNTS_PER_SHEET_MAX: u32 = 1000;
 
 /// An officer without a password.
 struct OfficerWithoutPassword {
@@ -112,19 +113,62 @@ pub(super) async fn show_password_links_form(ctx: RequestContext, asked: FormSta
     render_password_links_form(&ctx, &seat, false).await
 }
 
-/// Creates the password links and shows them once. Links that still work are kept, unless the `renew` checkbox is
-/// ticked.
+/// Who gets a slip, of the officers without a password.
+pub(super) enum SlipRecipients {
+    /// All at and below the page's place. Links that still work are kept, unless `renews` is set.
+    Everybody { renews: bool },
+    /// Those with these places and names who have no link yet.
+    Listed(Vec<(PlaceId, String)>),
+}
+
+fn list_recipients(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    at: PlaceId,
+    giver: StaffRole,
+    recipients: &SlipRecipients,
+) -> Result<Vec<OfficerWithoutPassword>> {
+    let listed = match recipients {
+        SlipRecipients::Listed(listed) => listed,
+        SlipRecipients::Everybody { renews } => {
+            let mut officers = list_staff_needing_password_link(tx, ctx, at, giver)?;
+            officers.retain(|officer| *renews || !officer.linked);
+            return Ok(officers);
+        }
+    };
+
+    let mut seen_places = BTreeSet::new();
+    let mut seen_accounts = BTreeSet::new();
+    let mut officers = Vec::new();
+    for (place, _) in listed.iter().filter(|(place, _)| seen_places.insert(*place)) {
+        for officer in list_staff_needing_password_link(tx, ctx, *place, giver)? {
+            let account = tx.get(officer.account)?;
+            let is_listed = listed.iter().any(|(own, name)| own == place && account.name.as_ref() == Some(name));
+            if is_listed && !officer.linked && seen_accounts.insert(officer.account) {
+                officers.push(officer);
+            }
+        }
+    }
+    Ok(officers)
+}
+
 pub(super) async fn print_password_links(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let seat = load_authorised_place(&ctx, form.value("at")).await?;
-    let (own, at, giver, renew) = (ctx.clone(), seat.own.id, seat.giver, form.has_value("renew", "1"));
+    print_slips(&ctx, &seat, SlipRecipients::Everybody { renews: form.has_value("renew", "1") }).await
+}
+
+/// Creates the password links and shows them once.
+pub(super) async fn print_slips(
+    ctx: &RequestContext,
+    seat: &PlaceAppointmentsContext,
+    recipients: SlipRecipients,
+) -> Result<Response> {
+    let (own, at, giver) = (ctx.clone(), seat.own.id, seat.giver);
     let mut slips = ctx
         .write_transaction(Some(giver), UnauditedWriteReason::Code, move |uow| {
             let mut slips = Vec::new();
-            for one in list_staff_needing_password_link(uow.tx, &own, at, giver)?
-                .into_iter()
-                .filter(|one| renew || !one.linked)
-            {
+            for one in list_recipients(uow.tx, &own, at, giver, &recipients)? {
                 let account = uow.get(one.account)?;
                 let token = password_link::issue_link(uow.tx, account.id, uow.now, uow.chance)?;
                 slips.push(PasswordLinkHandout {
@@ -139,7 +183,7 @@ pub(super) async fn print_password_links(ctx: RequestContext, form: FormState) -
         })
         .await?;
     if slips.is_empty() {
-        return render_password_links_form(&ctx, &seat, true).await;
+        return render_password_links_form(ctx, seat, true).await;
     }
     let label = ctx.locale().t("standing-link-qr");
     let slips = run_blocking(move || {
@@ -156,7 +200,7 @@ pub(super) async fn print_password_links(ctx: RequestContext, form: FormState) -
         &ctx.today,
     );
     let (layout, back) = (
-        PageLayout::for_place(&ctx, &seat.ancestors).with_print_style("sheet rows"),
+        PageLayout::for_place(ctx, &seat.ancestors).with_print_style("sheet rows"),
         format!("/standings?at={}", seat.own.code),
     );
     Page(PasswordHandoutsPage { layout, back, how: w.t1("links-how", "until", until), slips }).render_ok()

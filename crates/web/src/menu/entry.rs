@@ -123,6 +123,7 @@ impl MenuEntry {
             Self::Appointments => &[("/standings/import", "staff-import", Action::GrantStanding)],
             Self::Operator => &[("/partners", "partners-title", Action::KeepPartners)],
             Self::Places => &[
+                ("/p/{code}/start", "start-title", Action::KeepCash),
                 ("/layers", "layers-title", Action::KeepLayers),
                 ("/places/hamlets", "hamlet-import", Action::ArrangePlaces),
                 ("/rules", "nav-overlays", Action::ActivateRules),

@@ -129,6 +129,13 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     },
     FormModerationSpec { routes: "/layers/tiles", pages: "map/layers", public: "credit review_number",
         private: "address labels centre", ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec {
+        routes: "/p/{code}/start",
+        pages: "lifecycle/work/start",
+        public: "hamlets office name",
+        private: "phone amount",
+        ..EMPTY_MODERATION_SPEC
+    },
     FormModerationSpec { routes: "/places/phone", pages: "people/place/phone", public: "office", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/overlays/calendar",

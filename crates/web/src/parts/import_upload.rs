@@ -26,6 +26,8 @@ pub struct ImportPageConfig<'a> {
     /// Select options for the kind of contribution (money, labour or goods) in a gift import; empty for other imports.
     pub ledgers: Vec<(String, String)>,
     pub accounts: Vec<(String, String)>,
+    /// The translation key of a second button that confirms the report. It also sends `go_on=1`.
+    pub go_on: Option<&'static str>,
 }
 
 #[derive(Template)]
@@ -59,6 +61,7 @@ struct ImportReportPage {
 
     /// The hidden fields of the confirmation; empty if there is nothing to confirm.
     confirm: Vec<(String, String)>,
+    go_on: Option<String>,
 }
 
 /// Translates `key` into both languages, for matching against spreadsheet cells. The `document` placeholder is left
@@ -86,7 +89,7 @@ pub async fn parse_upload<T: Send + 'static>(
 
 impl<'a> ImportPageConfig<'a> {
     pub fn new(words: [&'static str; 3], back: (String, String), ancestors: &'a [Place]) -> Self {
-        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new() }
+        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new(), go_on: None }
     }
 
     /// Creates the import pages for a project's subpage, such as `/gifts`.
@@ -99,7 +102,7 @@ impl<'a> ImportPageConfig<'a> {
     }
 
     fn build_upload_page(self, ctx: &RequestContext, form: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
-        let Self { words, back, ancestors, ledgers, accounts } = self;
+        let Self { words, back, ancestors, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
             layout: PageLayout::for_place(ctx, ancestors),
@@ -150,6 +153,7 @@ impl<'a> ImportPageConfig<'a> {
             summary,
             sections,
             confirm,
+            go_on: self.go_on.map(|key| w.t(key)),
         })
         .render_ok()
     }

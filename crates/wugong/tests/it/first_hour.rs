@@ -62,14 +62,8 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let slips = township().click("打印设密码的纸条").ok().form("/standings/links").send().ok().says("王芳");
         let committee = by_link(visitor(), slips.links("/staff-link/")[0].split_once(HOST).unwrap().1);
 
-        go(&committee, "名册 → 联系方式 → 村里的电话")
-            .form("/places/phone")
-            .set("office", "0715-6312345")
-            .send()
-            .is(303);
-        for hamlet in HAMLETS {
-            go(&committee, "名册 → 区划、制度").form("/places").set("name", hamlet).send().is(303);
-        }
+        let start = go(&committee, "待办 → 开通本村").form_ending("/start").set("hamlets", &HAMLETS.join("、"));
+        start.set("office", "0715-6312345").tick("no_book", "1").send().is(303);
         let form = go(&committee, "名册 → 导入户册").form("/roll/import");
         let preview = form.upload("file", "名册.xlsx", "application/octet-stream", &register()).send().ok();
         preview.form("/roll/import/take").send().is(303);

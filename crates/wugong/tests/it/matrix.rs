@@ -142,6 +142,8 @@ const TABLE: &[Row] = &[
     get("/cashbooks/{id}/enter", Who::Here(&[StaffRole::Committee])),
     get("/cashbooks/{id}/keep", Who::Here(&[StaffRole::Committee])),
     post("/p/{code}/cashbook", Who::Here(&[StaffRole::Committee])),
+    get("/p/{code}/start", Who::Here(&[StaffRole::Committee])),
+    post("/p/{code}/start", Who::Here(&[StaffRole::Committee])),
     post("/cashbooks/{id}/enter", Who::Here(&[StaffRole::Committee])),
     post("/cashbooks/{id}/tills", Who::Here(&[StaffRole::Committee])),
     post("/cashbooks/{id}/tills/close", Who::Here(&[StaffRole::Committee])),
@@ -1964,7 +1966,7 @@ impl Scene {
             (path, draft) if path.contains("/bills/{id}") => {
                 path.replace("/bills/{id}", if draft { &self.bills.1 } else { &self.bills.0 }).replace("{n}", "1")
             }
-            ("/p/{code}/cashbook", false) => "/p/429990101201/cashbook".to_owned(),
+            ("/p/{code}/cashbook" | "/p/{code}/start", false) => path.replace("{code}", "429990101201"),
             (path, false) if path.contains("/cashbooks/{id}") && path.matches('{').count() == 1 => {
                 path.replace("/cashbooks/{id}", &self.cash.path())
             }

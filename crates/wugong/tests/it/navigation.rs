@@ -131,6 +131,7 @@ fn an_empty_desk_names_the_next_step_of_setting_up() {
         township.get("/work").ok().hides("竹溪村还没有人任职");
         clerk.get("/work").ok().click("导入户册").ok();
         town.household(town.hamlet, "南巷1号");
+        clerk.get("/work").ok().click("开通本村").ok().form_ending("/start").tick("no_book", "1").send().is(303);
         clerk
             .get("/work")
             .ok()

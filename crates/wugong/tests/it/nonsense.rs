@@ -394,6 +394,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(keeper.get(&format!("/activities/{id}")).ok());
     pages.push(keeper.get("/roll?village=429990101201").ok());
     pages.push(keeper.get("/places/phone?at=429990101201").ok());
+    pages.push(town.staff(StaffRole::Committee, town.village_2).get("/p/429990101202/start").ok());
     pages.push(who("/standings").get("/standings?at=429990101201").ok());
     pages.push(who("/rules/{pack}/end").get(&way("/referrals/{id}").path).ok());
     pages.push(who("/rules/{pack}/end").get("/rules/demo-county").ok());

@@ -460,6 +460,7 @@ impl Town {
             became: None,
             listed_name: None,
             phone: None,
+            declines_cashbook: false,
             version: 1,
         };
         let id = place.id;
@@ -525,6 +526,7 @@ impl Town {
             became: None,
             listed_name: None,
             phone: None,
+            declines_cashbook: false,
             version: 1,
         };
         let place = root.id;

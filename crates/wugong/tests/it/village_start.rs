@@ -154,3 +154,86 @@ fn a_township_prints_one_slip_for_each_officer_without_a_password() {
         assert_eq!(links(&other.send().ok()).len(), 1);
     });
 }
+
+#[test]
+fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_or_declined() {
+    on_both(|town| {
+        let clerk = town.staff(StaffRole::Committee, town.village_2);
+        let desk = || clerk.get("/work").ok();
+        let form = desk().click("开通本村").ok().form_ending("/start");
+        form.send().is(422).says("还没有填写");
+
+        let faulty = form.clone().set("hamlets", &"长".repeat(99)).set("office", "问村长").set("phone", "6312345");
+        let shown =
+            faulty.set("name", "农商银行").send().is(422).says("太长").says("请写一个电话号码").says("请写金额");
+        assert_eq!(shown.form_ending("/start").value("phone"), Some("6312345"));
+
+        let form = form.set("hamlets", "上塆、下塆\r\n上塆").set("office", "0715-6312345").set("phone", "13900001234");
+        let with_book = form.clone().set("body", "committee").set("name", "农商银行").set("amount", "100");
+        with_book.clone().tick("no_book", "1").send().is(422).says("请去掉这个勾");
+        with_book.set("digits", "6222021234567890").send().is(422).says("最后4位");
+        town.visitor().get("/p/429990101202").ok().hides("上塆").hides("6312345");
+
+        form.send().is(303);
+        form.send().is(303).follow().says("导入户册");
+        town.visitor().get("/p/429990101202-H02").ok().says("下塆").says("0715-6312345").hides("13900001234");
+        town.visitor().get("/p/429990101202-H03").is(404);
+
+        town.household(town.village_2, "北巷1号");
+        let book = desk().says("还没有建账").hides("都准备好了").click("建账").ok().form_ending("/start");
+        assert!(!book.asks().contains(&"office"));
+        book.tick("no_book", "1").send().is(303).follow().says("都准备好了");
+        assert_eq!(town.verify().problems, []);
+
+        let again = || desk().menu(&["名册", "区划、制度", "开通本村"]).ok();
+        let book = again().form_ending("/start").untick("no_book", "1").set("body", "committee");
+        book.set("name", "农商银行")
+            .set("digits", "6688")
+            .set("amount", "100")
+            .send()
+            .is(303)
+            .follow()
+            .says("都准备好了");
+        again().says("已经建账");
+        town.visitor().get("/cashbooks?at=429990101202").follow().ok().says("100元");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn an_import_prints_slips_once_and_only_for_its_own_people() {
+    on_both(|town| {
+        town.staff_account(StaffRole::Committee, town.village);
+        let officer = town.staff(StaffRole::County, town.root);
+        let table = "单位,姓名,职务\n官桥镇,孙强,镇长\n竹溪村,王芳,会计";
+        let form = crate::setup_tables::preview(&officer, "/standings/import", table).ok().form("/standings/import");
+
+        let sheet = form.clone().press("go_on", "1").ok().says("孙强").says("王芳").hides("柳村官");
+        assert!(sheet.header("cache-control").unwrap().contains("no-store"));
+        assert_eq!(links(&sheet).len(), 2);
+
+        form.press("go_on", "1").ok().hides("/staff-link/");
+        town.visitor().get(&links(&sheet)[0]).ok();
+    });
+}
+
+#[test]
+fn a_new_county_adopts_its_sums_with_its_deadlines_or_later_on_sqlite() {
+    for has_sums in [true, false] {
+        let town = Town::with_places_alone("2026-04-01");
+        let officer = town.staff(StaffRole::County, town.root);
+        let mut form = officer.get("/work").ok().click("查看建议的时限").ok().form("/overlays/clocks");
+
+        if has_sums {
+            let refused = form.set("doorstep", "3000").set("township", "2000").send().is(422).says("要比门口小事的大");
+            form = refused.form("/overlays/clocks").set("township", "50000");
+        }
+        let preview = form.send().ok();
+        assert_eq!(preview.text().contains("不超过3,000元"), has_sums);
+
+        preview.form("/overlays/clocks").press("step", "adopt").is(303);
+        let desk = officer.get("/work").ok().hides("查看建议的时限");
+        assert_eq!(desk.text().contains("还没有定花多少钱"), !has_sums);
+        assert_eq!(town.verify().problems, []);
+    }
+}

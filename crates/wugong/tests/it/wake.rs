@@ -112,6 +112,7 @@ pub fn county(town: &Town, n: u32) -> CountyId {
         became: None,
         listed_name: None,
         phone: None,
+        declines_cashbook: false,
         version: 1,
     };
     let made: Result<(), Error> = town.db.write_blocking(id, move |tx| {

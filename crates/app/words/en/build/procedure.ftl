@@ -5,6 +5,7 @@ overlay-thresholds = Set the thresholds for works
 overlay-thresholds-title = The county's thresholds for works
 thresholds-sums = Which sum takes which procedure
 thresholds-sums-hint = In yuan. Each figure includes itself. Leave out what your county does not have.
+thresholds-with-deadlines = In yuan, each sum included. They are adopted with the deadlines, under the same source. If they have a document of their own, leave them empty and enter them later.
 thresholds-doorstep = The most that a doorstep job may cost
 thresholds-doorstep-hint = Without it, the short way is closed
 thresholds-township = From which sum the township reviews

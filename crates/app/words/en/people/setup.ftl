@@ -4,6 +4,7 @@ staff-import = Add staff from a table
 staff-import-text = You first see which post each person gets. Appointments begin today. Afterwards, print the slips for setting passwords.
 staff-import-hint = It needs the columns "place", "name" and "post". Add "township" where villages share a name. Other columns are not stored
 staff-import-new = New accounts: { $n }
+staff-import-with-slips = Save, and print the password slips
 staff-import-document = Imported list of staff
 setup-import-existing = Already there, and left unchanged
 setup-import-nothing-new = There is nothing to add: it exists already, or nothing was chosen.

@@ -5,6 +5,7 @@ overlay-thresholds = 填写工程分档
 overlay-thresholds-title = 本县的工程分档
 thresholds-sums = 多少钱走哪一档
 thresholds-sums-hint = 写元。每个数都包括它本身。本县没有的那一档不填。
+thresholds-with-deadlines = 写元，每个数都包括它本身。和时限一起采用，依据相同。另有文件的，这里不填，以后到“填写工程分档”去填。
 thresholds-doorstep = 门口小事最多花多少
 thresholds-doorstep-hint = 不填，就不能走门口小事的简便办法
 thresholds-township = 多少钱起要乡镇审核

@@ -4,6 +4,7 @@ staff-import = 从表格添加干部
 staff-import-text = 先看看每个人会得到什么身份，您说行了才存。任职从今天算。存好以后，打印设密码的条子。
 staff-import-hint = 要有“村”（或“单位”）、“姓名”、“职务”三栏；村重名的，加“乡镇”。别的栏不存
 staff-import-new = 新开账号：{ $n }人
+staff-import-with-slips = 导入并打印设密码的纸条
 staff-import-document = 导入的干部名单
 setup-import-existing = 已经有的，不动
 setup-import-nothing-new = 没有要添的：已经有了，或者都没选。

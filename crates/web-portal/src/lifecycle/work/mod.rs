@@ -6,6 +6,7 @@ mod pages;
 mod row;
 mod sections;
 mod setup;
+mod start;
 
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
@@ -16,5 +17,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/work.csv", Action::ReadWork, MenuEntry::Work, pages::download_work_list),
         Route::get("/work/digest", Action::ReadWork, MenuEntry::Mine, digest::show_digest_form),
         Route::post("/work/digest", Action::ReadWork, digest::save_digest_settings),
+        Route::get("/p/{code}/start", Action::KeepCash, MenuEntry::Places, start::show_start_form),
+        Route::post("/p/{code}/start", Action::KeepCash, start::start_village),
     ]
 }

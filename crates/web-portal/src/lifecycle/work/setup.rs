@@ -1,48 +1,62 @@
 //! Names the next step of setting up a new county, township or village.
 
 use app::Result;
+use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
 use store::intake::duty_phone;
-use store::people::setup;
+use store::people::setup::{self, SetupProgress};
 use web::{ListItemLinkView, RequestContext};
+
+pub(super) struct SetupState {
+    pub progress: SetupProgress,
+    pub has_duty_phone: bool,
+}
+
+pub(super) async fn load_state(ctx: &RequestContext, place: PlaceId) -> Result<SetupState> {
+    ctx.read_transaction(move |tx| {
+        let progress = setup::load_progress(tx, place)?;
+        let duty = duty_phone::find_by_organisation_or_place(tx, place.uuid())?;
+
+        Ok(SetupState { progress, has_duty_phone: duty.is_some_and(|duty| duty.phone.is_some()) })
+    })
+    .await
+}
 
 /// The first missing step that the user may take at `place`.
 pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Result<Option<ListItemLinkView>> {
-    let id = place.id;
-    if place.kind.level() == PlaceLevel::Hamlet || !ctx.is_allowed(Action::ArrangePlaces, &[id]) {
+    let level = place.kind.level();
+    if level == PlaceLevel::Hamlet || !ctx.is_allowed(Action::ArrangePlaces, &[place.id]) {
         return Ok(None);
     }
-    let (done, duty) = ctx
-        .read_transaction(move |tx| {
-            Ok((setup::load_progress(tx, id)?, duty_phone::find_by_organisation_or_place(tx, id.uuid())?))
-        })
-        .await?;
-    let (href, name, text) = match place.kind.level() {
-        // A village that has its roll has chosen to do without hamlets.
-        _ if !done.has_child_places && !done.has_households => {
-            ("/places".to_owned(), "setup-places", "setup-places-text")
-        }
-        PlaceLevel::Village if !done.has_households => {
+
+    let SetupState { progress, has_duty_phone } = load_state(ctx, place.id).await?;
+    // A village that has its roll has chosen to do without hamlets.
+    let lacks_places = !progress.has_child_places && !progress.has_households;
+    let lacks_book = level == PlaceLevel::Village && !progress.has_cashbook && !place.declines_cashbook;
+    let start = format!("/p/{}/start", place.code);
+
+    let (href, name, text) = match level {
+        _ if lacks_places && lacks_book => (start, "start-title", "setup-start-text"),
+        _ if lacks_places => ("/places".to_owned(), "setup-places", "setup-places-text"),
+        PlaceLevel::Village if !progress.has_households => {
             (format!("/roll/import?village={}", place.code), "setup-roll", "setup-roll-text")
         }
+        _ if lacks_book && (place.phone.is_none() || !has_duty_phone) => (start, "start-title", "setup-phones-text"),
+        _ if lacks_book => (start, "cash-open", "setup-book-text"),
         PlaceLevel::Village if place.phone.is_none() => {
             ("/places/phone".to_owned(), "office-phone", "office-phone-text")
         }
-        _ if duty.is_none_or(|duty| duty.phone.is_none()) => {
-            ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text")
-        }
+        _ if !has_duty_phone => ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text"),
         PlaceLevel::Village => (format!("/p/{}/leaflet", place.code), "leaflet-title", "setup-leaflet-text"),
         // Last, because a county may begin with a few villages and leave this step open.
-        PlaceLevel::County | PlaceLevel::Township if done.unstaffed_child_place.is_some() => {
+        PlaceLevel::County | PlaceLevel::Township if progress.unstaffed_child_place.is_some() => {
             ("/standings".to_owned(), "setup-staff", "setup-staff-text")
         }
         _ => return Ok(None),
     };
+
     let w = ctx.locale();
-    Ok(Some(ListItemLinkView {
-        href,
-        name: w.t(name),
-        text: w.t1(text, "place", done.unstaffed_child_place.unwrap_or_default()),
-    }))
+    let text = w.t1(text, "place", progress.unstaffed_child_place.unwrap_or_default());
+    Ok(Some(ListItemLinkView { href, name: w.t(name), text }))
 }

@@ -137,7 +137,7 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     assert_eq!(left, [""; 0], "{}", desk.text());
 
     let forms = |subject| [Clerk, Chair, Supervisor, Township, County, Resident].map(|who| village.forms(who, subject));
-    assert_eq!(forms(SetUp), [9, 1, 1, 1, 8, 0]);
+    assert_eq!(forms(SetUp), [4, 1, 1, 1, 5, 0]);
     assert_eq!(forms(Needs), [45, 0, 0, 0, 0, 17]);
     assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
     assert_eq!(forms(Money), [46, 20, 23, 20, 0, 0]);

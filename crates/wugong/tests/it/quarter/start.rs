@@ -25,17 +25,8 @@ pub fn set_up(day: &str) -> Village {
     appoint_staff(&village, &officer);
 
     let clerk = village.employ(Clerk, SetUp);
-    for hamlet in HAMLETS {
-        let places = clerk.open(&clerk.desk().menu(&["名册", "区划、制度"]).path);
-        clerk.send(places.form("/places").set("name", hamlet));
-    }
+    start_village(&clerk);
     import_roll(&clerk);
-    clerk.send(clerk.click(&clerk.desk(), "村里的电话").form("/places/phone").set("office", "0715-6312345"));
-    clerk.send(clerk.click(&clerk.desk(), "值班电话").form("/duty-phones").set("phone", "13900001234"));
-
-    let books = clerk.open(&clerk.desk().menu(&["财务", "账本"]).path);
-    let book = clerk.click(&books, "建账").form_ending("/cashbook").set("body", "committee");
-    clerk.send(book.set("name", "农商银行").set("digits", "6688").set("amount", &OPENING_BALANCE.to_string()));
 
     clerk.desk().says("都准备好了");
     village
@@ -54,25 +45,28 @@ fn issue_first_link(town: &Town) -> String {
 }
 
 fn adopt_rules(officer: &Actor<'_>) {
-    let deadlines = officer.click(&officer.desk(), "查看建议的时限").form("/overlays/clocks");
-    officer.send(officer.submit(deadlines).ok().form("/overlays/clocks").pressed("step", "adopt"));
-
-    let sums = officer.follow(&officer.desk(), "/overlays/thresholds").form("/overlays/thresholds");
-    let sums = sums.set("source", "嘉农办〔2026〕3号").set("doorstep", "3000").set("township", "50000");
-    officer.send(officer.submit(sums).ok().form("/overlays/thresholds").pressed("step", "adopt"));
+    let rules = officer.click(&officer.desk(), "查看建议的时限").form("/overlays/clocks");
+    let preview = officer.submit(rules.set("doorstep", "3000").set("township", "50000")).ok();
+    officer.send(preview.form("/overlays/clocks").pressed("step", "adopt"));
 }
 
 fn appoint_staff(village: &Village, officer: &Actor<'_>) {
     let posts = officer.open(&officer.desk().menu(&["设置", "任职"]).path);
     let table = officer.click(&posts, "从表格添加干部").form("/standings/import").set("table", STAFF);
-    let saved = officer.send(officer.submit(table).ok().form("/standings/import"));
-    let sheet = officer.submit(officer.click(&saved, "官桥镇").form("/standings/links")).ok().html();
+    let preview = officer.submit(table).ok().form("/standings/import");
+    let sheet = officer.submit(preview.pressed("go_on", "1")).ok().html();
 
     for (person, name) in [(Township, "孙强"), (Clerk, "王芳"), (Chair, "孟春霞"), (Supervisor, "潘丽琴")] {
         let slip = sheet.split("class=\"coupon\"").find(|slip| slip.contains(name)).unwrap();
         let link = testkit::html::find_links(slip, "/staff-link/").remove(0);
         village.employ(person, SetUp).choose_password(link.split_once(HOST).unwrap().1);
     }
+}
+
+fn start_village(clerk: &Actor<'_>) {
+    let form = clerk.click(&clerk.desk(), "开通本村").form_ending("/start").set("hamlets", &HAMLETS.join("\n"));
+    let form = form.set("office", "0715-6312345").set("phone", "13900001234").set("body", "committee");
+    clerk.send(form.set("name", "农商银行").set("digits", "6688").set("amount", &OPENING_BALANCE.to_string()));
 }
 
 /// Three hamlets of twelve households.

@@ -10,7 +10,7 @@ mod thresholds;
 
 use super::forms::save_rule_pack_activation;
 use super::pages::{RuleView, build_rule_view, get_rule_pack_version, list_pack_activation_places};
-use app::{Error, Lang, Locale, OrRefuse, Result};
+use app::{App, Error, Lang, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::PlaceId;
@@ -20,6 +20,7 @@ use civic::rules::overlay::{
     self as law, EditableRuleSetting, LocalPackDraft, LocalPackVersion, SOURCE_OR_TITLE_CHARS_MAX,
 };
 use civic::rules::{BilingualText, Pack, PackActivation, Rules, SourceReliability};
+use store::UnitOfWork;
 use store::people::place;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -46,6 +47,17 @@ impl LocalRulesForm {
                 _ => Self::Award,
             },
         )
+    }
+    /// `None` for award schemes, of which a county can have several.
+    const fn fixed_pack_name(self) -> Option<&'static str> {
+        match self {
+            Self::Clocks => Some(law::DEADLINES_PACK_NAME),
+            Self::Spending => Some(law::SPENDING_PACK_NAME),
+            Self::Levy => Some(law::LEVY_PACK_NAME),
+            Self::Award => None,
+            Self::Coverage => Some(law::COVERAGE_PACK_NAME),
+            Self::Thresholds => Some(law::THRESHOLDS_PACK_NAME),
+        }
     }
     const fn url_path(self) -> &'static str {
         match self {
@@ -156,6 +168,9 @@ async fn build_form_page(
         LocalRulesForm::Thresholds => (w.t("overlay-thresholds"), thresholds::build_sections(&w)),
         LocalRulesForm::Spending => (w.t("overlay-spending"), spending::build_sections(&w)),
     };
+    if form == LocalRulesForm::Clocks && f.has_value("asks", "thresholds") {
+        sections.push(FormSection { hint: w.t("thresholds-with-deadlines"), ..thresholds::build_sums_section(&w) });
+    }
     for section in &mut sections {
         section.rare &=
             section.inputs.iter().all(|one| f.value(&one.name).is_empty() && f.error_for(&one.name).is_none());
@@ -235,6 +250,10 @@ async fn show_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, asked
     if proposed {
         settings = law::default_deadlines();
         f = f.with_value("source", w.t("overlay-trial"));
+        // A new county needs both before its first job.
+        if rules.rules_in_force_at(&[root], ctx.today).works_thresholds().is_none() {
+            f = f.with_value("asks", "thresholds");
+        }
     }
     if let Some(pack) = find_requested_pack_version(&rules, form, asked)? {
         let adopted = rules.activations().iter().rfind(|one| one.pack == pack.name && one.version == pack.version);
@@ -340,14 +359,42 @@ fn parse_local_rules_draft(
     f.is_valid().then_some(draft)
 }
 
-/// Turns the draft into the next version of the pack `name`, with its activation.
+struct NamedDraft {
+    /// `None` for a new award scheme.
+    name: Option<String>,
+    draft: LocalPackDraft,
+}
+
+/// The form's own pack, and the thresholds if the form for the deadlines has any. The errors are stored in `f`.
+fn parse_named_drafts(
+    ctx: &RequestContext,
+    form: LocalRulesForm,
+    f: &mut FormState,
+    rules: &Rules,
+    path: &[PlaceId],
+) -> Result<Vec<NamedDraft>> {
+    let has_sums = form == LocalRulesForm::Clocks && thresholds::has_any_sum(f);
+    let mut drafts = Vec::new();
+
+    for part in std::iter::once(form).chain(has_sums.then_some(LocalRulesForm::Thresholds)) {
+        let name = match part.fixed_pack_name() {
+            Some(name) => Some(name.to_owned()),
+            None => find_requested_pack_version(rules, part, f)?.map(|pack| pack.name.clone()),
+        };
+        // Both parts read the source and the day, whose errors must show only once.
+        let Some(draft) = parse_local_rules_draft(ctx, part, f, rules, path) else { break };
+        drafts.push(NamedDraft { name, draft });
+    }
+    Ok(drafts)
+}
+
+/// Turns the draft into the next version of its pack, with its activation.
 fn build_next_pack_version(
     rules: &Rules,
-    name: Option<&str>,
-    draft: &LocalPackDraft,
+    NamedDraft { name, draft }: &NamedDraft,
     place: PlaceId,
 ) -> Result<(Pack, PackActivation)> {
-    let (name, version) = law::next_pack_version(rules.packs(), name).refuse()?;
+    let (name, version) = law::next_pack_version(rules.packs(), name.as_deref()).refuse()?;
     let pack = Pack::parse(&draft.to_toml(&name, version)).map_err(|error| Error::Internal(error.to_string()))?;
     Ok((pack, PackActivation { pack: name, version, place, from: draft.from, until: None }))
 }
@@ -366,42 +413,38 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
     if f.has_value("step", "back") {
         return build_form_page(ctx, form, f, false).await?.render_ok();
     }
-    let name = match form {
-        LocalRulesForm::Clocks => Some(law::DEADLINES_PACK_NAME.to_owned()),
-        LocalRulesForm::Spending => Some(law::SPENDING_PACK_NAME.to_owned()),
-        LocalRulesForm::Levy => Some(law::LEVY_PACK_NAME.to_owned()),
-        LocalRulesForm::Award => find_requested_pack_version(&rules, form, &f)?.map(|pack| pack.name.clone()),
-        LocalRulesForm::Coverage => Some(law::COVERAGE_PACK_NAME.to_owned()),
-        LocalRulesForm::Thresholds => Some(law::THRESHOLDS_PACK_NAME.to_owned()),
-    };
-    let Some(draft) = parse_local_rules_draft(ctx, form, &mut f, &rules, &path) else {
+    let drafts = parse_named_drafts(ctx, form, &mut f, &rules, &path)?;
+    if !f.is_valid() || drafts.is_empty() {
         return build_form_page(ctx, form, f, false).await?.render_unprocessable();
-    };
+    }
     let answer = if f.has_value("step", "adopt") {
         let app = ctx.app.clone();
         let done = idempotent_write(ctx, role, &f, move |uow| {
-            // Reload the rules inside the transaction, so that two officers who adopt at the same time get different
-            // version numbers.
-            let rules = app.load_rules_uncached(uow.tx)?;
-            let (pack, new) = build_next_pack_version(&rules, name.as_deref(), &draft, at)?;
-            let overlay = LocalPackVersion {
-                id: uow.new_id(),
-                pack: pack.name.clone(),
-                version: pack.version,
-                text: pack.text.clone(),
-            };
-            uow.insert(&overlay, AuditVerb::Create)?;
-            save_rule_pack_activation(uow, rules.packs().iter().cloned().chain([pack]).collect(), &new)?;
-            Ok(format!("/rules/{}?v={}&done=1", new.pack, new.version))
+            let adopted = drafts.iter().map(|draft| adopt_draft(uow, &app, draft, at)).collect::<Result<Vec<_>>>()?;
+            let first = adopted.first().ok_or(Error::Malformed)?;
+            Ok(format!("/rules/{}?v={}&done=1", first.pack, first.version))
         })
         .await;
         ctx.app.invalidate_rules(ctx.county.id);
         done
     } else {
-        build_next_pack_version(&rules, name.as_deref(), &draft, at)
-            .and_then(|new| render_preview(ctx, form, &f, &rules, new, (path.as_slice(), place_name.as_str())))
+        let versions: Result<Vec<_>> = drafts.iter().map(|draft| build_next_pack_version(&rules, draft, at)).collect();
+        versions.and_then(|new| render_preview(ctx, form, &f, &rules, new, (path.as_slice(), place_name.as_str())))
     };
     f.respond_or_redisplay_form(answer, "source", ctx, |f| build_form_page(ctx, form, f, false)).await
+}
+
+fn adopt_draft(uow: &mut UnitOfWork<'_, '_>, app: &App, draft: &NamedDraft, at: PlaceId) -> Result<PackActivation> {
+    // Reload the rules inside the transaction, so that two officers who adopt at the same time get different version
+    // numbers.
+    let rules = app.load_rules_uncached(uow.tx)?;
+    let (pack, new) = build_next_pack_version(&rules, draft, at)?;
+
+    let overlay =
+        LocalPackVersion { id: uow.new_id(), pack: pack.name.clone(), version: pack.version, text: pack.text.clone() };
+    uow.insert(&overlay, AuditVerb::Create)?;
+    save_rule_pack_activation(uow, rules.packs().iter().cloned().chain([pack]).collect(), &new)?;
+    Ok(new)
 }
 
 /// Shows the new rules as worded on the public page, and the rules that they replace.
@@ -410,12 +453,15 @@ fn render_preview(
     form: LocalRulesForm,
     f: &FormState,
     rules: &Rules,
-    (pack, new): (Pack, PackActivation),
+    versions: Vec<(Pack, PackActivation)>,
     (path, place): (&[PlaceId], &str),
 ) -> Result<Response> {
-    let (w, from) = (ctx.locale(), new.from);
-    let packs = rules.packs().iter().chain([&pack]).cloned().collect();
-    let then = Rules::new(packs, rules.activations().iter().cloned().chain([new]).collect()).refuse()?;
+    let w = ctx.locale();
+    let (packs, activations): (Vec<_>, Vec<_>) = versions.into_iter().unzip();
+    let from = activations.first().ok_or(Error::Malformed)?.from;
+
+    let all_packs = rules.packs().iter().chain(&packs).cloned().collect();
+    let then = Rules::new(all_packs, rules.activations().iter().cloned().chain(activations).collect()).refuse()?;
     let stays = then.rules_in_force_at(path, from).list_effective_rules();
     let gone =
         rules.rules_in_force_at(path, from).list_effective_rules().into_iter().filter(|old| {
@@ -425,13 +471,16 @@ fn render_preview(
         .map(|old| build_rule_view(&w, old.pack, old.rule, &ctx.today))
         .map(|old| w.join_list(&[&old.about_whole, &old.say]))
         .collect();
+
+    let titles: Vec<&str> = packs.iter().map(|pack| w.bilingual_label_text(&pack.title)).collect();
+    let new_rules = packs.iter().flat_map(|pack| pack.rules.iter().map(move |rule| (pack, rule)));
     let page = PreviewPage {
         layout: PageLayout::new(ctx),
         form: f.clone(),
-        title: w.bilingual_label_text(&pack.title).to_owned(),
+        title: w.join_list(&titles),
         action: form.url_path(),
         lead: w.t2("rules-in-force-at", "place", place, "day", w.format_full_day(&from)),
-        rules: pack.rules.iter().map(|rule| build_rule_view(&w, &pack, rule, &ctx.today)).collect(),
+        rules: new_rules.map(|(pack, rule)| build_rule_view(&w, pack, rule, &ctx.today)).collect(),
         replaced,
         typed: f
             .pairs()

@@ -10,7 +10,9 @@ use civic::rules::thresholds::{
 };
 use web::FormState;
 
-pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
+const SUM_FIELDS: [&str; 4] = ["doorstep", "township", "county", "tender"];
+
+pub(super) fn build_sums_section(w: &Locale) -> FormSection {
     let input = |name: &str, key: &str| FormFieldSpec::new(name, w.t(key));
     let sums = vec![
         FormFieldSpec { hint: w.t("thresholds-doorstep-hint"), ..input("doorstep", "thresholds-doorstep") },
@@ -18,6 +20,15 @@ pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
         input("county", "thresholds-county"),
         input("tender", "thresholds-tender"),
     ];
+    FormSection::new(w, "thresholds-sums", "thresholds-sums-hint", sums)
+}
+
+pub(super) fn has_any_sum(form: &FormState) -> bool {
+    SUM_FIELDS.into_iter().any(|field| !form.value(field).trim().is_empty())
+}
+
+pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
+    let input = |name: &str, key: &str| FormFieldSpec::new(name, w.t(key));
     let more = vec![
         FormFieldSpec {
             hint: w.t1("thresholds-default", "n", DEFAULT_MIN_TENDER_OFFERS),
@@ -29,10 +40,7 @@ pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
             ..input("together", "thresholds-together")
         },
     ];
-    vec![
-        FormSection::new(w, "thresholds-sums", "thresholds-sums-hint", sums),
-        FormSection::new(w, "thresholds-more", "thresholds-more-hint", more),
-    ]
+    vec![build_sums_section(w), FormSection::new(w, "thresholds-more", "thresholds-more-hint", more)]
 }
 
 /// Converts the rule to form fields; the inverse of `parse_form`.
@@ -53,8 +61,8 @@ pub(super) fn to_form_fields(rule: &ProjectCostThresholds) -> Vec<(String, Strin
 /// Parses the thresholds. Returns `None` if validation fails; the errors are stored in `form`.
 pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRuleSetting> {
     let above_zero = |typed: &str| Fen::parse_yuan(typed).filter(|sum| *sum > Fen::default());
-    let [doorstep, township, county, tender] = ["doorstep", "township", "county", "tender"]
-        .map(|name| parse_optional_field(form, name, w.t("thresholds-amount"), above_zero));
+    let [doorstep, township, county, tender] =
+        SUM_FIELDS.map(|name| parse_optional_field(form, name, w.t("thresholds-amount"), above_zero));
     let offers = parse_optional_field(
         form,
         "offers",
