@@ -173,6 +173,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     476 "0476_daily_digest"
     477 "0477_private_answers"
     478 "0478_spellings"
+    479 "0479_village_start"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.
