@@ -61,8 +61,7 @@ impl TourPosition {
             TourStep::Answer => (
                 "/sort",
                 json!({
-                    "sorting": "self_governance", "kind": "works", "title": w.t("tour-example-title"),
-                    "adoption": "adopted", "reply": w.t("tour-example-reply"),
+                    "outcome": "discuss", "title": w.t("tour-example-title"), "reply": w.t("tour-example-reply"),
                 }),
             ),
             TourStep::Talk => ("/talks/new", json!({ "point_0": w.t("tour-example-point"), "agreed": "1" })),

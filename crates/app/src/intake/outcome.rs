@@ -11,7 +11,7 @@ use civic::intake::need::{
     TriageDecision, TriageForm, triage_need,
 };
 use civic::intake::referral::{HandlingParty, TicketId};
-use civic::lifecycle::matter::Category;
+use civic::lifecycle::matter::{Category, Matter};
 use civic::record::AuditVerb;
 use civic::refusal::TextFieldError;
 use civic::text;
@@ -45,6 +45,46 @@ pub struct OutcomeForm {
     pub is_done: bool,
     /// The handler read the need's words of danger, and found none.
     pub is_safe: bool,
+}
+
+impl OutcomeForm {
+    pub fn answer_privately(reply: &str) -> Self {
+        Self {
+            outcome: NeedOutcome::Answered,
+            is_own_affair: true,
+            reply: reply.to_owned(),
+            filing: Filing::default(),
+            doer: String::new(),
+            due: None,
+            is_done: false,
+            is_safe: false,
+        }
+    }
+}
+
+/// Gives a need that was just merged the answer that `into` has already. `false` if it needs one of its own: a fault may
+/// have come back after the work, somebody else may be waiting, or it speaks of a danger.
+pub fn repeat_answer(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, into: &Matter) -> Result<bool> {
+    let need = uow.get(id)?;
+    let mut siblings = store::intake::need::list_by_matter(uow.tx, into.id)?;
+    siblings.retain(|sibling| sibling.id != id);
+
+    let is_over = into.is_work_done() || crate::lifecycle::matter::followers::is_finished(into);
+    let is_dangerous =
+        need.door == NeedEntryPoint::Danger || need.what.as_deref().and_then(find_danger_words).is_some();
+    if !need.is_open() || is_over || is_dangerous || siblings.iter().any(Need::is_open) {
+        return Ok(false);
+    }
+
+    let Some(earlier) = siblings.iter().rfind(|sibling| sibling.is_public() && sibling.reply.is_some()) else {
+        return Ok(false);
+    };
+    let answer = AnswerForm {
+        reply: earlier.reply.as_deref().unwrap_or_default(),
+        adoption: earlier.adoption,
+        reason: earlier.reason.as_deref().unwrap_or_default(),
+    };
+    answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &answer).map(|_| true)
 }
 
 /// Triages a need that is not public yet, and returns it. One that was answered in private begins anew.

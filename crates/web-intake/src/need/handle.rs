@@ -10,7 +10,7 @@ use super::outcome::{parse_checkboxes, parse_outcome};
 use crate::complaint::hand_over;
 use crate::complaint::pass;
 use app::intake::need::{allocate_public_number, check_handler_is_not_named, refusals_to_error};
-use app::intake::outcome::decide_need;
+use app::intake::outcome::{OutcomeForm, decide_need, repeat_answer};
 use app::intake::proposal::check_triage_keeps_proposal;
 use app::intake::referral::commitment::{Commitment, promise_what_was_adopted};
 use app::{Error, OrRefuse, Result};
@@ -225,7 +225,7 @@ pub(super) async fn escalate_to_higher_office(
     }
 }
 
-/// Notes that the committee asked a body that has no account. It publishes nothing.
+/// Notes that the committee asked a body that has no account. It publishes nothing. A reply ends the need in private.
 pub(super) async fn pass_on_to_named_body(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -234,7 +234,9 @@ pub(super) async fn pass_on_to_named_body(
     let id = parse_need_id(&id)?;
     let role = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
     let by = ctx.account()?;
+    let app = ctx.app.clone();
     let body = fields.value("referred_to").to_owned();
+    let reply = fields.value("reply").to_owned();
 
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
@@ -245,7 +247,12 @@ pub(super) async fn pass_on_to_named_body(
         let (need, own) = need.pass_on(&before, &body, by, uow.today).refuse()?;
         uow.follow(&before, |_| Some(own))?;
         uow.update(&need, AuditVerb::Sort)?;
-        Ok(format!("/needs/{id}?done=asked"))
+        if reply.trim().is_empty() {
+            return Ok(format!("/needs/{id}?done=asked"));
+        }
+
+        decide_need(uow, &app, id, &OutcomeForm::answer_privately(&reply))?;
+        Ok(format!("/needs/{id}?done=answered"))
     })
     .await;
     match done {
@@ -348,6 +355,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
             .await;
         }
     };
+    let shares_answer = fields.has_value("share_answer", "1");
     let (own, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
@@ -368,6 +376,10 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
             uow.follow(&need, |_| Some(unsorted))?;
         }
         merge_and_transfer_referral(uow, need.matter, &rules, |uow| apply_merge(uow, need.matter, &into))?;
+
+        if shares_answer && repeat_answer(uow, &own.app, id, &into)? {
+            return Ok(format!("/needs/{id}?done=answered"));
+        }
         Ok(format!("/needs/{id}?done=merged"))
     })
     .await;

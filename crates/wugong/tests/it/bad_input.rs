@@ -148,10 +148,10 @@ fn a_key_that_comes_again_with_other_content_shows_both_and_changes_nothing() {
         let code = code_of(&filled(&town.visitor(), "沟堵了", "西巷口").send());
         let need = row(town, code);
         let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
-        let form = form.set("sorting", "project").set("title", "西巷沟堵").set("public_text", "沟堵了。");
+        let form = form.forge("sorting", "project").set("title", "西巷沟堵").set("public_text", "沟堵了。");
         form.tick("category", "drainage").send().is(303);
         let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/answer");
-        let form = form.set("adoption", "adopted").set("reply", "本周清沟。");
+        let form = form.forge("adoption", "adopted").set("reply", "本周清沟。");
         form.send().is(303);
         form.send().is(303);
         form.set("reply", "下周再清。").send().is(409).says("下周再清。");

@@ -29,7 +29,7 @@ fn slip(town: &Town, code: ReceiptCode) -> Page {
 
 fn sorted(town: &Town, form: Form) -> ReceiptCode {
     let code = code_of(&form.send().is(303));
-    let sort = page_of(&committee(town), &row(town, code)).ok().form_ending("/sort").set("sorting", "at_once");
+    let sort = page_of(&committee(town), &row(town, code)).ok().form_ending("/sort").forge("sorting", "at_once");
     sort.set("title", "村口的路灯").set("public_text", "灯坏了。").tick("category", "drainage").send().is(303);
     code
 }
@@ -218,7 +218,7 @@ fn an_office_owes_its_yes_until_it_is_done() {
         officer
             .get(&format!("/referrals/{id}"))
             .form_ending("/answer")
-            .set("adoption", "adopted")
+            .forge("adoption", "adopted")
             .set("reply", "来换灯泡")
             .send()
             .is(303);

@@ -39,7 +39,7 @@ pub fn at_township(town: &Town) -> Need {
     let form = written(town).upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(6));
     let need = sent(town, &form.at_desk("township").upload("say", "v.wav", "audio/wav", &sound()));
     let form = town.staff(StaffRole::Township, town.township).get(&case(&need)).ok().form_ending("/hand-over");
-    form.set("sorting", "legal_channel").set("referred_to", "镇纪委").send().is(303);
+    form.forge("sorting", "legal_channel").forge("referred_to", "镇纪委").send().is(303);
     need
 }
 
@@ -47,7 +47,7 @@ pub fn at_township(town: &Town) -> Need {
 pub fn at_village(town: &Town, way: &str) -> Need {
     let need = sent(town, &written(town).set("name", "钱多多"));
     let form = page_of(&town.staff(StaffRole::Committee, town.village), &need).ok().form_ending("/sort");
-    form.set("sorting", way).set("referred_to", "镇司法所").send().is(303);
+    form.forge("sorting", way).forge("referred_to", "镇司法所").send().is(303);
     need
 }
 
@@ -131,9 +131,9 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
         let township = town.signed_in(officer());
         let page = township.get("/work").ok().click("不公开的一件").ok().says(WORDS).hides(PHONE);
         township.get(&format!("{}/voice", case(&need))).ok();
-        let form = page.form_ending("/hand-over").set("sorting", "legal_channel");
+        let form = page.form_ending("/hand-over").forge("sorting", "legal_channel");
         form.clone().set("handed", "2026-04-13").send().is(422).says("请填写这一项").says("移交日期，请写");
-        let page = form.set("referred_to", "镇纪委").send().is(303).follow().ok();
+        let page = form.forge("referred_to", "镇纪委").send().is(303).follow().ok();
         page.click("打印移交单").ok().says("镇纪委").says(WORDS).hides(PHONE).hides(&need.code.to_string());
         assert_eq!(seen(), before);
         page.form_ending("/answer").set("reply", "纪委在查。").send().is(303);
@@ -253,7 +253,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
             (town.staff(StaffRole::Committee, town.village), town.staff(StaffRole::Township, town.township));
         // Any reader passes it up, and a second tap does no harm.
         let need = sent(town, &written(town));
-        let form = page_of(&chair, &need).ok().form_ending("/sort").set("sorting", "legal_channel");
+        let form = page_of(&chair, &need).ok().form_ending("/sort").forge("sorting", "legal_channel");
         form.set("handed", "2026-04-11").send().is(422).says("请写转给哪个单位").says("移交日期，请写");
         let form = page_of(&town.staff(StaffRole::Supervision, town.village), &need).ok().form_ending("/pass");
         form.send().is(422).says("请选一个");
@@ -284,8 +284,8 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         let old = Need { referred_to: None, handed: None, ..row(town, need.code) };
         town.deed(move |deed| deed.update(&old, AuditVerb::Change));
         let take = township.get("/complaints").ok().says("没有记移交给了谁").form_ending("/take");
-        let form = page_of(&chair, &need).ok().form_ending("/hand-over").set("sorting", "legal_channel");
-        let page = form.set("referred_to", "派出所").send().is(303).follow();
+        let form = page_of(&chair, &need).ok().form_ending("/hand-over").forge("sorting", "legal_channel");
+        let page = form.forge("referred_to", "派出所").send().is(303).follow();
         page.click("打印移交单").ok().says("派出所").hides("钱多多");
         take.send().is(303);
         shut_out(town, &chair, &need);

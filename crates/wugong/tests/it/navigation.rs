@@ -110,7 +110,7 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
         let form = desk.click("受理").ok().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
         let way = form.values("sorting")[0].to_owned();
-        let form = form.set("sorting", &way).set("public_text", "村口的路灯坏了。").set("reply", "周五换灯泡。");
+        let form = form.forge("sorting", &way).set("public_text", "村口的路灯坏了。").set("reply", "周五换灯泡。");
         let refused = form.send().is(422).form_ending("/sort");
         assert_eq!(row(town, need.code), need);
         let adopted = refused.values("adoption")[0].to_owned();

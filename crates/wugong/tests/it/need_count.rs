@@ -72,7 +72,7 @@ fn kept_counts_of_needs_equal_a_recount_after_every_kind_of_change() {
 
         // Sorted, then given two other categories.
         let form =
-            page_of(&keeper, &first).ok().form_ending("/sort").set("sorting", "project").set("title", "西巷缺水");
+            page_of(&keeper, &first).ok().form_ending("/sort").forge("sorting", "project").set("title", "西巷缺水");
         form.set("public_text", "西巷缺水。").send().is(303);
         change_matter(town, first.matter, |own| Matter { categories: vec![Care, Road], ..own });
         assert_eq!(heard_in(town, 2026), [(Road, 1), (Water, 3)]);
@@ -85,8 +85,8 @@ fn kept_counts_of_needs_equal_a_recount_after_every_kind_of_change() {
         assert_eq!(heard_in(town, 2026), [(Road, 1), (Water, 3)]);
 
         // Made private, in both ways.
-        let form = page_of(&keeper, &dispute).ok().form_ending("/sort").set("sorting", "mediation");
-        form.set("referred_to", "镇司法所").send().is(303);
+        let form = page_of(&keeper, &dispute).ok().form_ending("/sort").forge("sorting", "mediation");
+        form.forge("referred_to", "镇司法所").send().is(303);
         let id = complaint.id;
         town.deed(move |deed| {
             let passed = Need { desk: GovernmentLevel::Township, ..deed.get(id)? };

@@ -14,15 +14,15 @@ pub fn page_of(who: &Visitor, need: &Need) -> Page {
     who.get(&format!("/needs/{}", need.id))
 }
 
-/// Sorts a need in the way that needs a project.
+/// Sorts a need without answering it, by the fields of the released form.
 pub fn sort(who: &Visitor, need: &Need, title: &str, text: &str) -> Page {
-    let form = page_of(who, need).ok().form_ending("/sort").set("sorting", "project").set("title", title);
+    let form = page_of(who, need).ok().form_ending("/sort").forge("sorting", "project").set("title", title);
     form.set("public_text", text).tick("category", "drainage").send()
 }
 
 /// Answers a need: it will be done.
 pub fn answer(who: &Visitor, need: &Need, reply: &str) -> Page {
-    page_of(who, need).ok().form_ending("/answer").set("adoption", "adopted").set("reply", reply).send()
+    page_of(who, need).ok().form_ending("/answer").forge("adoption", "adopted").set("reply", reply).send()
 }
 
 fn number_of(town: &Town, need: &Need) -> String {
@@ -211,8 +211,8 @@ fn what_goes_to_mediation_or_the_legal_channel_is_never_public() {
             page_of(&facilitator, &need).ok().says("滴水檐沟");
             let form = page_of(&committee, &need)
                 .form_ending("/sort")
-                .set("sorting", way)
-                .set("referred_to", "镇司法所")
+                .forge("sorting", way)
+                .forge("referred_to", "镇司法所")
                 .set("title", "占沟");
             form.set("public_text", "隔壁占沟").send().is(303).follow().ok().says("这件不公开");
             // In the village only the committee reads it. The township sees that it exists.
@@ -257,8 +257,8 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/sort");
         form.send().is(422).says("请选择一项");
-        form.clone().set("sorting", "at_once").set("title", "").send().is(422).says("请填写这一项");
-        let form = form.set("sorting", "government").set("title", &"长".repeat(41));
+        form.clone().forge("sorting", "at_once").set("title", "").send().is(422).says("请填写这一项");
+        let form = form.forge("sorting", "government").set("title", &"长".repeat(41));
         let form =
             form.tick("category", "road").tick("category", "water").tick("category", "light").tick("category", "waste");
         let again = form.send().is(422);
@@ -270,20 +270,21 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let form = form
             .untick("category", "waste")
             .untick("category", "light")
-            .set("referred_to", "镇水利站")
+            .forge("referred_to", "镇水利站")
             .set("title", "沟堵了");
         let sent = form.set("public_text", "西巷沟堵了。").send().is(303);
         // A refused form takes no number.
         assert!(number_of(town, &need).ends_with("-001"));
         sent.follow().ok().says("镇水利站");
         // Whoever has the page still open is told that it was done.
-        let late = page.form_ending("/sort").set("sorting", "project").set("title", "再来").set("public_text", "再来");
+        let late =
+            page.form_ending("/sort").forge("sorting", "project").set("title", "再来").set("public_text", "再来");
         late.forge("form", &town.id::<()>().to_string()).send().is(409).says("这件现在是“已受理”");
 
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/answer");
         form.send().is(422).says("请填写这一项").says("请选办还是不办");
-        let form = form.set("adoption", "not_adopted").set("reply", "归水利站管。");
+        let form = form.forge("adoption", "not_adopted").set("reply", "归水利站管。");
         let again = form.send().is(422).says("不办，就要说为什么");
         again.form_ending("/answer").set("reason", "不是村里的沟").send().is(303).follow().ok().says("未采纳");
         let late = form.set("reason", "晚了").forge("form", &town.id::<()>().to_string());
@@ -434,11 +435,11 @@ fn an_open_well_stays_first_on_the_desk_until_it_is_mended() {
         };
         let sort = staff.get("/work").click("受理").form_ending("/sort");
         let sorted =
-            sort.clone().set("sorting", &sort.first("sorting")).set("title", "老井没盖子").send().is(303).follow();
+            sort.clone().forge("sorting", &sort.first("sorting")).set("title", "老井没盖子").send().is(303).follow();
         assert!(is_first());
         sorted
             .form_ending("/answer")
-            .set("adoption", "adopted")
+            .forge("adoption", "adopted")
             .set("reply", "去配")
             .set("due", "2026-06-30")
             .send()

@@ -163,7 +163,7 @@ fn course(place: &Place, url: &str, places: &str) {
     let slip = sent.location().split('?').next().unwrap().to_owned();
     wait(1);
     let page = committee.get("/needs").ok().click("一下雨西巷就淹").ok();
-    let sort = page.form_ending("/sort").set("sorting", "project").set("title", "西巷雨天积水");
+    let sort = page.form_ending("/sort").forge("sorting", "project").set("title", "西巷雨天积水");
     sort.set("public_text", "西巷口雨天积水。")
         .tick("category", "drainage")
         .send()

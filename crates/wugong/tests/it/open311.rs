@@ -191,7 +191,7 @@ fn a_hotline_ticket_comes_in_and_goes_back_by_open311() {
         assert_eq!(json(&update(town, &id, "u1", "OPEN", "来电人又催了一次").ok()), noted);
         let reply = |text: &str| {
             let page = office.get(&format!("/referrals/{}", need.id)).ok().says("工单号：QD-1").says("又催了一次");
-            page.form_ending("/answer").set("adoption", "adopted").set("reply", text).send().is(303);
+            page.form_ending("/answer").forge("adoption", "adopted").set("reply", text).send().is(303);
         };
         town.at("2026-04-13 10:00");
         let since = format!("servicerequestupdates.json?api_key={KEY}&start_date=2026-04-13T09:00:00+08:00");
@@ -323,7 +323,7 @@ fn a_ticket_that_becomes_a_dispute_tells_its_sender_nothing_more() {
         let (keeper, id) = (committee(town), sent(town, &[]));
         let need = need_of(town, &id);
         let form = page_of(&keeper, &need).ok().form_ending("/sort");
-        form.set("sorting", "mediation").set("referred_to", "司法所").send().is(303);
+        form.forge("sorting", "mediation").forge("referred_to", "司法所").send().is(303);
         let told = own(town, &id);
         assert!(told["status"] == "closed" && told["description"].is_null() && told["agency_responsible"].is_null());
         town.wait_minutes(60);

@@ -29,7 +29,7 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
             committee.get(&format!("/needs/{}", need.id)).ok().says("村务、意见").says(&format!("事项 {number}"));
         let form = page.form_ending("/sort");
         assert_eq!(form.value("category"), Some("affairs"), "what it is about is ticked");
-        let form = form.set("sorting", "at_once").set("title", "办事进度没人说");
+        let form = form.forge("sorting", "at_once").set("title", "办事进度没人说");
         form.set("public_text", "有户人家说，事情办到哪一步没人告诉。").send().is(303);
         answer(&committee, &need, "以后每周五贴出来。").is(303);
 

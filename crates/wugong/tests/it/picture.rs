@@ -197,8 +197,8 @@ fn the_photo_of_a_complaint_or_a_dispute_is_never_published() {
         publish(&dispute).is(409);
         page_of(&who, &dispute)
             .form_ending("/sort")
-            .set("sorting", "mediation")
-            .set("referred_to", "调解室")
+            .forge("sorting", "mediation")
+            .forge("referred_to", "调解室")
             .send()
             .is(303);
         publish(&dispute).is(409);

@@ -41,7 +41,7 @@ pub fn judge(town: &Town, code: ReceiptCode, promise: &str, is: &str) -> Page {
 /// The form that answers a sorted need with a promise.
 pub fn answer(town: &Town, code: ReceiptCode, due: &str) -> Form {
     let form = page_of(&committee(town), &row(town, code)).ok().form_ending("/answer");
-    form.set("adoption", "adopted").set("reply", GRAVEL).set("due", due)
+    form.forge("adoption", "adopted").set("reply", GRAVEL).set("due", due)
 }
 
 /// The slip of a public need that waits for its answer.
@@ -109,7 +109,7 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
     on_both(|town| {
         let (anybody, who) = (town.visitor(), committee(town));
         let (code, promise) = gravel(town, &anybody);
-        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().says("承诺4月13日前").hides("是不是好了");
+        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().says("期限：4月13日").hides("是不是好了");
         done(&who, &promise).set("note", "").send().is(422).says("写一句，或者拍一张");
         let stale = done(&who, &promise);
         done(&who, &promise).send().is(303).follow().ok().says("4月12日报告完成").hides("是不是好了");
@@ -215,7 +215,7 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             assert_eq!(answer(town, code, due).send().is(422).form_ending("/answer").value("reply"), Some(GRAVEL));
         }
         answer(town, code, "2026-04-13")
-            .set("adoption", "not_adopted")
+            .forge("adoption", "not_adopted")
             .set("reason", "没有钱")
             .send()
             .is(422)
@@ -226,8 +226,8 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
         page_of(&who, &need)
             .ok()
             .form_ending("/sort")
-            .set("sorting", "mediation")
-            .set("referred_to", "调解委员会")
+            .forge("sorting", "mediation")
+            .forge("referred_to", "调解委员会")
             .send()
             .is(303);
         let form = page_of(&who, &need).ok().hides("承诺完成日期").form_ending("/answer");
@@ -294,7 +294,7 @@ fn a_resolution_that_does_not_hold_is_not_owed() {
     for recount in [true, false] {
         on_both(|town| {
             let (who, passed, resolution, posting) = resolved_and_posted(town);
-            who.get(&resolution).ok().says("承诺6月30日前").click("报告进展").ok();
+            who.get(&resolution).ok().says("期限：6月30日").click("报告进展").ok();
             if recount {
                 town.recounted(&passed, 19, "有几只手数了两遍");
             } else {

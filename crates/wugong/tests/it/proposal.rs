@@ -50,7 +50,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .ok()
             .hides("柳春1")
             .form_ending("/sort")
-            .set("sorting", "mediation")
+            .forge("sorting", "mediation")
             .forge("referred_to", "调解委员会")
             .send()
             .is(422)

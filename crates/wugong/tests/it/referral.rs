@@ -85,7 +85,7 @@ fn sorting(town: &Town, need: &Need) -> Form {
 /// A need that the committee referred by the routing table, as released clients do, and its number.
 fn referred(town: &Town) -> (Need, String) {
     let need = raised(town, NeedEntryPoint::Need);
-    sorting(town, &need).set("sorting", "government").forge("asks", "").send().is(303);
+    sorting(town, &need).forge("sorting", "government").forge("asks", "").send().is(303);
     let matter = need.matter;
     (need, town.read(move |tx| tx.get(matter)).number.unwrap().to_string())
 }
@@ -280,7 +280,7 @@ fn complaints_and_disputes_reach_no_office_and_never_climb() {
         let dispute = raised(town, NeedEntryPoint::Danger);
         let id = dispute.id;
         town.deed(move |deed| referral::route_to_office(deed, TicketId::Need(id), Category::Water)).unwrap();
-        sorting(town, &dispute).set("sorting", "mediation").set("referred_to", "调解委员会").send().is(303);
+        sorting(town, &dispute).forge("sorting", "mediation").forge("referred_to", "调解委员会").send().is(303);
         for need in [dispute, crate::harm_complaint::at_township(town)] {
             for who in [&office, &town.staff(StaffRole::County, town.root)] {
                 open(who, &need).is(404);
@@ -296,7 +296,7 @@ fn a_typed_name_replaces_the_preset_office() {
     on_both(|town| {
         let (_, office) = station(town);
         let need = raised(town, NeedEntryPoint::Need);
-        sorting(town, &need).set("sorting", "government").set("referred_to", "市水务集团").send().is(303);
+        sorting(town, &need).forge("sorting", "government").forge("referred_to", "市水务集团").send().is(303);
         slip(town, &need).says("转给了市水务集团").says("村委会应在");
         open(&office, &need).is(404);
     });
@@ -350,7 +350,7 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         page_of(&committee(town), &need).says("可能归水管站");
 
         sorting(town, &need).send().is(422);
-        let form = sorting(town, &need).set("sorting", "government");
+        let form = sorting(town, &need).forge("sorting", "government");
         form.send().is(422).says("转给哪个单位");
         open(&office, &need).is(404);
 

@@ -63,8 +63,10 @@ impl<'t> Road<'t> {
         let form = town.visitor().get(HOME).ok().click("说一件事").ok().need_form();
         road.slip = road.send(form, &[("what", "塘边的东西坏了")]).path;
 
-        let form = take_task(&road.clerk, "/needs/5").form_ending("/sort").set("sorting", sorting).set("kind", "works");
-        road.send(form.set("adoption", "adopted"), &[("title", "塘边要修"), ("reply", "我们来办")]);
+        let form = take_task(&road.clerk, "/needs/5")
+            .form_ending("/sort")
+            .set("outcome", if sorting == "at_once" { "do" } else { "discuss" });
+        road.send(form, &[("title", "塘边要修"), ("reply", "我们来办")]);
         road
     }
 

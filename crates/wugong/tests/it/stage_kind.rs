@@ -317,8 +317,8 @@ fn sorting_chooses_place_and_kind_and_lists_counts_and_search_follow() {
     on_both(|town| {
         let (who, anybody) = (committee(town), town.visitor());
         let need = row(town, code_of(&filled(&anybody, "娃放学没人管", "活动室").send().is(303)));
-        let form = page_of(&who, &need).ok().says("整个竹溪村").form_ending("/sort").set("sorting", "project");
-        let form = form.set("title", "课后照看").set("public_text", "想让活动室开到天黑").set("kind", "service");
+        let form = page_of(&who, &need).ok().says("整个竹溪村").form_ending("/sort").forge("sorting", "project");
+        let form = form.set("title", "课后照看").set("public_text", "想让活动室开到天黑").forge("kind", "service");
         for (name, wrong) in [("place", "429990101202"), ("kind", "other")] {
             let again = form.clone().forge(name, wrong).send().is(422).says("请选择一项");
             assert_eq!(again.form_ending("/sort").value("title"), Some("课后照看"));

@@ -128,7 +128,7 @@ fn an_urgent_need_comes_first_and_only_handlers_read_a_raisers_words() {
         let form = need_work::page_of(&who, &raised)
             .ok()
             .form_ending("/sort")
-            .set("sorting", "project")
+            .forge("sorting", "project")
             .set("title", "村口断线");
         form.set("public_text", "村口断线").tick("category", "drainage").tick("pressing", "urgent").send().is(303);
         assert!(rows(&who.get("/work?tab=soon").ok())[0].contains("村口断线"));

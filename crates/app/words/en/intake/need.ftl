@@ -429,3 +429,7 @@ refusal-need-danger-open = This need is still a danger. First note the repair, o
 refusal-need-no-private-answer = This need has no private answer to dispute now
 sorting-household = Private answer
 sorting-explained = Public answer
+needs-merge-share = Give the raiser that matter's answer too
+needs-merge-share-note = If it has no answer yet or is finished, you answer afterwards
+needs-pass-on-reply = Answer the raiser now
+needs-pass-on-reply-hint = Only the raiser reads it. Without it, the need stays on your desk.

@@ -423,3 +423,7 @@ refusal-need-danger-open = 这件事还标着危险。请先记下危险已排�
 refusal-need-no-private-answer = 这件事现在没有不公开的答复可以追问
 sorting-household = 不公开答复
 sorting-explained = 公开答复
+needs-merge-share = 把那件事的答复也告诉反映人
+needs-merge-share-note = 那件事还没答复或者已经办完的，要另外答复
+needs-pass-on-reply = 同时答复反映人
+needs-pass-on-reply-hint = 只有反映人看得到。不写，这件事就留在待办里。

@@ -28,7 +28,7 @@ const CHANNEL: jobs::Job = jobs::Job { title: "修灌溉渠", yuan: 5000 };
 fn live_april(village: &Village) {
     village.begin_day("2026-04-02");
     needs::promise(village, Online, LAMP);
-    needs::answer(village, Online, "我儿子得了尿毒症，想申请低保", "申请低保", "带上材料到村委会填表");
+    needs::answer(village, Online, "我儿子得了尿毒症，想申请低保", "带上材料到村委会填表");
     needs::open_discussion(village, CHANNEL.title);
 
     village.begin_day("2026-04-08");
@@ -38,7 +38,7 @@ fn live_april(village: &Village) {
     money::pay_bills(village, &[("灯泡", 35), ("打印纸", 120)]);
 
     village.begin_day("2026-04-14");
-    needs::answer(village, Online, "今年的医保怎么交", "医保缴费", "在手机上交，也可以到村委会交");
+    needs::answer(village, Online, "今年的医保怎么交", "在手机上交，也可以到村委会交");
     needs::promise(village, Door, DITCH);
     jobs::hold_formal_meeting(village, &meeting);
 
@@ -59,7 +59,7 @@ fn live_april(village: &Village) {
 fn live_may(village: &Village) {
     village.begin_day("2026-05-06");
     needs::report_done(village, BINS);
-    needs::answer(village, Door, "老伴中风了，残疾证怎么办", "办证咨询", "到村委会领申请表");
+    needs::answer(village, Door, "老伴中风了，残疾证怎么办", "到村委会领申请表");
     money::close_month(village);
     money::disclose(village, "财务");
     jobs::begin_resolved_job(village, CHANNEL);
@@ -76,7 +76,7 @@ fn live_may(village: &Village) {
     money::pay_bills(village, &[("补路的水泥", 260), ("村部电费", 174)]);
 
     village.begin_day("2026-05-25");
-    needs::answer(village, Online, "养老金认证怎么做", "养老金认证", "带身份证到村委会，我们帮您做");
+    needs::answer(village, Online, "养老金认证怎么做", "带身份证到村委会，我们帮您做");
     needs::settle_on_the_spot(village, "活动室的门锁着", "已经开了门");
     needs::promise(village, Door, SPEAKER);
 
@@ -88,7 +88,7 @@ fn live_may(village: &Village) {
 
 fn live_june(village: &Village) {
     village.begin_day("2026-06-03");
-    needs::answer(village, Online, "儿媳妇的户口怎么迁过来", "户口迁移", "带结婚证和户口本到派出所办");
+    needs::answer(village, Online, "儿媳妇的户口怎么迁过来", "带结婚证和户口本到派出所办");
     needs::open_discussion(village, MIRROR.title);
     money::close_month(village);
     money::disclose(village, "财务");
@@ -102,11 +102,11 @@ fn live_june(village: &Village) {
 
     village.begin_day("2026-06-15");
     needs::report_done(village, TAP);
-    needs::answer(village, Door, "我满八十了，高龄津贴怎么领", "高龄津贴", "带身份证和存折来登记");
+    needs::answer(village, Door, "我满八十了，高龄津贴怎么领", "带身份证和存折来登记");
 
     village.begin_day("2026-06-22");
     needs::promise(village, Online, WEEDS);
-    needs::answer(village, Online, "我家想翻建老屋，要什么手续", "建房手续", "先到村委会填申请表");
+    needs::answer(village, Online, "我家想翻建老屋，要什么手续", "先到村委会填申请表");
     money::pay_bills(village, &[("村部电费", 210), ("公开栏的玻璃", 130)]);
 
     village.begin_day("2026-06-26");
@@ -138,9 +138,9 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
 
     let forms = |subject| [Clerk, Chair, Supervisor, Township, County, Resident].map(|who| village.forms(who, subject));
     assert_eq!(forms(SetUp), [4, 1, 1, 1, 5, 0]);
-    assert_eq!(forms(Needs), [45, 0, 0, 0, 0, 17]);
+    assert_eq!(forms(Needs), [35, 0, 0, 0, 0, 17]);
     assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
     assert_eq!(forms(Money), [46, 20, 23, 20, 0, 0]);
     assert_eq!(forms(Disclosures), [4, 0, 0, 0, 0, 0]);
-    assert_eq!(village.sign_ins(Clerk, Needs), 15);
+    assert_eq!(village.sign_ins(Clerk, Needs), 2);
 }

@@ -15,42 +15,41 @@ pub enum Channel {
     Door,
 }
 
-/// Returns the clerk, and the need's page as her desk opens it.
-fn receive<'v>(village: &'v Village, channel: Channel, words: &str) -> (Actor<'v>, Page) {
-    let clerk = village.employ(Clerk, Needs);
-    match channel {
-        Channel::Online => {
-            let resident = village.employ(Resident, Needs);
-            resident.send(resident.click(&resident.open(HAMLET_HOME), "说一件事").need_form().set("what", words));
-        }
-        Channel::Door => {
-            let form = clerk.click(&clerk.desk(), "代人反映").need_form();
-            clerk.send(form.set("what", words).set("name", "葛婆婆").tick("helped", "1"));
-        }
-    }
+/// Returns the clerk, and the page of a resident's need as her desk opens it.
+fn receive<'v>(village: &'v Village, words: &str) -> (Actor<'v>, Page) {
+    let resident = village.employ(Resident, Needs);
+    resident.send(resident.click(&resident.open(HAMLET_HOME), "说一件事").need_form().set("what", words));
 
+    let clerk = village.employ(Clerk, Needs);
     let page = clerk.take_task(&words.chars().take(5).collect::<String>(), "/needs/");
     (clerk, page)
 }
 
-fn sort(page: &Page, way: &str, title: &str) -> Form {
-    page.form_ending("/sort").set("sorting", way).set("kind", "works").set("title", title)
-}
-
-fn adopt(form: Form, reply: &str) -> Form {
-    form.set("adoption", "adopted").set("reply", reply)
+fn choose<'v>(village: &'v Village, channel: Channel, words: &str, outcome: &str) -> (Actor<'v>, Form) {
+    let (clerk, form) = match channel {
+        Channel::Online => {
+            let (clerk, page) = receive(village, words);
+            (clerk, page.form_ending("/sort"))
+        }
+        Channel::Door => {
+            let clerk = village.employ(Clerk, Needs);
+            let form = clerk.follow(&clerk.desk(), "/needs/spot").form("/needs/spot");
+            (clerk, form.set("name", "葛婆婆").set("what", words).tick("helped", "1"))
+        }
+    };
+    (clerk, form.set("outcome", outcome))
 }
 
 /// A household's own affair, or a question.
-pub fn answer(village: &Village, channel: Channel, words: &str, title: &str, reply: &str) {
-    let (clerk, page) = receive(village, channel, words);
-    clerk.send(adopt(sort(&page, "at_once", title), reply).tick("is_done", "1"));
+pub fn answer(village: &Village, channel: Channel, words: &str, reply: &str) {
+    let (clerk, form) = choose(village, channel, words, "answered");
+    clerk.send(form.set("reply", reply));
 }
 
 /// A small job that the committee does without a meeting.
 pub fn promise(village: &Village, channel: Channel, title: &str) {
-    let (clerk, page) = receive(village, channel, title);
-    clerk.send(adopt(sort(&page, "at_once", title), "这几天就叫人去办"));
+    let (clerk, form) = choose(village, channel, title, "do");
+    clerk.send(form.set("title", title).set("reply", "这几天就叫人去办"));
 }
 
 pub fn report_done(village: &Village, title: &str) {
@@ -59,31 +58,30 @@ pub fn report_done(village: &Village, title: &str) {
 }
 
 pub fn settle_on_the_spot(village: &Village, words: &str, outcome: &str) {
-    let (clerk, page) = receive(village, Channel::Door, words);
-    clerk.send(adopt(sort(&page, "at_once", words), outcome).tick("is_done", "1"));
+    let (clerk, form) = choose(village, Channel::Door, words, "do");
+    clerk.send(form.set("title", words).set("reply", outcome).tick("is_done", "1"));
 }
 
 pub fn open_discussion(village: &Village, title: &str) {
-    let (clerk, page) = receive(village, Channel::Online, title);
-    clerk.send(adopt(sort(&page, "self_governance", title), "开屋场会商量"));
+    let (clerk, form) = choose(village, Channel::Online, title, "discuss");
+    clerk.send(form.set("title", title).set("reply", "开屋场会商量"));
 }
 
 pub fn refuse(village: &Village, title: &str, reason: &str) {
-    let (clerk, page) = receive(village, Channel::Online, title);
-    clerk.send(sort(&page, "at_once", title).set("adoption", "not_adopted").set("reply", "不办").set("reason", reason));
+    let (clerk, form) = choose(village, Channel::Online, title, "refused");
+    clerk.send(form.set("title", title).set("reply", reason));
 }
 
 pub fn merge(village: &Village, words: &str, title: &str) {
-    let (clerk, page) = receive(village, Channel::Online, words);
+    let (clerk, page) = receive(village, words);
     let matter = village.town.visitor().get(&format!("{HAMLET_HOME}/matters")).ok().links(title).remove(0);
 
-    let merged = clerk.send(page.form_ending("/merge").set("number", matter.trim_start_matches("/m/")));
-    clerk.send(adopt(merged.form_ending("/answer"), "开屋场会商量"));
+    clerk.send(page.form_ending("/merge").set("number", matter.trim_start_matches("/m/"))).says("开屋场会商量");
 }
 
-pub fn pass_on(village: &Village, title: &str, office: &str) {
-    let (clerk, page) = receive(village, Channel::Online, title);
-    clerk.send(adopt(sort(&page, "government", title).set("referred_to", office), "已经转过去了").tick("is_done", "1"));
+pub fn pass_on(village: &Village, words: &str, office: &str) {
+    let (clerk, page) = receive(village, words);
+    clerk.send(page.form_ending("/pass-on").set("referred_to", office).set("reply", "已经转过去了"));
 }
 
 pub fn remove_danger(village: &Village, words: &str, reply: &str) {
@@ -94,6 +92,6 @@ pub fn remove_danger(village: &Village, words: &str, reply: &str) {
     let clerk = village.employ(Clerk, Needs);
     let page = clerk.follow(&clerk.desk(), "/needs/");
     clerk.send(page.form_ending("/progress").pressed("step", "received"));
-    clerk.send(adopt(clerk.open(&page.path).form_ending("/answer"), reply));
+    clerk.send(clerk.open(&page.path).form_ending("/answer").set("outcome", "answered").set("reply", reply));
     clerk.send(clerk.open(&page.path).form_ending("/progress").set("note", "锯开运走了").pressed("step", "repaired"));
 }

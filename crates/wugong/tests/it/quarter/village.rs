@@ -122,7 +122,10 @@ impl Actor<'_> {
         let login = self.village.logins.borrow()[&self.person].clone();
 
         self.count(|tally| tally.sign_ins += 1);
-        arrive(page.form("/sign-in/staff").set("login", &login).set("password", PASSWORD).send().is(303))
+        let form = page.form("/sign-in/staff").set("login", &login).set("password", PASSWORD);
+
+        let stays = self.person == Person::Clerk && form.asks().contains(&"own_phone");
+        arrive(if stays { form.tick("own_phone", "1") } else { form }.send().is(303))
     }
 
     /// Uses the link of a slip.
