@@ -5,10 +5,10 @@ use crate::RequestContext;
 use crate::route::RouteTable;
 use app::Result;
 use axum::http::Method;
-use civic::id::NeedId;
-
-/// The routes below this one are about a single need.
-const NEED_ROUTE: &str = "/needs/{id}";
+use civic::decide::promise::source::PromiseSource;
+use civic::id::{NeedId, PromiseId};
+use store::Tx;
+use uuid::Uuid;
 
 /// Whether the request goes on in the phone owner's name, without her password.
 pub(super) async fn opens_without_password(ctx: &RequestContext, routes: &RouteTable, method: &Method) -> Result<bool> {
@@ -16,18 +16,27 @@ pub(super) async fn opens_without_password(ctx: &RequestContext, routes: &RouteT
     if !routes.open_on_own_phone.contains(&(method, ctx.route.as_str())) || asks_for_file(&ctx.here) {
         return Ok(false);
     }
-    if !ctx.route.starts_with(NEED_ROUTE) {
+    if ctx.route.split('/').nth(2) != Some("{id}") {
         return Ok(true);
     }
 
-    let Some(id) = ctx.path.split('/').nth(2).and_then(NeedId::parse) else { return Ok(false) };
-    ctx.read_transaction(move |tx| match tx.get(id) {
-        Ok(need) => Ok(!need.is_confidential()),
+    let Some(id) = ctx.path.split('/').nth(2).and_then(|id| Uuid::parse_str(id).ok()) else { return Ok(false) };
+    let is_promise = ctx.route.starts_with("/promises/");
+    ctx.read_transaction(move |tx| match is_ordinary(tx, id, is_promise) {
         // A missing need is treated like a complaint, so that the answer does not tell them apart.
         Err(store::Error::Missing) => Ok(false),
-        Err(error) => Err(error.into()),
+        found => Ok(found?),
     })
     .await
+}
+
+/// Whether `id` names an ordinary need, or the promise that its answer made.
+fn is_ordinary(tx: &mut Tx<'_>, id: Uuid, is_promise: bool) -> store::Result<bool> {
+    if is_promise {
+        Ok(tx.get(PromiseId::from(id))?.source == PromiseSource::Answer)
+    } else {
+        Ok(!tx.get(NeedId::from(id))?.is_confidential())
+    }
 }
 
 /// A list as a file would carry off everybody's words at once.

@@ -133,8 +133,8 @@ impl Route {
         let handler = handler.layer(axum::Extension(RouteDeclaredAction(action)));
         Self { method, path, action, menu_entry: None, own_phone_reason: None, handler, keepable: false }
     }
-    /// Opens the route to a village post's phone that stayed signed in, and so to whoever finds that phone. Below
-    /// `/needs/{id}`, complaints and private cases still ask for the password, and so does a list as a file.
+    /// Opens the route to a village post's phone that stayed signed in, and so to whoever finds that phone. An `{id}`
+    /// must name an ordinary need or its answer's promise. Anything else asks for the password, as does a list as a file.
     #[must_use]
     pub fn open_on_own_phone(self, reason: &'static str) -> Self {
         Self { own_phone_reason: Some(reason), ..self }

@@ -41,7 +41,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /places/import /polls/{id}/sheets /programmes/import /projects/{id}/acceptance/import /projects/{id}/account/import
                  /projects/{id}/budget/import /projects/{id}/change/import /roll/import /sign-in /sign-in/card
                  /sign-in/code /sign-in/factor /sign-in/phone /sign-in/register /sign-in/staff /sign-in/who /sign-out
-                 /own-phone /standings/account/{account}/own-phone
+                 /needs/private /own-phone /standings/account/{account}/own-phone
                  /staff-link/{token} /standings/account/{account}/link /standings/links /talks/kit /terms/{id}/link",
     },
     Declaration {
@@ -50,7 +50,7 @@ pub const WAYS_BACK: &[Declaration] = &[
         routes: "/bills/{id}/take /cashbooks/{id}/voucher-numbers /gifts/{id}/confirm /history/{kind}/{key}/correct
                  /levies/{id}/keep /m/{number}/resolve /meetings/{id}/point/{point} /meetings/{id}/resolve
                  /month-ends/{id}/check /needs/answers /needs/sort /needs/{id}/answer /needs/{id}/merge
-                 /needs/{id}/sort /objections/{id} /projects/{id}/built /projects/{id}/stop
+                 /needs/spot /needs/{id}/sort /objections/{id} /projects/{id}/built /projects/{id}/stop
                  /projects/{id}/tender/sign /projects/{id}/works/new /promises/{id}/done /promises/{id}/give-up
                  /r/{id}/post /talks/{id}/point/{point} /work-orders/{id}/done",
     },
@@ -191,7 +191,13 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /postings/{id}/object /postings/{id}/object-for /projects/{id}/statement /promises/{id}/remind
                  /promises/{id}/verdict /q/{code}/withdraw /removal /s/{code}/appeal /s/{code}/ask-me
                  /s/{code}/danger /s/{code}/mended /s/{code}/pass /s/{code}/promises/{id} /s/{code}/same
+                 /s/{code}/back /needs/{id}/back
                  /s/{code}/unpublish /s/{code}/withdraw /surveys/{id}/object /surveys/{id}/object-for",
+    },
+    Declaration {
+        way: WayBack::UndoneBy("/s/{code}/back"),
+        words: "way-back-private",
+        routes: "/m/{number}/private /s/{code}/private",
     },
     Declaration {
         way: WayBack::Final,
@@ -232,7 +238,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /cashbooks/{id}/tills/close /claims/{id}/pay /claims/{id}/settle /complaints/{id}/answer
                  /complaints/{id}/arrived /complaints/{id}/hand-over /complaints/{id}/pass /complaints/{id}/take
                  /conventions/{id}/force /defects/{id}/again /defects/{id}/mended /distributions/{id}/answer
-                 /distributions/{id}/keep /doorstep/{id}/done /f/{number}/award /f/{number}/bookable
+                 /distributions/{id}/keep /doorstep/{id}/done /doorstep/{id}/free /f/{number}/award /f/{number}/bookable
                  /f/{number}/convention /f/{number}/inspection-plan /f/{number}/money /f/{number}/reopen
                  /f/{number}/roster /f/{number}/work-order /faults/{id}/answer /faults/{id}/dismiss /faults/{id}/mend
                  /faults/{id}/transcript /gifts/{id}/return /gifts/{id}/strike /gifts/{id}/unname /ideas/{id}/option
@@ -246,7 +252,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /meetings/{id}/lost /meetings/{id}/motion/{motion}/chat-list /meetings/{id}/motion/{motion}/withdraw
                  /meetings/{id}/off /meetings/{id}/open /meetings/{id}/point /messages /milestones/{id}/drop
                  /month-ends/{id}/tills/{till}/drop /movements/{id}/reverse /needs/{id}/arrived /needs/{id}/hand-over
-                 /needs/{id}/option /needs/{id}/pass /needs/{id}/transcript /notifications
+                 /needs/{id}/option /needs/{id}/pass /needs/{id}/pass-on /needs/{id}/transcript /notifications
                  /objections/{id}/transcript /offers/new /offers/own /offers/want /offers/{id} /open311/v2/{file}
                  /operator/again /operator/mended /operator/retirements /operator/retirements/call-off
                  /organisations/import /organisations/new /organisations/{id}/activity /organisations/{id}/terms

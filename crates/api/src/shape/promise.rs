@@ -20,7 +20,7 @@ pub struct Promise {
     /// The body that its source names.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub who_acts: Option<String>,
-    /// The promised thing.
+    /// The promised thing. For an answer's promise it is the matter's title.
     pub what: String,
     /// The day on which it was made.
     pub made_on: String,

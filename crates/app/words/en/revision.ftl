@@ -156,3 +156,4 @@ objection-uphold-effect = Sending it back to the meeting annuls the resolution a
 way-back-confirm = I understand, go on
 follow-corrected = corrected on { $day }: { $what }
 revision-field-beneficiaries = Who benefits
+way-back-private = A matter that left public view returns if its raiser says that it concerns the neighbours.

@@ -322,3 +322,14 @@ pub fn list_draft_and_postponed(
         ],
     )
 }
+
+/// The public numbers of the matters on a meeting's agenda.
+pub fn list_matter_numbers(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<Vec<(String,)>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT m.number FROM meeting_matter a JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
+             WHERE a.county_id = $1 AND a.meeting_id = $2 AND m.number IS NOT NULL ORDER BY m.number LIMIT 100"
+        ),
+        args![meeting],
+    )
+}

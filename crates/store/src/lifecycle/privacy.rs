@@ -5,6 +5,7 @@ use crate::decide::promise;
 use crate::intake::need;
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::id::MatterId;
+use civic::intake::need::{Need, NeedEntryPoint};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::lifecycle::privacy::PrivacyRefusal;
@@ -29,22 +30,24 @@ fn has_common_business(parts: MatterParts) -> bool {
 pub fn check_may_become_private(
     tx: &mut Tx<'_>,
     matter: &Matter,
-    is_raiser: bool,
+    raisers_need: Option<&Need>,
 ) -> Result<std::result::Result<(), PrivacyRefusal>> {
     if !matter.is_public() {
         return Ok(Err(PrivacyRefusal::NotPublic));
     }
 
     let parts = find_parts(tx, matter.id)?;
-    let needs = need::list_by_matter(tx, matter.id)?;
-    if needs.len() != 1 || parts.merged || matter.merged_into.is_some() || (is_raiser && parts.supporters) {
-        return Ok(Err(PrivacyRefusal::NotOneHousehold));
-    }
+    let needs = match raisers_need {
+        Some(need) => vec![need.clone()],
+        None => need::list_by_matter(tx, matter.id)?,
+    };
+
+    let is_shared = parts.merged || matter.merged_into.is_some() || (raisers_need.is_some() && parts.supporters);
+    let ([need], false) = (needs.as_slice(), is_shared) else { return Ok(Err(PrivacyRefusal::NotOneHousehold)) };
 
     // A proposal has public pages of its own, and a distribution is no part of its matter.
-    let is_proposal = needs.iter().map(|need| crate::intake::idea::find_by_need(tx, need.id)).next().transpose()?;
-    let is_common =
-        has_common_business(parts) || is_proposal.flatten().is_some() || matter.kind == MatterKind::Allocation;
+    let is_proposal = need.door == NeedEntryPoint::Idea && crate::intake::idea::find_by_need(tx, need.id)?.is_some();
+    let is_common = has_common_business(parts) || is_proposal || matter.kind == MatterKind::Allocation;
     Ok(if is_common { Err(PrivacyRefusal::CommonBusiness) } else { Ok(()) })
 }
 

@@ -10,13 +10,18 @@ mod verdict;
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
 
+const ENDS_NEED: &str = "she reports that she did what her answer to an ordinary need promised";
+
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/promises", Action::ReadPublic, MenuEntry::Promises, list::list_promises).with_page_caching(),
         Route::get("/promises/{id}", Action::ReadPublic, MenuEntry::Promises, page::show_promise).with_page_caching(),
         Route::get("/promises/{id}/photo", Action::ReadPublic, MenuEntry::Promises, page::download_photo),
-        Route::get("/promises/{id}/done", Action::KeepPromise, MenuEntry::Promises, report::show_report_form),
-        Route::post("/promises/{id}/done", Action::KeepPromise, report::report_promise_done).with_file_uploads(),
+        Route::get("/promises/{id}/done", Action::KeepPromise, MenuEntry::Promises, report::show_report_form)
+            .open_on_own_phone(ENDS_NEED),
+        Route::post("/promises/{id}/done", Action::KeepPromise, report::report_promise_done)
+            .with_file_uploads()
+            .open_on_own_phone(ENDS_NEED),
         Route::post("/promises/{id}/later", Action::KeepPromise, report::postpone_promise),
         Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise),
         Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder),

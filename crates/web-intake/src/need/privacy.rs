@@ -25,7 +25,7 @@ pub(super) fn find_raisers_obstacle(
     living: &Matter,
     today: Day,
 ) -> Result<Option<PrivacyRefusal>> {
-    if let Err(refusal) = privacy::check_may_become_private(tx, living, true)? {
+    if let Err(refusal) = privacy::check_may_become_private(tx, living, Some(need))? {
         return Ok(Some(refusal));
     }
     Ok((!need::is_slip_first_hand(tx, need, today)?).then_some(PrivacyRefusal::NotOwnSlip))
@@ -70,7 +70,7 @@ struct PrivacyPage {
 async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Result<Page<PrivacyPage>> {
     let (about, _) = load_authorised_matter(ctx, number).await?;
     let matter = about.matter.clone();
-    let checked = ctx.read_transaction(move |tx| Ok(privacy::check_may_become_private(tx, &matter, false)?)).await?;
+    let checked = ctx.read_transaction(move |tx| Ok(privacy::check_may_become_private(tx, &matter, None)?)).await?;
 
     Ok(Page(PrivacyPage {
         layout: PageLayout::for_place(ctx, &about.ancestors),
@@ -107,7 +107,7 @@ pub(super) async fn make_matter_private_on_request(
     let page = format!("/m/{}", about.number());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let matter = uow.get(id)?;
-        privacy::check_may_become_private(uow.tx, &matter, false)?.refuse()?;
+        privacy::check_may_become_private(uow.tx, &matter, None)?.refuse()?;
 
         privacy::make_private(uow, id)?;
         Ok(page.clone())

@@ -61,7 +61,9 @@ pub(super) async fn load_list_context(ctx: &RequestContext, typed: &str) -> Resu
     ctx.authorise(&path, Visibility::Draft)?;
     let mut places: Vec<(String, String)> = places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect();
     places.dedup();
-    Ok(NeedListContext { private: ctx.is_allowed(Action::HandleNeeds, &path), ancestors, path, places })
+
+    let private = ctx.is_allowed(Action::HandleNeeds, &path) && !ctx.is_desk_only();
+    Ok(NeedListContext { private, ancestors, path, places })
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

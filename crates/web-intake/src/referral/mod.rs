@@ -9,15 +9,21 @@ use civic::people::standing::Action;
 use web::{MenuEntry, Route};
 
 /// The referral routes. `{id}` is the id of a need or a fault.
+const HANDLES: &str = "she passes an ordinary need on, or deals with its danger";
+
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/referrals/{id}", Action::StepIn, MenuEntry::Needs, page::show_referral),
-        Route::get("/referrals/{id}/photo", Action::StepIn, MenuEntry::Needs, page::download_photo),
-        Route::get("/referrals/{id}/voice", Action::StepIn, MenuEntry::Needs, page::download_voice_recording),
+        Route::get("/referrals/{id}", Action::StepIn, MenuEntry::Needs, page::show_referral).open_on_own_phone(HANDLES),
+        Route::get("/referrals/{id}/photo", Action::StepIn, MenuEntry::Needs, page::download_photo)
+            .open_on_own_phone(HANDLES),
+        Route::get("/referrals/{id}/voice", Action::StepIn, MenuEntry::Needs, page::download_voice_recording)
+            .open_on_own_phone(HANDLES),
         Route::post("/referrals/{id}/answer", Action::StepIn, forms::submit_answer).with_file_uploads(),
-        Route::post("/referrals/{id}/hand-on", Action::StepIn, forms::submit_forwarding),
-        Route::post("/referrals/{id}/danger", Action::StepIn, forms::set_ticket_hazard),
-        Route::post("/referrals/{id}/progress", Action::StepIn, progress::submit_progress).with_file_uploads(),
+        Route::post("/referrals/{id}/hand-on", Action::StepIn, forms::submit_forwarding).open_on_own_phone(HANDLES),
+        Route::post("/referrals/{id}/danger", Action::StepIn, forms::set_ticket_hazard).open_on_own_phone(HANDLES),
+        Route::post("/referrals/{id}/progress", Action::StepIn, progress::submit_progress)
+            .with_file_uploads()
+            .open_on_own_phone(HANDLES),
         Route::get("/s/{code}/photo", Action::ReadPublic, MenuEntry::Needs, progress::download_photo_by_receipt_code),
     ]
 }

@@ -162,7 +162,7 @@ fn triage_and_answers_are_taken_back_with_their_deadline() {
         }
 
         need_work::sort(&who, &one, "清沟", "沟堵了。").is(303);
-        let no = form("/answer").set("reply", "下周去清").forge("adoption", "not_adopted").set("reason", "没有钱");
+        let no = form("/answer").set("outcome", "refused").set("reply", "没有钱");
         leaves_no_trace(town, || drop(no.send().is(303)), || undo("结论"));
         need_work::answer(&who, &one, "下周去清。").is(303);
         ways(&who, &page).says("已经答应了").says("没有钱");

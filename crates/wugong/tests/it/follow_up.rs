@@ -108,7 +108,7 @@ fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
         });
         own.get("/mine").ok().says("在供电所那里，待答复");
         done(town, code);
-        own.get("/mine").ok().says("采纳，灯泡换了");
+        own.get("/mine").ok().says("我们来办，灯泡换了");
         asked_on(town, "2026-04-26");
         own.get("/").ok().says("请确认是否办好");
         let stale = slip(town, code).form_ending("/mended");

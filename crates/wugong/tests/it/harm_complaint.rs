@@ -254,7 +254,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         // Any reader passes it up, and a second tap does no harm.
         let need = sent(town, &written(town));
         let form = page_of(&chair, &need).ok().form_ending("/sort").forge("sorting", "legal_channel");
-        form.set("handed", "2026-04-11").send().is(422).says("请写转给哪个单位").says("移交日期，请写");
+        form.forge("handed", "2026-04-11").send().is(422).says("请写转给哪个单位").says("移交日期，请写");
         let form = page_of(&town.staff(StaffRole::Supervision, town.village), &need).ok().form_ending("/pass");
         form.send().is(422).says("请选一个");
         let form = form.at_desk("township");

@@ -261,7 +261,7 @@ fn an_answer_does_not_end_words_of_danger_unasked() {
         crate::need_work::sort(&staff, &need, "电线冒火", "电线冒火").is(303);
         let form = crate::need_work::page_of(&staff, &need)
             .form_ending("/answer")
-            .forge("adoption", "adopted")
+            .set("outcome", "do")
             .set("reply", "下个月去修");
         form.send().is(422).says("还有危险的");
         form.set("due", "2026-04-20").send().is(303);

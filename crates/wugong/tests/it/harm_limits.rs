@@ -189,7 +189,9 @@ fn a_resident_who_withdraws_every_consent_is_answered_and_left_in_peace() {
         let slip = sent.follow().ok().says("明天换");
         assert_eq!(town.messages(), []);
         for page in [slip, own.get("/mine").ok(), own.get("/mine/data").ok()] {
-            assert!(page.forms().iter().all(|form| form.boxes().is_empty()), "{} asks again", page.path);
+            // The box on the slip takes her matter out of public view, and is no consent.
+            let asks = |form: &Form| form.boxes().iter().any(|(name, _)| *name != "own_affair");
+            assert!(!page.forms().iter().any(asks), "{} asks again", page.path);
         }
         assert_eq!(form("水沟堵了").value("show_surname"), None);
     });

@@ -162,6 +162,7 @@ mod pile;
 mod plain_http;
 mod poll;
 mod practice_base;
+mod private_answer;
 mod procedure;
 mod program;
 mod programme;

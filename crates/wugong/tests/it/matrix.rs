@@ -217,6 +217,8 @@ const TABLE: &[Row] = &[
     get("/p/{code}/map", Who::Anybody),
     post("/map/picker", Who::Anybody),
     get("/m/{number}/point", Who::Here(&[StaffRole::Committee])),
+    get("/m/{number}/private", Who::Here(&[StaffRole::Township, StaffRole::County])),
+    post("/m/{number}/private", Who::Here(&[StaffRole::Township, StaffRole::County])),
     post("/m/{number}/point", Who::Here(&[StaffRole::Committee])),
     get("/f/{number}/point", Who::Here(&[StaffRole::Committee])),
     post("/f/{number}/point", Who::Here(&[StaffRole::Committee])),
@@ -356,6 +358,7 @@ const TABLE: &[Row] = &[
     get("/doorstep/{id}/photo/{n}", Who::Anybody),
     post("/doorstep/{id}/done", Who::Here(&[StaffRole::Facilitator, StaffRole::Committee])),
     post("/doorstep/{id}/look", Who::Here(&[StaffRole::Supervision])),
+    also(409, post("/doorstep/{id}/free", Who::Here(&[StaffRole::Facilitator, StaffRole::Committee]))),
     post("/doorstep/{id}/drop", Who::Here(&[StaffRole::Facilitator, StaffRole::Committee])),
     // Contributions
     get("/projects/{id}/book", Who::Anybody),
@@ -796,6 +799,13 @@ const TABLE: &[Row] = &[
     get("/needs", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
     get("/needs/answers", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
     get("/needs/answers/print", Who::Anywhere(&[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision])),
+    // Above a village, these posts have no place for the page.
+    also(404, get("/needs/spot", Who::Anywhere(&[StaffRole::Committee]))),
+    also(404, post("/needs/spot", Who::Anywhere(&[StaffRole::Committee]))),
+    also(404, get("/needs/private", Who::Anywhere(&[StaffRole::Supervision]))),
+    also(404, post("/needs/private", Who::Anywhere(&[StaffRole::Supervision]))),
+    private(post("/needs/{id}/back", Who::Here(&[StaffRole::Supervision]))),
+    private(post("/needs/{id}/pass-on", Who::Here(&[StaffRole::Committee]))),
     get("/needs/sort", Who::Anywhere(&[StaffRole::Committee])),
     post("/needs/sort", Who::Anywhere(&[StaffRole::Committee])),
     post("/needs/answers", Who::Anywhere(&[StaffRole::Committee])),
@@ -841,6 +851,8 @@ const TABLE: &[Row] = &[
     get("/s/{code}/slip", Who::Anybody),
     post("/s/{code}/pass", Who::Anybody),
     post("/s/{code}/danger", Who::Anybody),
+    post("/s/{code}/back", Who::Anybody),
+    post("/s/{code}/private", Who::Anybody),
     post("/s/{code}/same", Who::Anybody),
     post("/s/{code}/unpublish", Who::Anybody),
     post("/s/{code}/withdraw", Who::Anybody),
@@ -1728,7 +1740,7 @@ impl Scene {
             ("/m/{number}/chat-list", false) => format!("/m/{}/chat-list", self.topic_number),
             ("/meetings/{id}/motion/{motion}/chat-list", false) => format!("{}/chat-list", self.motion),
             ("/p/{code}/map", false) => "/p/429990101201/map".to_owned(),
-            ("/m/{number}/point", false) => format!("/m/{}/point", self.topic_number),
+            ("/m/{number}/point" | "/m/{number}/private", false) => path.replace("{number}", &self.topic_number),
             ("/p/{code}/overview" | "/p/{code}/public" | "/p/{code}/leaflet", false) => {
                 path.replace("{code}", "429990101201")
             }

@@ -109,12 +109,10 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
         assert_eq!(clerk.get("/work?next=1").location(), format!("/needs/{}", need.id));
         let form = desk.click("受理").ok().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
-        let way = form.values("sorting")[0].to_owned();
-        let form = form.forge("sorting", &way).set("public_text", "村口的路灯坏了。").set("reply", "周五换灯泡。");
+        let form = form.set("public_text", "村口的路灯坏了。").set("reply", "周五换灯泡。");
         let refused = form.send().is(422).form_ending("/sort");
         assert_eq!(row(town, need.code), need);
-        let adopted = refused.values("adoption")[0].to_owned();
-        let saved = refused.set("adoption", &adopted).send().is(303).follow().ok().says("已答复");
+        let saved = refused.set("outcome", "do").send().is(303).follow().ok().says("已答复");
         assert_eq!(row(town, need.code).reply.as_deref(), Some("周五换灯泡。"));
         assert!(!saved.click("办下一件").location().contains(&need.id.to_string()));
         assert_eq!(town.verify().problems, []);

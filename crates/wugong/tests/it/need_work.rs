@@ -20,9 +20,11 @@ pub fn sort(who: &Visitor, need: &Need, title: &str, text: &str) -> Page {
     form.set("public_text", text).tick("category", "drainage").send()
 }
 
-/// Answers a need: it will be done.
+/// Answers a need by the fields of the released form: it will be done.
 pub fn answer(who: &Visitor, need: &Need, reply: &str) -> Page {
-    page_of(who, need).ok().form_ending("/answer").forge("adoption", "adopted").set("reply", reply).send()
+    let mut form = page_of(who, need).ok().forms().into_iter().find(|form| form.asks().contains(&"outcome")).unwrap();
+    form.action = format!("/needs/{}/answer", need.id);
+    form.forge("adoption", "adopted").set("reply", reply).send()
 }
 
 fn number_of(town: &Town, need: &Need) -> String {
@@ -106,7 +108,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         answer(&committee, &one, "四月底前清沟，五月开会商量换大管。").is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
-            slip.says("已答复").says("四月底前清沟").says("采纳").hides("已超");
+            slip.says("已答复").says("四月底前清沟").says("大家商量").hides("已超");
         }
         // On the phone as a message, with the answer in it.
         let messages = town.messages();
@@ -268,6 +270,7 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let form = again.form_ending("/sort");
         assert_eq!(form.value("title"), Some("长".repeat(41).as_str()));
         let form = form
+            .forge("sorting", "government")
             .untick("category", "waste")
             .untick("category", "light")
             .forge("referred_to", "镇水利站")
@@ -283,11 +286,11 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
 
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/answer");
-        form.send().is(422).says("请填写这一项").says("请选办还是不办");
+        form.send().is(422).says("请选择一项");
         let form = form.forge("adoption", "not_adopted").set("reply", "归水利站管。");
-        let again = form.send().is(422).says("不办，就要说为什么");
-        again.form_ending("/answer").set("reason", "不是村里的沟").send().is(303).follow().ok().says("未采纳");
-        let late = form.set("reason", "晚了").forge("form", &town.id::<()>().to_string());
+        form.send().is(422).says("不办，就要说为什么");
+        form.clone().forge("reason", "不是村里的沟").send().is(303).follow().ok().says("不办");
+        let late = form.forge("reason", "晚了").forge("form", &town.id::<()>().to_string());
         late.send().is(409).says("已经答复过了");
         visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("归水利站管").says("不是村里的沟");
     });
@@ -434,8 +437,7 @@ fn an_open_well_stays_first_on_the_desk_until_it_is_mended() {
             desk.find("老井") < desk.find("凳子")
         };
         let sort = staff.get("/work").click("受理").form_ending("/sort");
-        let sorted =
-            sort.clone().forge("sorting", &sort.first("sorting")).set("title", "老井没盖子").send().is(303).follow();
+        let sorted = sort.clone().forge("sorting", "at_once").set("title", "老井没盖子").send().is(303).follow();
         assert!(is_first());
         sorted
             .form_ending("/answer")

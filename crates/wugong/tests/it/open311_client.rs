@@ -143,7 +143,7 @@ impl<'t> Link<'t> {
         let form = filled(&self.town.visitor(), WORDS, "坡上第三家").set("name", "葛春兰");
         let need = row(self.town, code_of(&form.set("reply", "sms").set("phone", "13900001234").send().is(303)));
         let form = page_of(&committee(self.town), &need).ok().form_ending("/sort").forge("sorting", "government");
-        let form = form.set("office", &self.station.to_string()).set("title", "坡上停水");
+        let form = form.forge("office", &self.station.to_string()).set("title", "坡上停水");
         form.set("public_text", "坡上几户停水。").send().is(303);
         need
     }

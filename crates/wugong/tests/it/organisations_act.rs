@@ -121,7 +121,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
             .says("井台会");
         let back = chamber.get("/work/organisation").ok().click("捐十盏灯").ok().form_ending("/hand-back");
         let done = back.action.replace("hand-back", "done");
-        staff.get(&done).form(&done).set("note", "装好了").send().is(303).follow().says("据村里记录");
+        staff.get(&done).form(&done).set("note", "装好了").send().is(303).follow().says("承办：官桥镇商会");
         let back = chamber.get(done.trim_end_matches("/done")).click("退回").form_ending("/hand-back");
         back.send().is(422);
         back.set("reason", "没有商量过").send().is(303).follow().says("官桥镇商会退回：没有商量过");

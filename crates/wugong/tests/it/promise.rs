@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 const LIST: &str = "/promises?at=429990101201";
 const HOME: &str = "/p/429990101201-H01";
+const TITLE: &str = "巷口的坑";
 const GRAVEL: &str = "明天拉两车碎石垫上。";
 
 /// The page of the newest promise.
@@ -116,12 +117,12 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         stale.send().is(422).says("已经有了结果");
         judge(town, code, &promise, "not").says("村民说还没好");
         anybody.get(LIST).ok().says("超期1件");
-        who.get("/work").ok().says(GRAVEL);
-        assert_eq!(late_work(town, GRAVEL), [0, 0], "the promised day has not passed");
+        who.get("/work").ok().says(TITLE).hides(GRAVEL);
+        assert_eq!(late_work(town, TITLE), [0, 0], "the promised day has not passed");
         done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{promise}/photo")).ok();
         judge(town, code, &promise, "done").says("村民已确认").click("巷口的坑").ok().says("承诺事项，村民已确认");
-        anybody.get(LIST).ok().says("完成1件").click("下载 CSV").ok().says(GRAVEL);
+        anybody.get(LIST).ok().says("完成1件").click("下载 CSV").ok().says(TITLE).hides(GRAVEL);
         town.at("2026-06-12 9:00");
         anybody.get(&format!("/s/{}", code.to_digit_string())).ok().hides("还没好");
         verifies(town);
@@ -216,7 +217,7 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
         }
         answer(town, code, "2026-04-13")
             .forge("adoption", "not_adopted")
-            .set("reason", "没有钱")
+            .forge("reason", "没有钱")
             .send()
             .is(422)
             .says("不用写日期");

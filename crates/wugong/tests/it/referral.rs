@@ -237,7 +237,7 @@ fn a_silent_committee_climbs_too_and_the_township_reassigns() {
             page_of(&town.staff(StaffRole::Township, town.township), &need).follow().ok().says(WORDS).hides("葛");
         page.form_ending("/hand-on").set("office", &to.to_string()).set("why", "她屋里等着用").send().is(303);
         slip(town, &need).says("乡镇转给水管站").says("她屋里等着用").says("已超1天");
-        sorting(town, &need).send().is(303);
+        sorting(town, &need).forge("sorting", "government").forge("office", &to.to_string()).send().is(303);
         slip(town, &need).click("坡上停水").ok().says("乡镇转给水管站").hides("她屋里");
         let id = need.id;
         town.deed(move |deed| deed.get(id).and_then(|one| need::erase_personal_data(deed, &one)));
@@ -316,7 +316,12 @@ fn an_empty_or_dissolved_office_loses_nothing() {
         slip(town, &need).says("水利局撤销了").says("村委会应在4月17日前答复");
         let later = raised(town, NeedEntryPoint::Need);
         slip(town, &later).hides("水利局");
-        page_of(&committee(town), &later).form_ending("/merge").set("number", &number).send().is(303);
+        page_of(&committee(town), &later)
+            .form_ending("/merge")
+            .set("number", &number)
+            .untick("share_answer", "1")
+            .send()
+            .is(303);
         slip(town, &later).says("村委会应在");
     });
 }
@@ -350,11 +355,12 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         page_of(&committee(town), &need).says("可能归水管站");
 
         sorting(town, &need).send().is(422);
-        let form = sorting(town, &need).forge("sorting", "government");
-        form.send().is(422).says("转给哪个单位");
+        let form = page_of(&committee(town), &need).click("转给别的单位").ok().form_ending("/hand-on");
+        form.send().is(422);
         open(&office, &need).is(404);
 
-        form.set("office", &id.to_string()).send().is(303);
+        form.set("office", &id.to_string()).set("why", "水管归他们管").send().is(303);
+        town.visitor().get("/m/ZX-2026-001").is(404);
         slip(town, &need).says("水管站应在");
     });
 }

@@ -82,3 +82,33 @@ fn a_relative_cannot_leave_her_own_turn_and_a_card_cannot_dismiss_him() {
         form.clone().press("consent", form.buttons()[0].1).is(422);
     });
 }
+
+#[test]
+fn a_relative_confirms_the_result_unless_he_holds_a_post_in_the_village() {
+    for holds_post in [false, true] {
+        on_both(|town| {
+            let id = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "喻红霞");
+            let mother = town.session(town.phone(MOTHER, &[id]), Some(id));
+            mother.get(PAGE).form(PAGE).set("phone", SON).tick("errand", "speak").send().is(303);
+            let account = town.read(|tx| store::people::account::find_by_phone(tx, SON)).unwrap().id;
+            let son = town.session(account, None);
+            let form = son.get(PAGE).form(PAGE);
+            form.clone().press("act", form.buttons()[0].1).is(303);
+
+            let form = son.get("/need?door=need").follow().ok().need_form().set("who", "named");
+            let code = code_of(&form.set("what", "巷口有个坑").send().is(303));
+            let clerk = crate::resolution::committee(town);
+            let form = crate::need_work::page_of(&clerk, &row(town, code)).form_ending("/sort");
+            form.set("outcome", "do").set("title", "巷口的坑").tick("is_done", "1").send().is(303);
+            if holds_post {
+                town.appoint(account, civic::people::standing::StaffRole::Supervision, town.village);
+            }
+
+            let promise = crate::promise::newest(town);
+            let slip = son.get(&format!("/s/{}", code.to_digit_string())).ok();
+            let verdict = slip.form_ending(&promise).forge("is", "done").send();
+            assert_eq!(verdict.status == 303, !holds_post, "{}", verdict.text());
+            assert_eq!(town.visitor().get(&promise).ok().text().contains("村民已确认"), !holds_post);
+        });
+    }
+}

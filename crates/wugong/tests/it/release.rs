@@ -264,6 +264,22 @@ fn the_backup_of_06a37b19_is_restored_with_its_log_and_its_slips_and_links_answe
         for (link, words) in links.lines().filter_map(|line| line.split_once(' ')) {
             expect(link, words);
         }
+        drop(server);
+
+        // The worker gives stored answers' promises their titles. The posted disclosure stays as it was.
+        let server = place.serve(&["serve", "--database", url]);
+        let sql = "SELECT COUNT(*) FROM promise p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
+            WHERE p.county_id = $1 AND p.source = 'answer' AND p.what <> m.title";
+        let has_replies = || db.read_blocking(county, move |tx| tx.fetch_number(sql, &[])).unwrap() > 0;
+        for _ in (0..300).take_while(|_| has_replies()) {
+            std::thread::sleep(std::time::Duration::from_millis(100));
+        }
+        assert!(!has_replies(), "{engine}");
+        for (link, words) in links.lines().filter_map(|line| line.split_once(' ')) {
+            assert!(server.get(link).1.contains(words), "{engine}: {link}");
+        }
+        drop(server);
+        ends(place.run(&["verify", "--database", url]), 0, "Nothing was changed");
     });
 }
 

@@ -223,18 +223,16 @@ fn the_log_of_erasures_withdraws_a_restored_photo_again() {
 }
 
 #[test]
-fn a_promise_follows_its_corrected_answer_and_its_report_is_corrected() {
+fn a_promise_follows_its_matters_corrected_title_and_its_report_is_corrected() {
     on_both(|town| {
         let (who, page) = (town.staff(StaffRole::Committee, town.village), crate::promise::late(town));
         crate::promise::done(&who, &page).upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         correct_all(town, &who, &page, 1);
         correction(&who, &page, "第1张照片").set("how", "withdrawn").send().is(303);
         who.get(&format!("{page}/photo")).is(404);
-        correction(&who, &who.get(&page).links("巷口的坑")[0], "反映：答复")
-            .set("text", "明天拉三车碎石。")
-            .send()
-            .is(303);
-        town.visitor().get(&page).says("三车").hides("两车");
+        correction(&who, &who.get(&page).links("巷口的坑")[0], "标题").set("text", "西巷口的坑").send().is(303);
+        town.visitor().get(&page).says("西巷口的坑").hides("两车");
+        assert!(town.visitor().get("/api/v1/matters/ZX-2026-001").ok().html().contains(r#""what":"西巷口的坑""#));
         assert_eq!(town.verify().problems, []);
     });
 }

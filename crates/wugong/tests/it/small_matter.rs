@@ -19,6 +19,7 @@ struct Road<'t> {
     chair: Visitor,
     supervisor: Visitor,
     council: Visitor,
+    council_account: civic::id::AccountId,
     neighbour: Visitor,
     slip: String,
     forms: Cell<usize>,
@@ -43,17 +44,23 @@ fn follow(who: &Visitor, page: &Page, part: &str) -> Page {
 
 impl<'t> Road<'t> {
     /// A need that the clerk has answered with a yes and no day.
-    fn begin(town: &'t Town, sorting: &str) -> Self {
-        crate::procedure::adopt(town, &[("doorstep", "3000"), ("township", "50000")]);
+    fn begin(town: &'t Town, outcome: &str) -> Self {
         crate::cash::opened(town, "20000");
+        Self::begin_without_book(town, outcome)
+    }
+
+    fn begin_without_book(town: &'t Town, outcome: &str) -> Self {
+        crate::procedure::adopt(town, &[("doorstep", "3000"), ("township", "50000")]);
         let residents: Vec<_> = crate::meeting::lane(town, 12).into_iter().map(|(_, resident)| resident).collect();
         let council = town.put_organisation(OrganisationKind::VillagersCouncil, COUNCIL, town.hamlet);
+        let council_account = town.term_account(council);
         let mut road = Self {
             town,
             clerk: town.staff(StaffRole::Committee, town.village),
             chair: town.staff(StaffRole::Committee, town.village),
             supervisor: town.staff(StaffRole::Supervision, town.village),
-            council: town.signed_in(town.term_account(council)),
+            council: town.signed_in(council_account),
+            council_account,
             neighbour: town.resident(residents[0]),
             slip: String::new(),
             forms: Cell::new(0),
@@ -63,9 +70,7 @@ impl<'t> Road<'t> {
         let form = town.visitor().get(HOME).ok().click("说一件事").ok().need_form();
         road.slip = road.send(form, &[("what", "塘边的东西坏了")]).path;
 
-        let form = take_task(&road.clerk, "/needs/5")
-            .form_ending("/sort")
-            .set("outcome", if sorting == "at_once" { "do" } else { "discuss" });
+        let form = take_task(&road.clerk, "/needs/5").form_ending("/sort").set("outcome", outcome);
         road.send(form, &[("title", "塘边要修"), ("reply", "我们来办")]);
         road
     }
@@ -179,7 +184,7 @@ impl<'t> Road<'t> {
 #[test]
 fn a_lamp_is_mended_without_money() {
     on_both(|town| {
-        let road = Road::begin(town, "at_once");
+        let road = Road::begin(town, "do");
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead]);
         road.send(
             attach(take_task(&road.clerk, "/done").form_ending("/done"), "photo", 2),
@@ -196,7 +201,7 @@ fn a_lamp_is_mended_without_money() {
 #[test]
 fn a_job_of_2500_yuan_follows_the_yards_yes() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         road.arrange("村委会");
         road.report(&take_task(&road.clerk, "/doorstep/"), &[]);
         road.approve_and_pay();
@@ -212,7 +217,7 @@ fn a_job_of_2500_yuan_follows_the_yards_yes() {
 #[test]
 fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         road.talk("修六级石台阶，花5000元");
         road.job_page()
             .form_ending("/job")
@@ -255,7 +260,7 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
 #[test]
 fn jobs_of_one_matter_count_together_and_a_vote_brings_the_gates_back() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         let more = || {
             road.job_page()
                 .form_ending("/job")
@@ -278,7 +283,7 @@ fn jobs_of_one_matter_count_together_and_a_vote_brings_the_gates_back() {
 #[test]
 fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         road.arrange(COUNCIL);
         let job = follow(&road.council, &road.council.get("/work/organisation").ok(), "/doorstep/");
         road.send(attach(job.form_ending("/done"), "after", 2), &[]);
@@ -306,7 +311,7 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
 #[test]
 fn a_job_that_a_release_finished_shows_as_finished_after_the_upgrade() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         road.arrange("村委会");
         road.send(attach(take_task(&road.clerk, "/doorstep/").form_ending("/done"), "after", 2), &[]);
         town.deed(|deed| {
@@ -325,7 +330,7 @@ fn a_job_that_a_release_finished_shows_as_finished_after_the_upgrade() {
 #[test]
 fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         road.talk("清沟，花300元");
         let form =
             road.job_page().says("清沟，花300元").form_ending("/job").set("doer", "村委会").set("due", "2026-04-30");
@@ -356,7 +361,7 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
 #[test]
 fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
     on_both(|town| {
-        let road = Road::begin(town, "self_governance");
+        let road = Road::begin(town, "discuss");
         let call = road.clerk.get("/talks/call?matter=ZX-2026-001").ok().form("/talks/call");
         call.set("venue", "葛家院子").set("held_on", "2026-04-13").send().is(303);
         let buttons = |label| road.clerk.get("/work").ok().links(label);
@@ -365,5 +370,124 @@ fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
 
         assert_eq!(buttons("记会议").len(), 1);
         assert!(buttons("记结果").is_empty());
+    });
+}
+
+impl Road<'_> {
+    /// A second raiser gets a promise with a day, which no job takes the place of.
+    fn promise_more(&self) {
+        let form = self.public("/need?at=429990101201-H01&door=need").need_form().set("what", "塘边不好走");
+        let need = crate::need::row(self.town, crate::need::code_of(&form.send().is(303)));
+        let merge = crate::need_work::page_of(&self.clerk, &need).form_ending("/merge").untick("share_answer", "1");
+        let answer = merge.set("number", "ZX-2026-001").send().is(303).follow().form_ending("/answer");
+        answer.set("outcome", "do").set("due", "2026-04-15").send().is(303);
+    }
+
+    fn count_open_promises(&self) -> i64 {
+        self.town
+            .read(|tx| tx.fetch_number("SELECT COUNT(*) FROM promise WHERE county_id = $1 AND state = 'open'", &[]))
+    }
+}
+
+#[test]
+fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays() {
+    for is_unticked in [false, true] {
+        on_both(|town| {
+            let road = Road::begin(town, "discuss");
+            road.arrange(COUNCIL);
+            road.promise_more();
+            assert_eq!(road.count_open_promises(), 2);
+
+            town.at("2026-04-25 9:00");
+            let council = town.signed_in(road.council_account);
+            let form = attach(
+                follow(&council, &council.get("/work/organisation"), "/doorstep/").form_ending("/done"),
+                "after",
+                2,
+            );
+            let other = form.value("also").unwrap().to_owned();
+            let form = if is_unticked { form.untick("also", &other) } else { form };
+            let refused = form.clone().set("day", "2026-05-01").send().is(422);
+            assert_eq!(refused.form_ending("/done").value("also").is_none(), is_unticked);
+            form.set("day", "2026-04-18").send().is(303);
+            assert_eq!(road.count_open_promises(), i64::from(is_unticked));
+
+            let supervisor = town.staff(StaffRole::Supervision, town.village);
+            take_task(&supervisor, "-001/check").says("还没有报账单").form_ending("/look").send().is(303);
+            assert_eq!(road.count_open_promises(), 0);
+            road.public(&format!("/promises/{other}")).says("4月18日报告完成").says("超期3天");
+
+            let clerk = town.staff(StaffRole::Committee, town.village);
+            take_task(&clerk, "#bill").says("还没有报账单").form_ending("/free").send().is(303);
+            assert!(!clerk.get("/work").ok().html().contains("#bill"));
+            assert_eq!(town.verify().problems, []);
+        });
+    }
+}
+
+#[test]
+fn no_result_settles_a_promise_with_a_residents_no() {
+    on_both(|town| {
+        let road = Road::begin(town, "discuss");
+        road.arrange("村委会");
+        road.promise_more();
+        let other = crate::promise::newest(town);
+        crate::promise::done(&road.clerk, &other).send().is(303);
+        road.public(&road.slip).form_ending(&other).press("is", "not").is(303);
+
+        let form = attach(take_task(&road.clerk, "/doorstep/").form_ending("/done"), "after", 2);
+        assert_eq!(form.values("also"), [""; 0]);
+        form.forge("also", other.trim_start_matches("/promises/")).send().is(303);
+
+        road.public(&other).says("村民说还没好");
+        assert_eq!(road.count_open_promises(), 1);
+    });
+}
+
+#[test]
+fn a_book_that_opens_later_asks_for_the_bill_and_the_disclosure_counts_the_cost_once() {
+    on_both(|town| {
+        let road = Road::begin_without_book(town, "discuss");
+        road.arrange("村委会");
+        let form = attach(take_task(&road.clerk, "/doorstep/").form_ending("/done"), "after", 2);
+        road.send(form, &[("cost", "2400")]);
+        road.supervise(&["/look"]);
+        assert!(!road.clerk.get("/work").ok().html().contains("#bill"));
+
+        let book = crate::cash::opened_on(town, "20000", town.today().plus_days(-12));
+        let form = follow(&road.clerk, &take_task(&road.clerk, "#bill"), &format!("{}/bills/new", book.path()));
+        let form = attach(form.form_ending("/bills/new"), "photos", 3).set("amount", "2450");
+        road.send(form, &[("purpose", "砂石"), ("payee", "石矶砂石场"), ("witness", "任大山")]);
+        assert!(!road.clerk.get("/work").ok().html().contains("#bill"));
+        road.approve_and_pay();
+        road.public(MATTER).says("支出2,450元");
+
+        town.at("2026-07-01 9:00");
+        wugong::work::Worker::new(town.app.clone()).create_due_disclosures().unwrap();
+        let disclosures = town.staff(StaffRole::Committee, town.village).get("/disclosures?at=429990101201").ok();
+        disclosures.click("4月到6月村务公开").ok().says("ZX-2026-001 塘边要修（支出：2,450元").hides("我们来办");
+    });
+}
+
+#[test]
+fn an_acceptance_settles_what_the_report_left_open() {
+    on_both(|town| {
+        let road = Road::begin(town, "discuss");
+        road.promise_more();
+        road.talk("修六级石台阶，花5000元");
+        road.vote();
+        town.at("2026-05-14 9:00");
+        sweep(town);
+        let job = attach(road.job_page().form_ending("/job"), "before", 1);
+        road.send(job.set("source", "collective").set("nature", "repair"), &[]);
+
+        let report = attach(take_task(&road.clerk, "/projects/").form_ending("/done"), "after", 2);
+        assert_eq!(report.values("also").len(), 1, "the resolution is not offered");
+        let other = report.first("also");
+        road.send(report.untick("also", &other), &[("note", "砌好了"), ("members", "村委会")]);
+        assert_eq!(road.count_open_promises(), 2);
+
+        take_task(&road.supervisor, "-001/check").form_ending("/confirm").send().is(303);
+        assert_eq!(road.count_open_promises(), 0);
     });
 }

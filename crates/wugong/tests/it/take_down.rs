@@ -27,10 +27,10 @@ pub fn take_down(town: &Town, page: &str, words: &str) {
 fn a_long_promise_leaves_the_disclosure_that_quotes_it() {
     on_both(|town| {
         // The words of the request lie beyond the 40 characters of a promise's title.
-        let reply =
+        let point =
             "碾坊门口那个大坑明天先拉两车碎石垫上，等天晴路面干透以后再请师傅来压实找平，顺便把旁边那堆烂秸秆拖走。";
-        let code = promise::raised(town, &town.visitor());
-        promise::answer(town, code, "2026-04-13").set("reply", reply).send().is(303);
+        let talk = committee(town).get("/talks/new?at=429990101201-H01").ok().form("/talks/new");
+        talk.set("point_0", point).set("taken_by_0", "村委会").set("kept_by", "网格员").send().is(303);
         town.at("2026-07-01 9:00");
         wugong::work::Worker::new(town.app.clone()).create_due_disclosures().unwrap();
         let draft = committee(town).get("/disclosures?at=429990101201").ok().click("4月到6月村务公开").ok();

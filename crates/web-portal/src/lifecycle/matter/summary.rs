@@ -83,7 +83,10 @@ fn describe_mandate(loaded: &MatterPageData, w: &Locale, today: Day) -> String {
         (Some(one), _) => w.t2("summary-voted", "day", w.format_day(&one.resolved_on, &today), "text", &one.text),
         (None, _) if loaded.has.resolutions => w.t("matter-now-overturned"),
         (None, Some(day)) => w.t1("summary-talked", "day", w.format_day(&day, &today)),
-        (None, None) => w.t("summary-no-meeting"),
+        (None, None) => {
+            let reply = loaded.needs.iter().filter(|need| need.is_public()).rev().find_map(|need| need.reply.as_ref());
+            w.t("summary-no-meeting") + &reply.map(|text| w.t1("summary-answer", "text", text)).unwrap_or_default()
+        }
     }
 }
 
@@ -92,10 +95,12 @@ fn describe_work(ctx: &RequestContext, work: Option<&Promise>, project: Option<&
     let on = |key, day: Day| w.t1(key, "day", w.format_day(&day, &ctx.today));
     let Some(work) = work else { return String::new() };
 
+    let progress = |state: String| w.t1("promise-progress", "state", state);
+
     let state = match (project.and_then(|one| one.built_on).or(work.ended), work.disputed) {
-        _ if !work.is_open() && !work.is_fulfilled() => w.enum_label(work.state),
-        (_, Some(day)) if work.is_open() => on("promise-disputed", day),
-        (Some(day), _) => on("summary-done-on", day),
+        _ if !work.is_open() && !work.is_fulfilled() => progress(w.enum_label(work.state)),
+        (_, Some(day)) if work.is_open() => progress(on("promise-disputed", day)),
+        (Some(day), _) => progress(on("summary-done-on", day)),
         (None, _) => work
             .due
             .or(project.map(|one| one.plan.until))

@@ -132,8 +132,14 @@ fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListIte
 }
 
 fn is_ordinary_need(task: &ListedPendingTask) -> bool {
-    matches!(task.kind, PendingTaskKind::NeedSort | PendingTaskKind::NeedAnswer | PendingTaskKind::AnswerHand)
-        && matches!(task.audience, PendingTaskVisibility::Public | PendingTaskVisibility::Staff)
+    // A promise is a public text, and the phone can end those that an answer made.
+    matches!(
+        task.kind,
+        PendingTaskKind::NeedSort
+            | PendingTaskKind::NeedAnswer
+            | PendingTaskKind::AnswerHand
+            | PendingTaskKind::PromiseKeep
+    ) && matches!(task.audience, PendingTaskVisibility::Public | PendingTaskVisibility::Staff)
 }
 
 /// Takes all but ordinary needs out of `lines` and counts them by kind. Whoever finds the phone thus reads no name, sum
@@ -169,22 +175,17 @@ async fn put_meetings_before_promises(
 ) -> Result<()> {
     for meeting in meetings {
         let id = MeetingId::from(meeting.wait.id);
-        let matters = ctx
-            .read_transaction(move |tx| {
-                let agenda = tx.get(id)?.matters;
-                Ok(store::lifecycle::matter::list_by_ids(tx, &agenda)?)
-            })
-            .await?;
+        let numbers = ctx.read_transaction(move |tx| Ok(store::decide::meeting::list_matter_numbers(tx, id)?)).await?;
 
-        for matter in matters {
-            let number = matter.number.as_ref().map(ToString::to_string);
-            let is_its_promise = |line: &TaskListRow| {
-                line.wait.kind == PendingTaskKind::PromiseKeep && number.is_some() && line.wait.number == number
+        for (number,) in numbers {
+            let is_its_promise = |line: &&TaskListRow| {
+                line.wait.kind == PendingTaskKind::PromiseKeep && line.wait.number.as_ref() == Some(&number)
             };
-            if let Some(at) = lines.iter().position(is_its_promise) {
-                let wait = ListedPendingTask { number, matter_title: matter.title, ..meeting.wait.clone() };
-                lines.insert(at, TaskListRow { wait, ..meeting.clone() });
-            }
+            let Some((at, promise)) = lines.iter().enumerate().find(|(_, line)| is_its_promise(line)) else { continue };
+
+            let matter_title = promise.wait.matter_title.clone();
+            let wait = ListedPendingTask { number: Some(number), matter_title, ..meeting.wait.clone() };
+            lines.insert(at, TaskListRow { wait, ..meeting.clone() });
         }
     }
     Ok(())

@@ -4,23 +4,11 @@ use app::Result;
 use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
-use store::intake::duty_phone;
 use store::people::setup::{self, SetupProgress};
 use web::{ListItemLinkView, RequestContext};
 
-pub(super) struct SetupState {
-    pub progress: SetupProgress,
-    pub has_duty_phone: bool,
-}
-
-pub(super) async fn load_state(ctx: &RequestContext, place: PlaceId) -> Result<SetupState> {
-    ctx.read_transaction(move |tx| {
-        let progress = setup::load_progress(tx, place)?;
-        let duty = duty_phone::find_by_organisation_or_place(tx, place.uuid())?;
-
-        Ok(SetupState { progress, has_duty_phone: duty.is_some_and(|duty| duty.phone.is_some()) })
-    })
-    .await
+pub(super) async fn load_progress(ctx: &RequestContext, place: PlaceId) -> Result<SetupProgress> {
+    ctx.read_transaction(move |tx| Ok(setup::load_progress(tx, place)?)).await
 }
 
 /// The first missing step that the user may take at `place`.
@@ -30,7 +18,7 @@ pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Resul
         return Ok(None);
     }
 
-    let SetupState { progress, has_duty_phone } = load_state(ctx, place.id).await?;
+    let progress = load_progress(ctx, place.id).await?;
     // A village that has its roll has chosen to do without hamlets.
     let lacks_places = !progress.has_child_places && !progress.has_households;
     let lacks_book = level == PlaceLevel::Village && !progress.has_cashbook && !place.declines_cashbook;
@@ -42,12 +30,14 @@ pub(super) async fn find_next_step(ctx: &RequestContext, place: &Place) -> Resul
         PlaceLevel::Village if !progress.has_households => {
             (format!("/roll/import?village={}", place.code), "setup-roll", "setup-roll-text")
         }
-        _ if lacks_book && (place.phone.is_none() || !has_duty_phone) => (start, "start-title", "setup-phones-text"),
+        _ if lacks_book && (place.phone.is_none() || !progress.has_duty_phone) => {
+            (start, "start-title", "setup-phones-text")
+        }
         _ if lacks_book => (start, "cash-open", "setup-book-text"),
         PlaceLevel::Village if place.phone.is_none() => {
             ("/places/phone".to_owned(), "office-phone", "office-phone-text")
         }
-        _ if !has_duty_phone => ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text"),
+        _ if !progress.has_duty_phone => ("/duty-phones".to_owned(), "noun-duty_phone", "setup-duty-phone-text"),
         PlaceLevel::Village => (format!("/p/{}/leaflet", place.code), "leaflet-title", "setup-leaflet-text"),
         // Last, because a county may begin with a few villages and leave this step open.
         PlaceLevel::County | PlaceLevel::Township if progress.unstaffed_child_place.is_some() => {

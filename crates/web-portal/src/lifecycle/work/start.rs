@@ -1,6 +1,6 @@
 //! One form for what a new village needs besides its roll: hamlets, both phones and the cash book.
 
-use super::setup::{SetupState, load_state};
+use super::setup::load_progress;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -15,6 +15,7 @@ use civic::time::Day;
 use store::UnitOfWork;
 use store::intake::duty_phone;
 use store::people::place;
+use store::people::setup::SetupProgress;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 use web_cash::{BookChoices, BookOpening};
 
@@ -51,7 +52,7 @@ struct StartPage {
     layout: PageLayout,
     form: FormState,
     village: Place,
-    state: SetupState,
+    progress: SetupProgress,
     book: BookChoices,
 }
 
@@ -60,7 +61,7 @@ async fn build_page(ctx: &RequestContext, village: &StartingVillage, form: FormS
         layout: PageLayout::for_place(ctx, &village.ancestors),
         form,
         village: village.own.clone(),
-        state: load_state(ctx, village.own.id).await?,
+        progress: load_progress(ctx, village.own.id).await?,
         book: BookChoices::load(ctx, &village.own).await?,
     }))
 }

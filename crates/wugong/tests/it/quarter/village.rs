@@ -122,7 +122,9 @@ impl Actor<'_> {
         let login = self.village.logins.borrow()[&self.person].clone();
 
         self.count(|tally| tally.sign_ins += 1);
-        let form = page.form("/sign-in/staff").set("login", &login).set("password", PASSWORD);
+        let form = page.form("/sign-in/staff").set("password", PASSWORD);
+        // Her own phone knows who she is.
+        let form = if form.asks().contains(&"login") { form.set("login", &login) } else { form };
 
         let stays = self.person == Person::Clerk && form.asks().contains(&"own_phone");
         arrive(if stays { form.tick("own_phone", "1") } else { form }.send().is(303))

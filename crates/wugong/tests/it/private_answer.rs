@@ -1,0 +1,341 @@
+//! A household's affair stays private, and a private answer hides nothing from those who must know.
+
+use crate::crawl::{self, ROUTES, Seen};
+use crate::need::{code_of, filled, row};
+use crate::need_work::page_of;
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::committee;
+use crate::town::{Town, on_both};
+use civic::intake::need::Need;
+use civic::people::standing::{Action, StaffRole};
+use std::collections::BTreeSet;
+use wugong::work::Worker;
+
+const VILLAGE: &str = "429990101201";
+const HAMLET: &str = "429990101201-H01";
+const FIRST_MATTER: &str = "/m/ZX-2026-001";
+const ACCOUNTS: &str = "想看看去年修路的账";
+
+/// A search echoes its query, so the search takes the first half of a mark, and the test looks for the second.
+const SEARCHED: &str = "紫貂";
+const MARK: &str = "暗记";
+const PUBLIC_MARK: &str = "明记";
+
+fn raise(town: &Town, words: &str) -> Need {
+    row(town, code_of(&filled(&town.visitor(), words, "").send().is(303)))
+}
+
+fn outcome_form(town: &Town, need: &Need) -> Form {
+    let forms = page_of(&committee(town), need).ok().forms();
+    forms.into_iter().find(|form| form.asks().contains(&"outcome")).unwrap()
+}
+
+fn answer(town: &Town, need: &Need, reply: &str) -> Page {
+    outcome_form(town, need).set("outcome", "answered").set("reply", reply).send()
+}
+
+fn slip(town: &Town, need: &Need) -> Page {
+    town.visitor().get(&format!("/s/{}", need.code.to_digit_string())).ok()
+}
+
+fn come_back(town: &Town, need: &Need, reason: &str) -> Page {
+    slip(town, need).form_ending("/back").set("comeback", reason).send().is(303).follow().ok()
+}
+
+fn supervision(town: &Town) -> Visitor {
+    town.staff(StaffRole::Supervision, town.village)
+}
+
+/// Every public route of the router, with every place, number and id that the needs have touched.
+fn list_public_paths(town: &Town) -> Vec<String> {
+    let select = |sql: &'static str| town.read(move |tx| tx.fetch_all::<(uuid::Uuid,)>(sql, &[]));
+    let ids: Vec<String> = select(
+        "SELECT id FROM need WHERE county_id = $1 UNION SELECT id FROM matter WHERE county_id = $1
+         UNION SELECT id FROM promise WHERE county_id = $1 UNION SELECT id FROM announcement WHERE county_id = $1",
+    )
+    .iter()
+    .map(|(id,)| id.to_string())
+    .collect();
+    let numbers = ["ZX-2026-001", "ZX-2026-002", "ZX-2026-003"].map(str::to_owned);
+    let files = ["requests.json", "ZX-2026-001.json", "ZX-2026-002.json"].map(str::to_owned);
+    let places = [HAMLET, VILLAGE].map(str::to_owned);
+    let kinds = ["matter", "need", "promise", "decide", "build"].map(str::to_owned);
+
+    let mut paths = Vec::new();
+    for route in ROUTES.iter().filter(|route| route.method == "GET" && route.action == Action::ReadPublic) {
+        let mut variants = vec![route.path.to_owned()];
+        for name in route.path.split('{').skip(1).filter_map(|part| part.split('}').next()) {
+            let values: Vec<&String> = match name {
+                "code" => places.iter().collect(),
+                "number" => numbers.iter().collect(),
+                "file" => files.iter().collect(),
+                "id" => ids.iter().collect(),
+                "key" => ids.iter().chain(&numbers).collect(),
+                "kind" | "stage" => kinds.iter().collect(),
+                _ => vec![&numbers[0]],
+            };
+            let fill = |path: &String| -> Vec<String> {
+                values.iter().map(|value| path.replace(&format!("{{{name}}}"), value)).collect()
+            };
+            variants = variants.iter().flat_map(fill).collect();
+        }
+
+        if !route.path.contains('{') {
+            variants.push(format!("{}?at={VILLAGE}", route.path));
+        }
+        // The manual is the same in every county.
+        paths.extend(variants.into_iter().filter(|path| !path.starts_with("/help")));
+    }
+    paths
+}
+
+fn list_routes_with(seen: &[Seen], mark: &str) -> BTreeSet<&'static str> {
+    seen.iter().filter(|answer| answer.body.contains(mark)).map(|answer| answer.route).collect()
+}
+
+#[test]
+fn a_marked_word_of_a_private_need_or_answer_reaches_no_public_route() {
+    on_both(|town| {
+        let marked = |text: &str| format!("{SEARCHED}{MARK}{text}");
+        let work = |need: &Need, title: &str, reply: &str| {
+            outcome_form(town, need).set("outcome", "do").set("title", title).set("reply", reply).send().is(303);
+        };
+
+        // A public matter shows that the crawl reaches the places where a word could leak.
+        work(&raise(town, "村口的灯不亮"), &format!("{SEARCHED}{PUBLIC_MARK}路灯"), "明天换");
+
+        let published = raise(town, &marked("想办低保"));
+        work(&published, &marked("申请"), &marked("带上材料"));
+        slip(town, &published).form_ending("/private").tick("own_affair", "1").send().is(303);
+
+        let answered = raise(town, &marked("孩子要透析"));
+        answer(town, &answered, &marked("带上透析的单子")).is(303);
+        come_back(town, &answered, "not_settled");
+        answer(town, &answered, &marked("再带上病历")).is(303);
+
+        let refusal = outcome_form(town, &raise(town, &marked("想多领一份"))).set("outcome", "refused");
+        refusal.set("reply", &marked("不合条件")).tick("own_affair", "1").send().is(303);
+
+        let passed = page_of(&committee(town), &raise(town, &marked("户口迁不过来"))).form_ending("/pass-on");
+        passed.set("referred_to", &marked("派出所")).set("reply", &marked("已经问了")).send().is(303);
+
+        let spot = committee(town).get("/needs/spot").ok().form("/needs/spot").set("name", &marked("婆婆"));
+        let spot = spot.set("what", &marked("津贴没到")).set("outcome", "answered").set("reply", &marked("月底到"));
+        spot.tick("helped", "1").send().is(303);
+
+        town.at("2026-07-01 9:00");
+        let worker = Worker::new(town.app.clone());
+        worker.create_due_disclosures().unwrap();
+        worker.recompute_overview_totals().unwrap();
+        let disclosures = committee(town).get(&format!("/disclosures?at={VILLAGE}")).ok();
+        disclosures.click("4月到6月村务公开").ok().form_ending("/hang-out").send().is(303);
+        town.seal();
+
+        let reader = town.visitor();
+        // A card's picture holds no text, and is drawn from the data of its page.
+        let open = |path: &str| reader.get(if path.contains("card.jpg") { "/" } else { path });
+        let seen = crawl::follow_links(open, &list_public_paths(town), &[SEARCHED]);
+
+        assert_eq!(list_routes_with(&seen, MARK), BTreeSet::new());
+        let public = list_routes_with(&seen, PUBLIC_MARK);
+        for route in ["/m/{number}", "/promises", "/announcements/{id}", "/search", "/api/v1/matters/{number}"] {
+            assert!(public.contains(route), "{route} is not among {public:?}");
+        }
+        println!("{} answers, and the public mark on {public:?}", seen.len());
+
+        slip(town, &answered).says(&marked("再带上病历")).says("这个答复不公开");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn the_clerk_chooses_among_four_outcomes_and_only_a_public_one_needs_a_title() {
+    on_both(|town| {
+        let need = raise(town, "老伴中风了，残疾证怎么办");
+        let form = outcome_form(town, &need).set("title", "");
+        assert_eq!(
+            (form.values("outcome"), form.value("outcome")),
+            (vec!["answered", "do", "discuss", "refused"], None)
+        );
+
+        form.send().is(422);
+        form.clone().set("outcome", "refused").set("title", "办证").send().is(422).says("理由");
+        form.clone().set("outcome", "do").send().is(422).says("请填写这一项");
+        form.set("outcome", "answered").set("reply", "中风的病历带来，电话13900001234").send().is(303);
+
+        town.visitor().get(FIRST_MATTER).is(404);
+        town.visitor().get(&format!("/promises?at={VILLAGE}")).ok().says("还没有承诺事项");
+        committee(town).get("/work").ok().hides("残疾证");
+        page_of(&supervision(town), &need).is(404);
+
+        let refusal = outcome_form(town, &raise(town, "想建牌楼")).set("outcome", "refused");
+        refusal.set("title", "建牌楼").set("reply", "村里没有这笔钱").send().is(303);
+        town.visitor().get(FIRST_MATTER).ok().says("建牌楼").says("村里没有这笔钱");
+
+        let id = need.id;
+        town.deed(move |deed| deed.get(id).and_then(|need| store::intake::need::erase_personal_data(deed, &need)));
+        assert_eq!(town.tables_with("中风"), Vec::<String>::new());
+    });
+}
+
+#[test]
+fn a_danger_that_was_answered_privately_stays_listed_until_it_is_repaired() {
+    on_both(|town| {
+        let need = crate::danger::wire(town, &town.visitor());
+        let township = town.staff(StaffRole::Township, town.township);
+        answer(town, &need, "知道了").is(303);
+
+        page_of(&committee(town), &need).form_ending("/progress").press("step", "received").is(303);
+        township.get("/dangers").ok().says("还没修好");
+        slip(town, &need).says("还没修好");
+
+        let repair = page_of(&committee(town), &need).form_ending("/progress").set("note", "线接好了");
+        repair.press("step", "repaired").is(303);
+        township.get("/dangers").ok().hides("还没修好");
+    });
+}
+
+#[test]
+fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty() {
+    on_both(|town| {
+        let need = raise(town, ACCOUNTS);
+        let township = town.staff(StaffRole::Township, town.township);
+        let referral = format!("/referrals/{}", need.id);
+        answer(town, &need, "账没有问题").is(303);
+        supervision(town).get("/needs/private").ok().says("不公开答复的 1件").hides(ACCOUNTS);
+
+        town.at("2026-04-20 9:00");
+        come_back(town, &need, "not_settled").says("还有");
+        committee(town).get("/work").ok().says(ACCOUNTS);
+        supervision(town)
+            .get("/needs/private")
+            .ok()
+            .says("找回来的 1件")
+            .click("4月12日反映的事")
+            .ok()
+            .says(ACCOUNTS)
+            .says("账没有问题");
+
+        town.at("2026-05-06 9:00");
+        assert_eq!(Worker::new(town.app.clone()).escalate_overdue_needs_and_faults().unwrap(), 1);
+        township.get(&referral).ok().says(ACCOUNTS);
+
+        let stale = outcome_form(town, &need).set("outcome", "answered").set("reply", "说过了");
+        stale.send().is(303);
+        come_back(town, &need, "not_settled");
+        let again = stale.forge("form", &town.id::<()>().to_string());
+        assert!(again.send().status.is_client_error());
+        assert!(again.forge("adoption", "adopted").send().status.is_client_error(), "nor by the released field");
+        assert!(row(town, need.code).is_open());
+
+        assert!(township.get("/work").ok().html().contains(&need.id.to_string()));
+        let form = township.get(&referral).ok().says(ACCOUNTS).form_ending("/answer");
+        form.set("adoption", "answered").set("reply", "周三到镇财政所看账").send().is(303);
+        slip(town, &need).says("周三到镇财政所看账");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_request_that_concerns_the_neighbours_ends_only_in_public() {
+    on_both(|town| {
+        let need = raise(town, ACCOUNTS);
+        answer(town, &need, "你家的欠款先交了").is(303);
+        come_back(town, &need, "neighbours");
+
+        let form = outcome_form(town, &need).set("title", "公开修路的账").set("reply", "账在镇里");
+        assert_eq!(form.values("outcome"), ["do", "discuss", "refused"]);
+        form.clone().forge("outcome", "answered").send().is(422).says("关系到邻居");
+        form.clone().set("outcome", "refused").forge("own_affair", "1").send().is(422).says("关系到邻居");
+        let hand_over = form.clone().forge("sorting", "mediation").forge("referred_to", "调委会");
+        assert!(hand_over.send().status.is_client_error());
+
+        form.set("outcome", "refused").send().is(303);
+        town.visitor().get(FIRST_MATTER).ok().says("公开修路的账").says("账在镇里").hides("欠款");
+    });
+}
+
+#[test]
+fn what_is_settled_on_the_spot_is_one_form_and_supervision_hears_its_raiser_without_a_slip() {
+    on_both(|town| {
+        let form = committee(town).get("/work").ok().click("当场办结").ok().form("/needs/spot");
+        let form = form.set("name", "葛婆婆").set("what", "高龄津贴没到").set("outcome", "answered");
+        form.clone().tick("helped", "1").send().is(422).says("高龄津贴没到");
+        form.set("reply", "月底到账").tick("helped", "1").send().is(303).follow().ok().says("查询号");
+        committee(town).get("/work").ok().hides("高龄津贴");
+
+        let search = supervision(town).get("/needs/private").ok().form("/needs/private");
+        search.clone().set("who", "葛").send().is(422).says("没有找到");
+        let found = search.set("who", "葛婆婆").send().ok().hides("高龄津贴");
+        let relay = found.form_ending("/back").set("comeback", "not_settled");
+        relay.send().is(422).says("当面");
+        relay.tick("heard", "1").send().is(303);
+
+        committee(town).get("/work").ok().says("高龄津贴");
+    });
+}
+
+#[test]
+fn counts_by_subject_include_private_answers_from_five_on() {
+    on_both(|town| {
+        let answer_one = |n: usize| {
+            let form = outcome_form(town, &raise(town, &format!("我家第{n}个水龙头没水"))).forge("category", "water");
+            form.set("outcome", "answered").set("reply", "阀门没开").send().is(303);
+        };
+        let counts = || supervision(town).get(&format!("/heard?at={VILLAGE}&by=subject")).ok();
+
+        (1..5).for_each(answer_one);
+        counts().hides("用水");
+        answer_one(5);
+        counts().says("用水");
+    });
+}
+
+#[test]
+fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_part_in_it() {
+    on_both(|town| {
+        let need = raise(town, "想申请低保");
+        let form = outcome_form(town, &need).set("outcome", "do").set("title", "申请低保").set("due", "2026-04-30");
+        form.send().is(303);
+        let township = town.staff(StaffRole::Township, town.township);
+
+        let form = township.get(FIRST_MATTER).ok().click("改为不公开").ok().form_ending("/private");
+        form.send().is(422);
+        form.tick("own_affair", "1").send().is(303);
+
+        town.visitor().get(FIRST_MATTER).says("不再公开").hides("低保");
+        slip(town, &need).says("ZX-2026-001").says("4月30日");
+        let desk = committee(town).get("/work").ok().says("ZX-2026-001");
+        let report = desk.links("").into_iter().find(|link| link.ends_with("/done")).unwrap();
+        committee(town).get(&report).ok().form_ending("/done").set("note", "材料交上去了").send().is(303);
+        slip(town, &need).says("材料交上去了");
+
+        come_back(town, &need, "neighbours");
+        outcome_form(town, &need).set("outcome", "discuss").set("title", "低保怎么评").send().is(303);
+        town.visitor().get(FIRST_MATTER).ok().says("低保怎么评");
+
+        let talk = committee(town).get("/talks/new?matter=ZX-2026-001").ok().form("/talks/new");
+        talk.set("point_0", "名单要贴出来").send().is(303);
+        township.get(&format!("{FIRST_MATTER}/private")).ok().says("不能改为不公开");
+        let fields = [("csrf", &*township.csrf()), ("form", &*town.id::<()>().to_string()), ("own_affair", "1")];
+        assert!(township.post(&format!("{FIRST_MATTER}/private"), &fields).status.is_client_error());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn her_newest_need_leads_her_home_and_nobody_elses() {
+    on_both(|town| {
+        let [her, neighbour] = ["喻红霞", "葛长山"]
+            .map(|name| town.resident(town.villager(town.hamlet, town.household(town.hamlet, name), name)));
+        let need = row(town, code_of(&filled(&her, "医保怎么交", "").send().is(303)));
+        her.get("/").ok().says("医保怎么交").says("待答复");
+
+        answer(town, &need, "到村委会交").is(303);
+        her.get("/").ok().says("答复：到村委会交").click("医保怎么交").ok().says("这个答复不公开");
+        neighbour.get("/").ok().hides("医保");
+
+        town.at("2026-05-20 9:00");
+        town.resident(need.resident.unwrap()).get("/").ok().hides("医保");
+    });
+}
