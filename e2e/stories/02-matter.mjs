@@ -83,13 +83,16 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     // The clock runs on the committee's side from the first day.
     await says(p, t("turn-wait"));
     await look(p);
-    await pick(p, t("sorting-project"));
-    await field(p, "needs-sort-title").fill(about.title);
-    await field(p, "needs-sort-text").fill(`${about.spot}不好走，要修。`);
-    await openDetails(p, "details:has([name=category])");
-    await pick(p, t("category-road"));
-    await button(p, "needs-sort-send").click();
-    await says(p, t("needs-done-sorted"));
+    // Only the form for several needs leaves the answer for later.
+    const need = new URL(p.url()).pathname;
+    await p.goto("/needs/sort");
+    const row = p.locator(`section:has(a[href="${need}"])`);
+    await row.locator("[name^=sorting]").selectOption({ label: t("need-outcome-discuss") });
+    await row.locator("[name^=title]").fill(about.title);
+    await row.locator("[name^=category]").selectOption("road");
+    await button(p, "needs-batch-send").click();
+    await says(p, t("needs-batch-saved"));
+    await p.goto(need);
     number = /ZX-\d{4}-\d{3,}/.exec(await p.locator("main").innerText())?.[0];
     assert.ok(number, "a public number that can be read aloud");
     await look(p);
@@ -159,7 +162,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     const p = committee;
     await menu(p, "matters", "needs");
     await p.locator("tr", { hasText: number }).getByRole("link").first().click();
-    await pick(p, new RegExp(`^${t("adoption-adopted")}$`));
+    await p.locator("label:has([name=outcome][value=discuss])").click();
     await p.locator("#answer textarea[name=reply]").fill("看过了，确实要修。先开屋场会商量怎么修、钱从哪里来。");
     await look(p);
     await button(p, "needs-answer-send").click();

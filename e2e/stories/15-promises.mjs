@@ -30,17 +30,15 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     slip = new URL(anybody.url()).pathname;
     await committee.goto("/needs");
     await committee.getByRole("link", { name: "碾坊门口有个大坑" }).click();
-    await choose(committee, "sorting", "at_once");
+    await choose(committee, "outcome", "do");
     await committee.locator("[name=title]").fill("碾坊门口的坑");
-    await committee.locator("[name=public_text]").fill("碾坊门口有坑，不好走。");
-    await committee.locator('form[action$="/sort"] button').click();
-    await choose(committee, "adoption", "adopted");
-    await committee.locator("[name=reply]").fill(GRAVEL);
+    await committee.locator("#sort [name=reply]").fill(GRAVEL);
+    await committee.locator("details:has([name=due]) > summary").click();
     await field(committee, "promise-answer-day").fill(await day(1));
     await button(committee, "needs-answer-send").click();
     await committee.waitForURL(/answered/);
     await anybody.goto(slip);
-    promise = await anybody.getByRole("link", { name: GRAVEL }).getAttribute("href");
+    promise = await anybody.locator('#promises a[href^="/promises/"]').first().getAttribute("href");
   });
   await step("the day passes, a neighbour reminds them, and the township sees that somebody did", async () => {
     await pass(1, 1);

@@ -48,7 +48,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await township.goto("/work");
     await seen(township, "work");
     await township.locator("#dangers").getByRole("link", { name: t("hazard-wire") }).click();
-    await pick(township, new RegExp(`^${t("adoption-adopted")}$`));
+    await pick(township, new RegExp(`^${t("need-outcome-do")}$`));
     await township.locator("[name=reply]").fill("线接好了。");
     await seen(township, "answer");
     await button(township, "needs-answer-send").click();

@@ -43,13 +43,9 @@ export async function run({ page: anybody, base, mode, open, step, shot, axe, no
     await committee.getByRole("link", { name: "塘口的涵管堵了" }).click();
     await says(committee, "QD-2301");
     await seen(committee, "ticket");
-    await committee.locator("label:has([name=sorting][value=at_once])").click();
+    await committee.locator("label:has([name=outcome][value=do])").click();
     await committee.locator("[name=title]").fill("塘口涵管不通");
-    await committee.locator("[name=public_text]").fill("塘口的涵管要疏通。");
-    await committee.locator('form[action$="/sort"] button.go').click();
-    await committee.waitForURL(/sorted/);
-    await committee.locator("label:has([name=adoption][value=adopted])").click();
-    await committee.locator("[name=reply]").fill("涵管疏通了。");
+    await committee.locator("#sort [name=reply]").fill("涵管疏通了。");
     await button(committee, "needs-answer-send").click();
     await committee.waitForURL(/answered/);
   });

@@ -33,13 +33,6 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     const committee = await as("committee");
     await committee.goto("/needs");
     await committee.getByRole("link", { name: "自来水停水三天了" }).click();
-    await committee.locator("label:has([name=sorting][value=government])").click();
-    await committee.locator("details.field:has([name=office]) > summary").click();
-    await committee.locator("[name=office]").selectOption({ label: "官桥镇公路养护站" });
-    await committee.locator("[name=title]").fill("塆里停水");
-    await committee.locator("[name=public_text]").fill("塆里的自来水停了三天。");
-    await committee.locator('form[action$="/sort"] button.go').click();
-    await committee.waitForURL(/sorted/);
     await link(committee, "referral-hand").click();
     await committee.locator("[name=office]").selectOption({ label: "官桥镇水管站" });
     await committee.locator("[name=why]").fill("水管归水管站。");

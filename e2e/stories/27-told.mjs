@@ -63,12 +63,9 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     const committee = await as("committee");
     await committee.goto("/needs");
     await committee.getByRole("link", { name: LAMP }).click();
-    await choose(committee, "sorting", "at_once");
+    await choose(committee, "outcome", "do");
     await committee.locator("[name=title]").fill("碾坊的灯");
-    await committee.locator("[name=public_text]").fill("灯坏了。");
-    await committee.locator('form[action$="/sort"] button').click();
-    await choose(committee, "adoption", "adopted");
-    await committee.locator("[name=reply]").fill("灯泡换了。");
+    await committee.locator("#sort [name=reply]").fill("灯泡换了。");
     await choose(committee, "is_done", "1");
     await button(committee, "needs-answer-send").click();
     await committee.waitForURL(/answered/);

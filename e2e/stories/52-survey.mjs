@@ -170,11 +170,9 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await button(host, "survey-group-save").click();
       await committee.goto("/work?kind=need_sort");
       await committee.locator("main li, main tr").filter({ hasText: summary }).locator('a[href^="/needs/"]').first().click();
-      await choose(committee, "sorting");
-      await committee.locator("details:has([name=reply])").last().evaluate((part) => (part.open = true));
-      await choose(committee, "adoption", "adopted");
-      await fill(committee, { reply: "已经办好了。" });
-      await button(committee, "needs-sort-send").click();
+      await choose(committee, "outcome", "do");
+      await committee.locator("#sort [name=reply]").fill("已经办好了。");
+      await button(committee, "needs-answer-send").click();
     }
     await anybody.goto(survey);
     await seen(anybody, "result");

@@ -219,6 +219,8 @@ pub(crate) fn build_answer_view(
         adoption: need
             .outcome()
             .filter(|outcome| *outcome != NeedOutcome::Answered && !app::intake::proposal::is_left_to_meeting(need))
+            // A merged need has no way of its own, so its yes may have meant either work or a discussion.
+            .filter(|outcome| need.sorting.is_some() || *outcome == NeedOutcome::Refused)
             .map(|outcome| w.enum_label(outcome)),
         reason: need.reason.clone(),
         brought,

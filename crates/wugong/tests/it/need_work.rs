@@ -108,7 +108,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         answer(&committee, &one, "四月底前清沟，五月开会商量换大管。").is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
-            slip.says("已答复").says("四月底前清沟").says("大家商量").hides("已超");
+            slip.says("已答复").says("四月底前清沟").hides("我们来办").hides("已超");
         }
         // On the phone as a message, with the answer in it.
         let messages = town.messages();

@@ -233,7 +233,7 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             .is(303);
         let form = page_of(&who, &need).ok().hides("承诺完成日期").form_ending("/answer");
         form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).says("这件事不公开");
-        town.visitor().get(LIST).ok().says("在办1件").says("未定期限").hides("调解");
+        town.visitor().get(LIST).ok().says("在办1件").says("期限：未定").hides("调解");
     });
 }
 

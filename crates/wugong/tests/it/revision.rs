@@ -232,7 +232,7 @@ fn a_promise_follows_its_matters_corrected_title_and_its_report_is_corrected() {
         who.get(&format!("{page}/photo")).is(404);
         correction(&who, &who.get(&page).links("巷口的坑")[0], "标题").set("text", "西巷口的坑").send().is(303);
         town.visitor().get(&page).says("西巷口的坑").hides("两车");
-        assert!(town.visitor().get("/api/v1/matters/ZX-2026-001").ok().html().contains(r#""what":"西巷口的坑""#));
+        assert!(town.visitor().get(&format!("/api/v1{page}")).ok().html().contains(r#""what":"西巷口的坑""#));
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -120,12 +120,13 @@ impl SlipPromises {
             living.private_number.is_some() || raised.receipt_holder_view(&living, ctx.today).matter.is_some();
         let promises = if is_shown { promise::list_by_matter(tx, living.id)? } else { Vec::new() };
 
-        let staff = ctx.signed.as_ref().filter(|signed| !signed.standings.is_empty());
+        let is_asked = promises.iter().any(|promise| promise.accepts_verdict_on(ctx.today));
+        let staff = ctx.signed.as_ref().filter(|signed| is_asked && !signed.standings.is_empty());
         let posts = staff.map(|signed| need::list_posts_in_village(tx, signed.account, raised.place, ctx.today));
         Ok(Self {
             code,
             promises,
-            is_first_hand: need::is_slip_first_hand(tx, &raised, ctx.today)?,
+            is_first_hand: is_asked && need::is_slip_first_hand(tx, &raised, ctx.today)?,
             posts: posts.transpose()?.unwrap_or_default(),
         })
     }

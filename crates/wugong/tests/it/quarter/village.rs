@@ -151,7 +151,11 @@ impl Actor<'_> {
     }
 
     pub fn desk(&self) -> Page {
-        self.open("/work")
+        let desk = self.open("/work");
+
+        // Her phone alone opens only needs.
+        let lacks_password = self.subject != Subject::Needs && desk.html().contains("id=\"own-phone\"");
+        if lacks_password { self.click(&desk, "输入密码") } else { desk }
     }
 
     /// Follows the link with these words.
