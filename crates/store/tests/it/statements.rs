@@ -267,12 +267,14 @@ const WALKS: &[(&str, &str)] = &[
         "after an upload of outlines, for the places that lack one",
     ),
     ("SELECT p.village_id, p.township_id, COUNT(*), ", "the worker counts the standing facilities for the overview"),
+    ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
     ("SELECT s.account_id,\n", "staff are some thousand rows, and a sheet of links is printed once"),
     ("SELECT s.post, l.name, ", "the same"),
     (
-        "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, version FROM place WHERE county_id = $1 ORDER",
+        "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, declines_cashbook, \
+         version FROM place WHERE county_id = $1 ORDER",
         "an import of places is compared with all of them",
     ),
     ("SELECT seq, hash FROM (SELECT seq, hash FROM entry ", "the last row of each of two keys"),
@@ -281,7 +283,7 @@ const WALKS: &[(&str, &str)] = &[
     (
         "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.kind, m.plan, m.build, m.manage, m.evaluate, m.share, m.merged_into, \
          m.created_on, m.lon, m.lat, m.before_photo_id, m.before_on, m.before_need_id, m.after_photo_id, m.after_on, m.version, m.programme_id, \
-         m.is_small, m.ground, m.beneficiaries, \
+         m.is_small, m.ground, m.beneficiaries, m.private_number, \
          m.moved_at, p.name \
          FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id\n                 WHERE m.county_id = $1 AND COALESCE(",
         "the newest matters with pictures, in the order of their index",

@@ -90,8 +90,8 @@ pub fn remove_danger(village: &Village, words: &str, reply: &str) {
     resident.send(report.set("hazard", "other").set("what", words));
 
     let clerk = village.employ(Clerk, Needs);
-    let page = clerk.follow(&clerk.desk(), "/needs/");
+    let page = clerk.follow(&clerk.desk(), "/needs/5");
     clerk.send(page.form_ending("/progress").pressed("step", "received"));
-    clerk.send(clerk.open(&page.path).form_ending("/answer").set("outcome", "answered").set("reply", reply));
+    clerk.send(clerk.open(&page.path).form_ending("/sort").set("outcome", "answered").set("reply", reply));
     clerk.send(clerk.open(&page.path).form_ending("/progress").set("note", "锯开运走了").pressed("step", "repaired"));
 }
