@@ -19,7 +19,7 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
             PendingTaskKind::NeedSort => "work-title-new",
             PendingTaskKind::ComplaintAnswer if wait.urgent => "complaint-danger-title",
             PendingTaskKind::NeedAnswer | PendingTaskKind::StepIn if wait.audience == PendingTaskVisibility::Staff => {
-                "work-title-new"
+                "work-title-unanswered"
             }
             PendingTaskKind::PointSettle
             | PendingTaskKind::MeetingKeep

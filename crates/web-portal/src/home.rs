@@ -123,7 +123,8 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     // The candidate with the newest photos is featured, or else the first one.
     let pair = pairs.into_iter().find(|pair| candidates.iter().any(|one| one.matter.id == pair.matter));
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
-    let own_need = load_own_need(tx, ctx)?;
+    let is_her_home = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().first() == Some(&id));
+    let own_need = if is_her_home { load_own_need(tx, ctx)? } else { None };
 
     Ok(HomeData { counts, waits, own_need, featured: featured.map(|one| (one, pair)), news, places, brands, ancestors })
 }

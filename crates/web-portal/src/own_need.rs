@@ -12,6 +12,8 @@ use web::parts::sign_in_age::SignInMethodLinkedSince;
 
 /// How long an answer stays on her home.
 const ANSWER_SHOWN_DAYS: i32 = 30;
+/// How long an answer stands before a newer need that still waits.
+const ANSWER_LEADS_DAYS: i32 = 7;
 const NEEDS_SEARCHED_MAX: u32 = 5;
 const WORDS_CHARS_MAX: usize = 16;
 const ANSWER_CHARS_MAX: usize = 48;
@@ -34,7 +36,7 @@ pub(crate) fn load_own_need(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Opt
         .iter()
         .rev()
         .filter(|need| age.may_open_need(need))
-        .max_by_key(|need| need.answered.unwrap_or(need.raised));
+        .max_by_key(|need| need.answered.map_or(need.raised, |day| day.plus_days(ANSWER_LEADS_DAYS)));
 
     Ok(newest.map(|need| describe(need, ctx)))
 }

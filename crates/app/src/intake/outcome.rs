@@ -35,7 +35,8 @@ pub struct Filing {
 #[derive(Clone, Debug)]
 pub struct OutcomeForm {
     pub outcome: NeedOutcome,
-    pub is_own_affair: bool,
+    /// `None` if the handler did not say. Only a refusal insists on it.
+    pub is_own_affair: Option<bool>,
     /// The answer, or the reason for a refusal. Public work can do without.
     pub reply: String,
     pub filing: Filing,
@@ -51,7 +52,7 @@ impl OutcomeForm {
     pub fn answer_privately(reply: &str) -> Self {
         Self {
             outcome: NeedOutcome::Answered,
-            is_own_affair: true,
+            is_own_affair: Some(true),
             reply: reply.to_owned(),
             filing: Filing::default(),
             doer: String::new(),
@@ -148,7 +149,12 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
     check_handler_is_not_named(uow, &need)?;
 
     let living = store::lifecycle::matter::get_following_merge(uow.tx, need.matter)?;
-    let sorting = need.choose_sorting(&living, form.outcome, form.is_own_affair).refuse()?;
+    let choose = |is_own_affair| need.choose_sorting(&living, form.outcome, is_own_affair);
+    if form.outcome == NeedOutcome::Refused && form.is_own_affair.is_none() && choose(true).is_ok() {
+        return Err(Error::invalid("needs-own-affair-missing", Some("own_affair")));
+    }
+
+    let sorting = choose(form.is_own_affair.unwrap_or_default()).refuse()?;
     check_danger_words(&need, form)?;
 
     let reply = text::parse_optional_multiline_text(&form.reply, REPLY_CHARS_MAX)

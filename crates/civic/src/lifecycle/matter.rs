@@ -182,6 +182,16 @@ pub fn create_public_matter(
     create_matter_for_need(id, place, today).triage_as_public(title, categories, number)
 }
 
+impl Category {
+    /// Whether its needs are about something that neighbours share, such as a road, rather than about people.
+    pub const fn is_about_shared_things(self) -> bool {
+        match self {
+            Self::Road | Self::Drainage | Self::Water | Self::Light | Self::Waste | Self::Green | Self::Venue => true,
+            Self::Safety | Self::Farming | Self::Care | Self::Culture | Self::Affairs | Self::Other => false,
+        }
+    }
+}
+
 impl Matter {
     /// Sets a provisional category implied by the submission form (such as the feedback form), until the committee
     /// triages the matter.

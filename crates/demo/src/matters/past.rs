@@ -108,9 +108,7 @@ impl<'w> ScenarioRunner<'w, '_> {
             PastMatterEnding::HandedOn => {
                 self.run_until_reply_sent(TriageDecision::Government, ReplyKind::HandedOn, false)?
             }
-            PastMatterEnding::Declined => {
-                self.run_until_reply_sent(TriageDecision::SelfGovernance, ReplyKind::No, false)?
-            }
+            PastMatterEnding::Declined => self.run_until_reply_sent(TriageDecision::Explained, ReplyKind::No, false)?,
             PastMatterEnding::Merged => {
                 self.run_until_reply_sent(TriageDecision::SelfGovernance, ReplyKind::Yes, true)?
             }

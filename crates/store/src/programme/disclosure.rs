@@ -1,14 +1,12 @@
 //! Storage of villages' periodic disclosures, and the queries for a period's report.
 
-use crate::build::{doorstep, final_account, project};
 use crate::decide::promise;
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter::PlaceListScope;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::build::job::sum_spent;
 use civic::decide::promise::Promise;
 use civic::id::{AnnouncementId, DisclosureId, MatterId, PlaceId};
-use civic::money::Fen;
+use civic::money::{Fen, sum_amounts};
 use civic::people::place::shorten_place_name;
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
 use civic::time::Day;
@@ -231,36 +229,39 @@ pub struct HandledMatter {
     pub spent: Option<Fen>,
 }
 
-/// In the order of their numbers. A merged matter keeps its own line, and the survivor's line has the cost.
+impl FromRow for HandledMatter {
+    const TABLE: &'static str = "matter";
+
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        let (id, number, title) = (row.get()?, row.get()?, row.get()?);
+        let costs: [Option<Fen>; 3] = [row.get()?, row.get()?, row.get()?];
+
+        let spent = costs.iter().any(Option::is_some).then(|| sum_amounts(costs.into_iter().flatten()));
+        Ok(Self { id, number, title, spent })
+    }
+}
+
+/// The three sums are those of `civic::build::job::sum_spent`: checked accounts, paid bills of other projects, and jobs.
+/// A merged matter keeps its own line and cost.
 fn list_handled_matters(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPeriod) -> Result<Vec<HandledMatter>> {
-    let rows: Vec<(MatterId, String, String, bool)> = tx.fetch_all(
+    tx.fetch_all(
         sql!(
-            "SELECT m.id, m.number, COALESCE(m.title, ''), m.merged_into IS NULL
-                 AND (EXISTS (SELECT 1 FROM doorstep d WHERE d.county_id = $1 AND d.matter_id = m.id)
-                     OR EXISTS (SELECT 1 FROM project j WHERE j.county_id = $1 AND j.matter_id = m.id)
-                     OR EXISTS (SELECT 1 FROM matter o WHERE o.county_id = $1 AND o.merged_into = m.id))
+            "SELECT m.id, m.number, COALESCE(m.title, ''),
+                 (SELECT CAST(SUM(l.amount_fen) AS BIGINT) FROM final_account f
+                      JOIN final_account_line l ON l.county_id = f.county_id AND l.final_account_id = f.id
+                  WHERE f.county_id = $1 AND f.matter_id = m.id AND f.state || '' = 'checked'),
+                 (SELECT CAST(SUM(b.paid_fen) AS BIGINT) FROM project j JOIN bill b ON b.county_id = j.county_id AND b.project_id = j.id
+                  WHERE j.county_id = $1 AND j.matter_id = m.id
+                      AND NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = j.id AND f.state = 'checked')),
+                 (SELECT CAST(SUM(COALESCE((SELECT SUM(b.paid_fen) FROM bill b WHERE b.county_id = $1 AND b.subject_id = d.id), d.cost_fen)) AS BIGINT)
+                  FROM doorstep d WHERE d.county_id = $1 AND d.matter_id = m.id)
              FROM matter m WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.id IN (
                  SELECT p.matter_id FROM promise p WHERE p.county_id = $1 AND p.village_id = $2 AND p.made_on <= $4
                      AND (p.ended_on IS NULL OR p.ended_on >= $3) AND p.state <> 'void')
-             ORDER BY m.number LIMIT 1000"
+             ORDER BY m.number || '' LIMIT 1000"
         ),
         args![village, period.from, period.until],
-    )?;
-
-    let mut matters = Vec::new();
-    for (id, number, title, may_have_cost) in rows {
-        let spent = if may_have_cost { load_spent(tx, id)? } else { None };
-        matters.push(HandledMatter { id, number, title, spent });
-    }
-    Ok(matters)
-}
-
-fn load_spent(tx: &mut Tx<'_>, matter: MatterId) -> Result<Option<Fen>> {
-    let jobs = doorstep::list_by_matter(tx, matter)?;
-    let projects = project::list_by_matter(tx, matter)?;
-    let bills = crate::cash::bill::list_by_works(tx, &jobs, &projects)?;
-
-    Ok(sum_spent(&final_account::list_by_matter(tx, matter)?, &jobs, &bills))
+    )
 }
 
 /// The data for a village's disclosure of one period.

@@ -154,10 +154,12 @@ async fn build_page(
         })
         .await?;
 
+    ctx.set_access_log_subjects(came_back.iter().map(|need| need.id.uuid()));
+
     let raised = |need: &Need| w.t1("answers-raised", "day", w.format_day(&need.raised, &today));
     let build_link = |need: &Need| ListItemLinkView {
         href: format!("/needs/{}", need.id),
-        name: raised(need),
+        name: need.text_excerpt().unwrap_or_else(|| raised(need)),
         text: w.join_list(&[
             &ComebackView::new(need, &w, today).map(|view| view.said).unwrap_or_default(),
             &need.outcome().map_or_else(|| w.t("needs-tab-open"), |outcome| w.enum_label(outcome)),

@@ -19,7 +19,6 @@ use axum::response::Response;
 use civic::decide::promise::Promise;
 use civic::id::{AccountId, NeedId, PlaceId};
 use civic::intake::answer::AnswerDelivery;
-use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep};
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::people::organisation::Organisation;
@@ -164,7 +163,7 @@ fn can_merge(need: &Need, own: &Matter) -> bool {
     own.merged_into.is_none()
         && own.private_number.is_none()
         && !own.is_private()
-        && need.lowest_desk() == GovernmentLevel::Village
+        && !need.needs_own_answer()
         && matches!(
             own.plan,
             DecisionStageState::Raised
@@ -379,7 +378,11 @@ fn build_need_page(
         clock: build_deadline_view(need, &w, today)
             .filter(|_| !loaded.danger.is_danger_open())
             .map(|clock| clock.with_responsible_office(need, &loaded.trail, &w, today)),
-        state: if need.is_reopened() { w.t("follow-up-is-back") } else { w.enum_label(need.state) },
+        state: match need.state {
+            _ if need.needs_own_answer() => w.t("needs-came-back"),
+            _ if need.is_reopened() => w.t("follow-up-is-back"),
+            state => w.enum_label(state),
+        },
         rule: None,
         spot: need.spot.clone(),
         facts: build_detail_rows(loaded, &w, today),
@@ -398,7 +401,7 @@ fn build_need_page(
         public_text: need.public_text.clone(),
         merged: own.merged_into.is_some(),
         matter,
-        privacy: match (private, need.is_household_affair()) {
+        privacy: match (private, need.is_household_affair() && !need.must_become_public()) {
             (true, _) => Some(w.t("needs-private")),
             (_, true) => Some(w.t("needs-household")),
             _ => None,

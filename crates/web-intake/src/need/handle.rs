@@ -19,7 +19,6 @@ use axum::http::StatusCode;
 use axum::response::Response;
 use civic::id::{AccountId, MatterId, NeedId};
 use civic::intake::answer::AnswerDelivery;
-use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::{
     AdoptionDecision, AnswerForm, Need, NeedRefusal, NeedState, PriorityReason, TriageDecision, TriageForm,
     triage_need as sorted,
@@ -368,13 +367,16 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
             return Err(Error::Forbidden);
         }
 
-        // A household's affair that came back can turn out to be a public matter's.
-        if need.lowest_desk() == GovernmentLevel::Village {
-            let before = uow.get(need.matter)?;
-            let (unsorted, matter) = need.undo_household_triage(&before);
-            uow.follow(&before, |_| Some(matter))?;
-            uow.follow(&need, |_| Some(unsorted))?;
+        if need.needs_own_answer() {
+            return Err(Error::invalid("refusal-need-came-back", Some("number")));
         }
+
+        // A need that was passed on in private can turn out to be a public matter's.
+        let before = uow.get(need.matter)?;
+        let (unsorted, matter) = need.undo_household_triage(&before);
+        uow.follow(&before, |_| Some(matter))?;
+        uow.follow(&need, |_| Some(unsorted))?;
+
         merge_and_transfer_referral(uow, need.matter, &rules, |uow| apply_merge(uow, need.matter, &into))?;
 
         if shares_answer && repeat_answer(uow, &own.app, id, &into)? {

@@ -75,7 +75,7 @@ pub(super) fn parse_outcome(form: &mut FormState, place: Option<PlaceId>, w: &Lo
 
     Some(OutcomeForm {
         outcome: outcome?,
-        is_own_affair: form.has_value("own_affair", "1"),
+        is_own_affair: (!form.value("own_affair").is_empty()).then(|| form.has_value("own_affair", "1")),
         reply: form.value("reply").to_owned(),
         filing: Filing {
             title: form.value("title").to_owned(),

@@ -45,7 +45,14 @@ pub(super) async fn load_suggested_title(ctx: &web::RequestContext, need: &Need)
     .await
 }
 
+/// A clerk in a hurry publishes whatever is preset. So the raiser's words are offered only if they seem to be about a shared
+/// thing, or if she wrote them as an idea.
 fn suggest_title(need: &Need) -> String {
+    let is_idea = need.door == civic::intake::need::NeedEntryPoint::Idea;
+    if !is_idea && !suggest_category(need).is_some_and(Category::is_about_shared_things) {
+        return String::new();
+    }
+
     let words = need.what.as_deref().unwrap_or_default();
     find_title(find_transcript(words).unwrap_or(words))
 }

@@ -79,7 +79,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
             Ok(TicketDetails {
                 promises: if living.is_public() { list_promises_to_settle(tx, living.id)? } else { Vec::new() },
                 must_become_public: need.must_become_public(),
-                has_come_back: need.is_open() && need.is_household_affair() && need.comeback.is_some(),
+                has_come_back: need.needs_own_answer(),
                 trail: ReferralHistory::load_for_need(tx, &need, &living)?,
                 danger: DangerDeadlineCountdown::load(tx, about)?,
                 report: OriginalResidentReport {

@@ -53,7 +53,7 @@ fn whoever_asks_gets_one_count_a_day_while_a_new_need_waits() {
 
         let needs =
             ["路灯不亮", "水沟堵了"].map(|what| row(town, code_of(&filled(&town.visitor(), what, "村口").send())));
-        expect_counts(&receive(town, "2026-04-14"), "新诉求2件，其他新任务0件，超期0件");
+        expect_counts(&receive(town, "2026-04-14"), "新反映2件，其他新任务0件，超期0件");
 
         // Reading changes nothing, and neither does saving the setting again.
         need_work::page_of(&clerk, &needs[0]).ok();
@@ -61,13 +61,13 @@ fn whoever_asks_gets_one_count_a_day_while_a_new_need_waits() {
         open_settings(&clerk).tick("daily", "1").send().is(303);
         queue_digests(town);
         assert_eq!(sent_at(town, "2026-04-14 13:00"), [""; 0]);
-        expect_counts(&receive(town, "2026-04-15"), "新诉求2件，其他新任务0件，超期0件");
+        expect_counts(&receive(town, "2026-04-15"), "新反映2件，其他新任务0件，超期0件");
 
         // A worker that first runs in the evening's quiet hours leaves that day out.
         town.at("2026-04-16 23:00");
         queue_digests(town);
         assert_eq!(sent_at(town, "2026-04-16 23:01"), [""; 0]);
-        expect_counts(&receive(town, "2026-04-17"), "新诉求2件，其他新任务0件，超期0件");
+        expect_counts(&receive(town, "2026-04-17"), "新反映2件，其他新任务0件，超期0件");
 
         for need in &needs {
             need_work::sort(&clerk, need, "村口的事", "村口的事").is(303);
@@ -91,12 +91,12 @@ fn bills_and_late_work_share_the_days_one_message() {
         let handler = town.staff(StaffRole::Committee, town.village);
         bill::sent(&bill::form(town, &handler, book.id, "", "300").set("witness", "任师傅"));
         assert_eq!(sent_at(town, "2026-04-12 10:00"), [""; 0]);
-        expect_counts(&receive(town, "2026-04-13"), "新诉求0件，其他新任务1件，超期0件");
+        expect_counts(&receive(town, "2026-04-13"), "新反映0件，其他新任务1件，超期0件");
         assert_eq!(receive(town, "2026-04-14"), [""; 0], "the bill is no longer new");
 
         open_settings(&checker).set("phone", "").send().is(303);
         open_settings(&handler).set("phone", "13900005678").tick("daily", "1").send().is(303);
         filled(&town.visitor(), "路灯不亮", "村口").send().is(303);
-        expect_counts(&receive(town, "2026-04-28"), "新诉求1件，其他新任务0件，超期1件");
+        expect_counts(&receive(town, "2026-04-28"), "新反映1件，其他新任务0件，超期1件");
     });
 }

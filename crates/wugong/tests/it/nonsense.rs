@@ -361,6 +361,18 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     crate::need_work::answer(&keeper, &answered, "明天换。").is(303);
     pages.extend([&waits, &answered].map(|need| keeper.get(&format!("/needs/{}", need.id)).ok()));
     pages.push(keeper.get("/needs/answers").ok());
+
+    // A private answer that its raiser or supervision can bring back, and a matter that can leave public view.
+    let affair =
+        crate::need::row(town, crate::need::code_of(&crate::need::filled(&town.visitor(), "医保怎么交", "").send()));
+    let outcome = keeper.get(&format!("/needs/{}", affair.id)).ok().form_ending("/sort").set("outcome", "answered");
+    outcome.set("reply", "到村委会交").send().is(303);
+    let code = affair.code.to_digit_string();
+    pages.push(town.visitor().get(&format!("/s/{code}")).ok());
+    pages.push(supervision.get("/needs/private").ok().form("/needs/private").set("who", &code).send().ok());
+    let published = town.read(move |tx| tx.get(waits.matter)).number.unwrap();
+    pages.push(town.staff(StaffRole::Township, town.township).get(&format!("/m/{published}/private")).ok());
+
     let private = crate::harm_complaint::at_village(town, "legal_channel");
     pages.push(keeper.get(&format!("/needs/{}", private.id)).ok());
     let complaint =

@@ -13,7 +13,7 @@ use civic::people::standing::StaffRole;
 use store::people::standing;
 use testkit::text::mask_varying_parts;
 
-const STRIP: &str = "现在只能看待办、办普通诉求。";
+const STRIP: &str = "现在只能看待办、办一般的反映。";
 const HELPER_FORM: &str = "/need/help?at=429990101201-H01&door=need";
 const DAY_MINUTES: i64 = 24 * 60;
 

@@ -114,7 +114,7 @@ fn a_marked_word_of_a_private_need_or_answer_reaches_no_public_route() {
         answer(town, &answered, &marked("再带上病历")).is(303);
 
         let refusal = outcome_form(town, &raise(town, &marked("想多领一份"))).set("outcome", "refused");
-        refusal.set("reply", &marked("不合条件")).tick("own_affair", "1").send().is(303);
+        refusal.set("reply", &marked("不合条件")).set("own_affair", "1").send().is(303);
 
         let passed = page_of(&committee(town), &raise(town, &marked("户口迁不过来"))).form_ending("/pass-on");
         passed.set("referred_to", &marked("派出所")).set("reply", &marked("已经问了")).send().is(303);
@@ -152,14 +152,17 @@ fn a_marked_word_of_a_private_need_or_answer_reaches_no_public_route() {
 fn the_clerk_chooses_among_four_outcomes_and_only_a_public_one_needs_a_title() {
     on_both(|town| {
         let need = raise(town, "老伴中风了，残疾证怎么办");
-        let form = outcome_form(town, &need).set("title", "");
+        let form = outcome_form(town, &need);
+        assert_eq!(form.value("title"), Some(""), "her words are no preset for the public");
         assert_eq!(
             (form.values("outcome"), form.value("outcome")),
             (vec!["answered", "do", "discuss", "refused"], None)
         );
 
         form.send().is(422);
-        form.clone().set("outcome", "refused").set("title", "办证").send().is(422).says("理由");
+        let refusal = form.clone().set("outcome", "refused").set("title", "办证");
+        refusal.clone().set("reply", "不合条件").send().is(422).says("请选一项");
+        refusal.set("own_affair", "0").send().is(422).says("就要说为什么");
         form.clone().set("outcome", "do").send().is(422).says("请填写这一项");
         form.set("outcome", "answered").set("reply", "中风的病历带来，电话13900001234").send().is(303);
 
@@ -169,7 +172,7 @@ fn the_clerk_chooses_among_four_outcomes_and_only_a_public_one_needs_a_title() {
         page_of(&supervision(town), &need).is(404);
 
         let refusal = outcome_form(town, &raise(town, "想建牌楼")).set("outcome", "refused");
-        refusal.set("title", "建牌楼").set("reply", "村里没有这笔钱").send().is(303);
+        refusal.set("own_affair", "0").set("title", "建牌楼").set("reply", "村里没有这笔钱").send().is(303);
         town.visitor().get(FIRST_MATTER).ok().says("建牌楼").says("村里没有这笔钱");
 
         let id = need.id;
@@ -211,7 +214,7 @@ fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty(
             .get("/needs/private")
             .ok()
             .says("找回来的 1件")
-            .click("4月12日反映的事")
+            .click(ACCOUNTS)
             .ok()
             .says(ACCOUNTS)
             .says("账没有问题");
@@ -250,8 +253,12 @@ fn a_request_that_concerns_the_neighbours_ends_only_in_public() {
         let hand_over = form.clone().forge("sorting", "mediation").forge("referred_to", "调委会");
         assert!(hand_over.send().status.is_client_error());
 
+        let mut merge = form.clone().forge("number", &town.public_matter(town.hamlet, "换灯泡"));
+        merge.action = format!("/needs/{}/merge", need.id);
+        assert!(merge.send().status.is_client_error() && row(town, need.code).is_open());
+
         form.set("outcome", "refused").send().is(303);
-        town.visitor().get(FIRST_MATTER).ok().says("公开修路的账").says("账在镇里").hides("欠款");
+        slip(town, &need).click("公开修路的账").ok().says("账在镇里").hides("欠款");
     });
 }
 
@@ -332,6 +339,7 @@ fn her_newest_need_leads_her_home_and_nobody_elses() {
         her.get("/").ok().says("医保怎么交").says("待答复");
 
         answer(town, &need, "到村委会交").is(303);
+        filled(&her, "路灯不亮", "").send().is(303);
         her.get("/").ok().says("答复：到村委会交").click("医保怎么交").ok().says("这个答复不公开");
         neighbour.get("/").ok().hides("医保");
 

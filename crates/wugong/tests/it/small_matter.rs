@@ -254,6 +254,7 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
         assert_eq!(road.stages(), [Done, Open, Done, Done]);
         let project = follow(&town.visitor(), &road.public(MATTER).says("支出5,000元"), "/projects/");
         road.public(&format!("{}/account", project.path)).says("5月20日起公示");
+        road.draft_disclosure().says("塘边要修（支出：5,000元");
     });
 }
 
@@ -383,6 +384,14 @@ impl Road<'_> {
         answer.set("outcome", "do").set("due", "2026-04-15").send().is(303);
     }
 
+    fn draft_disclosure(&self) -> Page {
+        self.town.at("2026-07-01 9:00");
+        wugong::work::Worker::new(self.town.app.clone()).create_due_disclosures().unwrap();
+
+        let clerk = self.town.staff(StaffRole::Committee, self.town.village);
+        clerk.get("/disclosures?at=429990101201").ok().click("4月到6月村务公开").ok()
+    }
+
     fn count_open_promises(&self) -> i64 {
         self.town
             .read(|tx| tx.fetch_number("SELECT COUNT(*) FROM promise WHERE county_id = $1 AND state = 'open'", &[]))
@@ -415,6 +424,9 @@ fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays()
             let supervisor = town.staff(StaffRole::Supervision, town.village);
             take_task(&supervisor, "-001/check").says("还没有报账单").form_ending("/look").send().is(303);
             assert_eq!(road.count_open_promises(), 0);
+            let verdicts =
+                road.public(&road.slip).forms().into_iter().filter(|form| form.action.contains("/promises/"));
+            assert_eq!(verdicts.map(|form| form.buttons().len()).sum::<usize>(), 3, "one yes, and a no for each");
             road.public(&format!("/promises/{other}")).says("4月18日报告完成").says("超期3天");
 
             let clerk = town.staff(StaffRole::Committee, town.village);
@@ -462,10 +474,7 @@ fn a_book_that_opens_later_asks_for_the_bill_and_the_disclosure_counts_the_cost_
         road.approve_and_pay();
         road.public(MATTER).says("支出2,450元");
 
-        town.at("2026-07-01 9:00");
-        wugong::work::Worker::new(town.app.clone()).create_due_disclosures().unwrap();
-        let disclosures = town.staff(StaffRole::Committee, town.village).get("/disclosures?at=429990101201").ok();
-        disclosures.click("4月到6月村务公开").ok().says("ZX-2026-001 塘边要修（支出：2,450元").hides("我们来办");
+        road.draft_disclosure().says("ZX-2026-001 塘边要修（支出：2,450元").hides("我们来办");
     });
 }
 

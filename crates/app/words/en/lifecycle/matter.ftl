@@ -150,3 +150,4 @@ summary-doubt = {" "}Supervision found a fault and will look again: { $text }
 matter-next-overturned = Nobody is asked to give or work until a new vote.
 matter-next-stopped = What was spent needs a final account, and the rest goes back.
 summary-answer = {" "}Answer: { $text }
+summary-no-talk = It was to be discussed, but no discussion is on record.

@@ -141,3 +141,4 @@ wait-go-build = Go to building
 wait-go-manage = Go to managing
 wait-go-evaluate = Go to evaluating
 wait-go-share = Go to sharing
+work-title-unanswered = A need that waits for its answer

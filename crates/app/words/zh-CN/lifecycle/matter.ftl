@@ -150,3 +150,4 @@ summary-doubt = 监委会提了问题，还要再看：{ $text }
 matter-next-overturned = 重新开会决定前，不收钱，不派工。
 matter-next-stopped = 花了的钱要写决算，剩下的退回。
 summary-answer = 答复：{ $text }
+summary-no-talk = 原定请大家商量，但没有商量的记录。

@@ -21,6 +21,10 @@ impl Promise {
         self.is_open() && !needs_own_proof && self.disputed.is_none()
     }
 
+    pub fn was_settled_by_result(&self) -> bool {
+        self.note.as_deref() == Some(SETTLED_NOTE)
+    }
+
     /// The promise ends on the day of the work. Its own day stays, so a late one reads as late.
     pub fn settle_by_result(&self, worked_on: Day) -> Option<Self> {
         self.can_be_settled_by_result()

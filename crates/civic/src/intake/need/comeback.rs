@@ -56,6 +56,11 @@ impl Need {
         self.is_open() && self.is_household_affair() && self.comeback.is_some_and(|said| said.concerns_neighbours)
     }
 
+    /// Whether its raiser came back. Merged into another matter, it would vanish under that one's title.
+    pub fn needs_own_answer(&self) -> bool {
+        self.is_open() && self.is_household_affair() && self.comeback.is_some()
+    }
+
     /// The lowest level whose answer ends the need.
     pub fn lowest_desk(&self) -> GovernmentLevel {
         let is_repeated = |said: Comeback| said.times >= TOWNSHIP_FROM_TIMES && !said.concerns_neighbours;
@@ -117,7 +122,7 @@ impl Need {
             if self.is_open() { self.clone() } else { self.reopen(self.matter, due.or_else(|| Some(default()))) };
 
         // The marker is stored with her words, so it is not translated.
-        let addition = note.map(|note| format!("（{today}补充）{note}"));
+        let addition = note.map(|note| format!("（{}月{}日补充）{note}", today.month(), today.day()));
         let said = self.what.as_deref().unwrap_or_default();
         let what = addition.map(|addition| transcript::add_own_words(said, &addition)).or_else(|| self.what.clone());
 

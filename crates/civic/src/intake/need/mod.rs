@@ -482,7 +482,9 @@ impl Waits for Need {
     /// The promises of the need's matter, and its latest referral.
     type Known = (Vec<Promise>, Option<ReferralStep>);
     fn waits(&self, (promises, last): &Self::Known) -> Vec<PendingTask> {
-        let questions = promises.iter().filter_map(|promise| promise.confirmation_task_for_resident(self.resident?));
+        let questions = promises.iter().filter_map(|promise| {
+            Some((!promise.was_settled_by_result(), promise.confirmation_task_for_resident(self.resident?)?))
+        });
         // Ask the resident to confirm only the latest promise, because a single meeting can end many.
         let duties = match self.lowest_desk() {
             GovernmentLevel::Village => referral::assign_pending_tasks_to_office,
@@ -490,7 +492,11 @@ impl Waits for Need {
         };
         duties(self.pending_staff_tasks(), last.as_ref())
             .into_iter()
-            .chain(questions.max_by_key(|question| question.until))
+            .chain(
+                questions
+                    .max_by_key(|(is_result, question)| (question.until, *is_result))
+                    .map(|(_, question)| question),
+            )
             .collect()
     }
 }

@@ -421,7 +421,11 @@ async fn describe_outcome(ctx: &RequestContext, loaded: &MatterPageData) -> Resu
         return Ok(describe_decision(&load_valid_resolutions(ctx, loaded).await?, &ctx.locale()));
     }
     let answered = loaded.needs.iter().rfind(|need| need.is_public() && !need.is_open() && need.reply.is_some());
-    let reply =
-        answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered).and_then(|need| need.reply.as_ref());
-    Ok(reply.map(|reply| ctx.locale().t1("matter-outcome-answered", "text", reply)))
+    let answered = answered.filter(|_| loaded.matter.plan == DecisionStageState::Answered);
+
+    let w = ctx.locale();
+    Ok(answered.map(|need| {
+        let reason = need.reason.as_ref().map(|reason| w.t1("matter-reason", "text", reason)).unwrap_or_default();
+        w.t1("matter-outcome-answered", "text", need.reply.as_deref().unwrap_or_default()) + &reason
+    }))
 }

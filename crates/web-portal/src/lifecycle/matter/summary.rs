@@ -8,6 +8,7 @@ use civic::build::job::sum_spent;
 use civic::build::procedure::is_budget_committed;
 use civic::build::project::Project;
 use civic::decide::promise::{Promise, PromiseState};
+use civic::intake::need::NeedOutcome;
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::FacilityState;
 use civic::money::{Fen, sum_amounts};
@@ -85,7 +86,10 @@ fn describe_mandate(loaded: &MatterPageData, w: &Locale, today: Day) -> String {
         (None, Some(day)) => w.t1("summary-talked", "day", w.format_day(&day, &today)),
         (None, None) => {
             let reply = loaded.needs.iter().filter(|need| need.is_public()).rev().find_map(|need| need.reply.as_ref());
-            w.t("summary-no-meeting") + &reply.map(|text| w.t1("summary-answer", "text", text)).unwrap_or_default()
+            let was_to_be_discussed = loaded.needs.iter().any(|need| need.outcome() == Some(NeedOutcome::Discuss));
+
+            let mandate = w.t(if was_to_be_discussed { "summary-no-talk" } else { "summary-no-meeting" });
+            mandate + &reply.map(|text| w.t1("summary-answer", "text", text)).unwrap_or_default()
         }
     }
 }
@@ -141,8 +145,12 @@ pub(super) async fn load_sums(ctx: &RequestContext, loaded: &MatterPageData) -> 
     }
 
     let works = built.clone();
-    let bills =
-        ctx.read_transaction(move |tx| Ok(store::cash::bill::list_by_works(tx, &works.jobs, &works.projects)?)).await?;
+    // Behind gates, only a checked account states the cost.
+    let bills = if loaded.matter.is_small {
+        ctx.read_transaction(move |tx| Ok(store::cash::bill::list_by_works(tx, &works.jobs, &works.projects)?)).await?
+    } else {
+        Vec::new()
+    };
 
     Ok(Some(describe_sums(budget, sum_spent(&built.accounts, &built.jobs, &bills), &ctx.locale())))
 }

@@ -46,6 +46,7 @@ pub struct PromiseView {
     pub href: String,
     /// Whether `href` and its photo are closed to the reader.
     pub has_no_page: bool,
+    pub asks_only_no: bool,
     pub what: String,
     /// The promised words, where `what` is the matter's title.
     pub detail: Option<String>,

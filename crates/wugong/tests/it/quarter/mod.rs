@@ -142,5 +142,5 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
     assert_eq!(forms(Money), [46, 20, 23, 20, 0, 0]);
     assert_eq!(forms(Disclosures), [4, 0, 0, 0, 0, 0]);
-    assert_eq!(village.sign_ins(Clerk, Needs), 2);
+    assert_eq!([Needs, Jobs, Money].map(|subject| village.sign_ins(Clerk, subject)), [1, 6, 7]);
 }

@@ -69,7 +69,7 @@ pub fn open_discussion(village: &Village, title: &str) {
 
 pub fn refuse(village: &Village, title: &str, reason: &str) {
     let (clerk, form) = choose(village, Channel::Online, title, "refused");
-    clerk.send(form.set("title", title).set("reply", reason));
+    clerk.send(form.set("own_affair", "0").set("title", title).set("reply", reason));
 }
 
 pub fn merge(village: &Village, words: &str, title: &str) {
