@@ -15,8 +15,8 @@ const ANSWER_SHOWN_DAYS: i32 = 30;
 /// How long an answer stands before a newer need that still waits.
 const ANSWER_LEADS_DAYS: i32 = 7;
 const NEEDS_SEARCHED_MAX: u32 = 5;
-const WORDS_CHARS_MAX: usize = 16;
-const ANSWER_CHARS_MAX: usize = 48;
+const WORDS_CHARS_MAX: usize = 10;
+const ANSWER_CHARS_MAX: usize = 40;
 
 /// Others see a home by chance, so a complaint or a dispute never stands there. A helper sees nothing of hers.
 pub(crate) fn load_own_need(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Option<PendingTaskView>> {
@@ -48,7 +48,7 @@ fn describe(need: &Need, ctx: &RequestContext) -> PendingTaskView {
         let due = need.due.as_ref().map(|due| w.t1("promise-due", "day", w.format_day(&due.day, &ctx.today)));
         w.join_list(&[&w.t("mine-need-waits"), &due.unwrap_or_default()])
     } else {
-        let answer: String = need.reply.iter().chain(&need.reason).map(String::as_str).collect();
+        let answer = need.answer_with_reason().unwrap_or_default();
         w.t1("place-own-answer", "answer", truncate(&answer, ANSWER_CHARS_MAX))
     };
 

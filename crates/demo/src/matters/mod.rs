@@ -742,7 +742,7 @@ impl<'w> ScenarioRunner<'w, '_> {
                 self.run_until_need_answered(TriageDecision::Government, ReplyKind::HandedOn)?;
             }
             MatterScenario::Refused => {
-                let mut course = self.run_until_need_answered(TriageDecision::SelfGovernance, ReplyKind::No)?;
+                let mut course = self.run_until_need_answered(TriageDecision::Explained, ReplyKind::No)?;
                 if self.began > 20 {
                     course.close_matter(self.book, self.day_after_start(15))?;
                 }

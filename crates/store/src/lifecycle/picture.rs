@@ -76,13 +76,16 @@ impl FromRow for PicturedPromise {
 }
 
 /// Lists the promises of up to twelve matters that have a photo, the last finished first.
+///
+/// It goes through the matters' key, so that PostgreSQL expects as many rows for any ids, and keeps one plan.
 pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<PicturedPromise>> {
     tx.fetch_all(
         sql!(
             Promise,
-            "SELECT {p}, d.before_photo_id, d.after_photo_id FROM promise p
+            "SELECT {p}, d.before_photo_id, d.after_photo_id FROM matter m CROSS JOIN promise p
              LEFT JOIN doorstep d ON d.county_id = p.county_id AND d.id = p.source_id
-             WHERE p.county_id = $1 AND p.matter_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+             WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+                 AND p.county_id = $1 AND p.matter_id = m.id
                  AND COALESCE(p.photo_id, d.before_photo_id, d.after_photo_id) IS NOT NULL
              ORDER BY COALESCE(p.ended_on, '') DESC, p.id DESC LIMIT 200"
         ),

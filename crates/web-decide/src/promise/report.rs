@@ -9,11 +9,13 @@ use axum::response::Response;
 use civic::build::doorstep::HouseholdWorksJob;
 use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{PROMISE_NOTE_CHARS_MAX, Promise, PromiseState};
+use civic::id::NeedId;
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::files::FileKind;
+use store::intake::need;
 use web::parts::job_result::JobResultFields;
 use web::parts::matrix_permissions;
 use web::parts::place::EntityWithPlace;
@@ -42,6 +44,7 @@ struct PromiseReportPage {
     others: OtherPromises,
     /// The form "we will do it", for a yes that may still need money.
     job_href: Option<String>,
+    need: Option<NeedId>,
 }
 
 pub(super) fn can_hand_back(one: &Promise, ctx: &RequestContext) -> bool {
@@ -58,6 +61,8 @@ struct PromiseWithResponsibleRole {
     matter: Option<Matter>,
     result: Option<JobResultFields>,
     others: OtherPromises,
+    /// The need behind a private promise, whose title says nothing.
+    need: Option<NeedId>,
 }
 
 impl PromiseWithResponsibleRole {
@@ -84,7 +89,14 @@ impl PromiseWithResponsibleRole {
         let mut others = load_other_promises(ctx, placed.noun.matter.filter(|_| is_result)).await?;
         others.retain(|(other, _)| *other != placed.noun.id.to_string());
 
-        Ok(Self { placed, role, matter, result, others })
+        let need = match placed.noun.matter.filter(|_| placed.noun.is_private && role == StaffRole::Committee) {
+            Some(id) => {
+                ctx.read_transaction(move |tx| Ok(need::list_by_matter(tx, id)?.first().map(|need| need.id))).await?
+            }
+            None => None,
+        };
+
+        Ok(Self { placed, role, matter, result, others, need })
     }
 
     fn made_it(&self) -> bool {
@@ -106,6 +118,7 @@ impl PromiseWithResponsibleRole {
             hands_back: can_hand_back(one, ctx),
             result: self.result.clone(),
             others: self.others.clone(),
+            need: self.need,
             job_href: self
                 .matter
                 .as_ref()

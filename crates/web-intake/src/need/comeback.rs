@@ -23,6 +23,7 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 
 const OVERSEEN_DAYS: i32 = 365;
 const CAME_BACK_ROWS_MAX: u32 = 200;
+const WHO_CHARS_MAX: usize = 40;
 const FOUND_ROWS_MAX: u32 = 20;
 
 /// What the raiser said last, and what follows from it.
@@ -191,7 +192,9 @@ pub(super) async fn show_private_answers(ctx: RequestContext, query: FormState) 
 pub(super) async fn find_private_answers(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let ancestors = load_authorised_village(&ctx, &form).await?;
     let village = ancestors.first().ok_or(Error::NotFound)?.id;
-    let who = form.value("who").trim().to_owned();
+    let Some(who) = form.parse_single_line_text("who", WHO_CHARS_MAX, &ctx.locale()) else {
+        return build_page(&ctx, &ancestors, form, &[]).await?.render_unprocessable();
+    };
 
     let code = match ReceiptCode::parse(&who) {
         Ok(code) if find_receipt_kind_by_code(&ctx, code).await? == Some(ReceiptKind::Need) => Some(code),

@@ -401,12 +401,15 @@ fn build_need_page(
         public_text: need.public_text.clone(),
         merged: own.merged_into.is_some(),
         matter,
-        privacy: match (private, need.is_household_affair() && !need.must_become_public()) {
+        privacy: match (
+            private,
+            need.is_household_affair() && !need.must_become_public() && need.door != NeedEntryPoint::Danger,
+        ) {
             (true, _) => Some(w.t("needs-private")),
             (_, true) => Some(w.t("needs-household")),
             _ => None,
         },
-        earlier_reply: need.reply.clone().filter(|_| may_read_private_parts(ctx, need, &path)),
+        earlier_reply: need.answer_with_reason().filter(|_| may_read_private_parts(ctx, need, &path)),
         comeback,
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
         arrival: loaded.answer.as_ref().map(|one| w.join_list(&[&w.enum_label(one.channel), &w.enum_label(one.state)])),
@@ -427,7 +430,7 @@ fn build_need_page(
             _ => FormState::empty(&ctx.app),
         },
         desks: pass::build_handling_level_options(
-            if loaded.is_proposal { &[] } else { need.escalation_targets() },
+            if loaded.is_proposal || (handles && need.needs_own_answer()) { &[] } else { need.escalation_targets() },
             ancestors,
             &w,
         ),

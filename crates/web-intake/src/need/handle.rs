@@ -212,6 +212,11 @@ pub(super) async fn escalate_to_higher_office(
         if is_restricted(&need) && !may_read_private_parts(&own, &need, &path) {
             return Err(Error::NotFound);
         }
+        // As a complaint it would leave supervision's count, and could no longer become public.
+        if need.needs_own_answer() && role == Some(StaffRole::Committee) {
+            return Err(Error::invalid("refusal-need-came-back", Some("desk")));
+        }
+
         pass::save_escalation(uow, &rules, &need, pass::parse_handling_level(&typed)?)?;
         Ok("/needs?done=passed".to_owned())
     })

@@ -217,10 +217,8 @@ pub(crate) fn build_answer_view(
         day: w.format_day(&day, &today),
         reply: need.reply.clone().unwrap_or_default(),
         adoption: need
-            .outcome()
+            .stated_outcome()
             .filter(|outcome| *outcome != NeedOutcome::Answered && !app::intake::proposal::is_left_to_meeting(need))
-            // A merged need has no way of its own, so its yes may have meant either work or a discussion.
-            .filter(|outcome| need.sorting.is_some() || *outcome == NeedOutcome::Refused)
             .map(|outcome| w.enum_label(outcome)),
         reason: need.reason.clone(),
         brought,

@@ -76,6 +76,8 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
                 return Err(Error::NotFound);
             }
             let (living, danger) = (matter::get_following_merge(tx, need.matter)?, need.door == NeedEntryPoint::Danger);
+            let answer = need.answer_with_reason();
+
             Ok(TicketDetails {
                 promises: if living.is_public() { list_promises_to_settle(tx, living.id)? } else { Vec::new() },
                 must_become_public: need.must_become_public(),
@@ -91,7 +93,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
                 },
                 page: living.number.map(|number| format!("/m/{number}")).zip(living.title),
                 public_text: need.public_text,
-                answer: need.reply,
+                answer,
                 opened: Some(id.uuid()),
             })
         }

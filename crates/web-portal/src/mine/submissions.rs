@@ -124,9 +124,13 @@ impl SubmissionRelatedData {
             Some(one) => w.t1("mine-promise-now", "state", w.enum_label(one.state)),
             None => self.follow_up_label(about).or(further).unwrap_or_else(|| {
                 // Others may see this list, so the answer to a private case is shown only on its receipt (slip) page.
-                let reply =
-                    need.reply.as_deref().filter(|_| !need.is_confidential()).map(truncate_excerpt).unwrap_or_default();
-                let outcome = need.outcome().filter(|outcome| outcome.adoption().is_some());
+                let reply = need
+                    .answer_with_reason()
+                    .as_deref()
+                    .filter(|_| !need.is_confidential())
+                    .map(truncate_excerpt)
+                    .unwrap_or_default();
+                let outcome = need.stated_outcome().filter(|outcome| outcome.adoption().is_some());
                 w.join_list(&[&outcome.map(|outcome| w.enum_label(outcome)).unwrap_or_default(), &reply])
             }),
         }

@@ -257,6 +257,11 @@ fn a_request_that_concerns_the_neighbours_ends_only_in_public() {
         merge.action = format!("/needs/{}/merge", need.id);
         assert!(merge.send().status.is_client_error() && row(town, need.code).is_open());
 
+        town.staff_account(StaffRole::Township, town.township);
+        let mut pass = form.clone().forge("desk", "township");
+        pass.action = format!("/needs/{}/pass", need.id);
+        assert!(pass.send().status.is_client_error() && row(town, need.code).must_become_public());
+
         form.set("outcome", "refused").send().is(303);
         slip(town, &need).click("公开修路的账").ok().says("账在镇里").hides("欠款");
     });
@@ -314,6 +319,7 @@ fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_par
         slip(town, &need).says("ZX-2026-001").says("4月30日");
         let desk = committee(town).get("/work").ok().says("ZX-2026-001");
         let report = desk.links("").into_iter().find(|link| link.ends_with("/done")).unwrap();
+        committee(town).get(&report).ok().click("查看反映的原话").ok().says("想申请低保");
         committee(town).get(&report).ok().form_ending("/done").set("note", "材料交上去了").send().is(303);
         slip(town, &need).says("材料交上去了");
 

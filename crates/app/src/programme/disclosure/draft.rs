@@ -89,8 +89,16 @@ pub fn build_disclosure_draft(tx: &mut Tx<'_>, w: &Locale, one: &Disclosure) -> 
     Ok(draft)
 }
 
-/// Each matter with its cost, and how its promises stand. Promises without a matter follow.
-fn list_handled_lines(w: &Locale, period: ReportingPeriod, told: &DisclosurePeriodData) -> Vec<String> {
+/// The sheet can be too short for everything, so its lines stand in the order of their weight.
+#[derive(Default)]
+struct HandledLines {
+    /// The matters that have a cost.
+    with_cost: Vec<String>,
+    /// The other matters, and then the promises that say more than a matter's title.
+    others: Vec<String>,
+}
+
+fn list_handled_lines(w: &Locale, period: ReportingPeriod, told: &DisclosurePeriodData) -> HandledLines {
     let describe_standing = |promise: &Promise| {
         let is_late = promise.is_late(period.until.plus_days(1));
         let late = if is_late { w.t("disclosure-promise-late") } else { String::new() };
@@ -106,20 +114,24 @@ fn list_handled_lines(w: &Locale, period: ReportingPeriod, told: &DisclosurePeri
         by_matter.entry(promise.matter).or_default().push(promise);
     }
 
-    let mut lines = Vec::new();
+    let mut lines = HandledLines::default();
+    let mut details = Vec::new();
     for matter in &told.matters {
         let mut promises = by_matter.remove(&Some(matter.id)).unwrap_or_default();
         let namesake = promises.iter().position(|promise| promise.what == matter.title).map(|at| promises.remove(at));
 
+        let kept = promises.iter().filter(|promise| promise.is_fulfilled()).count();
+        let count = || w.t2("disclosure-promise-count", "n", promises.len(), "kept", kept);
         let spent = matter.spent.map(|spent| w.t1("disclosure-spent", "money", w.format_money(&spent)));
-        let text = w.join_list(&[&spent.unwrap_or_default(), &namesake.map(describe_standing).unwrap_or_default()]);
+        let text = w.join_list(&[&spent.unwrap_or_default(), &namesake.map_or_else(count, describe_standing)]);
 
-        let name = format!("{} {}", matter.number, matter.title);
-        lines.push(if text.is_empty() { name } else { w.t2("disclosure-promise", "what", name, "text", text) });
-        lines.extend(promises.into_iter().map(|promise| format!("- {}", quote(promise))));
+        let line = w.t2("disclosure-promise", "what", format!("{} {}", matter.number, matter.title), "text", text);
+        if matter.spent.is_some() { &mut lines.with_cost } else { &mut lines.others }.push(line);
+        details.extend(promises.into_iter().map(|promise| format!("{} {}", matter.number, quote(promise))));
     }
 
-    lines.extend(by_matter.into_values().flatten().map(quote));
+    lines.others.extend(details);
+    lines.others.extend(by_matter.into_values().flatten().map(quote));
     lines
 }
 
@@ -178,6 +190,14 @@ fn compose_draft(
         left: ORIGINAL_TEXT_CHARS_MAX - CHARS_RESERVED_FOR_COMMITTEE_TEXT,
         out: 0,
     };
+
+    // The summary names the matters' total, so the books must leave room for its parts.
+    let handled = if general { list_handled_lines(w, period, told) } else { HandledLines::default() };
+    let heading = w.t("disclosure-part-promises");
+    let needed: usize = handled.with_cost.iter().chain([&heading]).map(|line| line.chars().count() + 1).sum();
+    let reserved = if handled.with_cost.is_empty() { 0 } else { needed.min(lines.left / 2) };
+    lines.left -= reserved;
+
     for (at, part) in books.iter().enumerate() {
         // Limit this month to an equal share of the remaining space, so that later months fit too. A month's totals
         // come before its items.
@@ -218,12 +238,15 @@ fn compose_draft(
             lines.push(&about(&one.number, &one.title, &w.format_money(&one.amount)));
         }
     }
+
+    lines.left += reserved;
     if general && !told.promises.is_empty() {
-        lines.push_heading(&w.t("disclosure-part-promises"));
-        for line in list_handled_lines(w, period, told) {
-            lines.push(&line);
+        lines.push_heading(&heading);
+        for line in handled.with_cost.iter().chain(&handled.others) {
+            lines.push(line);
         }
     }
+
     let mut details = lines.text.trim_end().to_owned();
     if lines.out > 0 {
         details.push('\n');

@@ -91,4 +91,5 @@ promise-done-ends-matter = Report below only when the whole matter is done.
 promise-report-on-job = Report this on the job's own page.
 promise-doer = Doer: { $who }
 promise-progress = progress: { $state }
-promise-also-line = { $source }: { $what }
+promise-also-line = { $what } ({ $source })
+promise-see-need = Read the need

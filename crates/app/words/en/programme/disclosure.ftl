@@ -67,3 +67,4 @@ duty-urban-disclosure = The committee must promptly post decisions, grants and g
 duty-urban-disclosure-source = Organic Law of the Urban Residents' Committees (2025), art. 34
 disclosure-says-spent = They have cost { $money } so far.
 disclosure-spent = spent: { $money }
+disclosure-promise-count = promises: { $n }, kept: { $kept }

@@ -88,4 +88,5 @@ promise-done-ends-matter = 请等整件事办好后，再在下面报告。
 promise-report-on-job = 请在这件门口小事的页面上报告。
 promise-doer = 承办：{ $who }
 promise-progress = 进度：{ $state }
-promise-also-line = { $source }：{ $what }
+promise-also-line = { $what }（{ $source }）
+promise-see-need = 查看反映的原话

@@ -52,3 +52,4 @@ duty-urban-disclosure = 会议的决定、拨款和捐赠、设施、服务项�
 duty-urban-disclosure-source = 城市居民委员会组织法第三十四条（2025年修订）
 disclosure-says-spent = 这些事累计支出{ $money }。
 disclosure-spent = 支出：{ $money }
+disclosure-promise-count = 承诺{ $n }项，做到{ $kept }项

@@ -44,6 +44,18 @@ impl Need {
         }
     }
 
+    /// The outcome that a page may name. A merged need has no way of its own, and a matter loses its way when it leaves
+    /// public view, so their yes may have meant work or a discussion.
+    pub fn stated_outcome(&self) -> Option<NeedOutcome> {
+        let has_way = self.sorting.is_some() && !self.is_household_affair();
+        self.outcome().filter(|outcome| has_way || *outcome != NeedOutcome::WillDo)
+    }
+
+    /// The answer in one text. A refusal's reply alone only says no.
+    pub fn answer_with_reason(&self) -> Option<String> {
+        self.reply.as_ref().map(|reply| format!("{reply}{}", self.reason.as_deref().unwrap_or_default()))
+    }
+
     /// Whether it came by the form for feedback, which is answered in public (limit AF13). Only that form gives a matter
     /// a category before it is public.
     pub fn is_feedback(&self, living: &Matter) -> bool {
