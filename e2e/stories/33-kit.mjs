@@ -121,13 +121,20 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
 
     await step("a sign-out warns of what is unsent; then both phones send, and the file doubles nothing", async () => {
       const jottings = [await a.stored("jottings"), await b.stored("jottings")];
+      // A talk that arrives whole and alone is entered at once, so the first phone's files wait for the second phone.
+      let releaseFiles;
+      const secondHasSent = new Promise((done) => (releaseFiles = done));
+      await p.route("**/kit/*/files/*", (route) => secondHasSent.then(() => route.continue()));
+
       await a.flight(false);
       await a.go("/mine");
       await button(p.locator("main"), "nav-sign-out").click();
       await says(p, t("kit-offer-leave").replace("{n}", "13"));
       await link(p, "kit-offer-open").click();
       await b.flight(false);
-      for (const one of phones) await one.unsent(0);
+      await b.unsent(0);
+      releaseFiles();
+      await a.unsent(0);
       assert.deepEqual(await a.stored("files"), [], "files go once they have arrived");
       await link(p, "kit-page-join").click();
       await p.locator("summary", { hasText: t("kit-lifebelt") }).click();
