@@ -253,7 +253,8 @@ fn list_handled_matters(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPeri
                  (SELECT CAST(SUM(b.paid_fen) AS BIGINT) FROM project j JOIN bill b ON b.county_id = j.county_id AND b.project_id = j.id
                   WHERE j.county_id = $1 AND j.matter_id = m.id
                       AND NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = j.id AND f.state = 'checked')),
-                 (SELECT CAST(SUM(COALESCE((SELECT SUM(b.paid_fen) FROM bill b WHERE b.county_id = $1 AND b.subject_id = d.id), d.cost_fen)) AS BIGINT)
+                 (SELECT CAST(SUM(COALESCE(
+                      (SELECT CAST(SUM(b.paid_fen) AS BIGINT) FROM bill b WHERE b.county_id = $1 AND b.subject_id = d.id), d.cost_fen)) AS BIGINT)
                   FROM doorstep d WHERE d.county_id = $1 AND d.matter_id = m.id)
              FROM matter m WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.id IN (
                  SELECT p.matter_id FROM promise p WHERE p.county_id = $1 AND p.village_id = $2 AND p.made_on <= $4
