@@ -189,7 +189,7 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
     if is_desk_only {
         standings.retain(|post| post.from <= CountyTimeZone::china().local_day_of(session.began));
         standings = filter_village_posts(tx, standings)?;
-        // Whoever finds the phone must not go on acting in a resident's name.
+        // End the helper's role, so that a lost phone cannot act for a resident.
         session.helping = None;
     }
 

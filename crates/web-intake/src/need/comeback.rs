@@ -1,6 +1,7 @@
 //! The raiser's word on a private answer: on her slip, or through supervision. Supervision also sees how many such
 //! answers there are.
 
+use super::outcome::NotedOption;
 use super::slip::{parse_need_receipt_code, show_slip_errors};
 use app::intake::comeback::bring_need_back;
 use app::{Error, Locale, Result};
@@ -50,16 +51,9 @@ impl ComebackView {
     }
 }
 
-pub(super) struct ComebackOption {
-    pub(super) value: &'static str,
-    pub(super) label: String,
-    /// What will follow, and who will read it.
-    pub(super) note: String,
-}
-
-pub(super) fn list_comeback_options(need: &Need, w: &Locale) -> Vec<ComebackOption> {
+pub(super) fn list_comeback_options(need: &Need, w: &Locale) -> Vec<NotedOption> {
     let has_said_no = need.comeback.is_some_and(|said| said.times > 0 && !said.concerns_neighbours);
-    let build_option = |reason: &ComebackReason| ComebackOption {
+    let build_option = |reason: &ComebackReason| NotedOption {
         value: reason.as_str(),
         label: w.enum_label(*reason),
         note: w.t(match reason {
@@ -99,7 +93,7 @@ pub(super) async fn submit_comeback(
 struct FoundAnswer {
     id: NeedId,
     title: String,
-    options: Vec<ComebackOption>,
+    options: Vec<NotedOption>,
 }
 
 #[derive(Template)]
@@ -117,7 +111,7 @@ struct PrivateAnswersPage {
 impl PrivateAnswersPage {
     /// The first half of a field's id. The summary of errors leads to the first form.
     fn field_prefix(&self, nth: &usize) -> String {
-        if *nth == 0 || self.found.is_empty() { "f".to_owned() } else { format!("f{nth}") }
+        if *nth == 0 { "f".to_owned() } else { format!("f{nth}") }
     }
 }
 

@@ -232,7 +232,7 @@ struct NeedPage {
     public_text: Option<String>,
     matter: Option<NeedMatterView>,
     merged: bool,
-    /// Who may read the need, if not everybody.
+    /// The note that names the readers of a private need.
     privacy: Option<String>,
     comeback: Option<ComebackView>,
     earlier_reply: Option<String>,
@@ -353,8 +353,9 @@ fn build_need_page(
         })
     };
     let private = need.is_confidential();
+    let stays_private = need.is_household_affair() && !need.must_become_public() && need.door != NeedEntryPoint::Danger;
     let outcomes = need.list_outcomes(living);
-    let comeback = ComebackView::new(need, &w, today).filter(|_| need.is_open() && need.is_household_affair());
+    let comeback = ComebackView::new(need, &w, today).filter(|_| need.needs_own_answer());
     let matter = living.number.as_ref().map(|number| NeedMatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),
@@ -401,14 +402,7 @@ fn build_need_page(
         public_text: need.public_text.clone(),
         merged: own.merged_into.is_some(),
         matter,
-        privacy: match (
-            private,
-            need.is_household_affair() && !need.must_become_public() && need.door != NeedEntryPoint::Danger,
-        ) {
-            (true, _) => Some(w.t("needs-private")),
-            (_, true) => Some(w.t("needs-household")),
-            _ => None,
-        },
+        privacy: if private { Some(w.t("needs-private")) } else { stays_private.then(|| w.t("needs-household")) },
         earlier_reply: need.answer_with_reason().filter(|_| may_read_private_parts(ctx, need, &path)),
         comeback,
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),

@@ -8,16 +8,17 @@ use civic::lifecycle::matter::Category;
 use civic::token::StrEnum;
 use web::FormState;
 
-pub(super) struct OutcomeOption {
+/// A radio button with a note under its label.
+pub(super) struct NotedOption {
     pub(super) value: &'static str,
     pub(super) label: String,
-    /// Who will read it.
+    /// Says what follows from the choice, and whether it is public.
     pub(super) note: String,
 }
 
 /// What `intake/need/outcome.html` asks.
 pub(super) struct OutcomeFields {
-    pub(super) options: Vec<OutcomeOption>,
+    pub(super) options: Vec<NotedOption>,
     /// Whether a choice can make the need public.
     pub(super) asks_title: bool,
     pub(super) asks_own_affair: bool,
@@ -44,7 +45,7 @@ impl OutcomeFields {
                 NeedOutcome::Answered if is_feedback => "feedback",
                 _ => outcome.as_str(),
             };
-            OutcomeOption {
+            NotedOption {
                 value: outcome.as_str(),
                 label: w.enum_label(*outcome),
                 note: w.t(&format!("needs-outcome-note-{note}")),

@@ -1,8 +1,9 @@
 //! The receipt (slip) page, on which the holder of a receipt code follows a need and acts on it.
 
-use super::comeback::{ComebackOption, ComebackView, list_comeback_options};
+use super::comeback::{ComebackView, list_comeback_options};
 use super::look_alikes::{SimilarMatterView, find_matter_following_merge};
 use super::look_up::{describe_unknown_code, show_code_not_found};
+use super::outcome::NotedOption;
 use super::privacy::find_raisers_obstacle;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::complaint::{find_accessible_complaint, hand_over};
@@ -265,7 +266,7 @@ struct NeedReceiptPage {
     withdraws: bool,
     is_private_answer: bool,
     comeback: Option<ComebackView>,
-    comeback_options: Vec<ComebackOption>,
+    comeback_options: Vec<NotedOption>,
     /// The number of a matter that left public view.
     private_number: Option<String>,
     offers_privacy: bool,
@@ -392,7 +393,7 @@ async fn render_need_receipt_page(
         None
     };
 
-    let comeback = ComebackView::new(&need, &w, today).filter(|_| need.is_open() && need.is_household_affair());
+    let comeback = ComebackView::new(&need, &w, today).filter(|_| need.needs_own_answer());
     let text = if is_done {
         w.t("need-slip-done")
     } else if let Some(text) =

@@ -88,7 +88,7 @@ pub(super) async fn show_spot_form(ctx: RequestContext, query: FormState) -> Res
 }
 
 /// What the resident said, as the clerk typed it.
-struct Heard {
+struct SpokenNeedInput {
     place: PlaceId,
     what: String,
     name: String,
@@ -98,7 +98,7 @@ struct Heard {
     consent_wording: Option<String>,
 }
 
-fn insert_heard_need(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, heard: &Heard) -> Result<Need> {
+fn insert_heard_need(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, heard: &SpokenNeedInput) -> Result<Need> {
     let id: NeedId = uow.new_id();
     let given = ConsentInput {
         kind: ConsentKind::HelperActs,
@@ -137,7 +137,7 @@ pub(super) async fn save_settled_need(ctx: RequestContext, mut form: FormState) 
         chosen.filing.categories.extend(civic::synonyms::guess_category(form.value("what")));
     }
 
-    let heard = Heard {
+    let heard = SpokenNeedInput {
         place,
         what: form.value("what").to_owned(),
         name: form.value("name").to_owned(),

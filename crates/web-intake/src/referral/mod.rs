@@ -8,9 +8,9 @@ mod progress;
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
 
-/// The referral routes. `{id}` is the id of a need or a fault.
 const HANDLES: &str = "she passes an ordinary need on, or deals with its danger";
 
+/// The referral routes. `{id}` is the id of a need or a fault.
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/referrals/{id}", Action::StepIn, MenuEntry::Needs, page::show_referral).open_on_own_phone(HANDLES),

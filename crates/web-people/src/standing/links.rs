@@ -113,7 +113,7 @@ pub(super) async fn show_password_links_form(ctx: RequestContext, asked: FormSta
     render_password_links_form(&ctx, &seat, false).await
 }
 
-/// Who gets a slip, of the officers without a password.
+/// Selects the officers without a password who get a slip.
 pub(super) enum SlipRecipients {
     /// All at and below the page's place. Links that still work are kept, unless `renews` is set.
     Everybody { renews: bool },

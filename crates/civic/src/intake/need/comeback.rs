@@ -51,25 +51,26 @@ impl Need {
         self.state == NeedState::Answered && self.is_household_affair()
     }
 
+    /// The raiser's comeback, while it still waits for an answer.
+    pub fn open_comeback(&self) -> Option<Comeback> {
+        self.comeback.filter(|_| self.is_open() && self.is_household_affair())
+    }
+
     /// Whether only public work or a public refusal can end the need.
     pub fn must_become_public(&self) -> bool {
-        self.is_open() && self.is_household_affair() && self.comeback.is_some_and(|said| said.concerns_neighbours)
+        self.open_comeback().is_some_and(|said| said.concerns_neighbours)
     }
 
     /// Whether its raiser came back. Merged into another matter, it would vanish under that one's title.
     pub fn needs_own_answer(&self) -> bool {
-        self.is_open() && self.is_household_affair() && self.comeback.is_some()
+        self.open_comeback().is_some()
     }
 
     /// The lowest level whose answer ends the need.
     pub fn lowest_desk(&self) -> GovernmentLevel {
         let is_repeated = |said: Comeback| said.times >= TOWNSHIP_FROM_TIMES && !said.concerns_neighbours;
 
-        if self.is_open() && self.is_household_affair() && self.comeback.is_some_and(is_repeated) {
-            GovernmentLevel::Township
-        } else {
-            GovernmentLevel::Village
-        }
+        if self.open_comeback().is_some_and(is_repeated) { GovernmentLevel::Township } else { GovernmentLevel::Village }
     }
 
     /// Refuses an answer that would pass over what the raiser said.

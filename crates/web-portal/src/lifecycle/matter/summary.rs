@@ -144,9 +144,9 @@ pub(super) async fn load_sums(ctx: &RequestContext, loaded: &MatterPageData) -> 
         return Ok(None);
     }
 
-    let works = built.clone();
     // Behind gates, only a checked account states the cost.
     let bills = if loaded.matter.is_small {
+        let works = built.clone();
         ctx.read_transaction(move |tx| Ok(store::cash::bill::list_by_works(tx, &works.jobs, &works.projects)?)).await?
     } else {
         Vec::new()

@@ -142,7 +142,7 @@ fn is_ordinary_need(task: &ListedPendingTask) -> bool {
     ) && matches!(task.audience, PendingTaskVisibility::Public | PendingTaskVisibility::Staff)
 }
 
-/// Takes all but ordinary needs out of `lines` and counts them by kind. Whoever finds the phone thus reads no name, sum
+/// Takes all but ordinary needs out of `lines` and counts them by kind. A lost phone then shows no name, sum
 /// or title of other work.
 fn withhold_other_work(lines: &mut Vec<TaskListRow>, ctx: &RequestContext) -> Vec<ListItemLinkView> {
     let mut counts = BTreeMap::<PendingTaskKind, usize>::new();

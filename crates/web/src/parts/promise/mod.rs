@@ -138,7 +138,7 @@ pub async fn build_receipt_promise_views(ctx: &RequestContext, code: ReceiptCode
     let reader = ctx.clone();
     let slip = ctx.read_transaction(move |tx| SlipPromises::load(tx, &reader, code)).await?;
 
-    // One result asks for one yes. What was settled with it can still get a no.
+    // The raiser confirms the result once. She can still dispute each promise that was settled with it.
     let has_result = slip.promises.iter().any(|promise| promise.is_fulfilled() && !promise.was_settled_by_result());
     let build_view = |promise: &Promise| PromiseView {
         asks_only_no: has_result && promise.was_settled_by_result(),
