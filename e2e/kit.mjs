@@ -56,6 +56,9 @@ export async function phone({ base, t, role, browser }) {
   const proxy = await startProxy(base);
   const profile = browser ? null : await mkdtemp(join(tmpdir(), "wugong-phone-"));
   let [running, online] = [null, true];
+  // A page that a service worker opened misses the emulation, and would wait up to a minute for its next try.
+  // A page that is loading just now tries by itself.
+  const announceNetwork = () => Promise.allSettled(running.context.pages().map((page) => page.evaluate(() => dispatchEvent(new Event("online")))));
   const own = {
     errors: [],
     go: (path, page = own.page) => page.goto(proxy.base + path),
@@ -71,6 +74,14 @@ export async function phone({ base, t, role, browser }) {
       online = !on;
       proxy.setConnected(online);
       await running.context.setOffline(on);
+      if (online) await announceNetwork();
+    },
+    /** Ends flight mode as a real phone does: the page hears of it first, and its first request fails. */
+    land: async () => {
+      online = true;
+      await running.context.setOffline(false);
+      await Promise.all([own.page.waitForEvent("requestfailed"), announceNetwork()]);
+      proxy.setConnected(true);
     },
     kill: async () => {
       await running.kill();

@@ -271,7 +271,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       await a.flight(false);
       await a.unsent(0);
       console.log(`     ${jottings[0].length} jottings and a photo arrived in ${((Date.now() - began) / 1000).toFixed(1)} s; goal 10 s`);
-      await b.flight(false);
+      await b.land();
       await b.unsent(0);
       await arrived((await copy()).sql, jottings);
       await link(b.page, "kit-page-join").waitFor();

@@ -15,11 +15,13 @@ import { type Jotting, type Nameless, type Own, unsent } from "./wire";
 /** The wait between a tap and sending, and the longest wait between two tries. */
 const SOON_MS = 3000;
 const RETRY_MAX_MS = 60_000;
+/** A phone says that it is online before its first request gets through, so the waits begin anew from here. */
+const RECONNECTED_MS = 500;
 /** A write that takes longer is reported as failed. If it completes after all, the warning goes. */
 const STUCK_MS = 5000;
 
 /** Keeps one sender running at a time, and tries again while something is unsent. */
-function sender(desk: Desk, draw: () => void): { now(): void; soon(): void; state(): Sent | "sending" } {
+function sender(desk: Desk, draw: () => void): { now(): void; soon(): void; reconnect(): void; state(): Sent | "sending" } {
   let [timer, pause, again] = [0, SOON_MS, false];
   let state: Sent | "sending" = "away";
   const later = (ms: number): void => {
@@ -40,7 +42,12 @@ function sender(desk: Desk, draw: () => void): { now(): void; soon(): void; stat
     if (again) later(0);
     else if (sent !== "sent" && unsent(desk.own) > 0) later(pause);
   }
-  return { now: () => void now(), soon: () => later(SOON_MS), state: () => state };
+  const reconnect = (): void => {
+    pause = RECONNECTED_MS;
+    void now();
+  };
+
+  return { now: () => void now(), soon: () => later(SOON_MS), reconnect, state: () => state };
 }
 
 function opening(desk: Desk): void {
@@ -166,7 +173,7 @@ async function hold(first: Own, pack: Nameless): Promise<void> {
   };
   const quietly = (act: () => Promise<void>) => (): void => void act().catch((e: unknown) => console.warn(e));
   window.addEventListener("hashchange", draw);
-  window.addEventListener("online", post.now);
+  window.addEventListener("online", post.reconnect);
   document.addEventListener("visibilitychange", quietly(wake));
   if (tabs) tabs.onmessage = quietly(desk.refresh);
   quietly(wake)();
