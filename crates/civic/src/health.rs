@@ -28,6 +28,7 @@ str_enum! {
         Carrier = "carrier",
         Clock = "clock",
         Closing = "closing",
+        Copies = "copies",
         County = "county",
         DataRegion = "data_region",
         Database = "database",
@@ -93,19 +94,9 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// Whether it loses data or proof while every page looks well, so that somebody must be told.
+    /// Whether somebody must be told. Every fault is a duty, and so is a disk that fills, while there is time to act.
     pub fn is_duty(&self) -> bool {
-        match self.check {
-            Check::Disk => self.grade != Severity::Good,
-            Check::Backup
-            | Check::BackupKey
-            | Check::Carrier
-            | Check::Mirror
-            | Check::Nightly
-            | Check::Record
-            | Check::Witness => self.grade == Severity::Wrong,
-            _ => false,
-        }
+        self.grade == Severity::Wrong || (self.check == Check::Disk && self.grade == Severity::Look)
     }
 }
 

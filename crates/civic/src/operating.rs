@@ -17,6 +17,18 @@ str_enum! {
     }
 }
 
+impl OperatedPart {
+    /// The check under which the list of health shows this part's faults.
+    pub fn find_check(self) -> Option<crate::health::Check> {
+        match self {
+            Self::Clock => Some(crate::health::Check::Clock),
+            Self::Messages => Some(crate::health::Check::Carrier),
+            Self::Wechat => Some(crate::health::Check::Wechat),
+            Self::Health => None,
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OperatingFault {
     pub part: OperatedPart,

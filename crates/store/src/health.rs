@@ -2,7 +2,7 @@
 
 use crate::operating::{clear_fault, list_faults, record_fault};
 use crate::{Result, Tx, args, sql};
-use civic::health::{Check, HealthReport};
+use civic::health::{Finding, HealthReport};
 use civic::operating::{OperatedPart, OperatingFault};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -22,10 +22,10 @@ pub fn save_report(tx: &mut Tx<'_>, report: &HealthReport, today: Day) -> Result
 
     let part = OperatedPart::Health;
     let faults = list_faults(tx)?;
-    // A refused send is a duty already, and the next good one ends it.
-    let has_refusal = faults.iter().any(|fault| fault.part == OperatedPart::Messages);
-    let duties = report.findings.iter().filter(|one| one.is_duty() && !(has_refusal && one.check == Check::Carrier));
-    let checks: Vec<&str> = duties.map(|one| one.check.as_str()).collect();
+    // A finding that repeats a fault of another part is a duty already, and ends with that fault.
+    let is_repeat = |finding: &Finding| faults.iter().any(|fault| fault.part.find_check() == Some(finding.check));
+    let duties = report.findings.iter().filter(|finding| finding.is_duty() && !is_repeat(finding));
+    let checks: Vec<&str> = duties.map(|finding| finding.check.as_str()).collect();
 
     for mended in faults.iter().filter(|fault| fault.part == part && !checks.contains(&fault.template.as_str())) {
         clear_fault(tx, part, &mended.template)?;

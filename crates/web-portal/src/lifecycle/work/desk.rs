@@ -5,7 +5,7 @@ use super::row::{WorkRowView, log_quoted_needs};
 use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::health::{Finding, Severity};
+use civic::health::Finding;
 use civic::id::MeetingId;
 use civic::people::place::Place;
 use civic::people::standing::Action;
@@ -282,7 +282,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     let mut faults = Vec::new();
     if lines.iter().any(|line| line.wait.kind == PendingTaskKind::OperatingMend) {
         faults = ctx.read_transaction(|tx| Ok(store::health::find_report(tx)?)).await?.unwrap_or_default().findings;
-        faults.retain(|one| one.is_duty() || one.grade == Severity::Wrong);
+        faults.retain(Finding::is_duty);
     }
 
     Page(DeskPage {
