@@ -3,7 +3,7 @@
 
 use civic::id::CountyId;
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, RwLock};
 
 /// Upper bounds of the latency histogram's buckets, in milliseconds. One more bucket holds the rest.
@@ -70,10 +70,32 @@ struct MachineStats {
     memory: Option<u64>,
 }
 
+/// What the server last saw of its own machine. Pages read it from here, so that a visitor's request causes no probe.
+#[derive(Default)]
+pub struct MachineWatch {
+    /// Whether the last probe of a write failed.
+    pub is_unwritable: AtomicBool,
+    /// Whether a request met a full disk since that probe. It can be a node's, which no probe reaches.
+    pub met_full_disk: AtomicBool,
+    /// The time of the newest state that the mirror holds, in milliseconds. Zero without copies.
+    pub mirrored_at: AtomicI64,
+}
+
+impl MachineWatch {
+    pub fn can_save(&self) -> bool {
+        !self.is_unwritable.load(Ordering::Relaxed) && !self.met_full_disk.load(Ordering::Relaxed)
+    }
+
+    pub fn find_mirrored_time(&self) -> Option<civic::time::Timestamp> {
+        Some(self.mirrored_at.load(Ordering::Relaxed)).filter(|at| *at != 0).map(civic::time::Timestamp::from_millis)
+    }
+}
+
 /// The metrics of this process.
 #[derive(Default)]
 pub struct Metrics {
     pub client_spread: ClientSpread,
+    pub machine_watch: MachineWatch,
     routes: RwLock<BTreeMap<(String, String), Arc<RouteCounters>>>,
     counties: Mutex<BTreeMap<CountyId, CountyCounters>>,
     kept: AtomicU64,

@@ -84,6 +84,17 @@ pub fn with_backend_process<T>(
     Ok(look(&BackendProcess { process: row.try_get(0)?, database: row.try_get(1)?, citus: row.try_get(2)? }))
 }
 
+/// Fails unless PostgreSQL takes a write that needs new room on its disk. Nothing is committed.
+pub fn probe_postgres_write(url: &str) -> CopyResult<()> {
+    // A lasting table would still find room in its old pages.
+    let probe = "BEGIN; CREATE TEMPORARY TABLE write_probe AS SELECT generate_series(1, 2000) AS n; ROLLBACK";
+    match PostgresAddress::parse(url)?.connect()?.batch_execute(probe) {
+        // An administrator may have revoked temporary tables. The server has answered, then.
+        Err(error) if error.code() == Some(&postgres::error::SqlState::INSUFFICIENT_PRIVILEGE) => Ok(()),
+        outcome => Ok(outcome?),
+    }
+}
+
 /// Queries the database at `url` for its engine information.
 pub fn query_engine_info(url: &str) -> CopyResult<EngineInfo> {
     if url.starts_with("postgres://") || url.starts_with("postgresql://") {

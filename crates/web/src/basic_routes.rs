@@ -4,7 +4,7 @@ use super::idempotency::redirect_see_other;
 use super::layout::local_path_or_root;
 use super::{FormState, MenuEntry, RequestContext, Route, assets};
 use app::{App, Lang, Result};
-use axum::http::{HeaderValue, StatusCode, header};
+use axum::http::{HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use civic::people::standing::{Action, Visibility};
 
@@ -19,9 +19,16 @@ pub fn routes() -> Vec<Route> {
 
 /// Answers the health checks, under every host name and before any county exists: liveness (`/healthz`: on failure,
 /// restart) and readiness (`/readyz`: on failure, send no traffic but do not restart). `None` for any other path.
-pub(super) async fn answer_health_check(app: &App, path: &str, request_id: &str) -> Option<Response> {
-    let (status, said) = match path {
+///
+/// Only `/readyz?write=1` fails on a full disk, because a proxy that stops traffic would hide the emergency numbers.
+pub(super) async fn answer_health_check(app: &App, uri: &Uri, request_id: &str) -> Option<Response> {
+    let asks_for_writes = || uri.query().unwrap_or_default().split('&').any(|field| field == "write=1");
+
+    let (status, said) = match uri.path() {
         "/healthz" => (StatusCode::OK, "ok\n"),
+        "/readyz" if asks_for_writes() && !app.metrics().machine_watch.can_save() => {
+            (StatusCode::SERVICE_UNAVAILABLE, "nothing can be saved\n")
+        }
         "/readyz" => match app.db().read_shared_tables(store::people::county::list_ids).await {
             Ok(all) if all.is_empty() && app::record::witness::WitnessFolder::open(&app.setup().data).is_err() => {
                 (StatusCode::SERVICE_UNAVAILABLE, "no county yet\n")

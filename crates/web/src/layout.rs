@@ -465,6 +465,10 @@ pub fn render_pending_form(ctx: &RequestContext, token: &str, sent: &SubmittedFo
 
 /// Renders an error as a page or, under `/api/`, as an RFC 9457 problem document.
 pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error) -> Response {
+    if matches!(error, Error::Store(store::Error::Full)) {
+        ctx.app.metrics().machine_watch.met_full_disk.store(true, std::sync::atomic::Ordering::Relaxed);
+    }
+
     match error {
         Error::Store(inner @ (store::Error::Full | store::Error::Engine { .. } | store::Error::Corrupt { .. })) => {
             tracing::error!(request = ctx.request_id, error = %inner, "broken");

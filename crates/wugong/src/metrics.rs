@@ -101,6 +101,9 @@ pub async fn render_metrics(app: &App, began: i64) -> String {
     }
     let free = machine::read_disk_space(&app.setup().data).map(|room| one(room.free.to_string())).unwrap_or_default();
     family("wugong_disk_free_bytes", "gauge", "Room left on the disk of the folder of data.", &free);
+    let mirrored = app.metrics().machine_watch.find_mirrored_time();
+    let mirrored = mirrored.map(|at| one((at.millis() / 1000).to_string())).unwrap_or_default();
+    family("wugong_copy_timestamp_seconds", "gauge", "The time of the newest state that the mirror holds.", &mirrored);
     let memory = machine::own_resident_memory().map(|bytes| one(bytes.to_string())).unwrap_or_default();
     family("process_resident_memory_bytes", "gauge", "Memory that the process holds.", &memory);
     family("process_start_time_seconds", "gauge", "When the process began.", &one(began.to_string()));

@@ -78,6 +78,8 @@ struct OperatorPage {
     unsent: Vec<messages::FailedMessageGroup>,
     backups: Vec<BackupView>,
     room: Option<(u64, u64)>,
+    /// The age of the newest copy at the mirror.
+    copy_minutes: Option<i64>,
     memory: Option<u64>,
     kept: u64,
     fresh: u64,
@@ -172,6 +174,10 @@ async fn build_operator_page(ctx: &RequestContext, form: FormState) -> Result<Pa
                 missing: one.files_missing,
             })
             .collect(),
+        copy_minutes: measures
+            .machine_watch
+            .find_mirrored_time()
+            .map(|at| (now.millis() - at.millis()).max(0) / 60_000),
         room: measures.disk_space().map(|(free, whole)| (free >> 20, whole >> 20)),
         memory: measures.memory_bytes().map(|bytes| bytes >> 20),
         kept,

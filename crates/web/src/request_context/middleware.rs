@@ -93,7 +93,7 @@ async fn handle_request(
     // access to private data.
     let route = request.extensions().get::<MatchedPath>().map_or("-", |m| m.as_str()).to_owned();
     let request_id = app.entropy().key().to_string();
-    if let Some(answer) = crate::basic_routes::answer_health_check(app, &path, &request_id).await {
+    if let Some(answer) = crate::basic_routes::answer_health_check(app, &request.uri().clone(), &request_id).await {
         return add_request_id(answer, request_id);
     }
     if method.is_safe()
