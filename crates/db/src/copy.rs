@@ -67,6 +67,11 @@ pub type SkippedTables<'t> = &'t [(&'t str, &'t str)];
 
 /// Receives exported rows.
 pub trait RowSink {
+    /// A query for pairs of ids, which `export_all` runs first in its snapshot. `take_ids` gets the result.
+    fn id_query(&self) -> Option<&'static str> {
+        None
+    }
+    fn take_ids(&mut self, _pairs: Vec<[Uuid; 2]>) {}
     /// Called before the rows of `table`.
     fn begin(&mut self, table: &TableSchema) -> std::io::Result<()>;
     /// Whether large tables should come range by range.
@@ -337,6 +342,16 @@ pub fn export_all(url: &str, skipped: SkippedTables<'_>, sink: &mut dyn RowSink)
     conn.begin_read_snapshot()?;
     let mut origin = ExportSummary { schema: conn.applied_migrations()?, rows: 0 };
     let stamps = if sink.takes_ranges() { ranges::BackupStamps::load(&mut conn)? } else { None };
+
+    if let Some(sql) = sink.id_query() {
+        let to_pair = |row: Vec<Value>| match row.as_slice() {
+            [Value::Id(first), Value::Id(second)] => Some([*first, *second]),
+            _ => None,
+        };
+        let rows = ranges::fetch_rows(&mut conn, sql, &[], &[ColumnType::Id; 2])?;
+        sink.take_ids(rows.into_iter().filter_map(to_pair).collect());
+    }
+
     for keyed in conn.list_tables_except(skipped)? {
         let table = &keyed.table;
         sink.begin(table)?;

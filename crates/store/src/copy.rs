@@ -1,5 +1,7 @@
 //! Backup and restore: the functions of `db::copy`, applied to every table but those in `SKIPPED_TABLES`.
 
+pub mod secret_answers;
+
 pub use db::copy::ranges::{ALWAYS_READ_TABLES, KeyRange};
 pub use db::copy::{
     ColumnType, CopyError, CopyResult, ExportSummary, RowCallback, RowSink, RowSource, TableSchema,

@@ -28,6 +28,7 @@ pub type StampNamesByCounty = BTreeMap<Uuid, BTreeSet<String>>;
 /// Consecutive rows of one county in a table.
 #[derive(Clone)]
 pub struct KeyRange {
+    pub county: Uuid,
     /// Unique in the database.
     pub name: String,
     /// Equal versions of one range mean equal rows. `None` if a stamp is missing.
@@ -49,7 +50,7 @@ impl RangeBounds {
     }
 }
 
-fn fetch_rows(
+pub(super) fn fetch_rows(
     conn: &mut DatabaseConnection,
     sql: &str,
     args: &[Value],
@@ -149,7 +150,8 @@ impl BackupStamps {
             let [whole, own] = bounds.list_stamp_names(&table.name);
             let stamps = self.find_stamp(bounds.county, &whole).zip(self.find_stamp(bounds.county, &own));
             let version = stamps.map(|(whole, own)| format!("{} {whole} {own}", self.migrations));
-            rows += match sink.begin_range(&KeyRange { name: format!("{}/{own}", bounds.county), version })? {
+            let range = KeyRange { county: bounds.county, name: format!("{}/{own}", bounds.county), version };
+            rows += match sink.begin_range(&range)? {
                 Some(rows) => rows,
                 None => conn.for_each_row(&sql, &bounds.args, table, &mut |row| Ok(sink.row(table, row)?))?,
             };

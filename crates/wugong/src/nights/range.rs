@@ -68,7 +68,7 @@ impl RangeWriter {
 
     /// Reads the rows back, because later checks verify only single pieces.
     pub fn finish(self, intake: &mut BackupChunkWriter) -> io::Result<StoredRange> {
-        let Self { range: KeyRange { name, version }, tier, hash, rows, bytes } = self;
+        let Self { range: KeyRange { name, version, .. }, tier, hash, rows, bytes } = self;
         let tiers = tier.finish(intake)?;
         let sha256 = LayeredChunkReader::new(&intake.folder, &tiers)
             .digest_lines(u64::MAX, &mut |_| Ok(()))
