@@ -17,6 +17,8 @@ impl StoredSecretCipher {
     pub const GATEWAY_SECRET: Self = Self("wugong.gateway.1");
     /// The cipher for a county's accounts with outside services, and for the ids that WeChat gives its residents.
     pub const SERVICES: Self = Self("wugong.services.1");
+    /// The cipher for the file that says how to reach a county's duty phone without the database.
+    pub const ALARM_CONTACT: Self = Self("wugong.alarm-contact.1");
     /// The cipher for the redirect URL that is stored under a submitted form's idempotency key.
     pub const FORM_REDIRECT_TARGET: Self = Self("wugong.form-answer.2");
 

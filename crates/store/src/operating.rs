@@ -85,7 +85,11 @@ pub fn find_phone_for_faults(tx: &mut Tx<'_>, today: Day) -> Result<Option<Strin
     Ok(phone)
 }
 
-/// Whether there is a fault of which nobody was told yet. It is true once.
-pub fn claim_untold_faults(tx: &mut Tx<'_>) -> Result<bool> {
-    Ok(tx.execute(sql!("UPDATE operating_fault SET is_told = TRUE WHERE county_id = $1 AND NOT is_told"), &[])? > 0)
+pub fn has_untold_faults(tx: &mut Tx<'_>) -> Result<bool> {
+    let untold = sql!("SELECT COUNT(*) FROM operating_fault WHERE county_id = $1 AND NOT is_told");
+    Ok(tx.fetch_number(untold, &[])? > 0)
+}
+
+pub fn mark_faults_as_told(tx: &mut Tx<'_>) -> Result<()> {
+    tx.execute(sql!("UPDATE operating_fault SET is_told = TRUE WHERE county_id = $1 AND NOT is_told"), &[]).map(drop)
 }

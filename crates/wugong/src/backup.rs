@@ -6,6 +6,7 @@ use crate::backup_key::BackupKey;
 use crate::custody::county_archive::SingleCountyBackupData;
 use crate::days::DemoClock;
 use crate::erase_again;
+use crate::nights::held_answers::{HELD_ANSWERS_PART, HeldAnswers};
 use crate::progress::{ProgressLine, run_with_progress_spinner};
 use anyhow::{Context, Result, bail};
 use civic::hex::{decode_hex_exact, encode_hex};
@@ -43,6 +44,13 @@ pub struct BackupSummary {
     pub missing: Vec<String>,
     /// The counties, each with the head of its audit log.
     pub counties: Vec<ManifestCounty>,
+}
+
+pub(crate) enum BackupScope<'a> {
+    Whole,
+    County(&'a SingleCountyBackupData),
+    /// Everything, but with the secret answers of the last night.
+    Copy(&'a mut HeldAnswers),
 }
 
 /// Backs up the installation into a new file, or under a timestamped name if `target` is a folder.
@@ -160,7 +168,7 @@ fn write_archive_file(
         BackupWriter::with_key(file, BackupKey::load_for_writing(settings)?.as_ref())?,
         part,
         now,
-        excerpt,
+        excerpt.map_or(BackupScope::Whole, BackupScope::County),
     )
 }
 
@@ -170,7 +178,7 @@ pub(crate) fn write_parts(
     writer: BackupWriter,
     part: &Path,
     now: Timestamp,
-    excerpt: Option<&SingleCountyBackupData>,
+    mut scope: BackupScope<'_>,
 ) -> Result<BackupSummary> {
     // A backup without the right secret would look whole, and a prune would then delete the last one that is.
     installation::check_secret_fits(settings, installation::read_secret(&settings.secret_file))
@@ -179,11 +187,17 @@ pub(crate) fn write_parts(
     let progress = ProgressLine::start_counter("Copying rows", None);
     let mut out =
         BackupRowSink { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new(), progress };
-    let origin = match excerpt {
-        Some(one) => copy::county::export_county(&settings.database, one.county, one.wrapped_key, &mut out),
-        None => copy::export_all(&settings.database, &mut out),
+    let origin = match &mut scope {
+        BackupScope::Whole => copy::export_all(&settings.database, &mut out),
+        BackupScope::County(excerpt) => {
+            copy::county::export_county(&settings.database, excerpt.county, excerpt.wrapped_key, &mut out)
+        }
+        BackupScope::Copy(answers) => copy::export_all(&settings.database, &mut answers.guard(&mut out)),
     };
     let origin = origin.context("the rows of the database")?;
+
+    let excerpt = if let BackupScope::County(excerpt) = scope { Some(excerpt) } else { None };
+    let rereads_files = !matches!(scope, BackupScope::Copy(_)) && out.digests.len() <= ALWAYS_READ_FILES_MAX;
     let holds_keys = excerpt.is_none() && out.writer.is_encrypted;
     if out.counties.is_empty() {
         anyhow::ensure!(
@@ -203,7 +217,7 @@ pub(crate) fn write_parts(
         let (start, rest) = name.split_at(2);
         let part = format!("files/{start}/{rest}");
         progress.increment_counter();
-        if digests.len() > ALWAYS_READ_FILES_MAX && writer.reuse_stored_file(&part) {
+        if !rereads_files && writer.reuse_stored_file(&part) {
             continue;
         }
         match folder.read(digest) {
@@ -225,6 +239,11 @@ pub(crate) fn write_parts(
         if let Some(bytes) = read_if_exists(&path)? {
             writer.write_part(&format!("beside/{name}"), true, &bytes).with_context(full)?;
         }
+    }
+    if let BackupScope::Copy(answers) = &scope
+        && let Some(note) = answers.write_note()
+    {
+        writer.write_part(HELD_ANSWERS_PART, true, note.as_bytes()).with_context(full)?;
     }
     if holds_keys {
         for (name, bytes) in crate::whole_backup::collect_parts(settings)? {

@@ -57,6 +57,11 @@ enum Command {
     Setup,
     /// Do the night's work: back up, prune, mirror and check; ends with 1 when something is wrong
     Nightly(crate::prune::Prune),
+    /// Do the work of every five minutes: report a stopped server, and send what is new to the mirror
+    Copy {
+        /// The folder that holds the nights
+        folder: PathBuf,
+    },
     /// Bring the database up to date with this program
     Migrate,
     /// Counties of this installation
@@ -297,6 +302,7 @@ impl Command {
             | Self::Migrate
             | Self::Setup
             | Self::Nightly(_)
+            | Self::Copy { .. }
             | Self::Log(_)
             | Self::County(_)
             | Self::Record(_)
@@ -389,6 +395,7 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
         }
         Command::Setup => say(&crate::setup::prepare_installation(&settings)?),
         Command::Nightly(prune) => crate::nightly::run_nightly(&settings, &prune),
+        Command::Copy { folder } => crate::copies::run_copy(&settings, &folder, &words(None)),
         Command::Migrate => crate::migrate::migrate_database(&settings),
         Command::County(CountyCommand::Create(create)) => {
             say(&run_with_progress_spinner("Importing the places", || {

@@ -11,7 +11,7 @@ mod standby;
 mod trust;
 
 use crate::county::setting::parse_host_and_port;
-use crate::health::text;
+use crate::health::{Occasion, text};
 use anyhow::Result;
 use civic::health::Check;
 use civic::health::{Finding, Severity, ToBilingualText, VerifyCursor};
@@ -71,14 +71,28 @@ impl DoctorFindings {
     }
 }
 
-/// `slice_pages` says how much of `verify` runs.
-pub(crate) fn run_checks(settings: &Settings, now: Timestamp, slice_pages: usize) -> DoctorFindings {
+/// These checks only look at local files, so they can run every minute.
+fn check_machine(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) {
+    check_disk_space(f, settings);
+    backups::check_nightly_run(f, settings, now);
+    backups::check_copies(f, settings, now);
+}
+
+pub(crate) fn list_machine_duties(settings: &Settings, now: Timestamp) -> Vec<Check> {
+    let mut f = DoctorFindings::default();
+    check_machine(&mut f, settings, now);
+    f.list.into_iter().filter(Finding::is_duty).map(|finding| finding.check).collect()
+}
+
+pub(crate) fn run_checks(settings: &Settings, now: Timestamp, occasion: Occasion) -> DoctorFindings {
+    // How much of `verify` runs.
+    let slice_pages = if occasion == Occasion::Nightly { 100 } else { 2 };
+
     let mut f = DoctorFindings::default();
     check_data_folder(&mut f, settings);
     trust::check_keys(&mut f, settings);
-    check_disk_space(&mut f, settings);
-    backups::check_nightly_run(&mut f, settings, now);
-    check_addresses(&mut f, settings);
+    check_machine(&mut f, settings, now);
+    check_addresses(&mut f, settings, occasion);
     check_gateway(&mut f, settings);
     f.list.push(crate::region::check_data_region(settings));
     sign_in::check_identity_provider(&mut f, settings);
@@ -230,7 +244,7 @@ fn check_disk_space(f: &mut DoctorFindings, settings: &Settings) {
     }
 }
 
-fn check_addresses(f: &mut DoctorFindings, settings: &Settings) {
+fn check_addresses(f: &mut DoctorFindings, settings: &Settings, occasion: Occasion) {
     let shut = settings.listen.ip().is_loopback();
     match &settings.base_url {
         None => f.add_warning(Check::BaseUrl, text!("health-url-unset"), &text!("health-set-url")),
@@ -258,10 +272,14 @@ fn check_addresses(f: &mut DoctorFindings, settings: &Settings) {
     } else {
         text!("health-start-server")
     };
-    match answers {
-        true => f.add_ok(Check::Server, text!("health-server-up", address = settings.listen)),
-        false => f.add_warning(Check::Server, text!("health-server-down", address = settings.listen), &todo),
+    // An operator who runs `doctor` has often stopped the server for some work, and reads the warning.
+    let stopped = (occasion != Occasion::Doctor).then(|| crate::watch::find_stopped_server(settings)).flatten();
+    match stopped {
+        Some(address) => f.add_error(Check::Server, text!("health-server-down", address), &todo),
+        None if answers => f.add_ok(Check::Server, text!("health-server-up", address = settings.listen)),
+        None => f.add_warning(Check::Server, text!("health-server-down", address = settings.listen), &todo),
     }
+
     if settings.log == LogFormat::Human {
         f.add_warning(Check::Log, text!("health-log-human"), &text!("health-set-log"));
     }

@@ -1,16 +1,19 @@
 //! Makes the list of health, stores it for each county, and prints it. `doctor.rs` has the checks.
 
+use crate::alarm::Alarm;
+use crate::copies::CopyRun;
 use crate::nightly::NightlyRun;
 use anyhow::{Result, anyhow};
 use app::locale::{MessageArg, Translations};
 use app::{App, Lang, Locale};
 use civic::health::{Check, Finding, HealthReport, Severity};
 use civic::rules::BilingualText;
-use civic::time::Timestamp;
+use civic::time::{CountyTimeZone, Day, Timestamp};
 use civic::token::StrEnum;
+use installation::CommandFailure;
 use installation::settings::Settings;
-use installation::{CommandFailure, OsEntropy};
 use std::fmt::Write;
+use std::sync::Arc;
 use std::time::Duration;
 use store::people::county::County;
 use store::{Db, UnauditedWriteReason};
@@ -45,7 +48,7 @@ pub(crate) fn translate(key: &str, values: &[(&str, BilingualText)]) -> Bilingua
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occasion {
-    /// Somebody reads the list now, so no message is sent.
+    /// Somebody reads the list now, so this process sends no message.
     Doctor,
     Daily,
     /// Nobody waits, so far more of the record is verified.
@@ -53,22 +56,38 @@ pub enum Occasion {
 }
 
 pub fn check_health(settings: &Settings, now: Timestamp, occasion: Occasion) -> Vec<Finding> {
-    let checked = crate::doctor::run_checks(settings, now, if occasion == Occasion::Nightly { 100 } else { 2 });
+    let checked = crate::doctor::run_checks(settings, now, occasion);
+    let list_findings = |county: &County| {
+        checked.list.iter().filter(|finding| finding.county.is_none_or(|id| id == county.id)).cloned().collect()
+    };
 
     // A primary that waits for its standby would never answer a write.
-    let takes_writes = !checked.list.iter().any(|one| one.check == Check::Standby && one.grade == Severity::Wrong);
-    if takes_writes
-        && !checked.cursors.is_empty()
-        && let Ok(db) = installation::connect_to_database(settings)
-    {
-        installation::unlock_database(&db, &settings.secret_file);
+    let takes_writes =
+        !checked.list.iter().any(|finding| finding.check == Check::Standby && finding.grade == Severity::Wrong);
+    let db = (!checked.cursors.is_empty()).then(|| installation::connect_to_database(settings).ok()).flatten();
+    let db = db.inspect(|db| installation::unlock_database(db, &settings.secret_file));
 
-        for (county, cursor) in checked.cursors {
-            let findings =
-                checked.list.iter().filter(|one| one.county.is_none_or(|id| id == county.id)).cloned().collect();
-            let report = HealthReport { checked_at: now.millis(), findings, cursor };
-            if let Err(error) = publish(settings, &db, &county, report, occasion) {
-                tracing::warn!(county = county.division_code, %error, "the list of health was not stored");
+    let alarm = (occasion != Occasion::Doctor).then(|| Alarm::load(settings));
+    if let Some((alarm, db)) = alarm.as_ref().zip(db.as_ref()) {
+        alarm.refresh_contacts(db, now);
+    }
+
+    let Some(db) = db.filter(|_| takes_writes) else {
+        if let Some(alarm) = alarm.filter(|_| checked.list.iter().any(Finding::is_duty)) {
+            alarm.raise_for_every_county(now);
+        }
+        return checked.list;
+    };
+
+    for (county, cursor) in &checked.cursors {
+        let report = HealthReport { checked_at: now.millis(), findings: list_findings(county), cursor: cursor.clone() };
+        let told = publish(settings, &db, county, report)
+            .and_then(|()| alarm.as_ref().map_or(Ok(()), |alarm| alarm.tell_new_faults(&db, county, now)));
+
+        if let Err(error) = told {
+            tracing::warn!(county = county.division_code, %error, "the list of health was not stored");
+            if let Some(alarm) = &alarm {
+                alarm.raise(county.id, now);
             }
         }
     }
@@ -76,55 +95,67 @@ pub fn check_health(settings: &Settings, now: Timestamp, occasion: Occasion) -> 
     checked.list
 }
 
-fn publish(settings: &Settings, db: &Db, county: &County, mut report: HealthReport, occasion: Occasion) -> Result<()> {
-    // Of several machines, only the one with the nightly run knows how that ended.
+fn publish(settings: &Settings, db: &Db, county: &County, mut report: HealthReport) -> Result<()> {
+    // Of several machines, only the one with the timers knows how their runs ended.
     if NightlyRun::read(&settings.data).is_none()
+        && CopyRun::read(&settings.data).is_none()
         && let Some(earlier) = db.read_blocking(county.id, store::health::find_report)?
     {
-        let is_nightly = |one: &Finding| matches!(one.check, Check::Nightly | Check::Mirror);
-        report.findings.retain(|one| !is_nightly(one));
-        report.findings.extend(earlier.findings.into_iter().filter(is_nightly));
+        let is_of_timers = |finding: &Finding| matches!(finding.check, Check::Nightly | Check::Mirror | Check::Copies);
+        report.findings.retain(|finding| !is_of_timers(finding));
+        report.findings.extend(earlier.findings.into_iter().filter(is_of_timers));
     }
 
-    let now = Timestamp::from_millis(report.checked_at);
-    let today = App::county_time_zone(county).local_day_of(now);
-    let to = crate::county::address::build_url_for_host(settings, county.host.as_deref()) + "/operator";
-
+    let today = App::county_time_zone(county).local_day_of(Timestamp::from_millis(report.checked_at));
     Ok(db.write_blocking(county.id, move |tx| {
-        store::health::save_report(tx, &report, today)?;
-
-        if occasion != Occasion::Doctor
-            && let Some(phone) = store::operating::find_phone_for_faults(tx, today)?
-            && store::operating::claim_untold_faults(tx)?
-        {
-            let w = Locale::new(Translations::load(), Lang::Zh);
-            let message = app::message::OPERATING_FAULT_NOTICE.build_message(&w, &phone, [&to]);
-            store::messages::enqueue(tx, &message, now, &mut OsEntropy)?;
-        }
-        Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Backup, ()))
+        store::health::save_report(tx, &report, today).map(|()| tx.commit_unaudited(UnauditedWriteReason::Backup, ()))
     })?)
 }
 
-/// Runs beside the worker, so that a nightly run that never starts is noticed too.
-pub(crate) async fn check_daily(settings: Settings, app: App) {
-    let mut checked_on = None;
+/// What the last list of a worker was made on. When that changes, the list is made anew.
+#[derive(PartialEq, Eq)]
+struct CheckedState {
+    day: Day,
+    machine_duties: Vec<Check>,
+}
+
+fn check_if_changed(settings: &Settings, app: &App, alarm: &Alarm, last: Option<CheckedState>) -> Option<CheckedState> {
+    let now = app.now();
+    let state = CheckedState {
+        day: CountyTimeZone::china().local_day_of(now),
+        machine_duties: crate::doctor::list_machine_duties(settings, now),
+    };
+
+    if last.as_ref() == Some(&state) {
+        for county in installation::list_reachable_counties(app.db()).unwrap_or_default() {
+            if let Err(error) = alarm.tell_new_faults(app.db(), &county, now) {
+                tracing::warn!(county = county.division_code, %error, "new faults cannot be read");
+            }
+        }
+        return last;
+    }
+
+    // Without a database or a county, nothing was stored.
+    let is_unready = |finding: &Finding| {
+        finding.county.is_none()
+            && finding.grade == Severity::Wrong
+            && matches!(finding.check, Check::Database | Check::County)
+    };
+    Some(state).filter(|_| !check_health(settings, now, Occasion::Daily).iter().any(is_unready))
+}
+
+/// Runs beside the worker, so that a timer that never starts is noticed too.
+pub(crate) async fn keep_checking(settings: Settings, app: App, alarm: Arc<Alarm>) {
+    let mut last = None;
 
     loop {
-        let today = Some(civic::time::CountyTimeZone::china().local_day_of(app.now()));
         tokio::time::sleep(SETTLING_TIME).await;
-        if checked_on == today {
-            continue;
-        }
 
-        let own = settings.clone();
-        let now = app.now();
-        let findings =
-            tokio::task::spawn_blocking(move || check_health(&own, now, Occasion::Daily)).await.unwrap_or_default();
-        // Without a database or a county, nothing was stored.
-        let is_unready = |one: &Finding| {
-            one.county.is_none() && one.grade == Severity::Wrong && matches!(one.check, Check::Database | Check::County)
-        };
-        checked_on = today.filter(|_| !findings.iter().any(is_unready));
+        let settings = settings.clone();
+        let app = app.clone();
+        let alarm = Arc::clone(&alarm);
+        let check = move || check_if_changed(&settings, &app, &alarm, last);
+        last = tokio::task::spawn_blocking(check).await.unwrap_or_default();
     }
 }
 

@@ -1,6 +1,7 @@
 //! The binary's commands, settings and background worker. `main.rs` is only a few lines, so that tests can reach
 //! everything.
 
+mod alarm;
 pub mod archive;
 mod attic;
 pub mod audit_bundle;
@@ -8,6 +9,7 @@ pub mod backup;
 pub mod backup_key;
 pub mod city_report;
 pub mod cli;
+mod copies;
 pub mod counting;
 pub mod county;
 pub mod custody;
@@ -38,6 +40,7 @@ pub mod restore;
 pub mod serve;
 pub mod setup;
 pub mod verify;
+mod watch;
 mod whole_backup;
 mod witness;
 pub mod work;

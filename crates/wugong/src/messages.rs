@@ -1,6 +1,7 @@
 //! Transports for outgoing text messages: an HTTP gateway, or a file for testing.
 
 mod carrier;
+pub(crate) mod direct;
 mod of_county;
 pub(crate) mod wechat;
 

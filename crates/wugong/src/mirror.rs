@@ -3,15 +3,21 @@
 use crate::backup_key::{BackupKey, is_encrypted_file};
 use crate::nightly::{LOG_FILE_NAMES, MirrorOutcome};
 use crate::nights::IncrementalBackupFolder;
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use app::record::witness::replace_private_file;
 use civic::id::Entropy;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
+use serde::{Deserialize, Serialize};
+use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// It holds the name of the folder's copy. A new or another folder thus never replaces this one's nights.
 const NAME_FILE_NAME: &str = "mirror-name";
+const STATE_FILE_NAME: &str = "mirror-state";
+/// The names of the files that rsync is to send.
+const LIST_FILE_NAME: &str = "mirror-list";
 pub(crate) const SSH_KEY_FILE_NAME: &str = "mirror.key";
 
 pub(crate) fn locate_ssh_key(settings: &Settings) -> Option<PathBuf> {
@@ -25,45 +31,164 @@ pub(crate) fn find_only_copy(place: &Path) -> Option<PathBuf> {
     copies.next().filter(|_| copies.next().is_none() && !IncrementalBackupFolder::is_backup_folder(place))
 }
 
+/// What this folder knows of its mirror.
+#[derive(Serialize, Deserialize)]
+struct MirrorState {
+    target: String,
+    is_on_same_disk: bool,
+    /// The newest index that arrived with all its pieces, below the folder of backups.
+    newest: PathBuf,
+}
+
+pub(crate) struct Mirror<'s> {
+    settings: &'s Settings,
+    folder: IncrementalBackupFolder,
+    place: &'s str,
+    /// This folder's own subfolder of the place.
+    target: String,
+    state: Option<MirrorState>,
+}
+
+/// The nightly step: it also deletes what was pruned, and compares every file.
 pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOutcome, CommandFailure> {
-    let Some(place) = &settings.backup_mirror else { return Ok(MirrorOutcome::Unset) };
-    let folder = IncrementalBackupFolder::open_shared(root)?.with_key(BackupKey::load(settings)?);
-    check_place(settings, &folder, place)?;
-
-    let fresh = format!("wugong-{:08x}", OsEntropy.below(1 << 32));
-    let name = installation::read_or_create_key_file(&root.join(NAME_FILE_NAME), fresh.as_bytes())?;
-    let name = String::from_utf8(name).ok().filter(|name| name.len() == fresh.len() && name.starts_with("wugong-"));
-    let name = name.with_context(|| format!("{} is damaged; delete it", root.join(NAME_FILE_NAME).display()))?;
-    let target = format!("{place}{}{name}", if place.ends_with(['/', ':']) { "" } else { "/" });
-
-    let rsync = |sources: &[&str], options: &[&str]| run_rsync(settings, root, sources, options, &target);
-    let differs = || {
-        rsync(&["pieces", "nights"], &["--checksum", "--dry-run", "--itemize-changes"])
-            .map(|list| list.lines().any(|line| line.starts_with(['<', '>'])))
-    };
-
-    // Pieces go before the nights that need them. No file there is replaced by one that may be damaged here.
-    rsync(&["pieces"], &["--ignore-existing"])?;
-    rsync(&["nights", NAME_FILE_NAME], &["--ignore-existing"])?;
-    for log in LOG_FILE_NAMES.into_iter().filter(|log| root.join(log).exists()) {
-        rsync(&[log], &["--checksum"])?;
+    if settings.backup_mirror.is_none() {
+        return Ok(MirrorOutcome::Unset);
     }
+    let folder = IncrementalBackupFolder::open_shared(root)?.with_key(BackupKey::load(settings)?);
+    let Some(mirror) = Mirror::open(settings, folder)? else { return Ok(MirrorOutcome::Unset) };
 
-    // Nor is one deleted because it was lost here.
-    crate::nights::run_backup_check_command(&folder)?;
-    rsync(&["pieces", "nights"], &["--ignore-existing", "--delete-after"])?;
-    if differs()? {
-        rsync(&["pieces", "nights"], &["--checksum"])?;
-        if differs()? {
-            return Err(anyhow!("{target} does not keep what is written there").into());
+    let newest = mirror.folder.find_newest_index(installation::now())?.context("there is no night to copy")?;
+    mirror.send_missing_files()?;
+    mirror.save_state(&newest)?;
+
+    // No file there is deleted because it was lost here.
+    crate::nights::run_backup_check_command(&mirror.folder)?;
+    let all = [&["pieces"], mirror.list_index_folders().as_slice()].concat();
+    mirror.run_rsync(&all, &["--ignore-existing", "--delete-after"])?;
+
+    if mirror.would_send(&all)? {
+        mirror.run_rsync(&all, &["--checksum"])?;
+        if mirror.would_send(&all)? {
+            return Err(anyhow!("{} does not keep what is written there", mirror.target).into());
         }
     }
 
-    Ok(if is_on_same_disk(root, Path::new(&target)) {
-        MirrorOutcome::OnSameDisk(target)
+    Ok(if is_on_same_disk(root, Path::new(&mirror.target)) {
+        MirrorOutcome::OnSameDisk(mirror.target)
     } else {
-        MirrorOutcome::Checked(target)
+        MirrorOutcome::Checked(mirror.target)
     })
+}
+
+impl<'s> Mirror<'s> {
+    /// `None` if no mirror is set.
+    pub(crate) fn open(settings: &'s Settings, folder: IncrementalBackupFolder) -> Result<Option<Self>> {
+        let Some(place) = &settings.backup_mirror else { return Ok(None) };
+        check_place(settings, &folder, place)?;
+        let root = folder.root();
+
+        let fresh = format!("wugong-{:08x}", OsEntropy.below(1 << 32));
+        let name = installation::read_or_create_key_file(&root.join(NAME_FILE_NAME), fresh.as_bytes())?;
+        let name = String::from_utf8(name).ok().filter(|name| name.len() == fresh.len() && name.starts_with("wugong-"));
+        let name = name.with_context(|| format!("{} is damaged; delete it", root.join(NAME_FILE_NAME).display()))?;
+        let target = format!("{place}{}{name}", if place.ends_with(['/', ':']) { "" } else { "/" });
+
+        let state_path = root.join(STATE_FILE_NAME);
+        let state = std::fs::read(&state_path).ok().and_then(|text| serde_json::from_slice::<MirrorState>(&text).ok());
+        let state = state.filter(|state| state.target == target);
+
+        // The empty folder of a disk that is not mounted would take the copy, and fill the first disk.
+        if state.as_ref().is_some_and(|state| !state.is_on_same_disk) && is_on_same_disk(root, Path::new(place)) {
+            let w = crate::cli::words(None);
+            bail!(w.t2("health-mirror-unmounted", "path", place.clone(), "state", state_path.display().to_string()));
+        }
+
+        Ok(Some(Self { settings, folder, place, target, state }))
+    }
+
+    /// Brings this index there. While the last one is there, it sends only what is new, and walks neither folder.
+    pub(crate) fn send_up_to(&self, newest: &Path) -> Result<()> {
+        let Some(arrived) = self.find_arrived_index()? else {
+            self.send_missing_files()?;
+            return self.save_state(newest);
+        };
+        if arrived == newest {
+            return Ok(());
+        }
+
+        let pieces = crate::nights::copy::list_added_pieces(&self.folder, &arrived, newest)?;
+        self.send_listed_files(&pieces, "--ignore-existing")?;
+
+        let logs = self.list_logs().into_iter().map(|log| self.folder.root().join(log));
+        self.send_listed_files(&logs.chain([newest.to_owned()]).collect::<Vec<_>>(), "--checksum")?;
+        self.save_state(newest)
+    }
+
+    /// Asking the mirror for it also shows that the mirror is still there.
+    fn find_arrived_index(&self) -> Result<Option<PathBuf>> {
+        let Some(state) = &self.state else { return Ok(None) };
+        let path = self.folder.root().join(&state.newest);
+        if !path.exists() {
+            return Ok(None);
+        }
+
+        // Whatever keeps rsync from looking will also fail the sending that follows, with its cause.
+        let is_there = matches!(self.would_send(&[&state.newest.to_string_lossy()]), Ok(false));
+        Ok(is_there.then_some(path))
+    }
+
+    /// Pieces go before the nights that need them. No file there is replaced by one that may be damaged here.
+    fn send_missing_files(&self) -> Result<()> {
+        if !Path::new(self.place).is_absolute() && !self.place.ends_with(':') {
+            // rsync makes only the last folder of its target. If this fails, the next call says why.
+            let _ = run_rsync(self.settings, self.folder.root(), &[NAME_FILE_NAME], &["--exclude=*"], self.place);
+        }
+
+        self.run_rsync(&["pieces"], &["--ignore-existing"])?;
+        self.run_rsync(&[self.list_index_folders().as_slice(), &[NAME_FILE_NAME]].concat(), &["--ignore-existing"])?;
+        for log in self.list_logs() {
+            self.run_rsync(&[log], &["--checksum"])?;
+        }
+        Ok(())
+    }
+
+    fn send_listed_files(&self, paths: &[PathBuf], option: &str) -> Result<()> {
+        let mut list = String::new();
+        for path in paths {
+            writeln!(list, "{}", path.strip_prefix(self.folder.root())?.display())?;
+        }
+
+        replace_private_file(&self.folder.root().join(LIST_FILE_NAME), list.as_bytes())?;
+        self.run_rsync(&["."], &[&format!("--files-from={LIST_FILE_NAME}"), option]).map(drop)
+    }
+
+    fn would_send(&self, sources: &[&str]) -> Result<bool> {
+        let changes = self.run_rsync(sources, &["--relative", "--checksum", "--dry-run", "--itemize-changes"])?;
+        Ok(changes.lines().any(|line| line.starts_with(['<', '>'])))
+    }
+
+    fn list_index_folders(&self) -> Vec<&'static str> {
+        ["nights", "copies"].into_iter().filter(|name| self.folder.root().join(name).exists()).collect()
+    }
+
+    fn list_logs(&self) -> Vec<&'static str> {
+        LOG_FILE_NAMES.into_iter().filter(|log| self.folder.root().join(log).exists()).collect()
+    }
+
+    fn save_state(&self, newest: &Path) -> Result<()> {
+        let root = self.folder.root();
+        let state = MirrorState {
+            target: self.target.clone(),
+            is_on_same_disk: is_on_same_disk(root, Path::new(&self.target)),
+            newest: newest.strip_prefix(root)?.to_owned(),
+        };
+
+        Ok(replace_private_file(&root.join(STATE_FILE_NAME), &serde_json::to_vec(&state)?)?)
+    }
+
+    fn run_rsync(&self, sources: &[&str], options: &[&str]) -> Result<String> {
+        run_rsync(self.settings, self.folder.root(), sources, options, &self.target)
+    }
 }
 
 fn check_place(settings: &Settings, folder: &IncrementalBackupFolder, place: &str) -> Result<()> {
@@ -90,7 +215,7 @@ fn run_rsync(settings: &Settings, root: &Path, sources: &[&str], options: &[&str
         locate_ssh_key(settings).filter(|key| key.exists() && !target.contains("://") && !target.contains("::"))
     {
         let key = std::path::absolute(key)?;
-        rsync.arg(format!("--rsh=ssh -i '{}' -o BatchMode=yes -o StrictHostKeyChecking=accept-new", key.display()));
+        rsync.arg(format!("--rsh=ssh -i '{}' -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=30 -o StrictHostKeyChecking=accept-new", key.display()));
     }
 
     let output = rsync

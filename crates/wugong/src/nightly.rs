@@ -52,8 +52,7 @@ pub(crate) fn run_nightly(settings: &Settings, prune: &Prune) -> Result<(), Comm
     let folder = std::path::absolute(&prune.folder)?;
     let stored = store_night(settings, &folder, false);
     let pruned = prune_and_check(settings, prune);
-    let copied =
-        mark_log_as_copy(&folder).and_then(|()| copy_logs(&settings.data, &folder)).map_err(CommandFailure::from);
+    let copied = update_logs(settings, &folder).map_err(CommandFailure::from);
     let mirror = crate::mirror::mirror_folder(settings, &folder)
         .unwrap_or_else(|error| MirrorOutcome::Failed(error.to_string()));
 
@@ -91,12 +90,13 @@ fn prune_and_check(settings: &Settings, prune: &Prune) -> Result<(), CommandFail
     Ok(())
 }
 
-fn mark_log_as_copy(folder: &Path) -> Result<()> {
+pub(crate) fn update_logs(settings: &Settings, folder: &Path) -> Result<()> {
     let path = folder.join(ERASURE_LOG_FILE_NAME);
     if !path.exists() {
         replace_private_file(&path, COPY_MARK.as_bytes())?;
     }
-    Ok(())
+
+    copy_logs(&settings.data, folder)
 }
 
 /// Adds the lines that the other folder's logs lack. It removes none, because after a restore they may know more.

@@ -5,7 +5,9 @@
 //! backups.
 
 mod check;
+pub(crate) mod copy;
 mod folder;
+pub(crate) mod held_answers;
 mod night;
 mod night_writer;
 mod piece_writer;
@@ -74,7 +76,7 @@ pub fn run_incremental_backup_command(command: &Command, key: Option<BackupKey>)
 }
 
 fn list_incremental_backups(folder: &IncrementalBackupFolder) -> Result<(), CommandFailure> {
-    let nights = folder.list_indexes()?;
+    let nights = folder.list_nights_and_copies()?;
     if nights.is_empty() {
         return say("The folder holds no night yet.\n");
     }
@@ -222,12 +224,8 @@ pub(crate) fn find_backup_folder(file: &Path) -> Option<PathBuf> {
     file.ancestors().skip(1).take(2).find(|root| IncrementalBackupFolder::is_backup_folder(root)).map(Path::to_owned)
 }
 
-/// A night that a wrong clock dated ahead is not the newest.
+/// The newest night of a folder, or the newest copy after it.
 pub(crate) fn find_newest_night(root: &Path) -> Result<PathBuf, CommandFailure> {
-    let folder = IncrementalBackupFolder::open_shared(root)?;
-    let limit = folder.index_path(installation::now().plus_seconds(86_400));
-    let nights = folder.list_indexes()?;
-
-    let newest = nights.iter().rfind(|night| **night <= limit).or(nights.last());
-    newest.cloned().ok_or_else(|| CommandFailure::invalid_backup(anyhow!("{} holds no night", root.display())))
+    let newest = IncrementalBackupFolder::open_shared(root)?.find_newest_index(installation::now())?;
+    newest.ok_or_else(|| CommandFailure::invalid_backup(anyhow!("{} holds no night", root.display())))
 }

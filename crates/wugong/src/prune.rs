@@ -18,7 +18,7 @@ pub struct Prune {
     /// Delete nights, and archives named wugong-*.zip, that are older than so many days
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(1..))]
     pub days: u32,
-    /// Keep so many backups whatever their age, because the clock may be wrong. At most one for each of the days
+    /// Keep a backup of so many days whatever their age, because the clock may be wrong. At most --days
     #[arg(long, default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..))]
     pub keep: u32,
 }

@@ -328,6 +328,7 @@ fn restore_contents(
         if !crate::custody::read_county_hosting_state(&db, county.id)?.is_moved_or_closed() {
             record_restore(&db, &county, reader, kind)?;
             said += &describe_missing_officer(&db, &county, w)?;
+            said += &crate::nights::held_answers::describe_held_answers(reader, &county, w);
         }
     }
 

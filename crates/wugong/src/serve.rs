@@ -126,7 +126,7 @@ pub fn run_worker(settings: &Settings, db: &Db) -> Result<()> {
     if let Some(address) = settings.metrics_listen {
         runtime.block_on(metrics::serve_metrics(address, app.clone()))?;
     }
-    spawn_watchers(&runtime, settings, &app);
+    spawn_watchers(&runtime, settings, &app, true);
     let running = Worker::new(app).start(build_transport(settings));
     tracing::info!(engine = installation::engine_name(db.engine()), "working");
     let mut out = std::io::stdout();
@@ -173,9 +173,10 @@ pub fn run_server(
         runtime.block_on(metrics::serve_metrics(address, app.clone()))?;
     }
     runtime.spawn(run_housekeeping(app.clone()));
-    if worker {
-        spawn_watchers(&runtime, settings, &app);
+    if !demo {
+        crate::watch::note_server_start(settings, address);
     }
+    spawn_watchers(&runtime, settings, &app, worker);
     let running = worker.then(|| Worker::new(app.clone()).start(build_transport(settings)));
     let patience = Duration::from_secs(settings.shutdown_seconds);
     let front =
@@ -206,9 +207,15 @@ pub fn run_server(
     served
 }
 
-fn spawn_watchers(runtime: &tokio::runtime::Runtime, settings: &Settings, app: &App) {
-    runtime.spawn(crate::health::check_daily(settings.clone(), app.clone()));
-    runtime.spawn(crate::nightly::follow_logs(settings.data.clone()));
+fn spawn_watchers(runtime: &tokio::runtime::Runtime, settings: &Settings, app: &App, has_worker: bool) {
+    let alarm = Arc::new(crate::alarm::Alarm::load(settings));
+    runtime.spawn(crate::watch::follow_contacts(app.clone(), Arc::clone(&alarm)));
+    runtime.spawn(crate::watch::watch_writes(settings.clone(), app.clone(), Arc::clone(&alarm)));
+
+    if has_worker {
+        runtime.spawn(crate::health::keep_checking(settings.clone(), app.clone(), alarm));
+        runtime.spawn(crate::nightly::follow_logs(settings.data.clone()));
+    }
 }
 
 /// Interval between flushes of the access log.
@@ -231,6 +238,7 @@ async fn run_housekeeping(app: App) {
         if turn % TICKS_PER_DISK_AND_MEMORY_SAMPLE == 0 {
             let room = machine::read_disk_space(&app.setup().data).ok().map(|room| (room.free, room.whole));
             app.metrics().record_machine_stats(room, machine::own_resident_memory());
+            crate::watch::note_newest_copy(&app);
         }
         crate::log::flush_log_buffer();
         app::access_log::flush_access_log(&app).await;

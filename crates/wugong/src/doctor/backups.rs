@@ -1,15 +1,21 @@
-//! Checks that the nightly run ends well, and that a restore would accept what it stores.
+//! Checks that the nightly run and the copies end well, and that a restore would accept what they store.
 
-use super::{BACKUP_AGE_MAX_MS, DoctorFindings, HOUR_MS};
+use super::{BACKUP_AGE_MAX_MS, DoctorFindings, HOUR_MS, MINUTE_MS};
+use crate::copies::CopyRun;
 use crate::health::text;
 use crate::nightly::{MirrorOutcome, NightlyRun};
 use anyhow::Result;
 use app::record::witness::WitnessFolder;
-use civic::health::Check;
+use civic::health::{Check, Severity};
 use civic::time::Timestamp;
 use installation::settings::Settings;
 use store::Db;
 use store::people::county::County;
+
+/// Fewer failures in a row can be a network's hiccup.
+const COPY_FAILURES_MAX: u32 = 3;
+/// The timer runs every five minutes, but a first copy to a new mirror sends everything.
+const COPY_SILENCE_MAX_MS: i64 = 3 * HOUR_MS;
 
 pub(super) fn check_nightly_run(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) {
     let Some(run) = NightlyRun::read(&settings.data) else {
@@ -53,6 +59,38 @@ pub(super) fn check_nightly_run(f: &mut DoctorFindings, settings: &Settings, now
         MirrorOutcome::Checked(_) => {
             f.add_warning(Check::Mirror, text!("health-nightly-old", hours), &text!("health-see-nightly"))
         }
+    }
+}
+
+pub(super) fn check_copies(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) {
+    if settings.backup_mirror.is_none() {
+        return;
+    }
+    let Some(run) = CopyRun::read(&settings.data) else {
+        return f.add_warning(Check::Copies, text!("health-copies-never"), &text!("health-start-copies"));
+    };
+
+    let count_minutes = |at: i64| now.millis().saturating_sub(at).max(0) / MINUTE_MS;
+    let add_age = |problem| match run.mirrored_at {
+        Some(at) => text!("health-copies-behind", problem, minutes = count_minutes(at)),
+        None => problem,
+    };
+
+    // No timer runs while the machine is off.
+    let silent_since = run.ran_at.max(crate::watch::find_server_start(settings).unwrap_or_default());
+    if now.millis().saturating_sub(silent_since) > COPY_SILENCE_MAX_MS {
+        let found = add_age(text!("health-copies-stopped", minutes = count_minutes(run.ran_at)));
+        return f.add_error(Check::Copies, found, &text!("health-start-copies"));
+    }
+
+    match (&run.problem, run.mirrored_at) {
+        (Some(why), _) => {
+            let grade = if run.failures < COPY_FAILURES_MAX { Severity::Look } else { Severity::Wrong };
+            let found = add_age(text!("health-copies-failed", n = run.failures, why));
+            f.add(Check::Copies, grade, &found, &text!("health-see-copies"));
+        }
+        (None, Some(at)) => f.add_ok(Check::Copies, text!("health-copies-well", minutes = count_minutes(at))),
+        (None, None) => f.add_warning(Check::Copies, text!("health-copies-never"), &text!("health-see-copies")),
     }
 }
 

@@ -34,7 +34,7 @@ pub fn verify_incremental_backup_folder(
 ) -> Result<IncrementalBackupCheckReport> {
     let mut findings = IncrementalBackupCheckReport::default();
     let mut verdicts: BTreeMap<BackupChunkHash, Option<DamagedBackupError>> = BTreeMap::new();
-    for path in folder.list_indexes()? {
+    for path in folder.list_nights_and_copies()? {
         let folder = &folder.for_index(&path);
         let (pieces, mut found) = match IncrementalBackup::open(folder, &path) {
             Ok(opened) => (opened.referenced_chunks(), BTreeSet::new()),

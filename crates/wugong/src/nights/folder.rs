@@ -17,6 +17,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 const BACKUP_INDEXES_DIR: &str = "nights";
+const COPIES_DIR: &str = "copies";
 const BACKUP_CHUNKS_DIR: &str = "pieces";
 const LOCK_FILE: &str = "lock";
 const INDEX_EXTENSION: &str = "night";
@@ -122,6 +123,7 @@ impl IncrementalBackupFolder {
     pub fn open_exclusive(root: &Path) -> Result<Self> {
         check_not_symlink(&root.join(BACKUP_INDEXES_DIR))?;
         check_not_symlink(&root.join(BACKUP_CHUNKS_DIR))?;
+        check_not_symlink(&root.join(COPIES_DIR))?;
         let path = root.join(LOCK_FILE);
         let opened = match create_private_file(&path) {
             Ok(file) => {
@@ -153,6 +155,11 @@ impl IncrementalBackupFolder {
         installation::create_private_folder(&root.join(BACKUP_INDEXES_DIR))?;
         installation::create_private_folder(&root.join(BACKUP_CHUNKS_DIR))?;
         Self::open_exclusive(root)
+    }
+
+    /// Whether another command holds the folder just now.
+    pub fn is_in_use(root: &Path) -> bool {
+        File::open(root.join(LOCK_FILE)).is_ok_and(|lock| matches!(lock.try_lock(), Err(TryLockError::WouldBlock)))
     }
 
     pub fn with_key(self, key: Option<BackupKey>) -> Self {
@@ -234,15 +241,55 @@ impl IncrementalBackupFolder {
         self.root.join(BACKUP_INDEXES_DIR).join(backup::backup_file_name(at)).with_extension(INDEX_EXTENSION)
     }
 
-    /// The paths of all indexes, oldest first.
+    /// The paths of the nights' indexes, oldest first.
     pub fn list_indexes(&self) -> Result<Vec<PathBuf>> {
-        let folder = self.root.join(BACKUP_INDEXES_DIR);
-        let paths = std::fs::read_dir(&folder)
-            .and_then(|listing| listing.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<PathBuf>>>());
-        let mut paths = paths.with_context(|| format!("{} cannot be read", folder.display()))?;
-        paths.retain(|path| is_index_file(path));
-        paths.sort();
+        list_index_files(&self.root.join(BACKUP_INDEXES_DIR))
+    }
+
+    pub fn copies_dir(&self) -> PathBuf {
+        self.root.join(COPIES_DIR)
+    }
+
+    /// The indexes of the copies between nights, oldest first.
+    pub fn list_copies(&self) -> Result<Vec<PathBuf>> {
+        if self.copies_dir().exists() { list_index_files(&self.copies_dir()) } else { Ok(Vec::new()) }
+    }
+
+    /// The nights, and after each one its copies.
+    pub fn list_nights_and_copies(&self) -> Result<Vec<PathBuf>> {
+        let mut paths = [self.list_indexes()?, self.list_copies()?].concat();
+        paths.sort_by(|left, right| left.file_stem().cmp(&right.file_stem()));
         Ok(paths)
+    }
+
+    /// A copy is named by its night and its number, so that the order of copies needs no clock.
+    pub fn copy_path(&self, night: &Path, number: u32, at: Timestamp) -> PathBuf {
+        let [night, time] = [night, &self.index_path(at)].map(|path| read_stem(path).to_owned());
+        let time = time.trim_start_matches("wugong-");
+        self.copies_dir().join(format!("{night}+{number:05}+{time}.{INDEX_EXTENSION}"))
+    }
+
+    /// The index of the night that a copy follows.
+    pub fn find_night_of_copy(&self, copy: &Path) -> PathBuf {
+        let night = read_stem(copy).split('+').next().unwrap_or_default();
+        self.root.join(BACKUP_INDEXES_DIR).join(format!("{night}.{INDEX_EXTENSION}"))
+    }
+
+    /// A night that a wrong clock dated ahead is not the newest.
+    pub fn find_newest_night(&self, now: Timestamp) -> Result<Option<PathBuf>> {
+        let limit = self.index_path(now.plus_seconds(86_400));
+        let nights = self.list_indexes()?;
+        Ok(nights.iter().rfind(|night| **night <= limit).or(nights.last()).cloned())
+    }
+
+    pub fn find_newest_copy(&self, night: &Path) -> Result<Option<PathBuf>> {
+        Ok(self.list_copies()?.into_iter().rfind(|copy| self.find_night_of_copy(copy) == night))
+    }
+
+    /// The newest copy of the newest night, or else that night.
+    pub fn find_newest_index(&self, now: Timestamp) -> Result<Option<PathBuf>> {
+        let Some(night) = self.find_newest_night(now)? else { return Ok(None) };
+        Ok(self.find_newest_copy(&night)?.or(Some(night)))
     }
 
     /// The subfolders that hold pieces, each with its two-digit name. Symlinks are skipped.
@@ -273,6 +320,29 @@ impl IncrementalBackupFolder {
         };
         Err(DamagedBackupError(format!("the piece {} {why}", path.display())))
     }
+}
+
+fn list_index_files(folder: &Path) -> Result<Vec<PathBuf>> {
+    let paths = std::fs::read_dir(folder)
+        .and_then(|listing| listing.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<PathBuf>>>());
+    let mut paths = paths.with_context(|| format!("{} cannot be read", folder.display()))?;
+
+    paths.retain(|path| is_index_file(path));
+    paths.sort();
+    Ok(paths)
+}
+
+fn read_stem(path: &Path) -> &str {
+    path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default()
+}
+
+pub fn read_copy_number(copy: &Path) -> Option<u32> {
+    read_stem(copy).split('+').nth(1)?.parse().ok()
+}
+
+/// The part of a dated night's name that gives its day.
+pub fn read_day_of_name(night: &Path) -> Option<&str> {
+    read_stem(night).rsplit_once('-').map(|(day, _)| day)
 }
 
 /// Whether a file has the extension of an incremental backup's index.

@@ -60,6 +60,30 @@ pub struct IncrementalBackupContents {
 }
 
 impl IncrementalBackupContents {
+    /// The name and digest of each part and range. Equal lists mean equal data, however it is cut into pieces.
+    pub fn list_digests(&self) -> Vec<(String, String)> {
+        let parts = self.manifest.parts.iter().map(|part| (part.name.clone(), part.sha256.clone()));
+        let ranges = self.ranges.values().flatten().map(|range| (range.name.clone(), range.sha256.clone()));
+        parts.chain(ranges).collect()
+    }
+
+    /// Joins the tiers of a table's ranges, tier by tier. That keeps each line's position, because it names its piece.
+    pub fn load_tiers_of_part(
+        &mut self,
+        folder: &IncrementalBackupFolder,
+        name: &str,
+    ) -> Result<(), DamagedBackupError> {
+        let Some(ranges) = self.ranges.get(name) else { return Ok(()) };
+
+        let mut joined = vec![Vec::new(); CHUNK_LAYERS_PER_TABLE_MAX];
+        for range in ranges {
+            joined.iter_mut().zip(range.read_tiers(folder)?).for_each(|(all, own)| all.extend(own));
+        }
+
+        self.tiers.insert(name.to_owned(), joined);
+        Ok(())
+    }
+
     /// Streams the bytes of a part to `take`, and verifies them against the manifest.
     ///
     /// # Errors
@@ -101,14 +125,9 @@ impl IncrementalBackup {
         Self::open_contents(folder, path)?.load_range_tiers(&folder.for_index(path))
     }
 
-    /// Joins the tiers of a table's ranges, tier by tier. That keeps each line's position, because it names its piece.
     pub fn load_range_tiers(mut self, folder: &IncrementalBackupFolder) -> Result<Self, DamagedBackupError> {
-        for (name, ranges) in &self.contents.ranges {
-            let mut joined = vec![Vec::new(); CHUNK_LAYERS_PER_TABLE_MAX];
-            for range in ranges {
-                joined.iter_mut().zip(range.read_tiers(folder)?).for_each(|(all, own)| all.extend(own));
-            }
-            self.contents.tiers.insert(name.clone(), joined);
+        for name in self.contents.ranges.keys().cloned().collect::<Vec<_>>() {
+            self.contents.load_tiers_of_part(folder, &name)?;
         }
         Ok(self)
     }

@@ -60,6 +60,9 @@ pub struct IncrementalBackupWriter {
     may_skip: bool,
     size_checks_left: usize,
     pub skipped_rows: u64,
+    /// For a copy: what the backup before it holds. If this one holds the same, it gets no index.
+    unless_equal_to: Option<Vec<(String, String)>>,
+    pub is_unchanged: bool,
     tiers: BTreeMap<String, TableChunksByLayer>,
     ranges: BTreeMap<String, Vec<StoredRange>>,
     part_name: String,
@@ -82,6 +85,8 @@ impl IncrementalBackupWriter {
             before: last.map(|last| PreviousNight::from_contents(last.contents)).unwrap_or_default(),
             may_skip,
             skipped_rows: 0,
+            unless_equal_to: None,
+            is_unchanged: false,
             size_checks_left: SIZE_CHECKS_MAX,
             tiers: BTreeMap::new(),
             ranges: BTreeMap::new(),
@@ -89,6 +94,12 @@ impl IncrementalBackupWriter {
             open: None,
             pending: Vec::new(),
         }
+    }
+
+    /// A copy leaves the search for damage to the night.
+    pub fn for_copy(folder: IncrementalBackupFolder, path: PathBuf, last: IncrementalBackup) -> Self {
+        let unless_equal_to = Some(last.contents.list_digests());
+        Self { unless_equal_to, size_checks_left: 0, ..Self::new(folder, path, Some(last), true) }
     }
 
     fn begin_backup_part(&mut self, name: &str, compress: bool) -> io::Result<()> {
@@ -166,6 +177,12 @@ impl IncrementalBackupWriter {
         }
         let (tiers, ranges) = (std::mem::take(&mut self.tiers), std::mem::take(&mut self.ranges));
         let contents = IncrementalBackupContents { manifest, tiers, ranges };
+        if self.unless_equal_to.as_ref().is_some_and(|before| *before == contents.list_digests()) {
+            self.is_unchanged = true;
+            self.intake.delete_created_chunks();
+            return Ok(0);
+        }
+
         // Check that the chunks reassemble to the tables before writing the index, because later checks verify only
         // single chunks. The previous night has checked a table with the same pieces and digest.
         let is_new = |part: &&ManifestFileEntry| {

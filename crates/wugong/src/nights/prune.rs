@@ -1,6 +1,6 @@
 //! Deletes old incremental backups (nights), and then every chunk (piece) that no remaining backup references.
 
-use super::folder::{BackupChunkHash, IncrementalBackupFolder, has_dated_name};
+use super::folder::{BackupChunkHash, IncrementalBackupFolder, has_dated_name, read_day_of_name};
 use super::night::IncrementalBackup;
 use crate::backup_key::BackupKey;
 use anyhow::{Context, Result, bail};
@@ -22,8 +22,8 @@ pub struct PruneOutcome {
     pub problems: Vec<String>,
 }
 
-/// Deletes the incremental backups (nights) older than `limit`, except `keep` of them: the newest intact one and
-/// those before it. Waits for other commands that use the folder.
+/// Deletes the incremental backups (nights) older than `limit`, except the newest intact one and one for each of
+/// the days before it, up to `keep` days. Waits for other commands that use the folder.
 pub fn prune_incremental_backups(
     root: &Path,
     key: Option<BackupKey>,
@@ -87,7 +87,9 @@ fn prune_folder(
     }
 
     let up_to_whole = nights.iter().rev().filter(|path| whole.is_some_and(|(newest, _)| *path <= newest));
-    let spared: Vec<_> = up_to_whole.take(keep).collect();
+    let mut spared: Vec<_> = up_to_whole.collect();
+    spared.dedup_by(|older, newer| read_day_of_name(older) == read_day_of_name(newer));
+    spared.truncate(keep);
     pruned.spared = spared.len();
 
     let mut deleted = 0;
@@ -98,11 +100,34 @@ fn prune_folder(
             Some(_) => deleted += delete_file(path, &mut pruned.problems),
         }
     }
+    delete_outdated_copies(&folder, whole.map(|(path, _)| path.as_path()), &mut pruned.problems)?;
+
     // Sync first, so that a power loss cannot bring back an index without its pieces.
     crate::backup::sync_folder(&limit).context("the folder of nights")?;
     let swept = delete_unreferenced_chunks(&folder, &list_referenced_chunks(&folder)?, &mut pruned.problems);
     let swept = swept.with_context(|| format!("the pieces in {}", folder.chunks_dir().display()))?;
     pruned.said = format!("{}Old nights deleted: {deleted}. Pieces deleted: {swept}.\n", pruned.said);
+    Ok(())
+}
+
+/// A whole night replaces the copies before it. An unreadable copy goes too, because it would keep every piece.
+fn delete_outdated_copies(
+    folder: &IncrementalBackupFolder,
+    whole: Option<&Path>,
+    problems: &mut Vec<String>,
+) -> Result<()> {
+    let Some(whole) = whole else { return Ok(()) };
+
+    for copy in folder.list_copies()? {
+        let night = folder.find_night_of_copy(&copy);
+        if night.as_path() < whole || !night.exists() || IncrementalBackup::open(folder, &copy).is_err() {
+            delete_file(&copy, problems);
+        }
+    }
+
+    if folder.copies_dir().exists() {
+        File::open(folder.copies_dir())?.sync_all()?;
+    }
     Ok(())
 }
 
@@ -120,7 +145,7 @@ fn has_backup_chunks(folder: &IncrementalBackupFolder) -> Result<bool> {
 /// The pieces that any backup in the folder references.
 fn list_referenced_chunks(folder: &IncrementalBackupFolder) -> Result<BTreeSet<BackupChunkHash>> {
     let mut named = BTreeSet::new();
-    for path in folder.list_indexes()? {
+    for path in folder.list_nights_and_copies()? {
         let folder = &folder.for_index(&path);
         match IncrementalBackup::open(folder, &path) {
             Ok(night) => named.extend(night.referenced_chunks().into_iter().map(|piece| folder.name_on_disk(piece))),

@@ -7,7 +7,7 @@ use super::night_writer::IncrementalBackupWriter;
 use super::piece_writer::BackupChunkWriter;
 use super::range::insert_missing_stamps;
 use crate::archive::BackupWriter;
-use crate::backup::{self, BackupSummary};
+use crate::backup::{self, BackupScope, BackupSummary};
 use anyhow::{Result, bail};
 use civic::time::{CountyTimeZone, Timestamp};
 use installation::settings::Settings;
@@ -99,7 +99,7 @@ pub fn store_incremental_backup(
         BackupWriter::with_target(Box::new(Rc::clone(&draft)), is_encrypted),
         root,
         now,
-        None,
+        BackupScope::Whole,
     );
     let mut draft = draft.borrow_mut();
     let (skipped_rows, intake) = (draft.skipped_rows, &mut draft.intake);
