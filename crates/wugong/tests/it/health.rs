@@ -1,13 +1,12 @@
 //! One list of health serves the command, the operator's page, the desk and the message.
 
+use crate::alarm::{DUTY_PHONE, count_alarms};
 use crate::revocation::run_in;
 use crate::town::{Town, on_both};
 use civic::health::{Check, Finding};
 use civic::people::standing::StaffRole;
 use installation::settings::{Flags, Settings};
 use wugong::health::{Occasion, check_health};
-
-const DUTY_PHONE: &str = "13977009110";
 
 fn list_duties(town: &Town, occasion: Occasion) -> Vec<Finding> {
     let flags = Flags {
@@ -23,10 +22,6 @@ fn list_duties(town: &Town, occasion: Occasion) -> Vec<Finding> {
         .into_iter()
         .filter(|one| one.is_duty() && one.check != Check::Disk)
         .collect()
-}
-
-fn count_messages(town: &Town) -> usize {
-    town.messages().iter().filter(|message| message.to == DUTY_PHONE).count()
 }
 
 #[test]
@@ -46,11 +41,12 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         town.seal();
         assert_eq!(run_in(town, &["backup", &town.data.join("backup.zip").display().to_string()]).code, 0);
         assert_eq!(list_duties(town, Occasion::Daily), []);
-        let sent = count_messages(town);
+        let sent = count_alarms(&town.data);
 
         town.wait_minutes(3 * 1440);
-        let [stale] = &list_duties(town, Occasion::Doctor)[..] else { panic!() };
-        assert_eq!((stale.check, count_messages(town)), (Check::Backup, sent));
+        let duties = list_duties(town, Occasion::Doctor);
+        let [idle, stale] = &duties[..] else { panic!("{duties:?}") };
+        assert_eq!((idle.check, stale.check, count_alarms(&town.data)), (Check::Worker, Check::Backup, sent));
 
         let officer = town.staff(StaffRole::County, town.root);
         officer.get("/work").ok().says(&stale.found.zh).says("处理系统故障");
@@ -58,7 +54,7 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         town.staff(StaffRole::Township, town.township).get("/work").ok().hides(&stale.found.zh);
         for _ in 0..2 {
             list_duties(town, Occasion::Daily);
-            assert_eq!(count_messages(town), sent + 1);
+            assert_eq!(count_alarms(&town.data), sent + 1);
         }
 
         let rename = |name: &'static str| {
@@ -75,6 +71,10 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         officer.get("/work").says("恢复时会被拒绝");
         assert!(!rename("梨园村"));
         officer.get("/work").hides("恢复时会被拒绝");
-        assert_eq!(count_messages(town), sent + 2);
+        assert_eq!(count_alarms(&town.data), sent + 1, "at most one message an hour");
+
+        town.wait_minutes(61);
+        assert!(rename("改过的村"));
+        assert_eq!(count_alarms(&town.data), sent + 2);
     });
 }

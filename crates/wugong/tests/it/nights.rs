@@ -225,9 +225,10 @@ fn a_damaged_piece_is_named_with_its_nights_and_the_next_backup_writes_it_anew()
 #[test]
 #[ignore = "ci: starts the program"]
 fn a_clock_that_jumps_a_year_ahead_leaves_six_of_the_good_nights() {
-    let (place, folder, nights) = county_with_nights(&[372, 371, 370, 369, 368, 367, 366, 0]);
+    let (place, folder, nights) = county_with_nights(&[372, 371, 370, 369, 368, 367, 366, 0, 0]);
     ends(0, place.run(&["prune-backups", text(&folder.0), "--days", "30"]));
 
+    // The two backups of the wrong day count as one.
     assert_eq!(Vec::from_iter(files(&folder.0.join("nights"))), nights[1..]);
     ends(0, place.run(&["nights", "check", text(&folder.0)]));
 }

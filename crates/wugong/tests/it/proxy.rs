@@ -315,7 +315,9 @@ fn systemd_understands_the_units() {
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();
     let mut files = Vec::new();
-    for name in ["wugong.service", "wugong-backup.service", "wugong-backup.timer"] {
+    for name in
+        ["wugong.service", "wugong-backup.service", "wugong-backup.timer", "wugong-copy.service", "wugong-copy.timer"]
+    {
         let file = folder.join(name);
         std::fs::write(&file, deploy(name).replace("/usr/local/bin/wugong", env!("CARGO_BIN_EXE_wugong"))).unwrap();
         files.push(file);

@@ -68,14 +68,14 @@ struct Small {
 /// A server of PostgreSQL keeps its log elsewhere: without room for that it would stop, and nothing of ours could change it.
 const SCRIPT: &str = r#"
 mount -t tmpfs -o size="$SIZE" tmpfs "$SMALL" || exit 9
-set -- --data "$DATA"
+set -- --data "$DATA" --messages "$GATEWAY"
 if [ -n "$PG" ]; then
   mkdir "$SMALL/space" && { chown postgres "$SMALL/space" || chown nobody "$SMALL/space"; } || exit 7
   "$PG" start "$OUT/postgres" >"$OUT/url.part" && mv "$OUT/url.part" "$OUT/url" || exit 6
-  until [ -e "$OUT/database" ]; do sleep 0.1; done
-  set -- "$@" --database "$(cat "$OUT/database")"
 fi
-"$BIN" county create --name 嘉禾县 --code 429990 --officer 何平 --places "$PLACES" "$@" >"$OUT/made" || exit 8
+until [ -e "$OUT/database" ]; do sleep 0.1; done
+[ -z "$PG" ] || set -- "$@" --database "$(cat "$OUT/database")"
+cp -R "$OUT/made/." "$DATA" || exit 8
 "$BIN" serve "$@" --listen "$LISTEN" --behind-proxy true --log-level warn >/dev/null 2>"$OUT/log" &
 echo $! >"$OUT/pid.part" && mv "$OUT/pid.part" "$OUT/pid"
 wait $!
@@ -88,7 +88,7 @@ echo "saved $?"
 "#;
 
 impl Small {
-    fn start(way: &[&str], engine: &str) -> Self {
+    fn start(way: &[&str], engine: &str, gateway: &str) -> Self {
         let outside = std::env::temp_dir().join(format!("wugong-full-{engine}-{}", std::process::id()));
         let _ = std::fs::remove_dir_all(&outside);
         let (data, on_postgres) = (outside.join("data"), engine == "postgres");
@@ -97,7 +97,6 @@ impl Small {
         std::fs::create_dir_all(&small).unwrap();
         let pg = std::env::var("WUGONG_TEST_PG_CTL").expect("WUGONG_TEST_PG_CTL is not set: run ./x test --all WORD");
         let address = crate::program::free_address();
-        let places = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/operating/places-example.csv");
         let child = Command::new(way[0])
             .args(&way[1..])
             .args(["sh", "-c", SCRIPT])
@@ -107,7 +106,7 @@ impl Small {
             .env("SIZE", if on_postgres { "80m" } else { "24m" })
             .env("PG", if on_postgres { pg.as_str() } else { "" })
             .env("BIN", env!("CARGO_BIN_EXE_wugong"))
-            .env("PLACES", &places)
+            .env("GATEWAY", gateway)
             .env("LISTEN", address.to_string())
             .stdout(Stdio::piped())
             .spawn()
@@ -119,6 +118,7 @@ impl Small {
                 std::thread::sleep(Duration::from_millis(20));
             }
         };
+        let mut database = None;
         if on_postgres {
             until(&|| outside.join("url").exists());
             let url = std::fs::read_to_string(outside.join("url")).unwrap().trim().to_owned();
@@ -126,9 +126,15 @@ impl Small {
             let space = small.join("space");
             client.batch_execute(&format!("CREATE TABLESPACE small LOCATION '{}'", space.display())).unwrap();
             client.batch_execute("CREATE DATABASE small TABLESPACE small").unwrap();
-            std::fs::write(outside.join("part"), format!("{}/small", url.rsplit_once('/').unwrap().0)).unwrap();
-            std::fs::rename(outside.join("part"), outside.join("database")).unwrap();
+            database = Some(format!("{}/small", url.rsplit_once('/').unwrap().0));
         }
+
+        let made = Program::install(&format!("full-{engine}"), database);
+        crate::alarm::set_duty_phone(&made.database, &made.data);
+        std::fs::rename(&made.data, outside.join("made")).unwrap();
+        std::fs::write(outside.join("part"), &made.database).unwrap();
+        std::fs::rename(outside.join("part"), outside.join("database")).unwrap();
+
         until(&|| outside.join("pid").exists() && TcpStream::connect(address).is_ok());
         let server: u32 = std::fs::read_to_string(outside.join("pid")).unwrap().trim().parse().unwrap();
         Self { outside, small, child, server, address }
@@ -195,7 +201,8 @@ fn a_full_disk_is_said_loses_nothing_and_is_over_when_there_is_room() {
 
 fn full(way: &[&str], engine: &str) {
     eprintln!("on {engine}");
-    let small = Small::start(way, engine);
+    let (gateway, texts) = crate::work::gateway(&["200 OK", "200 OK"]);
+    let small = Small::start(way, engine, &gateway);
     let address = small.address;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     let outside = Arc::new(Outside::default());
@@ -232,9 +239,11 @@ fn full(way: &[&str], engine: &str) {
         assert_eq!(page.status, 503, "{}", page.body);
         assert!(page.body.contains("There is no room left to save it"), "{}", page.body);
         assert!(page.body.contains("the lane floods again"), "{}", page.body);
-        for path in ["/", "/p/429990101201", "/record", "/need"] {
+        for path in ["/", "/p/429990101201", "/record", "/need", "/danger", "/readyz"] {
             assert_eq!(ask(address, "GET", path, "").status, 200, "{path}");
         }
+        assert_eq!(ask(address, "GET", "/readyz?write=1", "").status, 503);
+        until("the duty phone gets a text", &|| !texts.lock().unwrap().is_empty());
         small.make_room();
     }
     let so_far = count();
@@ -245,6 +254,15 @@ fn full(way: &[&str], engine: &str) {
             person.await.unwrap();
         }
     });
+
+    let began = Instant::now();
+    while ask(address, "GET", "/readyz?write=1", "").status != 200 {
+        assert!(began.elapsed() < Duration::from_secs(100), "it never says that it saves again");
+        std::thread::sleep(Duration::from_millis(200));
+    }
+    let texts = texts.lock().unwrap().clone();
+    assert!(texts.len() == 1 && texts[0].contains(crate::alarm::DUTY_PHONE), "one text for both times: {texts:?}");
+
     let (said, after) = small.stop();
     for says in ["served 0", "Nothing was changed.", "verified 0", "saved 0"] {
         assert!(said.contains(says), "{says}: {said}");
