@@ -42,6 +42,11 @@ a_need_a_witness_and_the_settings_reach_the_second_place() {
 
   inside systemctl start wugong-backup
   { inside wugong doctor || true; } | has /mnt/second/wugong-
+
+  # This need comes after the night, so only a copy can save it.
+  browse /need -d 'form=8f1d2c3b-4a59-4687-9b0a-1c2d3e4f5a6b&for=&at=429990101201&where=塘边&reply=slip&what=塘边的护栏松了' \
+    --output /dev/null --write-out '%{url_effective}' | grep -o '/s/[0-9]*' >"$scratch/late-slip"
+  inside systemctl start wugong-copy
   fails inside grep -rq -e AGE-SECRET-KEY -e 柳清 /mnt/second
 }
 
@@ -51,10 +56,11 @@ folder_and_paper_bring_everything_back() {
   soon page /readyz
 
   page "$(cat "$scratch/slip")" | has 路灯
+  page "$(cat "$scratch/late-slip")" | has 护栏
   inside wugong log sync | has 江临市
   inside wugong settings --explain | has 'service_origins = https://dysmsapi.aliyuncs.com'
   inside systemctl start wugong-backup
-  [ "$(inside find /mnt/second -name '*.night' | wc -l)" = 2 ]
+  [ "$(inside find /mnt/second -path '*/nights/*.night' | wc -l)" = 2 ]
 
   fails inside /srv/archive/install --restore /mnt/second <"$scratch/paper"
   inside /srv/archive/install
