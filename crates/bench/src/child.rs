@@ -79,6 +79,15 @@ pub fn read_cpu_time(id: u32) -> Result<Duration> {
     Ok(Duration::from_nanos(nanos))
 }
 
+/// The CPU time of all programs that this one has waited for, and of theirs.
+pub(super) fn read_cpu_time_of_ended_children() -> Result<Duration> {
+    // `cutime` and `cstime` of proc_pid_stat(5), counted from the end of the name. A tick has 10 ms.
+    let stat = std::fs::read_to_string("/proc/self/stat")?;
+    let fields = stat.rsplit(')').next().unwrap_or_default().split_whitespace();
+    let ticks: u64 = fields.skip(13).take(2).map(str::parse::<u64>).sum::<Result<_, _>>()?;
+    Ok(Duration::from_millis(ticks * 10))
+}
+
 /// Waits until the server has been idle for some seconds, and returns its CPU time so far.
 pub(super) fn wait_until_idle(server: &ServerProcess) -> Result<Duration> {
     let (began, mut before) = (instant_now(), read_cpu_time(server.pid())?);

@@ -1,6 +1,7 @@
 //! Benchmarks pages and writes in the large county with ten years of history, on each engine.
 
 use super::child::{ServerProcess, wait_until_idle};
+use super::copies::MirroredCounty;
 use super::county::{self, to_mebibytes};
 use super::curve::BenchmarkPageGroup;
 use super::load::{count_to_f64, instant_now, run_fixed_rate_load, run_saturating_load};
@@ -57,9 +58,13 @@ pub enum Engine {
 
 /// Fails if the other options are incompatible with `--history`.
 pub(super) fn check_history_options(bench: &Bench) -> Result<()> {
-    let is_nights_alone = bench.past.history.is_some() && bench.only == [Part::Nights];
-    ensure!(is_nights_alone || !bench.only.contains(&Part::Nights), "--only nights needs --history, and no other part");
-    let fits = is_nights_alone
+    let runs_alone = |part: &Part| matches!(part, Part::Nights | Part::Copies);
+    let is_alone = bench.past.history.is_some() && matches!(bench.only.as_slice(), [part] if runs_alone(part));
+    ensure!(
+        is_alone || !bench.only.iter().any(runs_alone),
+        "--only nights needs --history, and no other part; so does --only copies"
+    );
+    let fits = is_alone
         || bench.only.iter().all(|part| matches!(part, Part::Pages | Part::Writes | Part::Backup | Part::Report));
     ensure!(
         bench.past.history.is_none() || fits,
@@ -116,8 +121,11 @@ pub(super) fn run_history_benchmark(
         let copied =
             (asked(Part::Writes) || asked(Part::Backup)) && engine == Engine::Sqlite && past.history_folder.is_some();
         let run = HistoryBenchmark { matters, times, parts, place, scratch, database, small, copied };
-        let done =
-            if bench.only == [Part::Nights] { run.measure_nights(table) } else { run.run_all_measurements(table) };
+        let done = match bench.only.as_slice() {
+            [Part::Nights] => run.measure_nights(table),
+            [Part::Copies] => run.measure_copies(table),
+            _ => run.run_all_measurements(table),
+        };
         table.end_section(&format!("the history on {name}"), done);
         let _ = std::fs::remove_dir_all(&run.scratch);
     }
@@ -164,6 +172,16 @@ impl HistoryBenchmark {
             (&small, &self.small),
             self.times.rounds,
         )
+    }
+
+    fn measure_copies(&self, table: &mut BenchReport) -> Result<()> {
+        self.generate_county_if_missing(table)?;
+        let folder = self.scratch.join("small");
+        start_demo_server(&[], &super::SMALL_DEMO_ARGS, &folder, &self.small)?.stop()?;
+
+        let large = MirroredCounty::start(&self.place, &self.database)?;
+        let small = MirroredCounty::start(&folder, &self.small)?;
+        super::copies::measure_copies(table, &large, &small, self.times)
     }
 
     /// Generates the benchmark county unless it already exists.

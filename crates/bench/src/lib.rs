@@ -6,6 +6,7 @@
 mod annual_report;
 mod book;
 pub mod child;
+mod copies;
 mod county;
 mod curve;
 mod distribution;
@@ -110,6 +111,8 @@ pub enum Part {
     Report,
     /// With --history and no other part: a night without changes
     Nights,
+    /// With --history and no other part: the copies between nights; it adds needs to a kept county
+    Copies,
 }
 
 /// How long each load runs, and how many times it alternates with its baseline.
