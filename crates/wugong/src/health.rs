@@ -112,21 +112,24 @@ fn publish(settings: &Settings, db: &Db, county: &County, mut report: HealthRepo
     })?)
 }
 
-/// What the last list of a worker was made on. When that changes, the list is made anew.
-#[derive(PartialEq, Eq)]
-struct CheckedState {
+/// A worker's last list. It is made anew on a new day, when the machine's duties change, and hourly while it has a duty.
+struct LastCheck {
+    at: Timestamp,
     day: Day,
     machine_duties: Vec<Check>,
+    has_duty: bool,
 }
 
-fn check_if_changed(settings: &Settings, app: &App, alarm: &Alarm, last: Option<CheckedState>) -> Option<CheckedState> {
+fn check_if_due(settings: &Settings, app: &App, alarm: &Alarm, day: Day, last: Option<LastCheck>) -> Option<LastCheck> {
     let now = app.now();
-    let state = CheckedState {
-        day: CountyTimeZone::china().local_day_of(now),
-        machine_duties: crate::doctor::list_machine_duties(settings, now),
+    let machine_duties = crate::doctor::list_machine_duties(settings, now);
+    let is_current = |last: &LastCheck| {
+        last.day == day
+            && last.machine_duties == machine_duties
+            && !(last.has_duty && now >= last.at.plus_seconds(3600))
     };
 
-    if last.as_ref() == Some(&state) {
+    if last.as_ref().is_some_and(is_current) {
         for county in installation::list_reachable_counties(app.db()).unwrap_or_default() {
             if let Err(error) = alarm.tell_new_faults(app.db(), &county, now) {
                 tracing::warn!(county = county.division_code, %error, "new faults cannot be read");
@@ -135,13 +138,16 @@ fn check_if_changed(settings: &Settings, app: &App, alarm: &Alarm, last: Option<
         return last;
     }
 
+    let findings = check_health(settings, now, Occasion::Daily);
     // Without a database or a county, nothing was stored.
     let is_unready = |finding: &Finding| {
         finding.county.is_none()
             && finding.grade == Severity::Wrong
             && matches!(finding.check, Check::Database | Check::County)
     };
-    Some(state).filter(|_| !check_health(settings, now, Occasion::Daily).iter().any(is_unready))
+
+    let has_duty = findings.iter().any(Finding::is_duty);
+    (!findings.iter().any(is_unready)).then_some(LastCheck { at: now, day, machine_duties, has_duty })
 }
 
 /// Runs beside the worker, so that a timer that never starts is noticed too.
@@ -149,12 +155,13 @@ pub(crate) async fn keep_checking(settings: Settings, app: App, alarm: Arc<Alarm
     let mut last = None;
 
     loop {
+        let settled_day = CountyTimeZone::china().local_day_of(app.now());
         tokio::time::sleep(SETTLING_TIME).await;
 
         let settings = settings.clone();
         let app = app.clone();
         let alarm = Arc::clone(&alarm);
-        let check = move || check_if_changed(&settings, &app, &alarm, last);
+        let check = move || check_if_due(&settings, &app, &alarm, settled_day, last);
         last = tokio::task::spawn_blocking(check).await.unwrap_or_default();
     }
 }
