@@ -36,6 +36,7 @@ pub mod refusal;
 pub mod retirement;
 pub mod revision;
 pub mod rules;
+pub mod send_failure;
 pub mod share;
 pub mod small_counts;
 pub mod spelling;

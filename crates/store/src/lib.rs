@@ -50,6 +50,7 @@ pub mod revocation;
 mod row;
 pub mod rules;
 pub mod search;
+pub mod send_failure;
 pub mod serial;
 pub mod share;
 mod sizes;

@@ -3,6 +3,7 @@
 
 use crate::{Result, Tx, args, jobs, sql};
 use civic::id::{AnswerId, Entropy, JobId, PlaceId};
+use civic::send_failure::{FailureEvidence, RecipientFailure, tag_recipient};
 use civic::time::Timestamp;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -53,7 +54,25 @@ pub struct TextMessage {
 impl TextMessage {
     /// Whether the message alerts a duty phone to a danger.
     pub fn is_danger_alert(&self) -> bool {
-        self.kind.starts_with("danger.")
+        self.kind.starts_with("danger")
+    }
+
+    /// Whether the message tells of a danger, or of a fault of the service.
+    pub fn is_alarm(&self) -> bool {
+        self.is_danger_alert() || self.kind == "digest.fault"
+    }
+
+    /// What its failure says about the carrier. A number counts as typed by a visitor unless we know better.
+    pub fn weigh_failure(&self) -> RecipientFailure {
+        let evidence = if self.is_alarm() {
+            FailureEvidence::Alarm
+        } else if self.kind.starts_with("digest") || self.note.is_some() || self.approval.is_some() {
+            FailureEvidence::OnFile
+        } else {
+            FailureEvidence::Typed
+        };
+
+        RecipientFailure { recipient: tag_recipient(&self.to), evidence }
     }
 
     /// Parses a job's payload, including one from an older release.

@@ -175,7 +175,7 @@ const TABLES_WITHOUT_GRANT: &[&str] = &[
     poll_file poll_option poll_paper posting posting_correction practice_base practice_base_organisation prior_step
     programme project project_line project_source promise promise_reminder purse quiet_hours receipt rectification
     relief request_note resolution resolution_scan resource_pledge retirement revision roll roll_import
-    roll_import_row roll_row roster roster_slot rule_activation second_count settlement should_build sounding
+    roll_import_row roll_row roster roster_slot rule_activation second_count send_failure settlement should_build sounding
     stage_households statement survey survey_household survey_subject survey_tally survey_theme task
     task_organisation tender tender_offer tick_sheet till topic topic_option upkeep_award upload_choice
     wait_unfilled waiver work_order works works_photo revocation security_event",

@@ -115,7 +115,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("it is never public",
      "annex credential_key account caster clearance consent contribution.paper contribution.conditions contribution.receipt contribution.account_name
       contribution.reason conversation_answer digest_phone matter_follower form_key held_text household inspection.words job membership name_request need.what
-      booking opening_cause operating_fault upload_choice wechat_link
+      booking opening_cause operating_fault send_failure upload_choice wechat_link
       inbound_request outbound_request partner request_note jotting kit
       need.spot need.name need.phone objection.text phone_code poll_ballot poll_sheet question.text question.phone rate_limit
       bill_note bill.receipt bill.reference bill.voucher

@@ -14,6 +14,7 @@ const NOT_SHOWN: &[(&str, &str)] = &[
     ("caster-way", "decides who may change a ballot"),
     ("alert-state", "the slip says it in a sentence"),
     ("danger-state", "the slip says it in a sentence"),
+    ("failure-evidence", "decides what a failed message says about its carrier"),
     ("file-kind", "decides who may open a file"),
     ("hash-kind", "stands in the record for programs"),
     ("job-state", "for the operator's tools"),
