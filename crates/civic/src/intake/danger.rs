@@ -9,6 +9,7 @@ use crate::intake::referral::{HandlingParty, TicketId};
 use crate::lifecycle::matter::Category;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::rules::{RuleRef, ValueWithRuleRef};
+use crate::text::parse_optional_multiline_text;
 use crate::time::Timestamp;
 use crate::wait::never_waits;
 use crate::{refusals, str_enum};
@@ -22,6 +23,9 @@ pub const DANGER_DEADLINE_HOURS_MAX: u16 = 72;
 pub const DAILY_ALERTS_PER_PHONE_MAX: i64 = 10;
 /// After this many messages in 24 hours in one county, every phone gets at most one an hour.
 pub const DAILY_ALERTS_PER_COUNTY_MAX: i64 = 500;
+/// The pause before a failed alert's first repeat. It doubles with each failure, up to `REPEAT_PAUSE_SECONDS_MAX`.
+const FIRST_REPEAT_PAUSE_SECONDS: i64 = 10;
+const REPEAT_PAUSE_SECONDS_MAX: i64 = 15 * 60;
 const MILLIS_PER_MINUTE: i64 = 60_000;
 
 str_enum! {
@@ -53,7 +57,7 @@ str_enum! {
         Waiting = "waiting",
         /// Accepted by the SMS gateway. Whether it was read is unknown.
         Sent = "sent",
-        /// Rejected by the SMS gateway.
+        /// Not delivered. A later alert repeats it while the danger is unanswered.
         Failed = "failed",
         /// The carrier may have it, but never reported its delivery.
         NotKnown = "not_known",
@@ -166,6 +170,11 @@ impl Danger {
         self.due.millis().saturating_sub(now.floor_to_multiple(MILLIS_PER_MINUTE).millis()) / MILLIS_PER_MINUTE
     }
 
+    /// Whether an undelivered alert is still tried: until the answer, or until a day after the county's turn came.
+    pub fn needs_alert(&self, now: Timestamp) -> bool {
+        self.ended.is_none() && now < self.next_deadline(self.due).plus_seconds(86_400)
+    }
+
     /// Returns `now` plus the time that was originally allowed for an answer.
     fn next_deadline(&self, now: Timestamp) -> Timestamp {
         now.floor_to_multiple(MILLIS_PER_MINUTE).plus_millis(self.due.millis().saturating_sub(self.begun.millis()))
@@ -225,6 +234,21 @@ impl Danger {
     pub fn escalate(&self, rung: GovernmentLevel, now: Timestamp) -> Self {
         Self { rung, climbs: (rung != GovernmentLevel::County).then(|| self.next_deadline(now)), ..self.clone() }
     }
+}
+
+/// When a body is alerted again, after so many of its alerts about one danger have failed.
+pub fn schedule_alert_repeat(failures: i64, now: Timestamp) -> Timestamp {
+    now.plus_seconds((FIRST_REPEAT_PAUSE_SECONDS << (failures - 1).clamp(0, 10)).min(REPEAT_PAUSE_SECONDS_MAX))
+}
+
+/// What can be stored of a text that a form would refuse: its beginning, without unprintable characters.
+pub fn salvage_text(typed: &str, chars_max: usize) -> String {
+    let is_printable = |c: &char| parse_optional_multiline_text(&format!("a{c}"), usize::MAX).is_ok();
+    let mut kept: String = typed.trim().chars().filter(is_printable).take(chars_max).collect();
+
+    // Normalising can lengthen a text.
+    while parse_optional_multiline_text(&kept, chars_max).is_err() && kept.pop().is_some() {}
+    kept
 }
 
 /// Counts of the alert messages queued in the last 24 hours, for throttling.

@@ -1,6 +1,7 @@
 //! Alerts: one row for each body to be notified of a danger, with the status of its SMS.
 //!
 //! Rows hold no phone number. The worker reads the duty phone when it queues the message.
+//! The repeat of a failed alert is a new row and a new message, so it is merged and throttled like any other.
 
 use super::read_party;
 use crate::intake::duty_phone;
@@ -9,7 +10,7 @@ use crate::people::place;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::id::{DangerId, DutyPhoneId, JobId};
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::danger::{AlertState, Danger, RecentAlertCounts};
+use civic::intake::danger::{AlertState, Danger, RecentAlertCounts, schedule_alert_repeat};
 use civic::intake::referral::HandlingParty;
 use civic::people::place::PlaceLevel;
 use civic::time::Timestamp;
@@ -35,13 +36,16 @@ impl FromRow for Alert {
     }
 }
 
-/// The last 20 alerts of a danger, oldest first.
+/// The last 20 alerts of a danger, oldest first. A failure is left out once its repeat has a result.
 pub fn list_by_danger(tx: &mut Tx<'_>, danger: DangerId) -> Result<Vec<Alert>> {
     let mut rows: Vec<Alert> = tx.fetch_all(
         sql!(
             "SELECT a.desk, a.organisation_id, a.state, a.changed_at, o.name FROM alert a LEFT JOIN organisation o ON o.county_id = $1
                  AND o.id = a.organisation_id
-             WHERE a.county_id = $1 AND a.danger_id = $2 ORDER BY a.nth DESC LIMIT 20"
+             WHERE a.county_id = $1 AND a.danger_id = $2 AND NOT (a.state IN ('failed', 'not_known') AND EXISTS (SELECT 1 FROM alert b
+                 WHERE b.county_id = $1 AND b.danger_id = $2 AND b.nth > a.nth AND b.duty_phone_id = a.duty_phone_id
+                     AND b.state NOT IN ('waiting', 'dropped')))
+             ORDER BY a.nth DESC LIMIT 20"
         ),
         args![danger],
     )?;
@@ -53,6 +57,20 @@ pub fn list_by_danger(tx: &mut Tx<'_>, danger: DangerId) -> Result<Vec<Alert>> {
 fn insert_alert((tx, now): (&mut Tx<'_>, Timestamp), danger: DangerId, to: HandlingParty, body: Uuid) -> Result<bool> {
     let phone =
         duty_phone::find_by_organisation_or_place(tx, body)?.filter(|one| one.phone.is_some()).map(|one| one.id);
+
+    insert_row(tx, danger, to, phone.map(|phone| (phone, now)), now)?;
+    Ok(phone.is_some())
+}
+
+/// `message` is the duty phone and the time from which its message may be queued.
+fn insert_row(
+    tx: &mut Tx<'_>,
+    danger: DangerId,
+    to: HandlingParty,
+    message: Option<(DutyPhoneId, Timestamp)>,
+    now: Timestamp,
+) -> Result<()> {
+    let (phone, due) = message.unzip();
     let state = if phone.is_some() { AlertState::Waiting } else { AlertState::NoPhone };
     let nth =
         tx.fetch_number(sql!("SELECT COUNT(*) FROM alert WHERE county_id = $1 AND danger_id = $2"), args![danger])?;
@@ -69,10 +87,9 @@ fn insert_alert((tx, now): (&mut Tx<'_>, Timestamp), danger: DangerId, to: Handl
             phone,
             state.as_str(),
             now,
-            phone.map(|_| now)
+            due
         ],
-    )?;
-    Ok(phone.is_some())
+    )
 }
 
 /// Alerts the administrative level `from`, then each level above it until one has a duty phone. `reached` means that an
@@ -224,47 +241,97 @@ const fn find_desk(level: PlaceLevel) -> Option<GovernmentLevel> {
     }
 }
 
-/// Lists the dangers that wait for a message, each with the number of later alerts that have a phone.
-fn list_waiting_dangers(tx: &mut Tx<'_>, message: JobId) -> Result<Vec<(DangerId, i64)>> {
-    tx.fetch_all(
-        sql!(
-            "SELECT a.danger_id, COUNT(CASE WHEN b.nth > a.nth THEN b.duty_phone_id END) FROM alert a CROSS JOIN alert b
-             WHERE a.county_id = $1 AND a.state = 'waiting' AND a.message_id = $2 AND b.county_id = $1 AND b.danger_id = a.danger_id
-             GROUP BY a.danger_id LIMIT 1000"
-        ),
-        args![message],
-    )
+/// An alert that a queued message carries.
+struct CarriedAlert {
+    danger: DangerId,
+    to: HandlingParty,
+    phone: DutyPhoneId,
 }
 
-/// Alerts the nearest level with a duty phone that has had no alert, if the danger is open.
-fn alert_next_number(tx: &mut Tx<'_>, id: DangerId, now: Timestamp) -> Result<()> {
-    let danger = tx.get(id)?;
-    let earlier = list_by_danger(tx, id)?;
+impl FromRow for CarriedAlert {
+    const TABLE: &'static str = "alert";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { danger: row.get()?, to: read_party(row)?.ok_or_else(|| row.corrupt_error())?, phone: row.get()? })
+    }
+}
 
-    for (desk, seat) in list_alertable_desks(tx, &danger)?.into_iter().filter(|_| danger.is_open()) {
-        let to = HandlingParty::Desk(desk);
-        if earlier.iter().all(|one| one.to != to) && insert_alert((tx, now), id, to, seat)? {
+/// Lists the alerts of a message that must still arrive: the danger is unanswered, and is still that body's to hear of.
+fn list_owed_alerts(tx: &mut Tx<'_>, message: JobId, now: Timestamp) -> Result<Vec<(CarriedAlert, Danger)>> {
+    let carried: Vec<CarriedAlert> = tx.fetch_all(
+        sql!(
+            "SELECT DISTINCT danger_id, desk, organisation_id, duty_phone_id FROM alert
+             WHERE county_id = $1 AND state = 'waiting' AND message_id = $2 LIMIT 1000"
+        ),
+        args![message],
+    )?;
+
+    let mut owed = Vec::new();
+    for alert in carried {
+        let danger = tx.get(alert.danger)?;
+        let is_concerned = match alert.to.government_level() {
+            Some(level) => list_alertable_desks(tx, &danger)?.iter().any(|(desk, _)| *desk == level),
+            None => alert.to.organisation() == danger.organisation,
+        };
+        if is_concerned && danger.needs_alert(now) {
+            owed.push((alert, danger));
+        }
+    }
+    Ok(owed)
+}
+
+/// Whether another attempt to send a message to `number` is of any use. A body may have changed its number meanwhile.
+pub fn is_message_owed(tx: &mut Tx<'_>, message: JobId, number: &str, now: Timestamp) -> Result<bool> {
+    let Some((alert, _)) = list_owed_alerts(tx, message, now)?.pop() else { return Ok(false) };
+    Ok(tx.get(alert.phone)?.phone.as_deref() == Some(number))
+}
+
+/// Sees to it that the nearest level with a duty phone above a failing body has an alert. However often one body
+/// fails, it wakes only that level.
+fn alert_level_above(tx: &mut Tx<'_>, danger: &Danger, failing: HandlingParty, now: Timestamp) -> Result<()> {
+    let failing = failing.government_level().unwrap_or(GovernmentLevel::Village);
+    // Alerts from before the danger came back do not count. A clock that was set back must not hide the later ones.
+    let since = if danger.begun <= now { danger.begun } else { Timestamp::from_millis(0) };
+
+    for (desk, seat) in list_alertable_desks(tx, danger)?.into_iter().filter(|(desk, _)| *desk > failing) {
+        let (alerts, with_phone): (i64, i64) = tx.fetch_one(
+            sql!(
+                "SELECT COUNT(*), COUNT(queued_at) + COUNT(due_at) FROM alert
+                 WHERE county_id = $1 AND danger_id = $2 AND desk = $3 AND changed_at >= $4"
+            ),
+            args![danger.id, desk.as_str(), since],
+        )?;
+        if with_phone > 0 || (alerts == 0 && insert_alert((tx, now), danger.id, HandlingParty::Desk(desk), seat)?) {
             break;
         }
     }
     Ok(())
 }
 
-/// Alerts the next number while this message is tried again. Only a danger's newest alert climbs, or else each
-/// attempt would wake one more level.
+/// Alerts the next number while this message is tried again.
 pub fn climb_past_delayed_message(tx: &mut Tx<'_>, message: JobId, now: Timestamp) -> Result<()> {
-    for (danger, later_alerts) in list_waiting_dangers(tx, message)? {
-        if later_alerts == 0 {
-            alert_next_number(tx, danger, now)?;
-        }
-    }
-    Ok(())
+    list_owed_alerts(tx, message, now)?
+        .iter()
+        .try_for_each(|(alert, danger)| alert_level_above(tx, danger, alert.to, now))
 }
 
+fn repeat_alert(tx: &mut Tx<'_>, alert: &CarriedAlert, now: Timestamp) -> Result<()> {
+    let earlier_failures = tx.fetch_number(
+        sql!(
+            "SELECT COUNT(*) FROM alert
+             WHERE county_id = $1 AND danger_id = $2 AND duty_phone_id = $3 AND state IN ('failed', 'not_known')"
+        ),
+        args![alert.danger, alert.phone],
+    )?;
+
+    insert_row(tx, alert.danger, alert.to, Some((alert.phone, schedule_alert_repeat(earlier_failures + 1, now))), now)
+}
+
+/// Ends a message. If it may not have arrived, each alert that is still owed is repeated, and climbs.
 pub fn record_send_result(tx: &mut Tx<'_>, message: JobId, state: AlertState, now: Timestamp) -> Result<()> {
     if matches!(state, AlertState::Failed | AlertState::NotKnown) {
-        for (danger, _) in list_waiting_dangers(tx, message)? {
-            alert_next_number(tx, danger, now)?;
+        for (alert, danger) in list_owed_alerts(tx, message, now)? {
+            repeat_alert(tx, &alert, now)?;
+            alert_level_above(tx, &danger, alert.to, now)?;
         }
     }
 
