@@ -1,17 +1,16 @@
 //! Transports for outgoing text messages: an HTTP gateway, or a file for testing.
 
 mod carrier;
+pub(crate) mod faults;
 mod of_county;
 pub(crate) mod wechat;
 
 use civic::id::{CountyId, JobId};
-use civic::operating::{OperatedPart, OperatingFault};
-use civic::time::{Day, Timestamp};
+use civic::time::Timestamp;
 use installation::settings::{MessageDeliveryTarget, Settings};
 use std::io::{BufRead, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use store::Tx;
 use store::jobs::{self, Job};
 use store::messages::TextMessage;
 
@@ -23,22 +22,26 @@ const TIMEOUT_MESSAGE: &str = "the gateway did not answer within five seconds";
 const RETRY_WINDOW_MS: i64 = 86_400_000;
 /// The longest pause between two attempts to send a sign-in code or an alert.
 const URGENT_RETRY_PAUSE_MS: i64 = 30_000;
+/// The shortest pause after a refusal, because carriers allow one number about one message a minute.
+const REFUSAL_PAUSE: Duration = Duration::from_secs(60);
+/// So many attempts take over an hour, and outlast an hourly limit. A person then takes over a refused message.
+const REFUSED_ATTEMPTS_MAX: i64 = 12;
 
-/// What an attempt came to, short of delivery. Retry and escalation follow from this alone, on every channel.
+/// What an attempt came to, short of delivery. It follows from the step that failed, and never from an error code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailureKind {
-    /// The service may have the message. It is asked again.
+    /// Nothing has failed yet: the report is still to come.
+    ReportAwaited,
+    /// The service may have the message. It is asked before the message is sent again.
     NotKnown,
-    /// The service did not take it. It is tried again, and an alert also goes to the next number.
+    /// The service was not reached, or did not take the request.
     ServiceAway,
-    /// No report came in time. It is not sent again, and an alert goes to the next number.
+    /// The service read the message and refused it.
+    Refused,
+    /// No report came in time.
     NeverReported,
-    /// No further attempt reaches this number. An alert goes to the next one.
-    NumberFailed,
-    /// The county's account fails for every number, so the county gets a task.
-    AccountBroken,
-    /// The same, for one template alone.
-    TemplateBroken,
+    /// The report says that it did not arrive, or a gateway has ended it.
+    Undelivered,
 }
 
 /// Why an attempt to send failed.
@@ -53,46 +56,45 @@ pub struct SendFailure {
 
 impl From<String> for SendFailure {
     fn from(problem: String) -> Self {
-        Self { kind: FailureKind::ServiceAway, problem, retry_after: None }
+        Self::new(FailureKind::ServiceAway, problem)
     }
 }
 
 impl SendFailure {
-    fn for_good(problem: String) -> Self {
-        Self { kind: FailureKind::NumberFailed, ..problem.into() }
+    fn new(kind: FailureKind, problem: String) -> Self {
+        Self { kind, problem, retry_after: None }
     }
 
-    /// Sorts a carrier's refusal by its code. An unknown code counts against the account, so that a person looks at it.
-    fn from_refusal(code: &str, problem: String) -> Self {
-        let lower = code.to_lowercase();
-        let kind = if app::connections::carrier::is_temporary_refusal(code) {
-            FailureKind::ServiceAway
-        } else if ["mobile", "phonenumber", "black", ": false"].iter().any(|word| lower.contains(word)) {
-            FailureKind::NumberFailed
-        } else if ["template", "param"].iter().any(|word| lower.contains(word)) {
-            FailureKind::TemplateBroken
-        } else {
-            FailureKind::AccountBroken
-        };
-
-        Self { kind, ..problem.into() }
-    }
-
-    fn in_doubt(problem: String) -> Self {
-        Self { kind: FailureKind::NotKnown, ..problem.into() }
+    fn refused(problem: String) -> Self {
+        Self::new(FailureKind::Refused, problem).with_pause(Some(REFUSAL_PAUSE))
     }
 
     fn with_pause(self, retry_after: Option<Duration>) -> Self {
         Self { retry_after, ..self }
     }
 
-    /// When to retry the message; `None` means give up. A message that waited a day for a worker still gets a job's
-    /// usual number of attempts.
+    /// When to retry the message; `None` ends it. The store repeats an ended alert as a new message.
     pub fn next_retry_at(&self, job: &Job, message: &TextMessage, now: Timestamp) -> Option<Timestamp> {
-        let usual = job
-            .next_attempt_at(now)
-            .filter(|_| matches!(self.kind, FailureKind::NotKnown | FailureKind::ServiceAway))?;
-        let usual = if message.at_once { usual.min(now.plus_millis(URGENT_RETRY_PAUSE_MS)) } else { usual };
+        let usual = job.next_attempt_at(now)?;
+        let soon = usual.min(now.plus_millis(URGENT_RETRY_PAUSE_MS));
+
+        match (self.kind, message.is_danger_alert()) {
+            // An alert does not wait to learn what became of it, because a double does no harm.
+            (FailureKind::Undelivered | FailureKind::NeverReported, _) | (FailureKind::NotKnown, true) => None,
+            (FailureKind::ServiceAway | FailureKind::Refused, true) => Some(soon),
+            (FailureKind::Refused, false) if job.attempts + 1 >= REFUSED_ATTEMPTS_MAX => None,
+            _ => self.fit_into_retry_window(job, message, if message.at_once { soon } else { usual }, now),
+        }
+    }
+
+    /// A message that waited a day for a worker still gets a job's usual number of attempts.
+    fn fit_into_retry_window(
+        &self,
+        job: &Job,
+        message: &TextMessage,
+        usual: Timestamp,
+        now: Timestamp,
+    ) -> Option<Timestamp> {
         let asked =
             i64::try_from(self.retry_after.unwrap_or_default().as_millis()).ok().filter(|ms| *ms <= RETRY_WINDOW_MS)?;
         let next = usual.max(now.plus_millis(asked));
@@ -100,28 +102,6 @@ impl SendFailure {
             && (job.attempts + 1 >= jobs::JOB_ATTEMPTS_MAX || next > now.plus_seconds(3600));
         (!over && message.until.is_none_or(|until| next < until)).then_some(next)
     }
-}
-
-/// Judges the county's account by a real send.
-pub(crate) fn record_account_health(
-    tx: &mut Tx<'_>,
-    message: &TextMessage,
-    failure: Option<&SendFailure>,
-    today: Day,
-) -> store::Result<()> {
-    let part = OperatedPart::Messages;
-    let template = message.approval.as_ref().map_or(&message.kind, |(template, _)| template);
-    let Some(failure) = failure else { return store::operating::clear_fault(tx, part, template) };
-
-    let template = match failure.kind {
-        FailureKind::AccountBroken => String::new(),
-        FailureKind::TemplateBroken => template.clone(),
-        _ => return Ok(()),
-    };
-    store::operating::record_fault(
-        tx,
-        &OperatingFault { part, template, problem: failure.problem.clone(), since: today },
-    )
 }
 
 /// Reads `Retry-After` as seconds or as a date (RFC 9110, 10.2.3). A date counts from the response's `Date`, because clocks differ.
@@ -253,7 +233,11 @@ fn find_carrier_refusal(body: &[u8]) -> Option<String> {
     let json: serde_json::Value = serde_json::from_slice(body).ok()?;
     let codes =
         ["/Code", "/Response/Error/Code", "/Response/SendStatusSet/0/Code"].map(|at| json.pointer(at)?.as_str());
-    let code = codes.into_iter().flatten().find(|code| code.contains('.')).map(str::to_owned);
+    // A gateway's own `Code` may mean anything. A carrier's has a dot, or comes in the carrier's envelope.
+    let is_from_carrier = ["RequestId", "Response"].iter().any(|name| json.get(name).is_some());
+    let is_refusal = |code: &&str| code.contains('.') || (is_from_carrier && !code.eq_ignore_ascii_case("ok"));
+
+    let code = codes.into_iter().flatten().find(is_refusal).map(str::to_owned);
     code.or_else(|| {
         ["ok", "success"]
             .into_iter()
@@ -281,12 +265,13 @@ impl MessageTransport for GatewayTransport {
             Ok(mut response) if response.status().is_success() => {
                 let body = response.body_mut().with_config().limit(1 << 16).read_to_vec().unwrap_or_default();
                 find_carrier_refusal(&body).map_or(Ok(()), |code| {
-                    Err(SendFailure::from_refusal(&code, format!("the gateway passed on the refusal {code:.80}")))
+                    Err(SendFailure::refused(format!("the gateway passed on the refusal {code:.80}")))
                 })
             }
-            Ok(response) if matches!(response.status().as_u16(), 400 | 422) => {
-                Err(SendFailure::for_good(format!("the gateway answered {}", response.status().as_u16())))
-            }
+            Ok(response) if matches!(response.status().as_u16(), 400 | 422) => Err(SendFailure::new(
+                FailureKind::Undelivered,
+                format!("the gateway answered {}", response.status().as_u16()),
+            )),
             Ok(response) => Err(SendFailure {
                 kind: FailureKind::ServiceAway,
                 problem: format!("the gateway answered {}", response.status().as_u16()),
@@ -301,12 +286,15 @@ impl MessageTransport for GatewayTransport {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn only_a_known_refusal_inside_200_is_a_failure() {
+    fn only_a_carriers_refusal_inside_200_is_a_failure() {
         for (body, refusal) in [
             (r#"{"Code":"isv.MOBILE_NUMBER_ILLEGAL"}"#, Some("isv.MOBILE_NUMBER_ILLEGAL")),
             (r#"{"Response":{"Error":{"Code":"AuthFailure.SignatureExpire"}}}"#, Some("AuthFailure.SignatureExpire")),
             (r#"{"ok":false}"#, Some("ok: false")),
-            (r#"{"Code":"OK"}"#, None),
+            (r#"{"Response":{"Error":{"Code":"ServiceUnavailable"}}}"#, Some("ServiceUnavailable")),
+            (r#"{"Code":"Throttling","RequestId":"1"}"#, Some("Throttling")),
+            (r#"{"Code":"OK","RequestId":"1"}"#, None),
+            (r#"{"Code":"0"}"#, None),
             ("queued", None),
         ] {
             assert_eq!(super::find_carrier_refusal(body.as_bytes()).as_deref(), refusal);

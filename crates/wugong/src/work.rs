@@ -248,14 +248,14 @@ impl Worker {
         let ended = self.0.now();
         let (well, today) = (outcome.is_ok(), zone.local_day_of(ended));
         let kind = failure.as_ref().map(|failure| failure.kind);
-        let is_alert_delayed =
-            kind == Some(FailureKind::ServiceAway) && message.as_ref().is_some_and(TextMessage::is_danger_alert);
-        let message = message.filter(|_| !matches!(outcome, Err((_, Some(_)))));
+        let is_over = !matches!(outcome, Err((_, Some(_))));
         let late = well && message.is_some() && job.attempts > 0 && zone.local_day_of(job.created_at) < today;
         let alert_state = match kind {
             None if well && port.reaches_phones() => AlertState::Sent,
             None if well => AlertState::NoGateway,
-            Some(FailureKind::NotKnown | FailureKind::NeverReported) => AlertState::NotKnown,
+            Some(FailureKind::ReportAwaited | FailureKind::NotKnown | FailureKind::NeverReported) => {
+                AlertState::NotKnown
+            }
             _ => AlertState::Failed,
         };
         // A line in a file tells nobody, so a person must bring the answer or the note.
@@ -263,13 +263,14 @@ impl Worker {
         let app = self.0.clone();
 
         self.db().write_blocking(county.id, move |tx| {
-            if message.as_ref().is_some_and(TextMessage::is_danger_alert) {
+            let is_alert = message.as_ref().is_some_and(TextMessage::is_danger_alert);
+            if is_alert && is_over {
                 alert::record_send_result(tx, job.id, alert_state, ended)?;
-            } else if is_alert_delayed {
+            } else if is_alert && kind != Some(FailureKind::ReportAwaited) {
                 alert::climb_past_delayed_message(tx, job.id, ended)?;
             }
             if let Some(message) = message.as_ref().filter(|_| is_text) {
-                crate::messages::record_account_health(tx, message, failure.as_ref(), today)?;
+                crate::messages::faults::count_attempt(tx, &app, message, failure.as_ref(), today)?;
             }
             match &outcome {
                 Ok(()) => store::jobs::mark_done(tx, job.id)?,
@@ -278,7 +279,7 @@ impl Worker {
             if late {
                 store::decide::poll_paper::restart_objection_period(tx, job.id, today)?;
             }
-            finish_job(tx, message.as_ref(), has_arrived, today, ended, &mut app.entropy())
+            finish_job(tx, message.as_ref().filter(|_| is_over), has_arrived, today, ended, &mut app.entropy())
         })?;
         Ok(Some(well))
     }
@@ -302,9 +303,17 @@ impl Worker {
         }
     }
 
-    /// Whether a message has expired, or carries a sign-in code that was used or replaced since the first attempt.
+    /// Whether a message has expired, or has lost its purpose since the first attempt: its sign-in code was used or
+    /// replaced, or its alert is no longer owed to that number.
     fn is_message_outdated(&self, county: &County, job: &Job, message: &TextMessage) -> Result<bool> {
-        if message.at_once && !message.is_danger_alert() && job.attempts > 0 {
+        if message.is_danger_alert() && job.attempts > 0 {
+            let id = job.id;
+            let number = message.to.clone();
+            let now = self.0.now();
+            return Ok(!self.db().read_blocking(county.id, move |tx| alert::is_message_owed(tx, id, &number, now))?);
+        }
+
+        if message.at_once && job.attempts > 0 {
             let phone = message.to.clone();
             let code =
                 self.db().read_blocking(county.id, move |tx| store::people::phone_code::find_by_phone(tx, &phone))?;

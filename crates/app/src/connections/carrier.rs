@@ -40,10 +40,12 @@ impl Carrier {
     }
 
     /// `site` may stand in a text as a constant. The variables stay, so either wording works.
+    /// An alarm gets no such wording, because networks block a message whose link they do not know.
     pub fn describe_template(self, template: &CarrierTemplate, site: &str, w: &crate::Locale) -> String {
         let text = self.format_template(template);
         let site = site.rsplit("://").next().unwrap_or(site);
-        let addressed = text.contains("五共平台").then(|| text.replace("五共平台", &format!("五共平台（{site}）")));
+        let addressed = (text.contains("五共平台") && !template.is_alarm())
+            .then(|| text.replace("五共平台", &format!("五共平台（{site}）")));
 
         template.describe_registration(w)
             + &addressed.map(|text| format!(" {}", w.t1("template-addressed", "text", text))).unwrap_or_default()
@@ -81,13 +83,6 @@ pub enum DeliveryReport {
     Unknown,
 }
 
-/// Whether a later attempt can succeed with nobody's help.
-pub fn is_temporary_refusal(code: &str) -> bool {
-    ["isv.BUSINESS_LIMIT_CONTROL", "isp.SYSTEM_ERROR", "Throttling", "LimitExceeded", "RequestLimitExceeded"]
-        .iter()
-        .any(|start| code.starts_with(start))
-}
-
 /// The calls about one message.
 pub struct CarrierCall<'a> {
     pub client: &'a dyn ServiceClient,
@@ -99,10 +94,8 @@ pub struct CarrierCall<'a> {
 impl CarrierCall<'_> {
     /// Returns the carrier's serial number. That is no delivery yet.
     pub fn send(&self, now: Timestamp, chance: &mut dyn Entropy) -> Result<String, ServiceError> {
-        let template = CarrierTemplate::find_for_kind(
-            self.message.approval.as_ref().map_or(&self.message.kind, |(template, _)| template),
-        )
-        .ok_or_else(|| ServiceError::from_code(&self.message.kind))?;
+        let template = CarrierTemplate::find_for_message(self.message)
+            .ok_or_else(|| ServiceError::from_code(&self.message.kind))?;
         let (template, id) = self.account.find_registered(template).ok_or_else(|| {
             ServiceError::Refused(format!("the template `{}` has no id at /operator/services", template.name))
         })?;

@@ -113,7 +113,7 @@ impl CountyServices {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextService {
     Working,
-    /// The last real send showed that the account is broken. Only another try can show that it works again.
+    /// Real messages to numbers that no visitor typed have failed. Only another try can show that it works again.
     Broken,
     Absent,
 }
@@ -129,11 +129,11 @@ impl TextService {
             return Ok(Self::Absent);
         }
 
-        let faults = app.db().read(county, store::operating::list_faults).await?;
-        let is_broken = faults
-            .iter()
-            .any(|fault| fault.part == OperatedPart::Messages && ["", "code"].contains(&fault.template.as_str()));
-        Ok(if is_broken { Self::Broken } else { Self::Working })
+        let failures = app
+            .db()
+            .read(county, |tx| store::send_failure::load_consecutive_failures(tx, OperatedPart::Messages, ""))
+            .await?;
+        Ok(if failures.is_confirmed_fault() { Self::Broken } else { Self::Working })
     }
 
     /// The translation key of what a page says instead of "sent".

@@ -130,6 +130,14 @@ impl CarrierTemplate {
         CARRIER_TEMPLATES.iter().find(|one| one.kinds.split(' ').any(|own| kind.starts_with(own)))
     }
 
+    pub fn find_for_message(message: &TextMessage) -> Option<&'static Self> {
+        Self::find_for_kind(message.approval.as_ref().map_or(&message.kind, |(template, _)| template))
+    }
+
+    pub(super) fn is_alarm(&self) -> bool {
+        TextMessage { kind: self.kinds.to_owned(), ..TextMessage::default() }.is_alarm()
+    }
+
     pub fn list_variables(&self) -> impl Iterator<Item = &'static str> {
         self.text.split("${").skip(1).filter_map(|rest| rest.split('}').next())
     }

@@ -7,14 +7,6 @@ use civic::time::Timestamp;
 use serde_json::{Value as Json, json};
 use store::messages::Handover;
 
-/// After a time-out on Tencent's side, the message may have left.
-fn convert_code(code: &str) -> ServiceError {
-    match code {
-        "" | "InternalError.Timeout" | "InternalError.SendAndRecvFail" => ServiceError::Unanswered(code.to_owned()),
-        _ => ServiceError::from_code(code),
-    }
-}
-
 fn call_action(call: &CarrierCall<'_>, action: &str, body: &Json, now: Timestamp) -> Result<Json, ServiceError> {
     let (body, seconds, scope) =
         (body.to_string(), now.millis() / 1000, format!("{:.10}/sms/tc3_request", format_utc(now)));
@@ -47,7 +39,7 @@ fn call_action(call: &CarrierCall<'_>, action: &str, body: &Json, now: Timestamp
     let json = fetch_json(call.client, &request)?;
     match get_text(&json, "/Response/Error/Code") {
         "" => Ok(json),
-        code => Err(convert_code(code)),
+        code => Err(ServiceError::from_code(code)),
     }
 }
 
@@ -68,7 +60,8 @@ pub(super) fn send(
     let json = call_action(call, "SendSms", &body, now)?;
     match get_text(&json, "/Response/SendStatusSet/0/Code") {
         "Ok" => Ok(get_text(&json, "/Response/SendStatusSet/0/SerialNo").to_owned()),
-        code => Err(convert_code(code)),
+        "" => Err(ServiceError::Unanswered("no code".to_owned())),
+        code => Err(ServiceError::from_code(code)),
     }
 }
 

@@ -72,5 +72,5 @@ template-variable-address = address
 template-variable-person = person's name
 template-variable-other = other
 template-optional = Optional: a general notice can go instead.
-template-addressed = With a filed domain you can register: { $text }
+template-addressed = Networks block a link that was not filed with them, and an ICP filing is not enough. After that filing you can register: { $text }
 services-tried = Template to try (otherwise the first)

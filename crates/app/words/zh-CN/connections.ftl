@@ -72,5 +72,5 @@ template-variable-address = 地址
 template-variable-person = 个人姓名
 template-variable-other = 其他
 template-optional = 可以不报，届时改发笼统的通知。
-template-addressed = 域名已备案的，也可以报：{ $text }
+template-addressed = 网址另外向运营商报备过的（只有ICP备案不够，没报备的会被拦截），也可以报：{ $text }
 services-tried = 试哪个模板（不选就试第1个）

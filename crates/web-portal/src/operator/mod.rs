@@ -211,7 +211,7 @@ async fn retry_job(ctx: RequestContext, fields: FormState) -> Result<Response> {
     Ok(redirect_see_other(if begun { "/operator?done=again" } else { "/operator?done=gone" }))
 }
 
-/// The operator confirms the date, or says that an account works again. The next refusal brings that fault back.
+/// The operator confirms the date, or says that an account works again. Its failures are then counted anew.
 async fn clear_fault(ctx: RequestContext, form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let part =
@@ -227,7 +227,7 @@ async fn clear_fault(ctx: RequestContext, form: FormState) -> Result<Response> {
                 return Err(Error::invalid("operator-day-differs", Some("day")));
             }
             OperatedPart::Clock => store::operating::trust_day(uow.tx, machine_day)?,
-            _ => store::operating::clear_fault(uow.tx, part, &template)?,
+            _ => store::send_failure::reset_failures(uow.tx, part, &template)?,
         }
         store::people::county::record_settings_change(uow, county)?;
         Ok("/operator?done=mended".to_owned())

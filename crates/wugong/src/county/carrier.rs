@@ -3,7 +3,6 @@
 use anyhow::{Context, Result, anyhow, bail};
 use app::connections::CountyServices;
 use app::connections::ServiceError;
-use app::connections::carrier::is_temporary_refusal;
 use app::connections::carrier::{Carrier, CarrierCall, DeliveryReport};
 use app::connections::templates::CARRIER_TEMPLATES;
 use app::connections::templates::CarrierTemplate;
@@ -70,18 +69,20 @@ pub(super) fn send_test_messages(
         });
     }
 
+    let is_refused = |sent: &Result<()>| {
+        sent.as_ref().is_err_and(|error| matches!(error.downcast_ref(), Some(ServiceError::Refused(_))))
+    };
     let mut failed = 0;
+    let mut has_just_sent = false;
     for template in &CARRIER_TEMPLATES {
         let mut sent = send(template);
         // Carriers allow one number about one message a minute.
-        if let Err(error) = &sent
-            && let Some(ServiceError::Refused(code)) = error.downcast_ref()
-            && is_temporary_refusal(code)
-        {
+        if has_just_sent && is_refused(&sent) {
             std::thread::sleep(std::time::Duration::from_secs(61));
             sent = send(template);
         }
 
+        has_just_sent = !is_refused(&sent);
         failed += usize::from(sent.is_err());
         say(&format!(
             "{}\t{}\n",

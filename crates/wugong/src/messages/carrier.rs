@@ -1,10 +1,10 @@
 //! Sends through a county's own carrier. A message is done when its delivery is reported. Carriers do not drop
 //! repeats, so after a doubtful attempt the worker asks, and sends again only what the carrier does not list.
 
-use super::{MessageTransport, SendFailure};
+use super::{FailureKind, MessageTransport, SendFailure};
 use app::App;
 use app::connections::ServiceError;
-use app::connections::carrier::{CarrierAccount, CarrierCall, DeliveryReport, is_temporary_refusal};
+use app::connections::carrier::{CarrierAccount, CarrierCall, DeliveryReport};
 use civic::id::{CountyId, JobId};
 use std::time::Duration;
 use store::UnauditedWriteReason;
@@ -12,7 +12,7 @@ use store::messages::{Handover, TextMessage};
 
 /// A carrier's list can lag behind what it accepted.
 const LISTING_SECONDS: i64 = 120;
-/// Without a report for this long, an alert goes to the next number.
+/// Without a report for this long, an alert is repeated, and goes to the next number.
 const ALERT_REPORT_SECONDS: i64 = 180;
 /// Any other message then goes to a person. The job itself ends after a day.
 const REPORT_SECONDS: i64 = 8 * 3600;
@@ -25,7 +25,8 @@ pub(super) struct CarrierTransport {
 }
 
 fn await_report(message: &TextMessage) -> SendFailure {
-    SendFailure::in_doubt(String::new()).with_pause(Some(Duration::from_secs(if message.at_once { 5 } else { 30 })))
+    SendFailure::new(FailureKind::ReportAwaited, String::new())
+        .with_pause(Some(Duration::from_secs(if message.at_once { 5 } else { 30 })))
 }
 
 impl CarrierTransport {
@@ -49,15 +50,17 @@ impl MessageTransport for CarrierTransport {
             let patience = if message.is_danger_alert() { ALERT_REPORT_SECONDS } else { REPORT_SECONDS };
             return match call.fetch_report(sent, now, &mut self.app.entropy()) {
                 Ok(DeliveryReport::Delivered) => Ok(()),
-                Ok(DeliveryReport::Failed(why)) => Err(SendFailure::for_good(format!("the phone's network {why}"))),
+                Ok(DeliveryReport::Failed(why)) => {
+                    Err(SendFailure::new(FailureKind::Undelivered, format!("the phone's network {why}")))
+                }
                 Ok(DeliveryReport::Unknown) if now >= sent.at.plus_seconds(LISTING_SECONDS) => {
                     self.save_handover(id, message, None).and(Err("the carrier did not get it".to_owned().into()))
                 }
                 _ if now >= sent.at.plus_seconds(patience) => {
-                    Err(SendFailure { kind: super::FailureKind::NeverReported, ..String::new().into() })
+                    Err(SendFailure::new(FailureKind::NeverReported, "no delivery report came".to_owned()))
                 }
                 Ok(_) => Err(await_report(message)),
-                Err(error) => Err(SendFailure::in_doubt(format!("delivery report: {error}"))),
+                Err(error) => Err(SendFailure::new(FailureKind::ReportAwaited, format!("delivery report: {error}"))),
             };
         }
         self.save_handover(id, message, Some(Handover { at: now, serial: None }))?;
@@ -70,15 +73,12 @@ impl MessageTransport for CarrierTransport {
             Err(error) => error,
         };
         let problem = format!("{}: {error}", account.carrier.host());
-        Err(match error {
-            ServiceError::Unanswered(_) => SendFailure::in_doubt(problem),
-            ServiceError::Refused(code) if !is_temporary_refusal(&code) => SendFailure::from_refusal(&code, problem),
-            _ => {
-                self.save_handover(id, message, None)?;
+        let failure = match error {
+            ServiceError::Unanswered(_) => return Err(SendFailure::new(FailureKind::NotKnown, problem)),
+            ServiceError::Refused(_) => SendFailure::refused(problem),
+            ServiceError::Unreached(_) => problem.into(),
+        };
 
-                let can_wait = matches!(error, ServiceError::Refused(_)) && !message.is_danger_alert();
-                SendFailure::from(problem).with_pause(can_wait.then_some(Duration::from_secs(60)))
-            }
-        })
+        self.save_handover(id, message, None).and(Err(failure))
     }
 }

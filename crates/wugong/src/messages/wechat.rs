@@ -1,6 +1,6 @@
 //! Sends a message inside WeChat, if its phone's account is linked there.
 
-use super::SendFailure;
+use super::{FailureKind, SendFailure};
 use app::connections::wechat::find_title_key;
 use app::connections::{CountyServices, ServiceError};
 use app::{App, Lang};
@@ -17,23 +17,15 @@ use store::people::wechat_link;
 /// A second attempt settles a first without an answer, since WeChat drops the repeat.
 const ATTEMPTS_MAX: i64 = 2;
 
-/// The codes that concern one reader or one moment: busy, unknown reader, not following, refused, too many.
-const PASSING_CODES: [&str; 5] = ["-1", "40003", "43004", "43101", "45047"];
-
-fn record_account_health(app: &App, county: &County, error: Option<&ServiceError>, since: Day) {
+fn count_attempt(app: &App, county: &County, message: &TextMessage, error: Option<&ServiceError>, since: Day) {
     let part = OperatedPart::Wechat;
-    let fault = match error {
-        None => None,
-        Some(ServiceError::Refused(code)) if !PASSING_CODES.contains(&code.as_str()) => {
-            Some(OperatingFault { part, template: String::new(), problem: format!("refused: {code}"), since })
-        }
-        Some(_) => return,
-    };
+    let failure = message.weigh_failure();
+    let fault = error.map(|error| OperatingFault { part, template: String::new(), problem: error.to_string(), since });
 
     let written = app.db().write_blocking(county.id, move |tx| {
         match &fault {
-            Some(fault) => store::operating::record_fault(tx, fault)?,
-            None => store::operating::clear_fault(tx, part, "")?,
+            Some(fault) => store::send_failure::count_failure(tx, fault, failure).map(drop)?,
+            None => store::send_failure::reset_failures(tx, part, "")?,
         }
         Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Job, ()))
     });
@@ -67,14 +59,15 @@ pub(crate) fn try_send(
         message.parameters.get("to")?,
         (things, &w.format_full_day(&today)),
     );
-    record_account_health(app, county, sent.as_ref().err(), today);
+    count_attempt(app, county, message, sent.as_ref().err(), today);
 
     match sent {
         // WeChat only accepts a message, and its reader may have blocked it. An answer is owed, so a text follows.
         Ok(()) if message.answer.is_some() => None,
         Ok(()) => Some(Ok(())),
         Err(error @ ServiceError::Unanswered(_)) if job.attempts == 0 => {
-            Some(Err(SendFailure::in_doubt(format!("WeChat: {error}")).with_pause(Some(Duration::from_secs(30)))))
+            Some(Err(SendFailure::new(FailureKind::NotKnown, format!("WeChat: {error}"))
+                .with_pause(Some(Duration::from_secs(30)))))
         }
         Err(error) => {
             tracing::warn!(%error, "WeChat took no message, so it goes as a text message");
