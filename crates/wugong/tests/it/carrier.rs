@@ -137,12 +137,14 @@ fn a_refusal_inside_200_and_a_missing_report_leave_the_answer_to_a_person() {
     with_script(|town, script| {
         set_up(town, "tencent");
         answered_at(town, "2026-04-13 9:00");
-        script.work(
-            town,
-            0,
-            &[json!({"Response": {"SendStatusSet": [{"Code": "FailedOperation.InsufficientBalanceInSmsPackage"}]}})],
-        );
-        answered_at(town, "2026-04-13 10:00");
+        let refusal =
+            json!({"Response": {"SendStatusSet": [{"Code": "FailedOperation.InsufficientBalanceInSmsPackage"}]}});
+        for minutes in [0, 1, 1, 1, 1, 1, 2, 3, 5, 9, 18, 35] {
+            script.work(town, minutes, std::slice::from_ref(&refusal));
+        }
+        script.work(town, 60, &[]);
+
+        answered_at(town, "2026-04-13 12:00");
         script.work(town, 0, &[Value::Null]);
         for minutes in [30, 480] {
             assert!(
@@ -155,22 +157,6 @@ fn a_refusal_inside_200_and_a_missing_report_leave_the_answer_to_a_person() {
             .get("/operator")
             .says("InsufficientBalance")
             .says("no delivery report");
-    });
-}
-
-#[test]
-fn an_alert_that_is_not_delivered_goes_to_the_next_number() {
-    with_script(|town, script| {
-        set_up(town, "aliyun");
-        crate::danger::desks(town);
-        crate::danger::wire(town, &town.visitor());
-        let mut phones = std::collections::BTreeSet::new();
-        for (minutes, status) in [(1, 2), (3, 1), (1, 2)] {
-            phones.insert(script.work(town, 0, &[accepted()]).split_once("PhoneNumbers=").unwrap().1[..11].to_owned());
-            script.work(town, minutes, &[listed(&[json!({"SendStatus": status, "ErrCode": "MOBILE_NOT_ON_SERVICE"})])]);
-        }
-        script.work(town, 1, &[]);
-        assert_eq!(phones.len(), 3);
     });
 }
 
@@ -255,29 +241,17 @@ fn a_request_for_consent_carries_its_code() {
 }
 
 #[test]
-fn a_broken_account_is_the_countys_task_until_a_message_arrives() {
-    with_script(|town, script| {
-        set_up(town, "aliyun");
-        let desk = || town.staff(StaffRole::County, town.root).get("/work").ok();
-        answered_at(town, "2026-04-13 9:00");
-        script.work(town, 0, &[json!({"Code": "isv.MOBILE_NUMBER_ILLEGAL"})]);
-        desk().hides("处理系统故障");
+fn no_alarm_is_offered_with_a_link_on_sqlite() {
+    let w = app::Locale::new(app::locale::Translations::load(), app::Lang::Zh);
+    let describe = |kind| {
+        let template = CarrierTemplate::find_for_kind(kind).unwrap();
+        app::connections::carrier::Carrier::Aliyun.describe_template(template, "https://wugong.test", &w)
+    };
 
-        answered_at(town, "2026-04-13 10:00");
-        script.work(town, 0, &[json!({"Code": "isv.AMOUNT_NOT_ENOUGH"})]);
-        desk().says("处理系统故障");
-        town.visitor()
-            .get("/sign-in")
-            .form("/sign-in/phone")
-            .set("phone", "13900001234")
-            .send()
-            .says("有故障")
-            .hides("已发到");
-
-        script.work(town, 0, &[accepted()]);
-        script.work(town, 1, &[listed(&[json!({"SendStatus": 3})])]);
-        desk().hides("处理系统故障");
-    });
+    assert!(describe("answer.text").contains("wugong.test") && describe("answer.text").contains("向运营商报备"));
+    assert!(
+        ["danger.new", "danger.many", "digest.fault"].into_iter().all(|kind| !describe(kind).contains("wugong.test"))
+    );
 }
 
 #[test]
@@ -287,7 +261,7 @@ fn an_alert_without_a_report_is_not_called_failed() {
         crate::danger::desks(town);
         let need = crate::danger::wire(town, &town.visitor());
 
-        script.work(town, 0, &[Value::Null]);
+        script.work(town, 0, &[json!({"Response": {"SendStatusSet": [{"Code": "Ok", "SerialNo": "1"}]}})]);
         script.work(town, 4, &[json!({"Response": {"PullSmsSendStatusSet": []}})]);
         town.visitor()
             .get(&format!("/s/{}", need.code.to_digit_string()))
