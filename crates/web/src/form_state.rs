@@ -29,6 +29,10 @@ const FORM_FIELDS_MAX: usize = 400;
 #[derive(Clone, Copy)]
 pub struct FileUploadRouteMarker;
 
+/// Marks a request whose handler decides what a file beyond the size limit means.
+#[derive(Clone, Copy)]
+pub(super) struct OptionalFilesRouteMarker;
+
 /// Marks a request whose text fields may be as large as its files, because they hold a pasted table.
 #[derive(Clone, Copy)]
 pub(super) struct PastedTableRouteMarker;
@@ -41,6 +45,8 @@ pub struct UploadedFile {
     pub bytes: Bytes,
     /// A browser sends a field without a chosen file as one without a name.
     is_chosen: bool,
+    /// Whether the size limit cut it short. Only a route with optional files gets such a file.
+    is_cut: bool,
 }
 
 /// The state of a form: the submitted values, uploads and validation errors.
@@ -189,6 +195,16 @@ impl FormState {
         self.uploads.extract_if(.., |one| one.name == name).filter(|one| !one.bytes.is_empty()).collect()
     }
 
+    /// Removes the files that the size limit cut short, and returns the names of their fields.
+    pub(super) fn remove_cut_uploads(&mut self) -> Vec<String> {
+        self.uploads.extract_if(.., |file| file.is_cut).map(|file| file.name).collect()
+    }
+
+    /// Removes all errors, and returns the names of their fields.
+    pub(super) fn remove_errors(&mut self) -> Vec<String> {
+        self.errors.drain(..).map(|(name, _)| name).collect()
+    }
+
     pub(super) fn has_empty_upload(&self, name: &str) -> bool {
         self.uploads.iter().any(|one| one.name == name && one.is_chosen && one.bytes.is_empty())
     }
@@ -334,6 +350,7 @@ async fn read_multipart(request: Request, app: &App, max: usize, fields: &mut Fo
     let wrong = |error: MultipartError| if too_large(&error) { Error::TooLarge } else { Error::Malformed };
     let texts_max =
         if request.extensions().get::<PastedTableRouteMarker>().is_some() { max } else { TEXT_FIELDS_BYTES_MAX };
+    let may_cut_files = request.extensions().get::<OptionalFilesRouteMarker>().is_some();
     let mut parts = Multipart::from_request(request, app).await.map_err(|_| Error::Malformed)?;
     let (mut all, mut texts) = (0, 0);
     while let Some(mut part) = parts.next_field().await.map_err(wrong)? {
@@ -344,6 +361,7 @@ async fn read_multipart(request: Request, app: &App, max: usize, fields: &mut Fo
         let file = part.file_name().is_some();
         let is_chosen = part.file_name().is_some_and(|name| !name.is_empty());
         let mut bytes = Vec::new();
+        let mut is_cut = false;
         while let Some(chunk) =
             part.chunk().await.map_err(|error| if all > max { Error::TooLarge } else { wrong(error) })?
         {
@@ -354,16 +372,18 @@ async fn read_multipart(request: Request, app: &App, max: usize, fields: &mut Fo
             }
             if all <= max || !file {
                 bytes.extend_from_slice(&chunk);
+            } else {
+                is_cut |= !chunk.is_empty();
             }
         }
         if file {
-            fields.uploads.push(UploadedFile { name, bytes: bytes.into(), is_chosen });
+            fields.uploads.push(UploadedFile { name, bytes: bytes.into(), is_chosen, is_cut });
         } else {
             // Invalid UTF-8 becomes replacement characters, so that the field's validation reports the problem.
             fields.values.push((name, String::from_utf8_lossy(&bytes).into_owned()));
         }
     }
-    if all > max { Err(Error::TooLarge) } else { Ok(()) }
+    if all > max && !may_cut_files { Err(Error::TooLarge) } else { Ok(()) }
 }
 
 fn parse_urlencoded(bytes: &[u8]) -> Result<FormState, Error> {

@@ -2,7 +2,8 @@
 //! permission matrix test read.
 
 use super::form_state::{
-    FORM_BYTES_MAX, FileUploadRouteMarker, FormState, PastedTableRouteMarker, UPLOAD_REQUEST_BYTES_MAX,
+    FORM_BYTES_MAX, FileUploadRouteMarker, FormState, OptionalFilesRouteMarker, PastedTableRouteMarker,
+    UPLOAD_REQUEST_BYTES_MAX,
 };
 use super::handler::{PageHandler, ResponseFuture, error_to_response};
 use super::page_cache::CacheableResponseMarker;
@@ -145,6 +146,12 @@ impl Route {
         self.handler = self.handler.layer(DefaultBodyLimit::max(2 * UPLOAD_REQUEST_BYTES_MAX));
         self.handler = self.handler.layer(axum::Extension(FileUploadRouteMarker));
         self
+    }
+    /// For a form that can report a danger. Its handler must read the files with `ReportAttachments`.
+    #[must_use]
+    pub fn with_optional_files(mut self) -> Self {
+        self.handler = self.handler.layer(axum::Extension(OptionalFilesRouteMarker));
+        self.with_file_uploads()
     }
     /// Allows the upload of a table, as a file or as pasted text.
     #[must_use]

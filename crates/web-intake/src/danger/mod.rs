@@ -13,7 +13,7 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/danger", Action::RaiseNeed, MenuEntry::Needs, report::show_danger_form)
             .with_browser_history_restore(),
-        Route::post("/danger", Action::RaiseNeed, report::report_danger).with_file_uploads(),
+        Route::post("/danger", Action::RaiseNeed, report::report_danger).with_optional_files(),
         Route::get("/dangers", Action::ReadWork, MenuEntry::Work, list::list_dangers),
         Route::get("/duty-phones", Action::StepIn, MenuEntry::Contacts, duty_phone::show_duty_phone),
         Route::post("/duty-phones", Action::StepIn, duty_phone::save_duty_phone),

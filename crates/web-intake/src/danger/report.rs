@@ -18,10 +18,10 @@ use store::intake::{danger, need};
 use store::limit;
 use store::people::place;
 use store::people::presence::load_presence;
+use web::parts::danger::left_out::{LeftOutParts, ReportAttachments, fill_missing_words};
 use web::parts::danger::{EmergencyNumber, load_emergency_numbers};
 use web::parts::need::compute_reply_deadline;
-use web::parts::voice_note;
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_photos};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum danger reports from one IP address or session per `RATE_WINDOW_MS`. Set high because many phones share an
 /// address; alert messages are limited separately by `RecentAlertCounts`.
@@ -148,17 +148,27 @@ pub(super) async fn show_danger_form(ctx: RequestContext, asked: FormState) -> R
 pub(super) async fn report_danger(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let ground = load_danger_form_context(&ctx, &form).await?;
     let place = ground.path.first().copied().filter(|_| ground.below.is_none()).ok_or(Error::Malformed)?;
-    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut form).await?;
-    if !form.is_valid() {
+    let attachments = ReportAttachments::read(&ctx, &mut form).await;
+    // A tap on the map also sends the form.
+    if form.picker.pressed {
         return build_report_danger_page(&ctx, &ground, form).await?.render_unprocessable();
     }
-    // Default to "other" if no hazard type was chosen, so that a validation error does not delay the alert.
-    let hazard = HazardKind::parse(form.value("hazard")).unwrap_or(HazardKind::Other);
+
+    let mut left_out = LeftOutParts::default();
+    let mut what = left_out.fit_text(&form, "what", NEED_TEXT_MAX);
+    left_out.waive_errors(&mut form, &attachments);
+
+    // Only a form on which nothing at all was entered is refused.
+    let hazard = HazardKind::parse(form.value("hazard"));
+    if hazard.is_some() || !left_out.is_empty() {
+        what = fill_missing_words(what, &attachments, &ctx.locale());
+    }
+
+    let hazard = hazard.unwrap_or(HazardKind::Other);
+    let ReportAttachments { photo, voice: spoken, point, .. } = attachments;
     let named = find_reporter(&ctx).filter(|_| form.has_value("who", NameDisclosure::Named.as_str()));
-    let (what, limited, zone) =
-        (form.value("what").to_owned(), ctx.user_write_rate_limit_key("danger"), ctx.zone.clone());
+    let limited = ctx.user_write_rate_limit_key("danger");
+    let zone = ctx.zone.clone();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (due, actor) = (compute_reply_deadline(&rules, &ground.path, ctx.today), ctx.audit_actor(None));
     // Write anonymously: a row linking the account to the receipt code would identify an anonymous reporter.
@@ -194,7 +204,7 @@ pub(super) async fn report_danger(ctx: RequestContext, mut form: FormState) -> R
             need::insert_with_matter(uow, id, &intake, due.clone())?.map_err(|faults| Error::from_refusals(&faults))?;
         uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
         danger::mark_as_danger(uow, TicketId::Need(id), hazard, &rules, &zone)?.refuse()?;
-        Ok(format!("/s/{}?sent=1", raised.code.to_digit_string()))
+        Ok(format!("/s/{}?sent=1{}", raised.code.to_digit_string(), left_out.to_query()))
     })
     .await;
     if matches!(written, Err(Error::TooMany)) {

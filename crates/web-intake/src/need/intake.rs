@@ -32,10 +32,11 @@ use store::intake::danger;
 use store::intake::need;
 use store::people::consent;
 use store::{Tx, UnitOfWork, limit};
+use web::parts::danger::left_out::{LeftOutParts, ReportAttachments, fill_missing_words};
 use web::parts::named_staff::StaffNames;
 use web::parts::need::{PROCEDURE_FEEDBACK_FORM_VALUE, is_village_or_hamlet_code};
-use web::parts::voice_note::{self, StoredVoiceNote};
-use web::{FormState, RequestContext, StoredPhoto, save_photos, write_unless_duplicate_text};
+use web::parts::voice_note::StoredVoiceNote;
+use web::{FormState, RequestContext, StoredPhoto, write_unless_duplicate_text};
 
 /// Maximum needs from one IP address or account per `RATE_WINDOW_MS`. Many phones share one address.
 const NEEDS_PER_RATE_WINDOW_MAX: i64 = 60;
@@ -149,15 +150,19 @@ impl NeedDraft {
         }
     }
 
-    /// A danger must not wait for a wrong phone number or name, so it goes without them.
-    fn drop_faulty_contact(self, standing: &[Consent], ctx: &RequestContext) -> Self {
-        let by_slip = Self { reply: ReplyChannel::Slip, phone: String::new(), ..self.clone() };
-        let unnamed = Self { who: NameDisclosure::Anonymous, name: String::new(), ..by_slip.clone() };
+    /// A danger must not wait for a wrong day, phone number or name, so it goes without them.
+    fn drop_faulty_details(mut self, standing: &[Consent], ctx: &RequestContext, left_out: &mut LeftOutParts) -> Self {
+        for fault in self.validate(standing, ctx) {
+            match fault.field() {
+                Some("raised") => self.raised = None,
+                Some("name") => self.who = NameDisclosure::Anonymous,
+                _ => {}
+            }
+            left_out.add(fault.field().unwrap_or_default());
+        }
 
-        [self.clone(), by_slip, unnamed]
-            .into_iter()
-            .find(|draft| draft.validate(standing, ctx).is_empty())
-            .unwrap_or(self)
+        // The slip is the one way to answer that needs nothing else.
+        if self.validate(standing, ctx).is_empty() { self } else { Self { reply: ReplyChannel::Slip, ..self } }
     }
 
     /// Validates without writing, so that all errors can be shown at once next to their fields.
@@ -202,27 +207,35 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
         // The channel shows that staff know the slip's code, also after the helper is erased.
         form = form.with_replaced_value("via", SubmissionChannel::Visit.as_str());
     }
-    if fields.value("for") != raiser.resident_id_field_value() {
+    let is_for_somebody_else = fields.value("for") != raiser.resident_id_field_value();
+    if is_for_somebody_else {
         form.add_error("what", w.t1("need-for-changed", "name", raiser.name().unwrap_or_default()));
     } else if !help && raiser.helper_account_id().is_some() {
         return Err(Error::Malformed);
     }
-    let photo = save_photos(&ctx, &mut form, "photo", (0, 1)).await?.pop();
-    let audio = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut form).await?;
+    let mut attachments = ReportAttachments::read(&ctx, &mut form).await;
 
     let before = load_need_submission_data(&ctx, &raiser, &ground, &fields).await?;
     let same = before.same.as_ref();
     let mut form = super::prompts::route_by_concern(&ctx, form, &before.staff, &ground.presence);
-    let draft = parse_need_draft(&mut form, &raiser, &ground, &w, (audio, photo), same.map(|matter| matter.id));
+    let draft = parse_need_draft(&mut form, &raiser, &ground, &w, &attachments, same.map(|matter| matter.id));
     let rules = ctx.app.rules(ctx.county.id).await?;
     let draft = draft.map(|draft| {
         // The period runs from the day on which the need arrived, not from the day on which a helper types it in.
         let due = draft.raised.and_then(|day| ReplyDeadline::from_rules(&rules, &ground.path, day));
-        let draft = NeedDraft { point, due: due.or(draft.due), ..draft };
-
-        if form.has_value("danger", "yes") { draft.drop_faulty_contact(&before.standing, &ctx) } else { draft }
+        NeedDraft { due: due.or(draft.due.clone()), ..draft }
     });
+
+    // Two things are not optional even in a danger: in whose name it is written, and who may read it.
+    let is_addressed = !is_for_somebody_else && ["concern", "desk"].iter().all(|name| form.error_for(name).is_none());
+    if let Some(danger) = draft.as_ref().filter(|draft| draft.door == NeedEntryPoint::Danger && is_addressed)
+        && let Some((danger, left_out)) = leave_out_faulty_parts(&ctx, danger, &form, &attachments, &before.standing)
+        && !form.picker.pressed
+    {
+        return save_need(&ctx, &fields, danger, role, before, left_out).await;
+    }
+
+    attachments.require_all()?;
     if let Some(draft) = &draft {
         // If the recording or photo was rejected, that error is enough; skip the error about an empty need.
         let silent = form.error_for("say").is_some() || form.error_for("photo").is_some();
@@ -239,12 +252,33 @@ async fn handle_submission(ctx: RequestContext, fields: FormState, help: bool) -
         }
     }
     match draft.filter(|_| form.is_valid()) {
-        Some(draft) => save_need(&ctx, &fields, draft, role, before).await,
+        Some(draft) => save_need(&ctx, &fields, draft, role, before, LeftOutParts::default()).await,
         None => {
             let same = same.and_then(|matter| SimilarMatterView::new(matter, &w, true));
             build_form_page(&ctx, &raiser, &ground, form, same).await?.render_unprocessable()
         }
     }
+}
+
+/// `None` if the rest is still refused, as without a helper's consent. The form then comes back as it was typed.
+fn leave_out_faulty_parts(
+    ctx: &RequestContext,
+    danger: &NeedDraft,
+    form: &FormState,
+    attachments: &ReportAttachments,
+    standing: &[Consent],
+) -> Option<(NeedDraft, LeftOutParts)> {
+    let mut left_out = LeftOutParts::default();
+    let mut what = left_out.fit_text(form, "what", law::NEED_TEXT_MAX);
+    let spot = left_out.fit_text(form, "where", law::LOCATION_TEXT_CHARS_MAX);
+
+    left_out.waive_errors(&mut form.clone(), attachments);
+    if !left_out.is_empty() {
+        what = fill_missing_words(what, attachments, &ctx.locale());
+    }
+
+    let danger = NeedDraft { what, spot, ..danger.clone() }.drop_faulty_details(standing, ctx, &mut left_out);
+    danger.validate(standing, ctx).is_empty().then_some((danger, left_out))
 }
 
 /// Data loaded before a need is saved.
@@ -291,13 +325,14 @@ async fn load_need_submission_data(
     .await
 }
 
-/// Parses the need form. Returns `None` if a field is invalid, after adding its error to `form`.
+/// Parses the need form. Returns `None` if a field is invalid, after adding its error to `form`. A danger gets the
+/// safest value instead.
 fn parse_need_draft(
     form: &mut FormState,
     raiser: &NeedReporter,
     ground: &NeedPlaceContext,
     w: &Locale,
-    (audio, photo): (Option<StoredVoiceNote>, Option<StoredPhoto>),
+    attachments: &ReportAttachments,
     same: Option<MatterId>,
 ) -> Option<NeedDraft> {
     let typed = form.value("name").trim().to_owned();
@@ -332,6 +367,8 @@ fn parse_need_draft(
             (form.parse_enum::<SubmissionChannel>("via", w), raised)
         }
     };
+    let is_danger = door == NeedEntryPoint::Danger;
+
     Some(NeedDraft {
         desk,
         place: ground.ancestors.first()?.id,
@@ -339,23 +376,23 @@ fn parse_need_draft(
         door,
         show_media: form.has_value("show_media", "1"),
         urgent: form.value("danger").is_empty() && app::intake::need::find_danger_words(form.value("what")).is_some(),
-        point: None,
+        point: attachments.point,
         what: form.value("what").to_owned(),
         spot: form.value("where").to_owned(),
-        who: who?,
+        who: who.or(is_danger.then_some(NameDisclosure::Anonymous))?,
         name,
         resident: raiser.resident().map(|resident| resident.id),
         show_surname: form.has_value("show_surname", "1"),
         helper,
         agreed: form.has_value("helped", "1"),
-        reply: reply?,
+        reply: reply.or(is_danger.then_some(ReplyChannel::Slip))?,
         phone: form.value("phone").to_owned(),
         affected: AffectedHouseholds::parse(form.value("affected")),
         same,
-        via: via?,
-        raised: raised?,
-        audio,
-        photo,
+        via: via.or(is_danger.then_some(SubmissionChannel::Visit))?,
+        raised: raised.or(is_danger.then_some(None))?,
+        audio: attachments.voice.clone(),
+        photo: attachments.photo.clone(),
         due: ground.due.clone(),
     })
 }
@@ -367,6 +404,7 @@ async fn save_need(
     draft: NeedDraft,
     role: Option<StaffRole>,
     before: NeedSubmissionData,
+    left_out: LeftOutParts,
 ) -> Result<Response> {
     let w = ctx.locale();
     let actor = match draft.who {
@@ -444,7 +482,7 @@ async fn save_need(
             )?;
         }
         let alikes = if one.is_complaint() { String::new() } else { before.alikes.join(",") };
-        Ok(format!("/s/{}?sent=1&alike={alikes}", one.code.to_digit_string()))
+        Ok(format!("/s/{}?sent=1&alike={alikes}{}", one.code.to_digit_string(), left_out.to_query()))
     })
     .await
 }

@@ -42,11 +42,11 @@ const HANDLES: &str = "she sorts and answers an ordinary need";
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/need", Action::RaiseNeed, MenuEntry::Needs, form::show_need_form).with_browser_history_restore(),
-        Route::post("/need", Action::RaiseNeed, intake::submit_need).with_file_uploads(),
+        Route::post("/need", Action::RaiseNeed, intake::submit_need).with_optional_files(),
         Route::get("/need/help", Action::HelpRaise, MenuEntry::Helper, form::show_helper_form)
             .open_on_own_phone(ENTERS),
         Route::post("/need/help", Action::HelpRaise, intake::submit_need_as_helper)
-            .with_file_uploads()
+            .with_optional_files()
             .open_on_own_phone(ENTERS),
         Route::post("/needs/alike", Action::ReadPublic, look_alikes::suggest_similar_matters),
         Route::get("/needs", Action::ReadNeeds, MenuEntry::Needs, work::list_needs).open_on_own_phone(READS),

@@ -401,7 +401,12 @@ async fn render_need_receipt_page(
     {
         text
     } else if is_unread {
-        w.t(if need.is_complaint() { "complaint-nobody" } else { "need-unopened" })
+        // This slip has no countdown, which otherwise says what a danger was taken without.
+        let nobody = w.t(if need.is_complaint() { "complaint-nobody" } else { "need-unopened" });
+        match web::parts::danger::left_out::describe_left_out_parts(ctx) {
+            Some(left_out) => format!("{left_out} {nobody}"),
+            None => nobody,
+        }
     } else if !open {
         w.t1("complaint-slip-receipt", "office", format_office_name(need.desk, &ancestors, &w))
     } else if need.is_complaint() && need.is_open() {

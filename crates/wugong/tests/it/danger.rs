@@ -97,7 +97,7 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         for number in ["110", "119", "120", POWER] {
             assert!(page.html().contains(&format!("href=\"tel:{number}\"")), "{number}");
         }
-        page.form("/danger").set("hazard", "wire").send().is(422);
+        page.form("/danger").send().is(422);
         // Messages that were queued earlier fill more than one look of the worker.
         let (now, chance) = (town.now(), town.chance());
         town.write(move |tx| {

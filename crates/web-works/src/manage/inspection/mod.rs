@@ -11,7 +11,7 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/f/{number}/report", Action::ReportFault, MenuEntry::Facilities, report::show_report_form)
             .with_browser_history_restore(),
-        Route::post("/f/{number}/report", Action::ReportFault, report::submit_report).with_file_uploads(),
+        Route::post("/f/{number}/report", Action::ReportFault, report::submit_report).with_optional_files(),
         Route::get("/reports/{code}", Action::ReadPublic, MenuEntry::Needs, report::show_fault_report_receipt),
         Route::get("/faults/{id}", Action::KeepFacility, MenuEntry::Facilities, handle::show_fault),
         Route::get("/faults/{id}/photo", Action::KeepFacility, MenuEntry::Facilities, handle::show_fault_photo),

@@ -19,12 +19,12 @@ use store::lifecycle::matter;
 use store::limit;
 use store::manage::inspection;
 use web::parts::danger::clock::DangerDeadlineCountdown;
+use web::parts::danger::left_out::{LeftOutParts, ReportAttachments, fill_missing_words};
 use web::parts::danger::list_hazard_options;
 use web::parts::facility::{FacilityData, load_facility_data_by_id};
 use web::parts::named_staff::ask_about_named_staff;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
-use web::parts::voice_note;
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_photos};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Rate limit: maximum number of reports per IP address or account in an hour.
 const REPORTS_PER_HOUR_MAX: i64 = 20;
@@ -79,13 +79,20 @@ pub(super) async fn submit_report(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let (hazard, zone) = (HazardKind::parse(f.value("hazard")), ctx.zone.clone());
-    let photos = save_photos(&ctx, &mut f, "photo", (0, 1)).await?;
-    let spoken = voice_note::store_voice_note_from_form(&ctx, &mut f).await?;
-    let point = web::map::picker::read_picked_point(&ctx, &mut f).await?;
+    let mut attachments = ReportAttachments::read(&ctx, &mut f).await;
+    let mut left_out = LeftOutParts::default();
+    let words = if hazard.is_some() {
+        left_out.waive_errors(&mut f, &attachments);
+        fill_missing_words(left_out.fit_text(&f, "words", REPORT_TEXT_CHARS_MAX), &attachments, &ctx.locale())
+    } else {
+        attachments.require_all()?;
+        f.value("words").to_owned()
+    };
+
     // A question must not delay the alert of a danger.
     let drops_name = hazard.is_none() && ask_about_named_staff(&ctx, &mut f, "words", &loaded.ancestors).await?;
     // Treat a report as a defect if it has a recording, a text or a photo, but no finding.
-    let describes = !photos.is_empty() || spoken.is_some() || !f.value("words").trim().is_empty();
+    let describes = attachments.has_photo_or_voice() || !words.trim().is_empty();
     let finding = if hazard.is_some() || (describes && f.value("finding").is_empty()) {
         Some(InspectionFinding::Defect)
     } else {
@@ -108,7 +115,7 @@ pub(super) async fn submit_report(
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (id, path) = (loaded.facility.id, loaded.place_path());
-    let words = f.value("words").to_owned();
+    let ReportAttachments { photo, voice: spoken, point, .. } = attachments;
     // Store an anonymous report's idempotency key without the account, because linking the account to the receipt code
     // would identify the reporter.
     let keyed = if resident.is_some() { ctx.clone() } else { ctx.to_anonymous() };
@@ -121,7 +128,7 @@ pub(super) async fn submit_report(
         }
         let about = uow.get(id)?;
         let photo =
-            photos.first().map(|photo| photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)).transpose()?;
+            photo.as_ref().map(|photo| photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)).transpose()?;
         let audio = spoken.as_ref().map(|kept| kept.insert_row(uow)).transpose()?;
         let form = InspectionForm { finding, words: &words, photo, audio, point, resident, helper };
         let code = inspection::generate_unique_receipt_code(uow.tx, uow.chance)?;
@@ -149,7 +156,7 @@ pub(super) async fn submit_report(
         if let Some(id) = about.matter {
             matter::touch_last_activity_by_resident(uow.tx, id, uow.now)?;
         }
-        Ok(format!("/reports/{}?sent=1", code.to_digit_string()))
+        Ok(format!("/reports/{}?sent=1{}", code.to_digit_string(), left_out.to_query()))
     })
     .await;
     f.respond_or_redisplay_form(written, "words", &ctx, async |f| Ok(build_report_page(&ctx, &loaded, f))).await

@@ -39,6 +39,7 @@ struct CountdownPartial<'a> {
     heading: String,
     says: String,
     left: String,
+    left_out: Option<String>,
     alerts: Vec<String>,
     /// A link to reload this page; set while an alert message has not been sent yet.
     again: Option<&'a str>,
@@ -142,6 +143,7 @@ impl DangerDeadlineCountdown {
             ),
             says,
             left: format_time_left(danger, ctx.now, &w),
+            left_out: super::left_out::describe_left_out_parts(ctx),
             alerts: self.alerts.iter().map(alert).collect(),
             again: self.alerts.iter().any(|one| one.state == AlertState::Waiting).then_some(ctx.path.as_str()),
             numbers: &self.numbers,

@@ -2,6 +2,7 @@
 //! hazard.
 
 pub mod clock;
+pub mod left_out;
 pub mod list;
 
 use app::{Locale, Result};
