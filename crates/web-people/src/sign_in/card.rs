@@ -28,7 +28,7 @@ pub(super) async fn sign_in_with_card(ctx: RequestContext, mut fields: FormState
         Ok(code) => code,
         Err(refusal) => {
             fields.add_refusal_error(&refusal, "card", &w, &ctx.today);
-            return Page(SignInPage::new(&ctx, fields, SignInMethod::Card)).render_unprocessable();
+            return Page(SignInPage::load(&ctx, fields, SignInMethod::Card).await?).render_unprocessable();
         }
     };
     let own = ctx.clone();
@@ -74,7 +74,7 @@ pub(super) async fn sign_in_with_card(ctx: RequestContext, mut fields: FormState
         CardSignInOutcome::In(signed) => signed.to_response(&ctx, &fields),
         CardSignInOutcome::Refused(refusal) => {
             fields.add_refusal_error(&refusal, "card", &w, &ctx.today);
-            Page(SignInPage::new(&ctx, fields, SignInMethod::Card)).render_unprocessable()
+            Page(SignInPage::load(&ctx, fields, SignInMethod::Card).await?).render_unprocessable()
         }
     }
 }

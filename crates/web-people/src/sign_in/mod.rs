@@ -127,6 +127,7 @@ struct SignInPage {
     /// A message that explains why the previous sign-in attempt failed.
     note: Option<String>,
     offers_wechat: bool,
+    offers_phone: bool,
     /// The note under the tick that keeps a phone signed in. A county's idle time leaves nothing to offer.
     own_phone_note: Option<String>,
     /// The user name of the owner of a phone that stayed signed in. She gives only her password.
@@ -151,6 +152,7 @@ impl SignInPage {
             provider,
             note: None,
             offers_wechat: false,
+            offers_phone: true,
             own_phone_note: ctx
                 .app
                 .setup()
@@ -160,6 +162,18 @@ impl SignInPage {
                 .then(|| ctx.locale().t1("own-phone-tick-note", "days", OWN_PHONE_DAYS)),
             owner_login: ctx.phone_owner.as_ref().and_then(|owner| owner.login.clone()),
         }
+    }
+
+    /// Without a carrier the page offers no code, and says why to a person who asked for one.
+    async fn load(ctx: &RequestContext, form: FormState, by: SignInMethod) -> Result<Self> {
+        let texts = TextService::load(&ctx.app, ctx.county.id).await?;
+        let offers_phone = texts != TextService::Absent;
+        let wants_code = by == SignInMethod::Phone;
+
+        let is_warned = wants_code && (offers_phone || form.has_value("by", "phone"));
+        let note = texts.warning_key().filter(|_| is_warned).map(|key| ctx.locale().t(key));
+        let by = if wants_code && !offers_phone { SignInMethod::Card } else { by };
+        Ok(Self { note, offers_phone, ..Self::new(ctx, form, by) })
     }
 
     fn with_note(self, ctx: &RequestContext, note: String) -> Self {
@@ -186,18 +200,15 @@ fn wall_clock_now(ctx: &RequestContext) -> Timestamp {
 
 async fn show_sign_in(ctx: RequestContext, fields: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let texts = TextService::load(&ctx.app, ctx.county.id).await?;
     let by = match fields.value("by") {
         "" if ctx.is_desk_only() => SignInMethod::Staff,
-        "" if texts == TextService::Absent => SignInMethod::Card,
         asked => SignInMethod::parse(asked),
     };
-    let note = texts.warning_key().filter(|_| by == SignInMethod::Phone).map(|key| ctx.locale().t(key));
 
-    let form = FormState::default().with_value("back", fields.value("back"));
+    let form = FormState::default().with_value("back", fields.value("back")).with_value("by", fields.value("by"));
     let offers_wechat =
         by != SignInMethod::Staff && ctx.is_inside_wechat() && wechat::load_account(&ctx).await?.is_some();
-    Page(SignInPage { note, offers_wechat, ..SignInPage::new(&ctx, form, by) }).render_ok()
+    Page(SignInPage { offers_wechat, ..SignInPage::load(&ctx, form, by).await? }).render_ok()
 }
 
 /// Shows the sign-in page to a user who submitted a form without a session. That form is carried through every step and
@@ -211,7 +222,7 @@ async fn show_sign_in_with_pending_form(ctx: RequestContext, fields: FormState) 
     let sent = fields.value(SENT);
     let sent = if SubmittedForm::from_signed_string(&ctx, sent).is_some() { sent } else { "" };
     let form = FormState::default().with_value("back", fields.value("back")).with_value(SENT, sent);
-    Page(SignInPage::new(&ctx, form, by)).render_ok()
+    Page(SignInPage::load(&ctx, form, by).await?).render_ok()
 }
 
 /// Signs the user out. `FormState` is extracted only to check the form token.

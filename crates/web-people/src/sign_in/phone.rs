@@ -86,7 +86,7 @@ pub(super) async fn send_phone_code(ctx: RequestContext, mut fields: FormState) 
     let w = ctx.locale();
     let Some(phone) = text::parse_phone(fields.value("phone")) else {
         fields.add_refusal_error(&AccountRefusal::Phone, "phone", &w, &ctx.today);
-        return Page(SignInPage::new(&ctx, fields, SignInMethod::Phone)).render_unprocessable();
+        return Page(SignInPage::load(&ctx, fields, SignInMethod::Phone).await?).render_unprocessable();
     };
     let (own, number, secret) = (ctx.clone(), phone.clone(), ctx.app.code_hashing_secret(ctx.county.id));
     let sent = ctx

@@ -51,7 +51,7 @@ pub(super) async fn sign_in_with_password(ctx: RequestContext, mut fields: FormS
     let Some(found) = found.clone().filter(|_| fits) else {
         log_refusal(&ctx, found.as_ref(), SignInResult::WrongPassword).await?;
         fields.add_refusal_error(&SignInRefusal::NameOrPassword, "password", &ctx.locale(), &ctx.today);
-        return Page(SignInPage::new(&ctx, fields, SignInMethod::Staff)).render_unprocessable();
+        return Page(SignInPage::load(&ctx, fields, SignInMethod::Staff).await?).render_unprocessable();
     };
     let (own, back) = (ctx.clone(), staff_landing_url(fields.value("back")).to_owned());
     let lasting = if fields.has_value("own_phone", "1") { SessionLifetime::OwnPhone } else { SessionLifetime::Short };

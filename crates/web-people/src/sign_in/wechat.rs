@@ -34,9 +34,10 @@ fn find_linkable_account(ctx: &RequestContext) -> Option<AccountId> {
         .map(|own| own.account)
 }
 
-fn render_refusal(ctx: &RequestContext, status: StatusCode, key: &str, back: &str) -> Result<Response> {
+async fn render_refusal(ctx: &RequestContext, status: StatusCode, key: &str, back: &str) -> Result<Response> {
     Page(
-        SignInPage::new(ctx, FormState::default().with_value("back", back), SignInMethod::Phone)
+        SignInPage::load(ctx, FormState::default().with_value("back", back), SignInMethod::Phone)
+            .await?
             .with_note(ctx, ctx.locale().t(key)),
     )
     .render_with_status(status)
@@ -51,7 +52,7 @@ pub(super) async fn serve_verification_file(ctx: RequestContext) -> Result<Respo
 /// Leaves for WeChat, or with `state` comes back from it.
 pub(super) async fn sign_in_or_link(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let Some(account) = load_account(&ctx).await? else {
-        return render_refusal(&ctx, StatusCode::OK, "wechat-none", "");
+        return render_refusal(&ctx, StatusCode::OK, "wechat-none", "").await;
     };
     // The flow ends in the session in which it began.
     let purpose = ticket::bind_purpose_to_current_session(&ctx, FLOW);
@@ -72,7 +73,7 @@ pub(super) async fn sign_in_or_link(ctx: RequestContext, asked: FormState) -> Re
     }
     let flow = SignInTicket::from_signed_string(&ctx, &purpose, ticket::read_cookie(&ctx, FLOW));
     let Some(mut flow) = flow.filter(|one| encode_hex(&one.nonce) == asked.value("state")) else {
-        return render_refusal(&ctx, StatusCode::FORBIDDEN, "wechat-failed", "");
+        return render_refusal(&ctx, StatusCode::FORBIDDEN, "wechat-failed", "").await;
     };
     check_rate_limits(&ctx, vec![(format!("wechat-from:{}", ctx.client), 15, 600)]).await?;
     let (client, code) = (ctx.app.setup().services.clone(), asked.value("code").to_owned());
@@ -80,7 +81,7 @@ pub(super) async fn sign_in_or_link(ctx: RequestContext, asked: FormState) -> Re
         Ok(openid) => complete_flow(&ctx, openid, flow.values.pop()).await?,
         Err(error) => {
             tracing::warn!(%error, "no sign-in through WeChat");
-            render_refusal(&ctx, StatusCode::FORBIDDEN, "wechat-failed", &flow.values.concat())?
+            render_refusal(&ctx, StatusCode::FORBIDDEN, "wechat-failed", &flow.values.concat()).await?
         }
     };
     Ok(ticket::set_ticket_cookie(&ctx, response, FLOW, ""))
@@ -111,10 +112,10 @@ async fn complete_flow(ctx: &RequestContext, openid: String, back: Option<String
             .map(|(id,)| complete_first_step(uow.tx, &own, id, SessionLifetime::Long, &to, uow.chance))
             .transpose()?)
     });
-    signed.await?.map_or_else(
-        || render_refusal(ctx, StatusCode::FORBIDDEN, "wechat-unknown", &back),
-        |signed| signed.to_response(ctx, &FormState::default()),
-    )
+    match signed.await? {
+        Some(signed) => signed.to_response(ctx, &FormState::default()),
+        None => render_refusal(ctx, StatusCode::FORBIDDEN, "wechat-unknown", &back).await,
+    }
 }
 
 #[derive(Template)]

@@ -126,19 +126,17 @@ fn the_desk_joins_all_posts_and_an_early_need_gets_its_deadline() {
 }
 
 #[test]
-fn without_a_carrier_no_page_says_that_a_code_was_sent() {
+fn without_a_carrier_no_page_offers_a_code() {
     on_both(|town| {
         let app = town.app_with(|setup| (setup.demo, setup.has_gateway) = (false, false));
         let anybody = Visitor::new(site::build_router(app), town.runtime.clone(), crate::town::HOST);
 
-        anybody.get("/sign-in").ok().form("/sign-in/card");
-        anybody
-            .get("/sign-in?by=phone")
-            .form("/sign-in/phone")
-            .set("phone", "13900001234")
-            .send()
-            .says("没有接通短信")
-            .hides("已发到");
+        let page = anybody.get("/sign-in").ok().hides("没有接通短信");
+        assert!(!page.html().contains("by=phone"));
+        anybody.get("/sign-in?by=phone").says("没有接通短信").hides("获取验证码").form("/sign-in/card");
+
+        let refused = page.form("/sign-in/card").set("card", "1").send().is(422);
+        assert!(!refused.html().contains("by=phone"));
         assert!(!filled(&anybody, "沟堵了", "").values("reply").contains(&"sms"));
     });
 }
