@@ -93,3 +93,8 @@ pub fn has_untold_faults(tx: &mut Tx<'_>) -> Result<bool> {
 pub fn mark_faults_as_told(tx: &mut Tx<'_>) -> Result<()> {
     tx.execute(sql!("UPDATE operating_fault SET is_told = TRUE WHERE county_id = $1 AND NOT is_told"), &[]).map(drop)
 }
+
+pub fn mark_faults_of_part_as_told(tx: &mut Tx<'_>, part: OperatedPart) -> Result<()> {
+    let mark = sql!("UPDATE operating_fault SET is_told = TRUE WHERE county_id = $1 AND part = $2 AND NOT is_told");
+    tx.execute(mark, args![part.as_str()]).map(drop)
+}

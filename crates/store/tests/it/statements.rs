@@ -139,6 +139,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT report FROM diagnosis ", "a county has one row"),
     ("SELECT operator_name, ", "the same"),
     ("UPDATE operating_fault SET is_told ", "a county has a few faults"),
+    ("SELECT COUNT(*) FROM operating_fault ", "a county has a few faults"),
     ("SELECT note, times FROM revocation WHERE county_id = $1 AND NOT", "an index holds the unlogged notes alone"),
     (
         "DELETE FROM idea_support WHERE county_id = $1 AND id =",

@@ -40,7 +40,7 @@ impl AlarmContact {
 
             let phone = store::operating::find_phone_for_faults(tx, today)?;
             let channel = CountyChannel::load(tx, &key)?;
-            Ok(phone.zip(channel).map(|(phone, channel)| Self { phone, link: link.clone(), channel }))
+            Ok(phone.map(|phone| Self { phone, link: link.clone(), channel }))
         })?)
     }
 

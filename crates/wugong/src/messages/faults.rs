@@ -40,6 +40,8 @@ pub(crate) fn count_attempt(
     let template = count_failure(tx, &of_template, message.weigh_failure())?;
     if (account.is_fault() || template.is_fault()) && !account.is_confirmed_fault() {
         queue_probe(tx, app, today)?;
+        // The hourly alarm stays out of it, or a visitor could wake the duty phone all night.
+        store::operating::mark_faults_of_part_as_told(tx, part)?;
     }
     Ok(())
 }

@@ -1,17 +1,15 @@
 //! Chooses the transport for a county's messages: its own gateway, or the installation's (decision 0447).
 
 use super::carrier::CarrierTransport;
+use super::direct::CountyChannel;
 use super::{GatewayTransport, MessageTransport, SendFailure, TIMEOUT_MESSAGE};
 use app::App;
-use app::connections::CountyServices;
 use civic::id::{CountyId, JobId};
 use civic::time::Timestamp;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
-use store::cipher::StoredSecretCipher;
 use store::messages::TextMessage;
-use store::people::county_setting;
 
 /// How long a county's gateway is skipped after a timeout. Further attempts would delay the other counties' sign-in
 /// codes.
@@ -51,19 +49,17 @@ impl MessageTransport for TransportRouter {
 
     fn of_county(&self, app: &App, county: CountyId) -> store::Result<Option<Box<dyn MessageTransport>>> {
         let key = app.code_hashing_secret(county);
-        match app.db().read_blocking(county, move |tx| CountyServices::load(tx, &key))?.map(|all| all.carrier) {
-            Some(None) => {}
-            account => {
-                return Ok(Some(Box::new(CarrierTransport { app: app.clone(), county, account: account.flatten() })));
+
+        Ok(match app.db().read_blocking(county, move |tx| CountyChannel::load(tx, &key))? {
+            CountyChannel::Installation => None,
+            CountyChannel::Carrier(account) => Some(Box::new(CarrierTransport { app: app.clone(), county, account })),
+            CountyChannel::Gateway { url, secret, signature } => {
+                let signature = signature.unwrap_or_else(|| self.signature.clone());
+                let gateway =
+                    secret.map(|secret| GatewayTransport { agent: self.agent.clone(), url, secret, signature });
+                Some(Box::new(CountyTransport { gateway, app: app.clone(), silent: Arc::clone(&self.silent) }))
             }
-        }
-        let Some(own) = app.db().read_blocking(county, county_setting::find_sms_gateway)? else { return Ok(None) };
-        let secret =
-            StoredSecretCipher::GATEWAY_SECRET.decrypt(&app.code_hashing_secret(county), &own.url, &own.sealed_secret);
-        let signature = own.signature.unwrap_or_else(|| self.signature.clone());
-        let gateway =
-            secret.map(|secret| GatewayTransport { agent: self.agent.clone(), url: own.url, secret, signature });
-        Ok(Some(Box::new(CountyTransport { gateway, app: app.clone(), silent: Arc::clone(&self.silent) })))
+        })
     }
 }
 
