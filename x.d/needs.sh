@@ -88,12 +88,6 @@ need_nginx() {
   if have systemctl; then with_root systemctl disable --now --quiet nginx 2>/dev/null || true; fi
 }
 
-need_caddy() {
-  if have caddy; then return; fi
-  install caddy
-  if have systemctl; then with_root systemctl disable --now --quiet caddy 2>/dev/null || true; fi
-}
-
 # Debian's headless shell is Chromium without its own windows, which nobody looks at here: the tests take two thirds of the time.
 chromium_program() { command -v chromium-headless-shell || command -v chromium || command -v chromium-browser || true; }
 

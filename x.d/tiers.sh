@@ -36,7 +36,6 @@ need_lint_tools() {
 need_outside_programs() {
   need_postgres
   need_nginx
-  need_caddy
   have rsync || install rsync
   need_browser
   need_lint_tools

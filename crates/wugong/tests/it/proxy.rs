@@ -33,7 +33,7 @@ struct Nginx {
 
 impl Nginx {
     fn start(program: SocketAddr) -> Self {
-        let folder = std::env::temp_dir().join(format!("wugong-nginx-{}", std::process::id()));
+        let folder = std::env::temp_dir().join(format!("wugong-nginx-{}-{}", std::process::id(), program.port()));
         let _ = std::fs::remove_dir_all(&folder);
         std::fs::create_dir_all(&folder).unwrap();
         let file = |name: &str| folder.join(name).display().to_string();
@@ -58,6 +58,7 @@ impl Nginx {
             ("server 127.0.0.1:8080;", format!("server {program};")),
             ("listen 80;", format!("listen {plain};")),
             ("listen 443 ssl http2;", format!("listen {tls} ssl http2;")),
+            ("#set_real_ip_from 192.0.2.0/24;", "set_real_ip_from 127.0.0.2/31;".to_owned()),
             ("/etc/ssl/wugong/fullchain.pem", file("cert.pem")),
             ("/etc/ssl/wugong/privkey.pem", file("key.pem")),
         ] {
@@ -72,9 +73,10 @@ impl Nginx {
         std::fs::write(
             folder.join("nginx.conf"),
             format!(
-                "daemon off;\npid {};\nerror_log {} notice;\nevents {{}}\nhttp {{\naccess_log off;\n{paths}include {};\n}}\n",
+                "daemon off;\npid {};\nerror_log {} notice;\nevents {{}}\nhttp {{\naccess_log {};\n{paths}include {};\n}}\n",
                 file("pid"),
                 file("error.log"),
+                file("access.log"),
                 file("wugong.conf")
             ),
         )
@@ -107,6 +109,13 @@ impl Nginx {
             std::thread::sleep(Duration::from_millis(20));
         }
         nginx
+    }
+
+    fn ask_without_tls(&self, path: &str) -> Answer {
+        let mut plain = TcpStream::connect(self.plain).unwrap();
+        std::io::Write::write_all(&mut plain, crate::operation::request("GET", path, NAME, &[], "").as_bytes())
+            .unwrap();
+        crate::operation::read(plain)
     }
 
     /// What a browser outside would be answered.
@@ -145,45 +154,17 @@ impl Drop for Nginx {
 
 #[test]
 #[ignore = "ci: starts the program"]
-fn behind_caddy_and_a_second_proxy_limits_count_each_client() {
+fn behind_two_named_proxies_limits_count_each_client_and_no_log_keeps_an_address() {
     let place = Place::new();
     place.county();
     let server = place.serve(&["serve", "--behind-proxy", "true"]);
-    let front = free_address();
-
-    let site = deploy("Caddyfile").replacen("{\n", "{\nadmin off\n", 1).replace(NAME, &format!("http://{front}"));
-    std::fs::write(
-        place.file("Caddyfile"),
-        site.replace("127.0.0.1:8080", &server.address).replace("192.0.2.0/24", "127.0.0.2"),
-    )
-    .unwrap();
-    let mut caddy = Command::new("timeout");
-    caddy
-        .args(["120", "caddy", "run"])
-        .current_dir(&place.0)
-        .env("HOME", &place.0)
-        .stdout(Stdio::null())
-        .stderr(Stdio::null());
-    let mut caddy = caddy.spawn().unwrap();
-    wait_for(front, "Caddy (./x test --ci installs it)");
+    let nginx = Nginx::start(server.address.parse().unwrap());
 
     let send = |from: &str, n: u128| {
-        let mut curl = Command::new("curl");
-        curl.args([
-            "--silent",
-            "--include",
-            "--noproxy",
-            "*",
-            "--interface",
-            from,
-            "--header",
-            &format!("x-forwarded-for: 10.9.{n}.1"),
-        ]);
-        let output =
-            curl.args(["--data", &need(n, "the+lane+floods"), &format!("http://{front}/need")]).output().unwrap();
-        crate::operation::read(&output.stdout[..])
+        let chain = format!("x-forwarded-for: 10.9.{n}.1, 127.0.0.3");
+        nginx.ask("/need", &["--interface", from, "--header", &chain, "--data", &need(n, "the+lane+floods")]).0
     };
-    // Only the named proxy is believed.
+    // Only the named proxies are believed.
     let limit = (1..=130).find(|n| send("127.0.0.1", *n).status == 429).unwrap();
     let noticed = || place.run(&["doctor", "--listen", &server.address, "--lang", "zh-CN"]).out.contains("同一个地址");
     assert!((0..60).any(|_| noticed() || {
@@ -192,10 +173,14 @@ fn behind_caddy_and_a_second_proxy_limits_count_each_client() {
     }));
     assert!((131..=131 + limit.min(120)).all(|n| send("127.0.0.2", n).status == 303));
 
+    // nginx would log each request that fails, and each one without TLS.
     drop(server);
-    assert!(send("127.0.0.1", 255).body.contains("系统正在启动"));
-    Command::new("kill").arg(caddy.id().to_string()).status().unwrap();
-    caddy.wait().unwrap();
+    assert!(nginx.ask("/one-time-link", &["--referer", "/one-time-link"]).0.body.contains("系统正在启动"));
+    assert_eq!(nginx.ask_without_tls("/one-time-link").status, 301);
+    for log in ["access.log", "error.log"] {
+        let text = std::fs::read_to_string(nginx.folder.join(log)).unwrap();
+        assert!(!text.contains("one-time-link") && !text.contains("client"), "{log}: {text}");
+    }
 }
 
 #[test]
@@ -224,10 +209,7 @@ fn the_example_of_nginx_carries_sign_in_addresses_and_large_forms_as_the_program
     let nginx = Nginx::start(program);
 
     // Without TLS one is led to it.
-    let mut plain = TcpStream::connect(nginx.plain).unwrap();
-    std::io::Write::write_all(&mut plain, crate::operation::request("GET", "/need?at=1", NAME, &[], "").as_bytes())
-        .unwrap();
-    let led = crate::operation::read(plain);
+    let led = nginx.ask_without_tls("/need?at=1");
     assert_eq!((led.status, led.header("location")), (301, Some("https://wugong.example.cn/need?at=1")));
 
     // Both protocols, and what every page says of itself.
