@@ -6,6 +6,7 @@ use super::write_queue::{ExpectAllowed, WriteQueue};
 use anyhow::{Context, Result};
 use civic::decide::authorisation::{self, Authorisation, AuthorisationScope};
 use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
+use civic::people::place::PlaceKind;
 use civic::record::AuditVerb;
 use civic::rules::{DecisionBody, DecisionSubject};
 use civic::time::Timestamp;
@@ -38,10 +39,13 @@ impl MatterSimulation<'_> {
         let (village, today) = (self.village.place.id, self.world.when.today);
         if !book.authorisations.contains_key(&village) {
             book.run_with_isolated_rng_and_state(|book| {
-                let affairs =
-                    [DecisionSubject::Construction, DecisionSubject::CollectiveIncome, DecisionSubject::Other];
+                let (affair, minutes) = match self.village.place.kind {
+                    PlaceKind::Community => (DecisionSubject::Rules, "居民会议记录本"),
+                    _ => (DecisionSubject::CollectiveIncome, "村民会议记录本"),
+                };
+                let affairs = [DecisionSubject::Construction, affair, DecisionSubject::Other];
                 let given_on = today.plus_days(-200);
-                let document = "村民会议记录本".to_owned();
+                let document = minutes.to_owned();
                 let grant =
                     AuthorisationScope { affairs: affairs.to_vec(), given_on, until: given_on.plus_years(3), document };
                 let given = authorisation::grant_authorisation(book.new_id(at), village, grant, &affairs, today)

@@ -126,6 +126,21 @@ impl MatterSimulation<'_> {
         body: DecisionBody,
         until: Day,
     ) -> Result<Vec<PriorStep>> {
+        let mut taken = Vec::new();
+        let mut record = |book: &mut WriteQueue| self.take_required_steps(book, body, until).map(|steps| taken = steps);
+        // A community's steps draw their own numbers, so that they change no village of the demo.
+        if body == DecisionBody::ResidentsReps {
+            book.run_with_isolated_rng_and_state(record)?;
+        } else {
+            record(book)?;
+        }
+
+        self.record_which_body_decides(book, body)?;
+        self.update_last_activity_time(book, self.world.when.timestamp_capped_at_now(until, 10, 0));
+        Ok(taken)
+    }
+
+    fn take_required_steps(&mut self, book: &mut WriteQueue, body: DecisionBody, until: Day) -> Result<Vec<PriorStep>> {
         let steps = self.world.rules_in_force(&self.village.path, until).required_preliminary_steps(body);
         let mut taken = Vec::new();
         let many = i32::try_from(steps.len()).unwrap_or(0);
@@ -133,7 +148,7 @@ impl MatterSimulation<'_> {
             let day = until.plus_days(number.saturating_sub(many));
             let (at, on) = self.advance_clock_to(day, 10, 0);
             let (eligible, present, in_favour) = match step.value.body {
-                PreliminaryStepBody::Branch => (Some(5), Some(5), Some(5)),
+                PreliminaryStepBody::Branch | PreliminaryStepBody::FirstStudy => (Some(5), Some(5), Some(5)),
                 PreliminaryStepBody::TwoCommittees => (Some(8), Some(7), Some(7)),
                 PreliminaryStepBody::MembersMeeting => (Some(31), Some(26), Some(24)),
                 // For an authorisation only its scope and date matter; its vote counts belong to its own resolution.
@@ -159,8 +174,6 @@ impl MatterSimulation<'_> {
             book.queue_insert(&step, AuditVerb::Create, self.committee_actor(), at);
             taken.push(step);
         }
-        self.record_which_body_decides(book, body)?;
-        self.update_last_activity_time(book, self.world.when.timestamp_capped_at_now(until, 10, 0));
         Ok(taken)
     }
 

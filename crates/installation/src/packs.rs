@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, bail};
 use civic::rules::{
     DECISION_POWERS_2026_TOML, DEMO_LOCAL_PACK_TOML, EXAMPLE_PACKS, NATIONAL_2026_TOML, NATIONAL_CALENDAR_TOML, Pack,
-    Rules,
+    PackCategory, Rules,
 };
 use civic::time::Day;
 use std::path::Path;
@@ -12,9 +12,11 @@ pub fn load_embedded_rule_packs() -> Result<Vec<Pack>> {
     let mut packs = Vec::new();
     let own = [
         ("national-2026.toml", NATIONAL_2026_TOML),
+        ("national-2026-2.toml", civic::rules::NATIONAL_2026_V2_TOML),
         ("competence-2026.toml", DECISION_POWERS_2026_TOML),
         ("competence-2026-2.toml", civic::rules::DECISION_POWERS_2026_V2_TOML),
         ("competence-2026-3.toml", civic::rules::DECISION_POWERS_2026_V3_TOML),
+        ("competence-2026-4.toml", civic::rules::DECISION_POWERS_2026_V4_TOML),
         ("demo.toml", DEMO_LOCAL_PACK_TOML),
         ("demo-thresholds.toml", civic::rules::DEMO_THRESHOLDS_TOML),
         ("demo-thresholds-low.toml", civic::rules::DEMO_LOW_THRESHOLDS_TOML),
@@ -45,6 +47,18 @@ pub fn load_all_rule_packs(folder: Option<&Path>, today: Day) -> Result<Vec<Pack
             packs.push(pack);
         }
     }
-    Rules::new(packs.clone(), Vec::new())?.check_national_rules_complete(today)?;
+
+    let rules = Rules::new(packs.clone(), Vec::new())?;
+    if let Err(missing) = rules.check_national_rules_complete(today) {
+        // This comes before any language is known, and often reaches only the journal.
+        let national = packs.iter().filter(|pack| pack.sort == PackCategory::National).flat_map(|pack| &pack.rules);
+        if national.map(|rule| rule.valid_from).any(|from| today < from) {
+            bail!(
+                "这台机器的时钟是{today}，比程序里的法律还早。请校准时钟，再启动。\n\
+                 The clock of this machine says {today}, before the laws in this program. Set the clock, and start again."
+            );
+        }
+        return Err(missing.into());
+    }
     Ok(packs)
 }

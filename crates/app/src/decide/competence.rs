@@ -6,10 +6,10 @@ use crate::{Error, Locale, Result};
 use civic::decide::competence::{
     DecidingBodyAnswerRound, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place,
 };
-use civic::decide::meeting::Meeting;
+use civic::decide::meeting::{Meeting, MeetingKind};
 use civic::id::MatterId;
 use civic::people::membership::MembershipKind;
-use civic::rules::RulesInForce;
+use civic::rules::{DecisionBody, MotionCategory, RulesInForce, VoteCountingMode};
 use civic::time::Day;
 use store::Tx;
 use store::decide::competence;
@@ -38,15 +38,63 @@ pub fn check_body_may_decide_matter(
     meeting: &Meeting,
     matter: MatterId,
 ) -> Result<()> {
-    let Some(body) = meeting.sort.deciding_body() else { return Ok(()) };
+    load_decidable_case(tx, rules, meeting, matter).map(drop)
+}
+
+/// Like `check_body_may_decide_matter`, and returns what it loaded for a formal meeting.
+pub fn load_decidable_case(
+    tx: &mut Tx<'_>,
+    rules: &RulesInForce<'_>,
+    meeting: &Meeting,
+    matter: MatterId,
+) -> Result<Option<DecidingBodyContext>> {
+    let MeetingKind::Formal { body, mode } = meeting.sort else { return Ok(None) };
     if meeting.held_on.is_some()
         && let Some(one) = store::cash::distribution::find_by_matter(tx, matter)?
     {
         one.check_may_decide(body, rules.day()).map_err(|refusal| Error::refused(&refusal))?;
     }
-    load_context_with_members(tx, matter, rules.day())?
-        .check_body_may_decide(rules, body, meeting.place)
-        .map_err(|refusal| Error::refused(&*refusal))
+
+    let case = load_context_with_members(tx, matter, rules.day())?;
+    case.check_body_may_decide(rules, body, meeting.place)
+        .and_then(|()| case.check_counting_mode(rules, body, mode))
+        .map_err(|refusal| Error::refused(&*refusal))?;
+    Ok(Some(case))
+}
+
+/// Checks that the meeting may decide the matter, and returns the category of a motion about it.
+pub fn settle_motion_category(
+    tx: &mut Tx<'_>,
+    rules: &RulesInForce<'_>,
+    meeting: &Meeting,
+    matter: MatterId,
+    chosen: MotionCategory,
+) -> Result<MotionCategory> {
+    let case = load_decidable_case(tx, rules, meeting, matter)?;
+    let Some((case, body)) = case.zip(meeting.sort.deciding_body()) else { return Ok(chosen) };
+
+    let notice = match case.current_answers().motion_category() {
+        MotionCategory::General => None,
+        _ => store::decide::convocation::list_by_meeting(tx, meeting.id)?.pop(),
+    };
+    case.settle_motion_category(rules, body, chosen, notice.as_ref()).map_err(|refusal| Error::refused(&*refusal))
+}
+
+/// The categories of a meeting's matters, the strictest first.
+pub fn load_agenda_categories(tx: &mut Tx<'_>, meeting: &Meeting) -> Result<Vec<MotionCategory>> {
+    // No other meeting may decide a hamlet's property, so no other pays for the statements.
+    if meeting.sort != (MeetingKind::Formal { body: DecisionBody::GroupMeeting, mode: VoteCountingMode::Person }) {
+        return Ok(vec![MotionCategory::General]);
+    }
+
+    let mut categories = Vec::new();
+    for matter in &meeting.matters {
+        let last = competence::list_by_matter(tx, *matter)?.pop();
+        categories.push(last.map_or(MotionCategory::General, |round| round.answers.motion_category()));
+    }
+    categories.sort_unstable_by(|first, second| second.cmp(first));
+    categories.dedup();
+    Ok(categories)
 }
 
 pub fn describe_competence_answers(w: &Locale, answers: DecidingBodyAnswers) -> String {

@@ -1,6 +1,6 @@
-//! Authorisations: the villagers' assembly lets its representatives decide some kinds of issue (affairs) for a limited
-//! time (Villagers' Committees Law art. 28). The committee enters an authorisation once. It then applies to every
-//! matter that it covers.
+//! Authorisations: an assembly lets its representatives decide some kinds of issue (affairs) for a limited time
+//! (Villagers' Committees Law art. 28, Residents' Committees Law art. 30). The committee enters an authorisation once.
+//! It then applies to every matter that it covers.
 
 use crate::id::{AuthorisationId, MatterId, PlaceId, PriorStepId};
 use crate::public::{Public, SearchListing};

@@ -2,6 +2,7 @@
 //! map the answers to a body.
 
 use super::authorisation::Authorisation;
+use super::convocation::MeetingNotice;
 use super::prior_step::{self, MissingPriorStep, PriorStep};
 use crate::id::{CompetenceId, MatterId, PlaceId};
 use crate::lifecycle::matter::{DecisionStageState, Matter};
@@ -9,7 +10,10 @@ use crate::people::place::{Place, PlaceKind, PlaceLevel};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusals;
-use crate::rules::{BilingualText, DecisionBody, DecisionSubject, PreliminaryStepBody, RuleRef, RulesInForce};
+use crate::rules::{
+    BilingualText, DecisionBody, DecisionSubject, MotionCategory, PreliminaryStepBody, PreliminaryStepRule, RuleRef,
+    RulesInForce, ValueWithRuleRef, VoteCountingMode,
+};
 use crate::stage::MatterKind;
 use crate::time::Day;
 use crate::token::StrEnum;
@@ -36,6 +40,14 @@ impl DecidingBodyAnswers {
     /// Whether it is about what one collective owns.
     pub const fn concerns_collective(self) -> bool {
         matches!(self.affair, DecisionSubject::CollectiveProperty | DecisionSubject::Distribution)
+    }
+
+    /// The category that every motion about the matter has, whatever its mover chose.
+    pub const fn motion_category(self) -> MotionCategory {
+        match self.affair {
+            DecisionSubject::HamletProperty => MotionCategory::HamletProperty,
+            _ => MotionCategory::General,
+        }
     }
 
     /// The kinds of issue (affairs) that the deciding body must be entitled to decide.
@@ -89,12 +101,27 @@ refusals! {
         /// Under the rules, no body at the matter's place may decide the matter.
         Nobody { matter: String, body: DecisionBody, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-nobody").values(matter, body, source).rule(rule),
-                /// Nobody is registered as a member of the body at the matter's place.
+        /// Nobody is registered as a member of the body at the matter's place.
         NoMembers { matter: String, body: DecisionBody } => Conflict("refusal-body-no-members").values(matter, body),
         /// The assembly had not authorised its representatives to decide this kind of issue on that day.
         NotAuthorised { matter: String, affair: DecisionSubject, day: Day, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-not-authorised").values(matter, affair, day, source).rule(rule),
+        /// The law gives each member one vote on this matter, and the meeting counts households.
+        NotByHousehold { matter: String, source: BilingualText, rule: RuleRef }
+            => Conflict("refusal-body-not-by-household").values(matter, source).rule(rule),
+        /// The meeting was called with less notice than this matter needs.
+        ShortNotice { matter: String, days: u16, source: BilingualText, rule: RuleRef }
+            => Conflict("refusal-body-short-notice").values(matter, days, source).rule(rule),
+        /// The motion was counted before the matter was known to need a larger majority.
+        OtherMajority { matter: String } => Conflict("refusal-body-other-majority").values(matter),
     }
+}
+
+/// The assembly's representatives at a village or community, and that place.
+pub fn find_representatives(ancestors: &[Place]) -> Option<(DecisionBody, &Place)> {
+    [DecisionBody::VillagersReps, DecisionBody::ResidentsReps]
+        .into_iter()
+        .find_map(|body| Some((body, find_meeting_place(body, ancestors)?)))
 }
 
 /// The place at which `body` meets about a matter, or `None` if no such body exists there. `ancestors` is the matter's place
@@ -138,7 +165,7 @@ pub struct DecidingBodyContext {
     pub joined: bool,
     /// Each set of answers that the committee gave about the deciding body, oldest first.
     pub rounds: Vec<DecidingBodyAnswerRound>,
-    /// The village assembly's authorisations that let its representatives decide certain issues.
+    /// The assembly's authorisations that let its representatives decide certain issues.
     pub authorisations: Vec<Authorisation>,
     pub steps: Vec<PriorStep>,
     /// The bodies that have no registered members here. No page names one of them as the body to turn to.
@@ -317,6 +344,81 @@ impl DecidingBodyContext {
         prior_step::list_missing_steps(&required, &typed, rules.day())
     }
 
+    /// Each step that an important matter needs before `body` decides, with the entered step that meets it.
+    pub fn list_steps_if_important(
+        &self,
+        rules: &RulesInForce<'_>,
+        body: DecisionBody,
+    ) -> Vec<(ValueWithRuleRef<PreliminaryStepRule>, Option<&PriorStep>)> {
+        let entered = prior_step::select_steps_valid_for_decision(&self.steps, rules.day());
+        let find_entered = |asked: PreliminaryStepBody| {
+            // A branch that proposes a matter has studied it.
+            let meets = |taken| {
+                taken == asked || (asked, taken) == (PreliminaryStepBody::FirstStudy, PreliminaryStepBody::Branch)
+            };
+            entered.iter().copied().find(|step| meets(step.taken.body))
+        };
+
+        let asked = rules.steps_for_important_matters(body);
+        asked.into_iter().map(|step| (step.clone(), find_entered(step.value.body))).collect()
+    }
+
+    fn format_matter_number(&self) -> String {
+        self.matter.number.as_ref().map(ToString::to_string).unwrap_or_default()
+    }
+
+    /// Refuses a way of counting for which the matter's category has no majority.
+    pub fn check_counting_mode(
+        &self,
+        rules: &RulesInForce<'_>,
+        body: DecisionBody,
+        mode: VoteCountingMode,
+    ) -> Result<(), Box<DecidingBodyRefusal>> {
+        let item = self.current_answers().motion_category();
+        let majority = |mode| rules.required_majority(body, mode, item);
+
+        match (majority(mode), majority(VoteCountingMode::Person)) {
+            (Err(_), Ok(ValueWithRuleRef { rule, .. })) => Err(Box::new(DecidingBodyRefusal::NotByHousehold {
+                matter: self.format_matter_number(),
+                source: rules.legal_source(&rule),
+                rule,
+            })),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the category of a motion about the matter. The answers can change after a meeting was called, so its
+    /// last notice is measured again.
+    pub fn settle_motion_category(
+        &self,
+        rules: &RulesInForce<'_>,
+        body: DecisionBody,
+        chosen: MotionCategory,
+        notice: Option<&MeetingNotice>,
+    ) -> Result<MotionCategory, Box<DecidingBodyRefusal>> {
+        let item = self.current_answers().motion_category();
+        if item == MotionCategory::General {
+            return Ok(if chosen == MotionCategory::HamletProperty { item } else { chosen });
+        }
+
+        if let Some(ValueWithRuleRef { value, rule }) = rules.notice_period_of_category(body, item)
+            && notice.is_none_or(|made| made.call.held_on < made.call.notice_on.earliest_day_after_notice(value.days))
+        {
+            let source = rules.legal_source(&rule);
+            let matter = self.format_matter_number();
+            return Err(Box::new(DecidingBodyRefusal::ShortNotice { matter, days: value.days, source, rule }));
+        }
+        Ok(item)
+    }
+
+    /// Refuses a motion that was counted under a lower majority than the matter now needs.
+    pub fn check_counted_category(&self, counted: MotionCategory) -> Result<(), Box<DecidingBodyRefusal>> {
+        if [MotionCategory::General, counted].contains(&self.current_answers().motion_category()) {
+            return Ok(());
+        }
+        Err(Box::new(DecidingBodyRefusal::OtherMajority { matter: self.format_matter_number() }))
+    }
+
     /// Checks that `body`, meeting at the place `at`, may decide the matter on the day of `rules`.
     pub fn check_body_may_decide(
         &self,
@@ -328,7 +430,7 @@ impl DecidingBodyContext {
         // Pass if no rule says what this body may decide. It then has no quorum rule either, so its vote count is
         // refused anyway.
         let Some(own) = rules.decidable_subjects(body, answers.affair) else { return Ok(()) };
-        let matter = self.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
+        let matter = self.format_matter_number();
         let merged =
             self.ancestors.first().filter(|own| own.became.is_some() && own.kind.level() == PlaceLevel::Village);
         let here = merged.map_or_else(|| self.ancestors.iter().any(|place| place.id == at), |own| own.id == at);

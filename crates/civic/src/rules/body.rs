@@ -42,6 +42,9 @@ str_enum! {
         /// The charter of self-government and the village rules, which only the assembly may make or change (Villagers'
         /// Committees Law art. 31).
         VillageRules = "village_rules",
+        /// A hamlet's own property, on which its group follows the collective's law (Collective Organisations Law
+        /// art. 64). It follows from the matter, so nobody chooses it for a motion.
+        HamletProperty = "hamlet_property",
     }
     /// The subject of a matter, which determines the deciding body. The first six follow the Villagers' Committees Law
     /// art. 28.
@@ -88,7 +91,7 @@ str_enum! {
         /// The elected representatives.
         Reps = "reps",
     }
-    /// A body that a county may require to act before the decision.
+    /// A body that the law or a county may require to act before the decision.
     pub enum PreliminaryStepBody = "step-body" {
         /// The Party branch makes the proposal.
         Branch = "branch",
@@ -96,8 +99,11 @@ str_enum! {
         TwoCommittees = "two_committees",
         /// The Party branch's members review the proposal at a meeting.
         MembersMeeting = "members_meeting",
-        /// The villagers' assembly authorises its representatives to decide (Villagers' Committees Law art. 28).
+        /// The assembly authorises its representatives to decide (Villagers' Committees Law art. 28, Residents'
+        /// Committees Law art. 30).
         Authorisation = "authorisation",
+        /// The Party organisation, as a body, studies an important matter first. The step names no person.
+        FirstStudy = "first_study",
     }
 }
 
@@ -122,7 +128,12 @@ impl DecisionBody {
         matches!(self, Self::VillagersReps | Self::CollectiveReps | Self::ResidentsReps)
     }
 
-    /// The categories of motion that this body decides.
+    /// Whether this body decides motions of that category.
+    pub fn decides_category(self, item: MotionCategory) -> bool {
+        self.motion_categories().contains(&item) || (self, item) == (Self::GroupMeeting, MotionCategory::HamletProperty)
+    }
+
+    /// The categories among which the mover of a motion chooses.
     pub const fn motion_categories(self) -> &'static [MotionCategory] {
         match self {
             Self::VillagersAssembly => &[MotionCategory::General, MotionCategory::VillageRules],

@@ -286,7 +286,7 @@ impl Rules {
                 packs.push(pack);
             }
         }
-        RulesInForce { packs, day }
+        RulesInForce { packs, day, agenda: MotionCategory::General }
     }
 
     /// Whether the holidays of `day`'s year are provisional, that is, no calendar of that year is officially announced
@@ -355,6 +355,8 @@ pub struct RulesInForce<'a> {
     /// Packs, the narrowest first, national law last.
     packs: Vec<&'a Pack>,
     day: Day,
+    /// The category of the meeting's strictest matter.
+    agenda: MotionCategory,
 }
 
 /// A rule in force with its pack, for listing on pages.
@@ -367,6 +369,13 @@ pub struct RuleWithPack<'a> {
 impl<'a> RulesInForce<'a> {
     pub fn day(&self) -> Day {
         self.day
+    }
+
+    /// The same rules for a meeting whose matters fall into these categories.
+    #[must_use]
+    pub fn with_agenda(self, categories: &[MotionCategory]) -> Self {
+        let special = categories.iter().copied().find(|item| *item != MotionCategory::General);
+        Self { agenda: special.unwrap_or(MotionCategory::General), ..self }
     }
 
     /// The applicable packs, narrowest first.
@@ -437,9 +446,19 @@ impl<'a> RulesInForce<'a> {
         found.ok_or(RuleRefusal::Missing { kind, day: self.day })
     }
 
-    /// The notice period for a meeting of the body; `None` if no rule requires one.
+    /// The notice period for a meeting of the body; `None` if no rule requires one. Where the agenda has a period of
+    /// its own, the longer one holds.
     pub fn notice_period(&self, body: DecisionBody) -> Option<ValueWithRuleRef<NoticePeriod>> {
-        self.find_value(RuleKind::Notice, body_scope(body), |value| match value {
+        let periods = [MotionCategory::General, self.agenda].map(|item| self.notice_period_of_category(body, item));
+        periods.into_iter().flatten().max_by_key(|notice| notice.value.days)
+    }
+
+    pub fn notice_period_of_category(
+        &self,
+        body: DecisionBody,
+        item: MotionCategory,
+    ) -> Option<ValueWithRuleRef<NoticePeriod>> {
+        self.find_value(RuleKind::Notice, RuleScope { item: Some(item), ..body_scope(body) }, |value| match value {
             RuleContent::Notice(notice) => Some(*notice),
             _ => None,
         })
@@ -572,6 +591,19 @@ impl<'a> RulesInForce<'a> {
     /// The steps required before this body decides, in order. Local steps are added to those of national law and remove
     /// none. Of two steps with the same number, the national one comes first.
     pub fn required_preliminary_steps(&self, body: DecisionBody) -> Vec<ValueWithRuleRef<PreliminaryStepRule>> {
+        self.list_preliminary_steps(body, false)
+    }
+
+    /// The steps that only an important matter needs before this body decides.
+    pub fn steps_for_important_matters(&self, body: DecisionBody) -> Vec<ValueWithRuleRef<PreliminaryStepRule>> {
+        self.list_preliminary_steps(body, true)
+    }
+
+    fn list_preliminary_steps(
+        &self,
+        body: DecisionBody,
+        only_important: bool,
+    ) -> Vec<ValueWithRuleRef<PreliminaryStepRule>> {
         let local = self.find_pack_with_preliminary_steps(Some(body));
         let national = self.packs.iter().copied().filter(|pack| pack.sort == PackCategory::National);
         let local = local.filter(|pack| pack.sort != PackCategory::National);
@@ -582,6 +614,7 @@ impl<'a> RulesInForce<'a> {
                     continue;
                 }
                 if let RuleContent::PriorStep(step) = rule.value
+                    && step.only_important == only_important
                     && !steps.iter().any(|known| known.value.body == step.body)
                 {
                     steps.push(ValueWithRuleRef { value: step, rule: Self::make_rule_ref(pack, rule) });

@@ -48,6 +48,9 @@ pub use value::{
 /// National law as of 2026, from primary sources only.
 pub const NATIONAL_2026_TOML: &str = include_str!("../../rules/national-2026.toml");
 
+/// Version 2 of that pack, which adds a hamlet's property, the first study and a community's authorisation.
+pub const NATIONAL_2026_V2_TOML: &str = include_str!("../../rules/national-2026-2.toml");
+
 /// The national rule pack that says which body decides which subjects.
 pub const DECISION_POWERS_2026_TOML: &str = include_str!("../../rules/competence-2026.toml");
 
@@ -56,6 +59,9 @@ pub const DECISION_POWERS_2026_V2_TOML: &str = include_str!("../../rules/compete
 
 /// Version 3, which adds the sharing of proceeds.
 pub const DECISION_POWERS_2026_V3_TOML: &str = include_str!("../../rules/competence-2026-3.toml");
+
+/// Version 4, which lets a community's assembly hand all its affairs to its representatives.
+pub const DECISION_POWERS_2026_V4_TOML: &str = include_str!("../../rules/competence-2026-4.toml");
 
 /// The days off of 2026 and 2027. It is a national pack, so no county has to activate it.
 pub const NATIONAL_CALENDAR_TOML: &str = include_str!("../../rules/calendar-cn.toml");

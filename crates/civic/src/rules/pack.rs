@@ -436,6 +436,8 @@ struct PreliminaryStepToml {
     order: u16,
     quorum: Option<FractionToml>,
     decision: Option<FractionToml>,
+    #[serde(default)]
+    only_important: bool,
 }
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -702,6 +704,7 @@ fn parse_rule_value(kind: RuleKind, unit: RuleUnit, raw: toml::Table) -> Result<
                 order: validate_range("order", raw.order, 1, 9)?,
                 quorum: raw.quorum.as_ref().map(parse_fraction).transpose()?,
                 decision: raw.decision.as_ref().map(parse_fraction).transpose()?,
+                only_important: raw.only_important,
             })
         }
         RuleKind::Posting => RuleContent::Posting(validate_range("days", typed::<DaysToml>(raw)?.days, 1, 366)?),
@@ -896,10 +899,14 @@ fn check_scope(kind: RuleKind, scope: &RuleScope) -> Result<(), PackErrorKind> {
         }
     }
     if let Some(item) = scope.item {
-        let known = scope.body.is_some_and(|body| body.motion_categories().contains(&item));
-        if !known
-            || !(kind == RuleKind::Decision || (kind == RuleKind::Competence && item == MotionCategory::VillageRules))
-        {
+        let known = scope.body.is_some_and(|body| body.decides_category(item));
+        let fits = matches!(
+            (kind, item),
+            (RuleKind::Decision, _)
+                | (RuleKind::Competence, MotionCategory::VillageRules)
+                | (RuleKind::Notice, MotionCategory::HamletProperty)
+        );
+        if !known || !fits {
             return fault("item");
         }
     }

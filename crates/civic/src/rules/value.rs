@@ -216,7 +216,7 @@ pub enum ObjectionPeriod {
     Days(u16),
 }
 
-/// A step that a county requires of another body before the decision.
+/// A step that a rule requires of another body before the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PreliminaryStepRule {
     /// The body that takes the step.
@@ -227,6 +227,8 @@ pub struct PreliminaryStepRule {
     pub quorum: Option<ThresholdFraction>,
     /// The share of *all* the body's members that must agree, if required.
     pub decision: Option<ThresholdFraction>,
+    /// Whether only important matters need the step. People judge that, so pages name the step and nothing waits for it.
+    pub only_important: bool,
 }
 
 /// How often a body must meet: at least `times` times in `months` months.

@@ -101,7 +101,12 @@ pub fn describe_rule(w: &Locale, rule: &Rule) -> String {
             parts.push(w.t1("rule-competence", "list", names.join(&w.t("competence-between"))));
         }
         RuleContent::PriorStep(step) => {
-            parts.push(w.t2("rule-step", "n", step.order, "body", w.enum_label(step.body)));
+            let body = w.enum_label(step.body);
+            parts.push(if step.only_important {
+                w.t1("rule-step-important", "body", body)
+            } else {
+                w.t2("rule-step", "n", step.order, "body", body)
+            });
             if let Some(share) = step.quorum {
                 parts.push(w.t1("rule-step-quorum", "share", format_fraction(w, share)));
             }

@@ -187,7 +187,7 @@ pub fn create_motion(
     if !meeting.matters.contains(&wording.matter) {
         return Err(MotionRefusal::Matter);
     }
-    if !body.motion_categories().contains(&wording.item) {
+    if !body.decides_category(wording.item) {
         return Err(MotionRefusal::Item);
     }
     if wording.ballot_mode == BallotMode::HouseholdSigned && mode != VoteCountingMode::Household {
