@@ -192,3 +192,6 @@ step-body-authorisation = the assembly authorises its representatives
 day-may-move = { " " }(The days off of that year are not announced yet; the day may move)
 rule-kind-appraisal_threshold = Threshold of the yearly appraisal
 rule-appraisal-threshold = More than { $n } % of "incompetent" votes decide
+step-body-first_study = the Party organisation studies it
+rule-step-important = For an important matter, { $body } before the meeting
+item-hamlet_property = the hamlet's own property

@@ -162,3 +162,6 @@ step-body-authorisation = 村民会议授权代表会议
 day-may-move = （这一年的放假安排还没有公布，先按法定节日算，公布以后可能变）
 rule-kind-appraisal_threshold = 民主评议多少票算不称职
 rule-appraisal-threshold = 不称职票超过{ $n }%的，评为不称职
+step-body-first_study = 党组织研究讨论
+rule-step-important = 重要的事，会前要先经{ $body }
+item-hamlet_property = 本组自己的财产

@@ -1,4 +1,4 @@
-//! The public list of the powers that a village's assembly has delegated (authorisations), with the committee's forms
+//! The public list of the powers that an assembly has delegated (authorisations), with the committee's forms
 //! to record and withdraw them.
 
 use app::{Error, OrRefuse, Result};
@@ -6,12 +6,13 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::authorisation::{self as law, Authorisation, AuthorisationScope, WITHDRAWAL_REASON_CHARS_MAX};
+use civic::decide::competence::find_representatives;
 use civic::decide::prior_step::DOCUMENT_REFERENCE_CHARS_MAX;
 use civic::id::{AuthorisationId, PlaceId};
 use civic::people::place::{Place, PlaceCode, PlaceKind};
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
-use civic::rules::{DecisionBody, DecisionSubject, RulesInForce};
+use civic::rules::{DecisionSubject, RulesInForce};
 use civic::token::StrEnum;
 use store::Tx;
 use store::decide::authorisation;
@@ -26,7 +27,7 @@ struct VillageAuthorisations {
 }
 
 fn load_village_authorisations(tx: &mut Tx<'_>, own: Place) -> Result<VillageAuthorisations> {
-    if own.kind != PlaceKind::Village {
+    if !matches!(own.kind, PlaceKind::Village | PlaceKind::Community) {
         return Err(Error::NotFound);
     }
     let ancestors = place::ancestors(tx, own.id)?;
@@ -43,9 +44,9 @@ async fn load_village_by_code(ctx: &RequestContext, code: &str) -> Result<Villag
     .await
 }
 
-fn list_delegable_subjects(force: &RulesInForce<'_>) -> Vec<DecisionSubject> {
-    force
-        .decidable_subjects(DecisionBody::VillagersReps, DecisionSubject::Other)
+fn list_delegable_subjects(force: &RulesInForce<'_>, ancestors: &[Place]) -> Vec<DecisionSubject> {
+    find_representatives(ancestors)
+        .and_then(|(body, _)| force.decidable_subjects(body, DecisionSubject::Other))
         .map(|ruled| ruled.value)
         .unwrap_or_default()
 }
@@ -117,7 +118,7 @@ async fn build_authorisations_page(
         action: format!("/p/{}/authorisations", village.own.code),
         rows: village.given.iter().enumerate().map(row).collect(),
         edits,
-        affairs: list_delegable_subjects(&rules.rules_in_force_at(&village.path, today))
+        affairs: list_delegable_subjects(&rules.rules_in_force_at(&village.path, today), &village.ancestors)
             .into_iter()
             .map(ticked)
             .collect(),
@@ -153,7 +154,10 @@ pub(super) async fn create_authorisation(
         return build_authorisations_page(&ctx, &village, Some((None, form))).await?.render_unprocessable();
     };
     let grant = AuthorisationScope { affairs, given_on, until, document };
-    let may = list_delegable_subjects(&ctx.app.rules(ctx.county.id).await?.rules_in_force_at(&village.path, ctx.today));
+    let may = list_delegable_subjects(
+        &ctx.app.rules(ctx.county.id).await?.rules_in_force_at(&village.path, ctx.today),
+        &village.ancestors,
+    );
     let (place, code) = (village.own.id, village.own.code);
     let stands = |tx: &mut Tx<'_>, to: &str| {
         let Some(id) = to.rsplit_once("#a-").and_then(|(_, id)| AuthorisationId::parse(id)) else { return Ok(false) };

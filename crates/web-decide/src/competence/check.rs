@@ -24,7 +24,7 @@ pub(crate) fn record_authorisations_as_steps(
     matter: MatterId,
     day: Day,
 ) -> Result<()> {
-    if body != Some(DecisionBody::VillagersReps) {
+    if !matches!(body, Some(DecisionBody::VillagersReps | DecisionBody::ResidentsReps)) {
         return Ok(());
     }
     let case = competence::load_context(uow.tx, matter)?;

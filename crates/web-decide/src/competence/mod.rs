@@ -10,7 +10,7 @@ use civic::people::standing::Action;
 use web::{MenuEntry, Route};
 
 pub(crate) use check::{check_body_may_decide_agenda, record_authorisations_as_steps};
-pub(crate) use view::explain_whether_body_may_decide;
+pub(crate) use view::{describe_steps_if_important, explain_whether_body_may_decide};
 
 pub fn routes() -> Vec<Route> {
     vec![

@@ -1,6 +1,6 @@
 //! The public page "who decides this?" of a matter, with the questionnaire whose answers determine the deciding body.
 
-use super::view::explain_whether_body_may_decide;
+use super::view::{describe_steps_if_important, explain_whether_body_may_decide};
 use crate::topic::describe_missing_step;
 use app::decide::competence::{describe_competence_answers, load_context_with_members};
 use app::decide::meeting::membership_required_to_vote;
@@ -10,14 +10,14 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::competence::{
-    COMPETENCE_REASON_CHARS_MAX, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place,
+    COMPETENCE_REASON_CHARS_MAX, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place, find_representatives,
 };
 use civic::id::PlaceId;
 use civic::lifecycle::code::PublicNumber;
 use civic::people::place::find_village;
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
-use civic::rules::{DecisionBody, DecisionSubject, RulesInForce};
+use civic::rules::{DecisionSubject, RulesInForce};
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::decide::competence;
@@ -28,6 +28,7 @@ const VILLAGE_SCOPE_FORM_VALUE: &str = "village";
 const HAMLET_SCOPE_FORM_VALUE: &str = "hamlet";
 
 /// A decision-making body, with the reason why it may or may not decide the matter.
+#[derive(Default)]
 struct DecidingBodyView {
     name: String,
     why: String,
@@ -35,6 +36,9 @@ struct DecidingBodyView {
     rule: Option<String>,
     /// The required preparatory steps that are still missing before this body can decide.
     gaps: Vec<String>,
+    /// Whether a rule requires any step. If none does, the page vouches for none.
+    has_required_steps: bool,
+    steps_if_important: Vec<String>,
 }
 
 #[derive(Template)]
@@ -91,10 +95,17 @@ fn build_deciding_body_views(
             Ok(why) => {
                 let gaps =
                     case.missing_prior_steps(force, body).iter().map(|gap| describe_missing_step(w, gap)).collect();
-                lawful.push(DecidingBodyView { name, why, rule, gaps });
+                lawful.push(DecidingBodyView {
+                    name,
+                    why,
+                    rule,
+                    gaps,
+                    has_required_steps: !force.required_preliminary_steps(body).is_empty(),
+                    steps_if_important: describe_steps_if_important(w, case, force, body),
+                });
             }
             Err(_) if rule.is_none() && case.memberless.contains(&body) => {}
-            Err(why) => others.push(DecidingBodyView { name, why, rule, gaps: Vec::new() }),
+            Err(why) => others.push(DecidingBodyView { name, why, rule, ..DecidingBodyView::default() }),
         }
     }
     (lawful, others)
@@ -152,8 +163,7 @@ async fn build_deciding_body_page(
         lawful,
         others,
         rounds: rounds.collect(),
-        authorisations: find_meeting_place(DecisionBody::VillagersReps, &case.ancestors)
-            .map(|at| format!("/p/{}/authorisations", at.code)),
+        authorisations: find_representatives(&case.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         asks: case.can_change_answers() && !affairs.is_empty() && ctx.is_allowed(Action::PrepareTopic, path),
         calls: ctx.is_allowed(Action::Convene, path),
         affairs,

@@ -31,3 +31,31 @@ pub(crate) fn explain_whether_body_may_decide(
     };
     Ok(case.rule_allowing_body_to_decide(rules, body).map(say).unwrap_or_default())
 }
+
+/// Names each step that an important matter needs before `body` decides, and says whether somebody entered it.
+pub(crate) fn describe_steps_if_important(
+    w: &Locale,
+    case: &DecidingBodyContext,
+    rules: &RulesInForce<'_>,
+    body: DecisionBody,
+) -> Vec<String> {
+    let steps = case.list_steps_if_important(rules, body).into_iter();
+    steps
+        .map(|(asked, entered)| match entered {
+            Some(step) => {
+                let day = w.format_day(&step.taken.on, &rules.day());
+                w.t2("step-important-entered", "body", w.enum_label(step.taken.body), "day", day)
+            }
+            None => {
+                let source = rules.legal_source(&asked.rule);
+                w.t2(
+                    "step-important",
+                    "body",
+                    w.enum_label(asked.value.body),
+                    "source",
+                    w.bilingual_label_text(&source),
+                )
+            }
+        })
+        .collect()
+}

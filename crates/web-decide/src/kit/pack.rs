@@ -13,7 +13,7 @@ use civic::decide::roll::{VoteWeight, VoterRegister};
 use civic::hex::encode_hex;
 use civic::id::{HouseholdId, PlaceId};
 use civic::people::place::format_full_place_name;
-use civic::rules::{DecisionBody, ProxyRule, RulesInForce, VoteCountingMode, VoteShareMeasure};
+use civic::rules::{DecisionBody, MotionCategory, ProxyRule, RulesInForce, VoteCountingMode, VoteShareMeasure};
 use civic::token::StrEnum;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -102,12 +102,12 @@ fn add_formal_meeting_data(
         VoteWeight::default(),
         rules.quorum(body, mode).refuse()?,
     );
-    let decided = || {
-        body.motion_categories()
-            .iter()
-            .filter_map(|item| Some((*item, rules.required_majority(body, mode, *item).ok()?.value)))
-    };
-    let decisions: Map<String, Value> = decided()
+    // The phone presets the first category, so the strictest one comes first.
+    let mut offered = app::decide::competence::load_agenda_categories(tx, held)?;
+    offered.extend(body.motion_categories().iter().filter(|item| **item != MotionCategory::General));
+    let decisions: Map<String, Value> = MotionCategory::ALL
+        .iter()
+        .filter_map(|item| Some((*item, rules.required_majority(body, mode, *item).ok()?.value)))
         .map(|(item, share)| {
             let (n, d, more) = (share.fraction.num, share.fraction.den, share.fraction.strict);
             let area = share.measure == VoteShareMeasure::NumberAndArea;
@@ -142,7 +142,7 @@ fn add_formal_meeting_data(
     let more = json!({
         "roll": { "id": own.id.to_string(), "digest": encode_hex(&own.digest), "size": weight_to_json(own.size) },
         "needed": weight_to_json(room.needed), "quorum": { "counted": room.quorum.value.counted.as_str() }, "decisions": decisions,
-        "items": options_to_json(w, decided().map(|(item, _)| item)), "modes": options_to_json(w, modes),
+        "items": options_to_json(w, offered.into_iter()), "modes": options_to_json(w, modes),
         "motions": motions.collect::<Value>(), "units": rows, "came": came,
     });
     extend_json_object(pack, "", more);

@@ -255,6 +255,8 @@ pub(super) async fn update_agenda(
     let sender = ctx.clone();
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let (before, force) = (uow.get(id)?, rules.rules_in_force_at(&path, uow.today));
+        let wanted = civic::decide::meeting::Meeting { matters: ids.clone(), ..before.clone() };
+        let force = force.with_agenda(&app::decide::competence::load_agenda_categories(uow.tx, &wanted)?);
         let changed = law::change_agenda(&before, &ids, &force, uow.today).refuse()?;
         for added in changed.matters.iter().filter(|one| !before.matters.contains(one)) {
             check_agenda_matter(uow, &rules, &changed, *added)?;

@@ -5,6 +5,7 @@ use super::load::{MeetingData, cite_rule, load_authorised_meeting};
 use crate::competence;
 use crate::reach::load_meeting_reminders;
 use crate::talk::invitation;
+use app::decide::competence::load_agenda_categories;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -23,8 +24,9 @@ use civic::lifecycle::matter::{DecisionStageState, Matter, MatterRefusal};
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
-use civic::rules::{Convener, DecisionBody, DutyTopic, MeetingPetitioner, Rules, RulesInForce, VoteCountingMode};
-use civic::time::{Day, Timestamp};
+use civic::rules::{
+    Convener, DecisionBody, DutyTopic, MeetingPetitioner, MotionCategory, Rules, RulesInForce, VoteCountingMode,
+};
 use civic::token::StrEnum;
 use std::sync::Arc;
 use store::decide::topic;
@@ -45,6 +47,8 @@ struct DecidingBodyChoice {
     at: Place,
     /// Why the body may (`Ok`) or may not (`Err`) decide the matter.
     why: std::result::Result<String, String>,
+    /// The category of the strictest matter.
+    item: MotionCategory,
 }
 
 impl DecidingBodyChoice {
@@ -59,7 +63,13 @@ fn list_deciding_body_choices(rules: &RulesInForce<'_>, ancestors: &[Place]) -> 
     for body in DecisionBody::ALL.iter().copied() {
         let Some(at) = find_meeting_place(body, ancestors) else { continue };
         for mode in body.allowed_counting_modes().iter().copied().filter(|mode| rules.quorum(body, *mode).is_ok()) {
-            found.push(DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()) });
+            found.push(DecidingBodyChoice {
+                body,
+                mode,
+                at: at.clone(),
+                why: Ok(String::new()),
+                item: MotionCategory::General,
+            });
         }
     }
     // List counting by household first, because that is the usual way in a village.
@@ -86,7 +96,11 @@ async fn load_deciding_body_choices(
     for choice in &mut found {
         // The body must be competent for every matter. With several matters, a refusal names the one concerned.
         for (case, matter) in cases.iter().zip(&heard.matters) {
+            choice.item = choice.item.max(case.current_answers().motion_category());
             choice.why = competence::explain_whether_body_may_decide(&w, case, &force, choice.body, ctx.today);
+            if let (Ok(_), Err(refusal)) = (&choice.why, case.check_counting_mode(&force, choice.body, choice.mode)) {
+                choice.why = Err(w.refusal_message(&*refusal, &ctx.today));
+            }
             if let Err(why) = &mut choice.why {
                 if cases.len() > 1 {
                     *why = w.t2("agenda-barred", "title", matter.title.clone().unwrap_or_default(), "why", why.clone());
@@ -117,8 +131,8 @@ fn build_choice_view(
     let mut notes = Vec::new();
     for reference in [
         force.quorum(choice.body, choice.mode).ok().map(|r| r.rule),
-        force.required_majority(choice.body, choice.mode, civic::rules::MotionCategory::General).ok().map(|r| r.rule),
-        force.notice_period(choice.body).map(|r| r.rule),
+        force.required_majority(choice.body, choice.mode, choice.item).ok().map(|r| r.rule),
+        force.clone().with_agenda(&[choice.item]).notice_period(choice.body).map(|r| r.rule),
     ]
     .into_iter()
     .flatten()
@@ -203,7 +217,8 @@ async fn build_call_meeting_page(
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let path: Vec<PlaceId> = ground.ancestors.iter().map(|p| p.id).collect();
-    let force = rules.rules_in_force_at(&path, ctx.today);
+    let categories: Vec<MotionCategory> = ground.choices.iter().map(|choice| choice.item).collect();
+    let force = rules.rules_in_force_at(&path, ctx.today).with_agenda(&categories);
     let chosen = form.value("mode").to_owned();
     let mut conveners: Vec<Convener> = Vec::new();
     let mut petitioners: Vec<MeetingPetitioner> = Vec::new();
@@ -331,18 +346,18 @@ fn parse_call_meeting_form(form: &mut FormState, w: &Locale) -> Option<MeetingNo
 
 /// Convenes a meeting under the rules in force on the day of its notice. If `short` is set, a meeting from paper
 /// records whose notice was too short is recorded as having decided nothing.
-#[expect(clippy::too_many_arguments, reason = "every fact that decides a call is named")]
 fn convene_or_record_short_notice(
+    uow: &mut UnitOfWork<'_, '_>,
     draft: &Meeting,
     call: &MeetingNoticeInput,
     rules: &Rules,
     path: &[PlaceId],
     short: bool,
-    today: Day,
-    id: ConvocationId,
-    now: Timestamp,
 ) -> Result<(Meeting, law::MeetingNotice)> {
-    let force = rules.rules_in_force_at(path, call.notice_on);
+    let force = rules.rules_in_force_at(path, call.notice_on).with_agenda(&load_agenda_categories(uow.tx, draft)?);
+    let id: ConvocationId = uow.new_id();
+    let (today, now) = (uow.today, uow.now);
+
     match law::convene_meeting(draft, call.clone(), &force, today, id, now) {
         Err(MeetingNoticeRefusal::TooLate { .. } | MeetingNoticeRefusal::AccountsLate { .. })
             if short && draft.on_paper =>
@@ -549,9 +564,7 @@ pub(super) async fn new(
                 check_agenda_matter(uow, &rules, &dated, *matter)?;
                 uow.touch_matter_last_activity(*matter)?;
             }
-            let made = uow.new_id();
-            let (called, made) =
-                convene_or_record_short_notice(&draft, &call, &rules, &path, short, uow.today, made, uow.now)?;
+            let (called, made) = convene_or_record_short_notice(uow, &draft, &call, &rules, &path, short)?;
             uow.insert(&called, choose_audit_verb(&called))?;
             uow.insert(&made, AuditVerb::Convene)?;
             invitation::queue_meeting_messages(uow, &sender, &called)?;
@@ -613,10 +626,11 @@ fn build_call_again_context<'a>(
 
 fn list_current_body_choice(loaded: &MeetingData) -> Result<Vec<DecidingBodyChoice>> {
     let (body, mode) = loaded.body_and_mode()?;
+    let item = loaded.categories.first().copied().unwrap_or(MotionCategory::General);
     Ok(loaded
         .ancestors
         .first()
-        .map(|at| DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()) })
+        .map(|at| DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()), item })
         .into_iter()
         .collect())
 }
@@ -680,9 +694,7 @@ pub(super) async fn call_meeting_again(
                 &rules.rules_in_force_at(&path, call.held_on),
                 &Meeting { held_on: Some(call.held_on), ..draft.clone() },
             )?;
-            let made = uow.new_id();
-            let (called, made) =
-                convene_or_record_short_notice(&draft, &call, &rules, &path, short, uow.today, made, uow.now)?;
+            let (called, made) = convene_or_record_short_notice(uow, &draft, &call, &rules, &path, short)?;
             uow.update(&called, choose_audit_verb(&called))?;
             uow.insert(&made, AuditVerb::Convene)?;
             for matter in &called.matters {

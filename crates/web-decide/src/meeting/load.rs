@@ -13,7 +13,7 @@ use civic::id::{MeetingId, PlaceId, ResidentId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::{StaffRole, Visibility};
-use civic::rules::{DecisionBody, RuleRef, Rules, RulesInForce, VoteCountingMode};
+use civic::rules::{DecisionBody, MotionCategory, RuleRef, Rules, RulesInForce, VoteCountingMode};
 use civic::time::Day;
 use std::collections::BTreeSet;
 use store::Tx;
@@ -31,6 +31,8 @@ pub(super) struct MeetingData {
     pub meeting: Meeting,
     pub ancestors: Vec<Place>,
     pub matters: Vec<Matter>,
+    /// The categories of its matters, the strictest first.
+    pub categories: Vec<MotionCategory>,
     pub calls: Vec<MeetingNotice>,
     pub roll: Option<VoterRegister>,
     pub sums: AttendanceTotals,
@@ -60,6 +62,7 @@ pub(super) fn load_meeting(tx: &mut Tx<'_>, id: MeetingId) -> Result<MeetingData
         proposals: if has_options { store::decide::option::list_proposed_in_meeting(tx, id)? } else { Vec::new() },
         ancestors: place::ancestors(tx, meeting.place)?,
         matters,
+        categories: app::decide::competence::load_agenda_categories(tx, &meeting)?,
         calls: convocation::list_by_meeting(tx, id)?,
         motions,
         counts: motion_count::list_by_meeting(tx, id)?,

@@ -287,15 +287,24 @@ pub(super) fn describe_attendance_rules(
 /// Lists the rules that govern a meeting's notice and decisions.
 pub(super) fn list_applicable_rules(loaded: &MeetingData, force: &RulesInForce<'_>) -> Result<Vec<RuleRef>> {
     let ((body, mode), last) = (loaded.body_and_mode()?, loaded.calls.last());
-    let references = [
-        force.quorum(body, mode).ok().map(|r| r.rule),
-        force.required_majority(body, mode, civic::rules::MotionCategory::General).ok().map(|r| r.rule),
+
+    // A meeting that is over keeps the majorities of its motions, whatever its matters need today.
+    let mut categories: Vec<_> = loaded.motions.iter().map(|motion| motion.item).collect();
+    if categories.is_empty() || loaded.meeting.state == MeetingState::Open {
+        categories.extend(&loaded.categories);
+    }
+    categories.sort_unstable();
+    categories.dedup();
+    let majorities = categories.into_iter().filter_map(|item| force.required_majority(body, mode, item).ok());
+
+    let quorum = force.quorum(body, mode).ok().map(|r| r.rule);
+    let others = [
         force.proxy_rule(body, mode).1,
         require_online_attendance_rule(force, body, mode).ok(),
         last.and_then(|made| made.notice_rule.clone()),
         last.and_then(|made| made.accounts_rule.clone()),
     ];
-    Ok(references.into_iter().flatten().collect())
+    Ok(quorum.into_iter().chain(majorities.map(|r| r.rule)).chain(others.into_iter().flatten()).collect())
 }
 
 fn build_meeting_page(

@@ -195,7 +195,9 @@ pub(super) fn save_resolution(
     let held = uow.get(put.meeting)?;
     let last = uow.get(put.count.ok_or(store::Error::Clash)?)?;
     let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
-    app::decide::competence::check_body_may_decide_matter(uow.tx, &force, &held, living)?;
+    if let Some(case) = app::decide::competence::load_decidable_case(uow.tx, &force, &held, living)? {
+        case.check_counted_category(put.item).map_err(|refusal| Error::refused(&*refusal))?;
+    }
     let gaps = list_missing_prior_steps(uow.tx, rules, &matter, &held, last.counted_on)?;
     let voted = put.current_wording().to_owned();
     let sum = match_sum_to_vote(&voted, text.as_deref(), sum).refuse()?;

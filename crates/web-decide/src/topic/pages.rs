@@ -5,7 +5,7 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::competence::{DecidingBodyContext, find_meeting_place};
+use civic::decide::competence::{DecidingBodyContext, find_representatives};
 use civic::decide::option::{self as option_law, OptionForm, TopicOption};
 use civic::decide::prior_step::{
     self as prior_step_law, DOCUMENT_REFERENCE_CHARS_MAX, MissingPriorStep, PriorStepDetails, StepDeficiency,
@@ -75,6 +75,9 @@ struct PrepareTopicPage {
     options: Vec<OptionView>,
     steps: Vec<RecordedPriorStepView>,
     gaps: Vec<String>,
+    /// Whether a rule requires any step. If none does, the page vouches for none.
+    has_required_steps: bool,
+    steps_if_important: Vec<String>,
     /// The additional preparatory steps that are required if the representatives' meeting decides the matter.
     besides: Vec<String>,
     bodies: Vec<(String, String)>,
@@ -213,6 +216,13 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     let main = lawful.iter().find(|body| **body != DecisionBody::GroupMeeting).or_else(|| lawful.first());
     let lacking = main.map(|body| case.missing_prior_steps(&force, *body)).unwrap_or_default();
     let gaps: Vec<String> = lacking.iter().map(|gap| describe_missing_step(&w, gap)).collect();
+    let has_required_steps = main.is_some_and(|body| !force.required_preliminary_steps(*body).is_empty());
+    // A small job and a hamlet's own affair need no assembly, so nothing has to be studied for one.
+    let is_for_assembly = !loaded.matter.is_small && !lawful.contains(&DecisionBody::GroupMeeting);
+    let steps_if_important = main
+        .filter(|_| is_for_assembly)
+        .map(|body| crate::competence::describe_steps_if_important(&w, case, &force, *body))
+        .unwrap_or_default();
     // Also list the additional steps that the representatives' meeting requires, since the deciding body is not known
     // yet.
     let representatives = lawful.iter().find(|body| body.is_representative());
@@ -297,8 +307,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     });
     let page = PrepareTopicPage {
         others: others.collect(),
-        authorisations: find_meeting_place(DecisionBody::VillagersReps, &loaded.ancestors)
-            .map(|at| format!("/p/{}/authorisations", at.code)),
+        authorisations: find_representatives(&loaded.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),
         topic_open: standing.is_some_and(|t| t.state == TopicState::Open),
         topic_state: loaded.topic.as_ref().map(|t| w.enum_label(t.state)).unwrap_or_default(),
@@ -306,6 +315,8 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         options,
         steps,
         gaps,
+        has_required_steps,
+        steps_if_important,
         besides,
         topic_form,
         option_form,

@@ -32,17 +32,23 @@ pub fn build_legal_duty_views(
         href: rule_href(&ruled.rule),
     };
 
-    // The released national pack gives a village's duties of disclosure to every place.
-    let is_urban_disclosure = concern == DutyTopic::Disclosure && w.vocabulary().is_community;
-    let urban = is_urban_disclosure.then(|| LegalDutyView {
-        says: w.t("duty-urban-disclosure"),
-        source: w.t("duty-urban-disclosure-source"),
-        href: "/rules".to_owned(),
-    });
+    // A place has the duties of disclosure of its own assemblies.
+    let bodies = match (concern, w.vocabulary().is_community) {
+        (DutyTopic::Disclosure, true) => vec![Some(DecisionBody::ResidentsAssembly)],
+        (DutyTopic::Disclosure, false) => {
+            vec![Some(DecisionBody::VillagersAssembly), Some(DecisionBody::CollectiveAssembly)]
+        }
+        _ => vec![body],
+    };
 
-    let mut duties = force.duties(concern, body);
-    duties.retain(|one| {
-        rules.find_rule(&one.rule).is_none_or(|(_, rule)| !w.vocabulary().lacks_own_law(&rule.source.zh))
-    });
-    urban.into_iter().chain(duties.into_iter().map(view)).collect()
+    let mut duties = Vec::new();
+    for duty in bodies.into_iter().flat_map(|body| force.duties(concern, body)) {
+        // Version 1 of the national pack gives a village's duties to every place.
+        let is_borrowed =
+            rules.find_rule(&duty.rule).is_some_and(|(_, rule)| w.vocabulary().lacks_own_law(&rule.source.zh));
+        if !is_borrowed && !duties.contains(&duty) {
+            duties.push(duty);
+        }
+    }
+    duties.into_iter().map(view).collect()
 }

@@ -139,6 +139,7 @@ fn called(town: &Town, who: &Visitor, case: &Thresholds, at: At) -> (String, Str
         DecisionBody::CollectiveAssembly => {
             drop(answer(who, &number, "collective_property", "大管埋在集体的塘里").is(303))
         }
+        DecisionBody::ResidentsReps => step(who, &number, "authorisation", town.today()),
         DecisionBody::OwnersAssembly => drop(answer(who, &number, "common_parts", "是楼里的下水管").is(303)),
         _ => {}
     }

@@ -6,16 +6,19 @@ use crate::meeting::{address, call_form};
 use crate::page::{Form, Page, Visitor};
 use crate::room::come;
 use crate::town::{Town, on_both};
+use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
 use civic::id::PlaceId;
 use civic::people::membership::MembershipKind;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
-use civic::rules::{DECISION_POWERS_2026_TOML, Pack, PackActivation, Rules, RulesError};
+use civic::rules::{DECISION_POWERS_2026_TOML, DecisionSubject, Pack, PackActivation, Rules, RulesError};
 use civic::stage::MatterKind;
 
 const AUTHORISATIONS: &str = "/p/429990101201/authorisations";
 const ART_28: &str = "依据：村民委员会组织法第二十八条";
 const GROUP: &str = "group_meeting.household";
+const GROUP_BY_PERSON: &str = "group_meeting.person";
+const RESIDENTS_REPS: &str = "residents_rep_meeting.person";
 const ASSEMBLY: &str = "villagers_assembly.household";
 const REPS: &str = "villagers_rep_meeting.person";
 const COLLECTIVE: &str = "collective_assembly.person";
@@ -167,9 +170,143 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
             .says("第二百六十二条")
             .hides("成员大会");
         refused(called(&who, &number, ASSEMBLY), &["要由村民小组会议定"]);
-        called(&who, &number, GROUP).is(303);
+        refused(called(&who, &number, GROUP), &["要一人一票", "农村集体经济组织法第二十七条、第六十四条"]);
+        called(&who, &number, GROUP_BY_PERSON).is(303);
         assert_eq!(town.verify().problems, []);
     });
+}
+
+fn say_that_the_hamlet_owns_it(who: &Visitor, number: &str) {
+    let form = questions(who, number).set("affair", "collective_property").set("owner", "hamlet");
+    form.set("reason", "塘是本组的").send().is(303);
+}
+
+/// Sends the call, and opens the meeting on its day with so many present.
+fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
+    let day = call.value("held_on").unwrap().to_owned();
+    let sent = call.send().is(303);
+    let meeting = address(&sent);
+    sent.follow().ok().form_ending("/freeze").send().is(303);
+
+    town.at(&format!("{day} 19:30"));
+    open(who, &meeting);
+    come(who, &meeting, present);
+    meeting
+}
+
+fn resolve(who: &Visitor, number: &str) -> Page {
+    who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").forge("who_acts", "组长").send()
+}
+
+#[test]
+fn a_hamlets_pond_needs_ten_days_of_notice_and_32_of_its_48_members() {
+    on_both(|town| {
+        people(town, town.hamlet, MembershipKind::Villager, 48);
+        let who = town.staff(StaffRole::Committee, town.village);
+        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        say_that_the_hamlet_owns_it(&who, &number);
+
+        let on = |day: &str| call(&who, &number, GROUP_BY_PERSON, "2026-04-12", day);
+        refused(on("2026-04-22").send(), &["4月23日"]);
+        let meeting = hold(town, &who, on("2026-04-23"), 32);
+        put(&who, &meeting);
+        count(&who, &meeting, [31, 1, 0]).send().is(303);
+        who.get(&format!("{meeting}/motions")).ok().says("没有通过");
+
+        count(&who, &meeting, [32, 0, 0]).set("reason", "漏数一只手").send().is(303);
+        town.visitor().get(&meeting).ok().says("R-VG-2-decision").hides("R-VG-1-decision");
+        resolve(&who, &number).is(303).follow().ok().says("R-VG-2-decision");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_small_matter() {
+    on_both(|town| {
+        people(town, town.hamlet, MembershipKind::Villager, 6);
+        let who = town.staff(StaffRole::Committee, town.village);
+        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
+        put(&who, &meeting);
+        count(&who, &meeting, [3, 1, 0]).send().is(303);
+
+        say_that_the_hamlet_owns_it(&who, &number);
+        refused(resolve(&who, &number), &["按一般的事算的票"]);
+        let motion = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        refused(motion.set("text", "出租").set("ballot_mode", "hands").send(), &["要提前10天通知"]);
+    });
+}
+
+#[test]
+fn a_pond_that_was_leased_under_the_released_packs_keeps_its_rules() {
+    on_both(|town| {
+        people(town, town.hamlet, MembershipKind::Villager, 6);
+        let who = town.staff(StaffRole::Committee, town.village);
+        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
+        put(&who, &meeting);
+        count(&who, &meeting, [3, 1, 0]).send().is(303);
+        let resolution = resolve(&who, &number).is(303).location().to_owned();
+
+        // A released program stored this answer beside such a count, which no form does any more.
+        let number = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
+        let round = DecidingBodyAnswerRound {
+            id: town.id(),
+            matter: town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &number)).id,
+            round: 1,
+            answers: DecidingBodyAnswers { affair: DecisionSubject::HamletProperty, whole_village: false, levy: false },
+            reason: Some("塘是本组的".to_owned()),
+            answered_on: town.today(),
+        };
+        town.deed(move |deed| deed.insert(&round, AuditVerb::Create));
+        who.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
+
+        for path in [&resolution, &meeting] {
+            town.visitor().get(path).ok().says("R-VG-1-decision").hides("R-VG-2");
+        }
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_community_authorises_its_representatives_and_its_page_vouches_only_for_entered_steps() {
+    on_both(|town| {
+        let at = community(town);
+        people(town, at.hamlet, MembershipKind::Resident, 3);
+        let who = town.staff(StaffRole::Committee, at.village);
+        let list = who.get("/roll/members?village=429990101001&as=representative").ok().form("/roll/members");
+        list.set("people", "葛长1\n葛长2\n葛长3").set("from", "2026-01-01").send().is(303);
+        let number = topic(town, &who, at.village, "养犬公约");
+        answer(&who, &number, "rules", "").is(303);
+
+        let pages = [format!("/m/{number}/body"), format!("/m/{number}/prepare")];
+        for path in &pages {
+            who.get(path).ok().says("要先经党组织研究讨论。这一步没有人登记").says("第三十条").hides("都登记了");
+        }
+        refused(called(&who, &number, RESIDENTS_REPS), &["没有居民会议对", "城市居民委员会组织法第三十条"]);
+
+        let form = who.get(&pages[0]).ok().click("居民会议的授权").ok().form_ending("/authorisations");
+        let form = form.tick("affairs", "rules").set("given_on", "2026-01-10").set("until", "2026-12-31");
+        form.set("document", "居民会议记录本").send().is(303);
+        let meeting = hold(town, &who, call(&who, &number, RESIDENTS_REPS, "2026-04-12", "2026-04-13"), 3);
+        put(&who, &meeting);
+        count(&who, &meeting, [3, 0, 0]).send().is(303);
+
+        // The study is named, and holds nothing up.
+        let other = topic(town, &who, at.village, "广场的灯");
+        step(&who, &other, "first_study", town.today());
+        who.get(&format!("/m/{other}/body")).ok().says("已登记：4月13日，党组织研究讨论").hides("没有人登记");
+        resolve(&who, &number).is(303).follow().ok().says("居民会议授权代表会议").hides("党组织");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_hamlets_own_job_is_asked_for_no_first_study_on_sqlite() {
+    let town = Town::on_sqlite();
+    let who = town.staff(StaffRole::Committee, town.village);
+    let number = topic(&town, &who, town.hamlet, "西巷的沟");
+    who.get(&format!("/m/{number}/prepare")).ok().hides("重要的事");
 }
 
 #[test]
@@ -179,12 +316,7 @@ fn owners_decide_their_common_parts_and_residents_everything_else() {
         let who = town.staff(StaffRole::Committee, at.village);
         let number = topic(town, &who, at.village, "门口的广场");
         refused(called(&who, &number, OWNERS), &["业主大会不能定", "要由居民会议定", "城市居民委员会组织法"]);
-        called(&who, &number, "residents_rep_meeting.person").is(303);
         answer(&who, &number, "rules", "").is(303);
-        refused(
-            call(&who, &number, "residents_rep_meeting.person", "2026-04-12", "2026-04-29").send(),
-            &["居民代表会议不能定", "要由居民会议定"],
-        );
         called(&who, &number, "residents_assembly.person").is(303);
         answer(&who, &number, "common_parts", "广场在小区里面").is(303);
         crate::bodies::people(town, at.village, civic::people::membership::MembershipKind::Owner, 1);
@@ -379,7 +511,7 @@ evidence = "D""#
     };
     assert!(matches!(with(r#""construction", "rules""#), Err(RulesError::Weaker { .. })));
     let rules = with(r#""construction""#).unwrap();
-    let (body, affair) = (civic::rules::DecisionBody::VillagersReps, civic::rules::DecisionSubject::Construction);
+    let (body, affair) = (civic::rules::DecisionBody::VillagersReps, DecisionSubject::Construction);
     assert_eq!(
         rules.rules_in_force_at(&[town.village], town.today()).decidable_subjects(body, affair).unwrap().value,
         [affair]

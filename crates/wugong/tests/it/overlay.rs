@@ -62,6 +62,8 @@ fn announced_days_off_replace_expected_ones_and_published_packs_keep_their_diges
     for (text, digest) in [
         (NATIONAL_2026_TOML, "f82c65804c870f9c"),
         (DECISION_POWERS_2026_TOML, "c43684324d733a4e"),
+        (civic::rules::NATIONAL_2026_V2_TOML, "f105962dcb5bfead"),
+        (civic::rules::DECISION_POWERS_2026_V4_TOML, "b45050b86c496637"),
         (DEMO_LOCAL_PACK_TOML, "799aa259e155b76d"),
         (NATIONAL_CALENDAR_TOML, "240289b6e3a371bf"),
     ] {

@@ -155,7 +155,7 @@ fn those_who_are_heard_before_the_village_agree(here: &Village<'_>, number: &str
         let counted = ["eligible", "present", "in_favour", "against"].into_iter().zip(counts);
         counted.fold(form, |form, (name, n)| form.set(name, n)).send().is(303);
     }
-    here.committee.get(&path).ok().says("该走的都走了").hides("还没有：");
+    here.committee.get(&path).ok().says("规则要求的会前程序都登记了").hides("还没有：");
 }
 
 /// The address of the meeting.

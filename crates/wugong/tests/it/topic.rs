@@ -119,7 +119,7 @@ fn steps_that_the_county_asks_for_are_named_until_they_are_taken() {
         step("two_committees", "2026-04-10", ["", "", "", ""]).is(303);
         step("members_meeting", "2026-04-11", ["９", "６", "５", "1"]).is(303);
         let page = committee.get(&path).ok();
-        page.says("该走的都走了").hides("还没有：");
+        page.says("规则要求的会前程序都登记了").hides("还没有：");
         town.visitor().get(&format!("/m/{number}")).ok().says("党员大会审议").says("人同意");
         assert_eq!(town.verify().problems, []);
     });

@@ -67,8 +67,6 @@ struct RulesPage {
     place: String,
     here: String,
     groups: Vec<DecisionBodyRules>,
-    /// The released national pack lacks this duty of a community.
-    has_urban_disclosure: bool,
     packs: Vec<RulePackView>,
     others: Vec<RulePackView>,
     above: Vec<PlaceLink>,
@@ -202,7 +200,6 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         place: own.name.clone(),
         here: format!("/rules?at={}", own.code),
         groups,
-        has_urban_disclosure: vocabulary.is_community,
         packs,
         others,
         above: ancestors.iter().skip(1).map(link).collect(),
