@@ -25,6 +25,7 @@ use store::people::county::County;
 use store::{Db, Error, Tx, UnauditedWriteReason, UnitOfWork, WriteOutcome};
 
 pub use agenda::{MonotonicClock, PENDING_WORK_SCAN_INTERVAL_MS, WorkSchedule};
+pub use log::LogSchedule;
 pub use periodic::PeriodicWorkLastRunTimes;
 pub use threads::WorkerHandle;
 

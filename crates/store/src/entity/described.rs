@@ -29,6 +29,8 @@ impl EntityDescriptor {
             EntitySqlStatements::<K>::SELECT_UNAUDITED_IDS,
         ];
         let made = made.into_iter().chain(changes.then_some(EntitySqlStatements::<K>::UPDATE));
+        let made =
+            made.chain(super::deadlines::has_deadline::<K>().then_some(EntitySqlStatements::<K>::UPDATE_DEADLINES));
         Self {
             name: std::any::type_name::<K>().rsplit("::").next().unwrap_or_default(),
             statements: made.map(|text| text.as_str()).chain([K::SELECT_BY_ID]).chain(K::MISPLACED).collect(),

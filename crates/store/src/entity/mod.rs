@@ -4,6 +4,7 @@
 //! read by id and the checks of `verify` are generated from that list.
 
 pub(crate) mod codec;
+pub mod deadlines;
 mod described;
 pub(crate) mod nouns;
 pub(crate) mod table;

@@ -6,6 +6,7 @@
     reason = "this code runs in the compiler, where a panic fails the build"
 )]
 
+use super::deadlines::is_deadline_column;
 use super::{ColumnWriteMode, Entity};
 use std::marker::PhantomData;
 
@@ -130,6 +131,27 @@ impl<K: Entity> EntitySqlStatements<K> {
                 .push_parameter(n),
             None => text.push_str(" WHERE county_id = $1 AND id = $2"),
         };
+        text
+    };
+
+    /// Sets the deadlines, also those that no rule changes. Parameters: the id, then these columns.
+    pub(crate) const UPDATE_DEADLINES: &ConstString = &{
+        let (mut text, mut fields, mut n) = (ConstString::new(), K::FIELDS, 3);
+        text.push_str("UPDATE ").push_str(K::TABLE);
+        while let [field, rest @ ..] = fields {
+            if is_deadline_column(field) {
+                text.push_str(if n == 3 { " SET " } else { ", " })
+                    .push_str(field.name)
+                    .push_str(" = ")
+                    .push_parameter(n);
+                n += 1;
+            }
+            fields = rest;
+        }
+        if K::VERSION.is_some() {
+            text.push_str(", version = version + 1");
+        }
+        text.push_str(" WHERE county_id = $1 AND id = $2");
         text
     };
 

@@ -271,14 +271,24 @@ pub fn find_oldest_unsealed_time(tx: &mut Tx<'_>) -> Result<Option<Timestamp>> {
 }
 
 pub fn find_last_entry(tx: &mut Tx<'_>, noun: EntityKind, noun_id: Uuid) -> Result<Option<StoredEntry>> {
+    find_last_entry_until(tx, noun, noun_id, Timestamp::from_millis(i64::MAX))
+}
+
+/// The entity's last entry that is not dated after `until`.
+pub(crate) fn find_last_entry_until(
+    tx: &mut Tx<'_>,
+    noun: EntityKind,
+    noun_id: Uuid,
+    until: Timestamp,
+) -> Result<Option<StoredEntry>> {
     let lasts: Vec<LiveOrArchivedRow> = tx.fetch_all(
         sql!(
             "SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, NULL, NULL FROM (
-                 SELECT * FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) h
+                 SELECT * FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND at <= $4 ORDER BY turn DESC LIMIT 1) h
              UNION ALL SELECT id, at, turn, verb, noun, noun_id, post, actor, facts, seq, hash_kind, hash, salts, packed_facts FROM (
-                 SELECT * FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT 1) a"
+                 SELECT * FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND at <= $4 ORDER BY turn DESC LIMIT 1) a"
         ),
-        args![noun.as_str(), noun_id],
+        args![noun.as_str(), noun_id, until],
     )?;
     Ok(lasts.into_iter().map(|LiveOrArchivedRow(stored)| stored).max_by_key(|stored| stored.turn))
 }

@@ -215,6 +215,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT gateway, sealed_secret, signature, quiet_from, quiet_until, sealed_services FROM county_setting ",
         "one row a county",
     ),
+    ("SELECT noun, noun_id, at FROM (", "a bounded number of the newest entries, once a day"),
     ("SELECT trusted_day FROM county_setting ", "one row a county"),
     ("SELECT part, template, problem, since_on FROM operating_fault ", "at most one row for each template"),
     ("SELECT d.resident_id, d.village_id, d.kind, ", "the places of a township or of the county"),

@@ -142,7 +142,7 @@ fn add_formal_meeting_data(
     let more = json!({
         "roll": { "id": own.id.to_string(), "digest": encode_hex(&own.digest), "size": weight_to_json(own.size) },
         "needed": weight_to_json(room.needed), "quorum": { "counted": room.quorum.value.counted.as_str() }, "decisions": decisions,
-        "items": options_to_json(w, offered.into_iter()), "modes": options_to_json(w, modes),
+        "items": options_to_json(w, offered), "modes": options_to_json(w, modes),
         "motions": motions.collect::<Value>(), "units": rows, "came": came,
     });
     extend_json_object(pack, "", more);

@@ -2,25 +2,28 @@
 
 use super::Worker;
 use app::App;
-use app::record::log::advance_log;
+use app::record::log::advance_log_within;
 use civic::id::CountyId;
+use civic::operating::ElapsedDays;
 use civic::time::{CountyTimeZone, Day};
 use std::collections::BTreeMap;
 
 const PAUSE_MAX_MS: u64 = 10 * 60_000;
 
 #[derive(Default)]
-pub(super) struct LogSchedule {
+pub struct LogSchedule {
     looked_on: Option<Day>,
     rests_until: u64,
     failures: u32,
     /// The day on which each county's log was last closed and cosigned.
     settled: BTreeMap<CountyId, Day>,
+    elapsed: BTreeMap<CountyId, ElapsedDays>,
 }
 
 impl Worker {
     /// Runs after midnight, and again with growing pauses while a witness has not cosigned. `steady` is a monotonic time.
-    pub(super) fn advance_due_logs(&self, schedule: &mut LogSchedule, steady: u64, stop: &dyn Fn() -> bool) {
+    #[doc(hidden)]
+    pub fn advance_due_logs(&self, schedule: &mut LogSchedule, steady: u64, stop: &dyn Fn() -> bool) {
         let (app, today) = (&self.0, CountyTimeZone::china().local_day_of(self.0.now()));
         if app.setup().log.signing_key_file.is_none()
             || (schedule.looked_on.replace(today) == Some(today) && steady < schedule.rests_until)
@@ -34,11 +37,26 @@ impl Worker {
             if stop() || schedule.settled.get(&county.id) == Some(&day) {
                 continue;
             }
-            let is_settled = advance_log(app, &county, stop).and_then(|log| {
+
+            let elapsed = schedule.elapsed.entry(county.id).or_default();
+            let mut is_behind = false;
+            let mut bound_today = |first_open, today| {
+                // A demo skips days on purpose.
+                let bound =
+                    if app.setup().passage.is_some() { today } else { elapsed.bound_today(first_open, today, steady) };
+                is_behind = bound < today;
+                bound
+            };
+            let is_settled = advance_log_within(app, &county, &mut bound_today, stop).and_then(|log| {
                 Ok(!log.state.is_halted
                     && app.setup().log.load_witnesses()?.iter().all(|one| log.get_status(one).problem.is_none()))
             });
-            if let Ok(true) = is_settled {
+            if is_behind {
+                tracing::warn!(
+                    county = county.division_code,
+                    "the clock is ahead of the time that has passed; if the date is right, run `wugong log sync`"
+                );
+            } else if let Ok(true) = is_settled {
                 schedule.settled.insert(county.id, day);
             } else {
                 is_done = false;

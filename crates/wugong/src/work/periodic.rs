@@ -7,7 +7,7 @@
 use super::{CLEANUP_FILES_MAX, Worker};
 use anyhow::Result;
 use app::App;
-use app::clock_gate::pass_clock_gate;
+use app::clock_gate::{pass_clock_gate, reset_misdated_deadlines};
 use civic::id::CountyId;
 use civic::people::subscription::is_weekly_message_sending_time;
 use civic::time::{CountyTimeZone, Day, Timestamp};
@@ -37,6 +37,8 @@ struct CountyLastRunTimes {
     /// The county's state at the last round that left nothing to do. No round runs until that state changes.
     settled: Option<PeriodicWorkTriggers>,
     swept: Option<Day>,
+    /// The last day on which the deadlines from a clock that ran ahead were set anew.
+    deadlines: Option<Day>,
     /// The last day that passed the clock's gate. `None` while the county's work waits.
     trusted: Option<Day>,
     /// The last day on which no old audit log entries were left to archive.
@@ -103,6 +105,7 @@ impl Worker {
 
             // Delete today's expired data even if the rest of the county's periodic work fails.
             for done in [
+                self.reset_county_deadlines(county, state.day, visited),
                 self.run_county_periodic_work(county, state, now, visited),
                 self.run_daily_tasks(county, state.day, visited),
                 self.archive_audit_entry_batch(county, state.day, now, visited),
@@ -123,6 +126,23 @@ impl Worker {
             last.files = (files < CLEANUP_FILES_MAX).then_some(today);
         }
         failed.map(|()| last.looked = (!more).then_some(now))
+    }
+
+    fn reset_county_deadlines(&self, county: &County, today: Day, visited: &mut CountyLastRunTimes) -> Result<()> {
+        if visited.deadlines == Some(today) {
+            return Ok(());
+        }
+
+        let things = reset_misdated_deadlines(&self.0, county).map_err(|error| anyhow::anyhow!("{error:?}"))?;
+        if things > 0 {
+            tracing::warn!(
+                county = county.division_code,
+                things,
+                "the clock had run ahead, so deadlines were set anew"
+            );
+        }
+        visited.deadlines = Some(today);
+        Ok(())
     }
 
     fn run_county_periodic_work(

@@ -21,6 +21,17 @@ const PAST_YEARS_MAX: i16 = 30;
 
 /// Safe to repeat, and to run in several processes. `stop` is polled between days.
 pub fn advance_log(app: &App, county: &County, stop: &dyn Fn() -> bool) -> Result<PublicLog> {
+    advance_log_within(app, county, &mut |_, today| today, stop)
+}
+
+/// Like `advance_log`. Unless a witness tells the time, `bound_today` gets the first open day and the clock's day, and
+/// returns the first day that stays open.
+pub fn advance_log_within(
+    app: &App,
+    county: &County,
+    bound_today: &mut dyn FnMut(Day, Day) -> Day,
+    stop: &dyn Fn() -> bool,
+) -> Result<PublicLog> {
     let (db, settings, zone) = (app.db(), &app.setup().log, App::county_time_zone(county));
     let today = zone.local_day_of(app.now());
     let mut log = db.read_blocking(county.id, PublicLog::load)?;
@@ -51,7 +62,10 @@ pub fn advance_log(app: &App, county: &County, stop: &dyn Fn() -> bool) -> Resul
     }
 
     // A witness may be seconds short of midnight, so its own day can be closed.
-    let today = witnessed.map_or(today, |day| today.min(day.plus_days(1)));
+    let today = match witnessed {
+        Some(day) => today.min(day.plus_days(1)),
+        None => bound_today(find_first_open_day(db, &log, &zone, today)?, today),
+    };
     if log.state.key.is_empty() {
         log.state.key = newest.key.to_string();
     }
@@ -82,6 +96,19 @@ pub fn advance_log(app: &App, county: &County, stop: &dyn Fn() -> bool) -> Resul
     log.save(db, log.days.len()).map(|()| log)
 }
 
+fn find_first_open_day(db: &Db, log: &PublicLog, zone: &CountyTimeZone, today: Day) -> Result<Day> {
+    if let Some(last) = log.days.last() {
+        return Ok(last.day.plus_days(1));
+    }
+
+    let sealed = EntryReader::open(db, log.county, log.count_entries(0))?.peek()?.map(|first| first.at);
+    let first = match sealed {
+        Some(at) => Some(at),
+        None => db.read_blocking(log.county, store::record::entry::find_oldest_unsealed_time)?,
+    };
+    Ok(first.map_or(today, |at| zone.local_day_of(at).max(today.plus_years(-PAST_YEARS_MAX))))
+}
+
 /// Each open day before `today`, with its last entry and its root.
 pub fn compute_new_days(
     db: &Db,
@@ -91,12 +118,7 @@ pub fn compute_new_days(
     stop: &dyn Fn() -> bool,
 ) -> Result<Vec<(Day, i64, Hash)>> {
     let mut entries = EntryReader::open(db, log.county, log.count_entries(log.days.len()))?;
-    let mut day = match log.days.last() {
-        Some(last) => last.day.plus_days(1),
-        None => {
-            entries.peek()?.map_or(today, |first| zone.local_day_of(first.at).max(today.plus_years(-PAST_YEARS_MAX)))
-        }
-    };
+    let mut day = find_first_open_day(db, log, zone, today)?;
     let (mut days, future) = (Vec::new(), zone.start_of_day(today.plus_days(2)));
     while day < today && !stop() {
         // An entry from a clock that ran ahead must not hold up those behind it.
