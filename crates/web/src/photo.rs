@@ -14,6 +14,7 @@ use civic::people::sign_in::hmac_length_prefixed_parts;
 use civic::time::Timestamp;
 use paper::PaperError;
 use paper::file_format::{FileFormat, FormatFamily, detect_format};
+use paper::word::{UnseenContent, WordRefusal, clean_word_file};
 use store::files::{self, FileKind, FileRow};
 use store::{Tx, UnauditedWriteReason, limit};
 use subtle::ConstantTimeEq;
@@ -113,7 +114,10 @@ enum AcceptedFiles {
 }
 
 const DOCX: &str = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+/// No longer taken, but stored files have it.
 const DOC: &str = "application/msword";
+/// File systems take 255 bytes.
+const DOWNLOAD_NAME_CHARS_MAX: usize = 60;
 
 fn detect_word_type(bytes: &[u8]) -> Option<&'static str> {
     detect_format(bytes)
@@ -121,25 +125,52 @@ fn detect_word_type(bytes: &[u8]) -> Option<&'static str> {
         .map(|_| if bytes.starts_with(b"PK") { DOCX } else { DOC })
 }
 
-/// Says why a file is no handout. `None` also for what may be a photo.
-fn describe_unusable_handout(bytes: &[u8], w: &Locale) -> Option<String> {
-    if paper::file_format::is_damaged_archive(bytes) {
-        return Some(w.t("upload-damaged"));
+/// Returns the bytes to store, or says why the file is no handout. What may be a photo passes.
+fn prepare_handout(bytes: Bytes, w: &Locale) -> std::result::Result<Bytes, String> {
+    if paper::file_format::is_damaged_archive(&bytes) {
+        return Err(w.t("upload-damaged"));
     }
 
-    let format = detect_format(bytes).filter(|_| detect_document_type(bytes).is_none())?;
+    let Some(format) = detect_format(&bytes) else { return Ok(bytes) };
 
     match format.name {
-        "Word" => paper::file_format::has_macros(bytes).then(|| w.t("upload-macros")),
-        "PDF" => Some(w.t("upload-damaged")),
-        "Office" => Some(w.t("upload-locked")),
-        _ if format.family == FormatFamily::Picture => describe_unreadable_photo(bytes, w),
-        _ => Some(w.t1("upload-no-handout", "format", describe_format(format, w))),
+        "Word" if paper::file_format::has_macros(&bytes) => Err(w.t("upload-macros")),
+        "Word" => clean_word_file(&bytes).map(Bytes::from).map_err(|refusal| describe_word_refusal(refusal, w)),
+        _ if detect_document_type(&bytes).is_some() => Ok(bytes),
+        "PDF" => Err(w.t("upload-damaged")),
+        "Office" => Err(w.t("upload-locked")),
+        _ if format.family == FormatFamily::Picture => describe_unreadable_photo(&bytes, w).map_or(Ok(bytes), Err),
+        _ => Err(w.t1("upload-no-handout", "format", describe_format(format, w))),
     }
 }
 
+fn describe_word_refusal(refusal: WordRefusal, w: &Locale) -> String {
+    let describe = |content| match content {
+        UnseenContent::HiddenText => w.t("upload-hidden-text"),
+        UnseenContent::TrackedChanges => w.t("upload-tracked-changes"),
+        UnseenContent::Comments => w.t("upload-comments"),
+        UnseenContent::EmbeddedFile => w.t("upload-embedded-file"),
+    };
+
+    match refusal {
+        WordRefusal::OldFormat => w.t("upload-old-word"),
+        WordRefusal::Unreadable => w.t("upload-unchecked-word"),
+        WordRefusal::Unseen(found) => found.into_iter().map(describe).collect::<Vec<_>>().join(" "),
+    }
+}
+
+/// Names a download by a title (RFC 6266). A browser that knows no such names takes the plain one.
+fn format_disposition(title: &str, ending: &str) -> String {
+    let is_allowed = |character: &char| !character.is_control() && !r#"\/:*?"<>|"#.contains(*character);
+    let name: String = title.chars().filter(is_allowed).take(DOWNLOAD_NAME_CHARS_MAX).collect();
+    let encoded: String = form_urlencoded::byte_serialize(name.trim_matches(['.', ' ']).as_bytes()).collect();
+    let encoded = if encoded.is_empty() { "attachment".to_owned() } else { encoded.replace('+', "%20") };
+
+    format!("attachment; filename=\"attachment.{ending}\"; filename*=UTF-8''{encoded}.{ending}")
+}
+
 /// Sends a document as a download, so that no browser runs it under our address. The caller has checked authorisation.
-pub async fn download_handout(ctx: &RequestContext, id: FileId) -> Result<Response> {
+pub async fn download_handout(ctx: &RequestContext, id: FileId, title: &str) -> Result<Response> {
     let file = ctx.read_transaction(move |tx| Ok(files::get(tx, id)?)).await?;
     let endings = [(DOCX, "docx"), (DOC, "doc"), ("application/pdf", "pdf"), ("application/ofd", "ofd")];
     let Some((media_type, ending)) = endings.into_iter().find(|(known, _)| *known == file.media_type) else {
@@ -147,11 +178,11 @@ pub async fn download_handout(ctx: &RequestContext, id: FileId) -> Result<Respon
     };
 
     let folder = ctx.app.setup().files.clone();
-    Ok(crate::download_response(
-        &format!("attachment.{ending}"),
-        media_type,
-        run_blocking(move || folder.read(&file.digest)).await?,
-    ))
+    let bytes = run_blocking(move || folder.read(&file.digest)).await?;
+    let disposition = format_disposition(title, ending);
+
+    Ok(([(header::CONTENT_TYPE, media_type), (header::CONTENT_DISPOSITION, disposition.as_str())], bytes)
+        .into_response())
 }
 
 /// Detects whether the bytes are a complete PDF (ISO 32000-1, 7.5.2 and 7.5.5) or an OFD document (a ZIP with
@@ -265,20 +296,26 @@ async fn save_uploads(
         for bytes in files {
             let document = detect_document_type(&bytes)
                 .or_else(|| detect_word_type(&bytes).filter(|_| accepted == AcceptedFiles::Handouts));
-            let fault = match accepted {
-                AcceptedFiles::Documents => None,
+            let prepared = match accepted {
+                AcceptedFiles::Documents => Ok(bytes),
                 AcceptedFiles::Handouts => {
-                    let file = bytes.clone();
                     let w = w.clone();
-                    run_blocking(move || Ok::<_, Error>(describe_unusable_handout(&file, &w))).await?
+                    let _turn =
+                        PHOTO_REENCODE_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
+                    run_blocking(move || Ok::<_, Error>(prepare_handout(bytes, &w))).await?
                 }
-                AcceptedFiles::Photos => describe_unreadable_photo(&bytes, &w).filter(|_| document.is_none()),
+                AcceptedFiles::Photos => {
+                    describe_unreadable_photo(&bytes, &w).filter(|_| document.is_none()).map_or(Ok(bytes), Err)
+                }
             };
 
-            if let Some(why) = fault {
-                form.add_error(name, why);
-                continue;
-            }
+            let bytes = match prepared {
+                Ok(bytes) => bytes,
+                Err(why) => {
+                    form.add_error(name, why);
+                    continue;
+                }
+            };
             taken.push(match accepted {
                 AcceptedFiles::Photos => save_photo_bytes(ctx, bytes).await?,
                 AcceptedFiles::Handouts if document.is_none() => save_photo_bytes(ctx, bytes)

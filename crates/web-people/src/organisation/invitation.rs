@@ -112,5 +112,5 @@ pub(super) async fn download_file(ctx: RequestContext, Path((id, file)): Path<(S
         Visibility::Public,
     )?;
     let file = FileId::parse(&file).filter(|file| one.details.files.contains(file)).ok_or(Error::NotFound)?;
-    web::download_handout(&ctx, file).await
+    web::download_handout(&ctx, file, &one.purpose).await
 }

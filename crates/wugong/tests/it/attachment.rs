@@ -6,11 +6,11 @@ use crate::town::{Town, on_both};
 use crate::wind_up::take_task;
 use civic::people::standing::StaffRole;
 
-fn word_file() -> Vec<u8> {
+pub fn word_file() -> Vec<u8> {
     pdf::document::render_docx(&pdf::document::PrintableDocument::default()).unwrap()
 }
 
-fn announce(who: &Visitor, file: &[u8]) -> Page {
+pub fn announce(who: &Visitor, file: &[u8]) -> Page {
     let form =
         who.get("/announcements/new").form("/announcements/new").set("title", "培训材料").set("plain", "材料见附件。");
     form.upload("files", "a.docx", "application/octet-stream", file).send()

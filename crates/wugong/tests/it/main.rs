@@ -232,6 +232,7 @@ mod wechat;
 mod week;
 mod whole_backup;
 mod wind_up;
+mod word_upload;
 mod work;
 mod work_list;
 mod workbook;

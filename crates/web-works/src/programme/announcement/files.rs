@@ -87,5 +87,6 @@ pub(super) async fn download_file(ctx: RequestContext, Path((id, file)): Path<(S
         None => ctx.authorise(&loaded.place_path(), Visibility::Public)?,
     };
 
-    web::download_handout(&ctx, FileId::parse(&file).filter(|file| files.contains(file)).ok_or(Error::NotFound)?).await
+    let file = FileId::parse(&file).filter(|file| files.contains(file)).ok_or(Error::NotFound)?;
+    web::download_handout(&ctx, file, &loaded.noun.title).await
 }
