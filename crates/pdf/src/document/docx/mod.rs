@@ -17,8 +17,12 @@ fn format_paragraphs(style: &str, text: &str) -> String {
     let format_line = |line: &str| {
         // XML forbids these two, and Word then refuses the whole file.
         let line = paper::escape_xml(line).replace(['\u{fffe}', '\u{ffff}'], " ");
+        // Without the hint, Word sets Chinese quotation marks and dashes in the Western font.
+        let is_chinese = line.contains(|character| ('\u{3000}'..='\u{9fff}').contains(&character));
+        let hint = if is_chinese { r#"<w:rPr><w:rFonts w:hint="eastAsia"/></w:rPr>"# } else { "" };
+
         format!(
-            r#"<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr><w:r><w:t xml:space="preserve">{line}</w:t></w:r></w:p>"#
+            r#"<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr><w:r>{hint}<w:t xml:space="preserve">{line}</w:t></w:r></w:p>"#
         )
     };
     text.lines().map(format_line).collect()

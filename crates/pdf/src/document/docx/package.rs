@@ -11,6 +11,9 @@ const DEFAULT_TYPES: &str = r#"<Default Extension="png" ContentType="image/png"/
 const SECTION: &str = r#"<w:sectPr><w:footerReference w:type="default" r:id="odd"/><w:footerReference w:type="even" r:id="even"/>
     <w:pgSz w:w="11906" w:h="16838"/>
     <w:pgMar w:top="2098" w:right="1474" w:bottom="1984" w:left="1587" w:header="851" w:footer="1134" w:gutter="0"/></w:sectPr>"#;
+/// Word opens a file that names no mode as one of Word 2007, in compatibility mode.
+const SETTINGS: &str = r#"<w:evenAndOddHeaders/><w:compat>
+    <w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat>"#;
 const PAGE_NUMBER: &str = r#"<w:r><w:t xml:space="preserve">— </w:t></w:r>
     <w:fldSimple w:instr="PAGE"><w:r><w:t>1</w:t></w:r></w:fldSimple><w:r><w:t xml:space="preserve"> —</w:t></w:r>"#;
 
@@ -26,7 +29,7 @@ pub(super) fn write_package(body: &str, footer: &str, images: &[Vec<u8>]) -> std
     let parts = [
         ("document", "document.main", "document", format!("<w:body>{body}{SECTION}</w:body>")),
         ("styles", "styles", "styles", include_str!("styles.xml").to_owned()),
-        ("settings", "settings", "settings", "<w:evenAndOddHeaders/>".to_owned()),
+        ("settings", "settings", "settings", SETTINGS.to_owned()),
         ("odd", "footer", "ftr", format_footer("right")),
         ("even", "footer", "ftr", format_footer("left")),
     ];
