@@ -167,7 +167,10 @@ pub fn encode_picture(image: DynamicImage, quality: u8) -> Result<Picture, Paper
 }
 
 /// Checks that the JPEG segments reach an end marker. Trailing data (phones append videos there) is ignored.
-pub(crate) fn check_jpeg_complete(bytes: &[u8]) -> Result<(), PaperError> {
+///
+/// # Errors
+/// [`PaperError::Broken`] if they do not.
+pub fn check_jpeg_complete(bytes: &[u8]) -> Result<(), PaperError> {
     let mut at = 2;
     loop {
         let [mark, kind] = read::read_byte_array_at(bytes, at)?;

@@ -2,7 +2,8 @@
 
 use hayro::hayro_interpret::font::{FontData, FontQuery};
 use hayro::hayro_interpret::{InterpreterSettings, InterpreterWarning};
-use hayro::hayro_syntax::{LoadPdfError, Pdf};
+use hayro::hayro_syntax::object::{Object, Stream};
+use hayro::hayro_syntax::{Filter, LoadPdfError, Pdf};
 use hayro::{PixmapSettings, RenderCache, RenderSettings};
 use paper::scanned_pdf::{DAMAGED_EXIT_CODE, LOCKED_EXIT_CODE, TOO_MANY_PAGES_EXIT_CODE, choose_scale, encode_page};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
@@ -28,23 +29,37 @@ fn limit(resource: Resource, most: u64) -> std::io::Result<()> {
 fn configure_interpreter(font_folders: Vec<PathBuf>) -> InterpreterSettings {
     let standard = InterpreterSettings::default();
     let find_standard_font = standard.font_resolver.clone();
-    let chinese_font = LazyLock::new(move || -> Option<FontData> {
-        Some(Arc::new(
-            std::fs::read(pdf::document::Fonts::find_in_folders(&font_folders).ok()?.main_font_path()?).ok()?,
-        ))
+    let chinese_font = LazyLock::new(move || -> Option<(FontData, u32)> {
+        let fonts = pdf::document::Fonts::find_in_folders(&font_folders).ok()?;
+        let (path, face) = fonts.locate_main_face()?;
+        Some((Arc::new(std::fs::read(path).ok()?), face))
     });
 
     InterpreterSettings {
         font_resolver: Arc::new(move |query| match query {
-            FontQuery::Fallback(font) if font.character_collection.is_some() => {
-                chinese_font.clone().map(|file| (file, 0))
-            }
+            FontQuery::Fallback(font) if font.character_collection.is_some() => chinese_font.clone(),
             _ => find_standard_font(query),
         }),
         warning_sink: Arc::new(|warning| {
             HAS_DAMAGED_PICTURE.fetch_or(matches!(warning, InterpreterWarning::ImageDecodeFailure), Ordering::Relaxed);
         }),
         ..standard
+    }
+}
+
+/// The renderer fills the rest of such a picture with grey, and gives no warning.
+fn is_cut_jpeg(stream: &Stream<'_>) -> bool {
+    let is_cut = |jpeg: &[u8]| paper::picture::check_jpeg_complete(jpeg).is_err();
+
+    match stream.filters().as_slice() {
+        [Filter::DctDecode] => is_cut(&stream.raw_data()),
+        [Filter::FlateDecode, Filter::DctDecode] => {
+            let mut jpeg = Vec::new();
+            // What could be unpacked decides.
+            let _ = flate2::read::ZlibDecoder::new(&*stream.raw_data()).read_to_end(&mut jpeg);
+            is_cut(&jpeg)
+        }
+        _ => false,
     }
 }
 
@@ -63,6 +78,10 @@ pub(crate) fn render_pages(pages_max: &OsString, font_folders: &[OsString]) -> a
     };
     if file.pages().len() > pages_max.to_string_lossy().parse()? {
         return Ok(TOO_MANY_PAGES_EXIT_CODE);
+    }
+
+    if file.objects().into_iter().filter_map(Object::into_stream).any(|stream| is_cut_jpeg(&stream)) {
+        return Ok(DAMAGED_EXIT_CODE);
     }
 
     let interpreter = configure_interpreter(font_folders.iter().map(PathBuf::from).collect());

@@ -31,7 +31,7 @@ pub(super) struct FontFace {
     pub family: String,
     pub weight: u16,
     pub italic: bool,
-    index: u32,
+    pub index: u32,
     /// The sorted ranges of covered code points, used to choose a fallback font without loading every file.
     coverage: Vec<RangeInclusive<u32>>,
     font: OnceLock<Option<Arc<Font>>>,

@@ -146,6 +146,13 @@ impl Fonts {
         self.faces.iter().find(|face| face.family == self.family).map(|face| face.file.path.as_path())
     }
 
+    /// The file and the number of the main family's regular face. A collection begins with its Japanese face.
+    pub fn locate_main_face(&self) -> Option<(&Path, u32)> {
+        self.list_faces(false)
+            .find(|face| face.family == self.family)
+            .map(|face| (face.file.path.as_path(), face.index))
+    }
+
     fn list_faces(&self, bold: bool) -> impl Iterator<Item = &FontFace> {
         if bold { &self.bold_order } else { &self.regular_order }.iter().filter_map(|at| self.faces.get(*at))
     }

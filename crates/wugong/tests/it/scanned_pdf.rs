@@ -65,6 +65,21 @@ fn a_page_comes_as_a_viewer_shows_it_on_sqlite() {
 }
 
 #[test]
+fn a_page_whose_photo_is_cut_is_refused_on_sqlite() {
+    let town = Town::on_sqlite();
+    let sheet = image::RgbImage::from_fn(256, 256, |x, y| image::Rgb([(x * y % 251) as u8; 3]));
+    let jpeg = paper::picture::encode_picture(sheet.into(), 90).unwrap().bytes;
+
+    for (jpeg, cause) in [(&jpeg[..], None), (&jpeg[..jpeg.len() / 2], Some("scan-pdf-damaged"))] {
+        for (filter, data) in [("/DCTDecode", jpeg.to_vec()), ("[/FlateDecode/DCTDecode]", deflate(jpeg, 1))] {
+            let object =
+                format!("/Subtype/Image/Width 256/Height 256/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter{filter}");
+            assert_eq!(render(&town, &write_pdf("", SCAN, &object, &data), 1).err(), cause, "{filter}");
+        }
+    }
+}
+
+#[test]
 #[ignore = "ci: uses up the renderer's limits"]
 fn a_file_past_a_limit_gets_its_cause_on_sqlite() {
     let town = Town::on_sqlite();
