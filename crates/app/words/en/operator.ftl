@@ -79,4 +79,4 @@ operator-contact-hint = An office's telephone and address. It is public until yo
 operator-save = Save
 operator-done-named = Saved. The privacy rules show it.
 sign-in-other-network = County accounts work only from the office's network. Change to it, or ask whoever runs the server.
-refusal-password-common = This password is too common. Choose a sentence that only you know.
+refusal-password-common = This password is too common. Names of places, numbers and a few syllables of pinyin are easy to guess. Choose a sentence that only you know.

@@ -76,4 +76,4 @@ operator-contact-hint = 办公电话和地址。会公开，直到修改。
 operator-save = 保存
 operator-done-named = 已保存，个人信息保护规则里会显示。
 sign-in-other-network = 县级账号只能在指定的办公网络里登录。请换到办公网络，或者联系系统管理员。
-refusal-password-common = 这个密码太常见，容易被猜到。请换一句只有您自己知道的话。
+refusal-password-common = 这个密码太常见，容易被猜到。地名、号码和几个字的拼音都不行。请换一句只有您自己知道的话。

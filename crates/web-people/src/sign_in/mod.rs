@@ -10,6 +10,7 @@ mod factor_rule;
 mod factors;
 mod own_phone;
 mod password;
+mod password_strength;
 mod phone;
 mod proof;
 mod provider;

@@ -4,7 +4,6 @@ use app::blocking::run_blocking;
 use app::{Error, Result};
 use argon2::{Algorithm, Argon2, Params, Version};
 use civic::hex::{decode_hex, encode_hex};
-use civic::people::sign_in::SignInRefusal;
 use subtle::ConstantTimeEq;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
@@ -67,38 +66,9 @@ pub(super) async fn verify_password(password: String, kept: Option<String>) -> R
     .await
 }
 
-/// The estimator's lists are English.
-const COMMON_IN_CHINA: &str = "woaini 1314 520 5201314 1314520 aini woaiwojia mima wodemima nihao zhongguo woaizhongguo \
-    wugong cunweihui shequ xiangzhen zhengfu guanliyuan weirenminfuwu admin admin@ root@ huawei huawei@ abc@ aa@ @123 @123456";
-const GUESSES_MIN: u64 = 1_000_000_000;
-
-pub(super) fn refuse_common(password: String) -> std::result::Result<String, SignInRefusal> {
-    let known: Vec<&str> = COMMON_IN_CHINA.split_whitespace().collect();
-    // The estimator's time grows steeply with the length.
-    let start: String = password.chars().take(32).collect();
-
-    if zxcvbn::zxcvbn(&start, &known).guesses() < GUESSES_MIN {
-        Err(SignInRefusal::PasswordCommon)
-    } else {
-        Ok(password)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn common_passwords_are_refused_and_a_sentence_is_not() {
-        let common =
-            "password123 qwertyuiop 1qaz2wsx3edc P@ssw0rd123 woaini1314 Admin@123456 Aa12345678 wugong2027 iloveyou520";
-        for password in common.split(' ') {
-            assert!(refuse_common(password.into()).is_err(), "{password}");
-        }
-        for password in ["门前三棵柳树去年发了芽", "xiangzi li de lao jing", "k7#Tq9vLm2"] {
-            assert!(refuse_common(password.into()).is_ok(), "{password}");
-        }
-    }
 
     #[tokio::test]
     async fn a_password_fits_its_own_hash_alone() {

@@ -1,5 +1,6 @@
 //! Staff sign-in by user name and password, one-time links for setting a password, and password changes.
 
+use super::password_strength::refuse_common;
 use super::security_log::{log_refusal, log_result};
 use super::{SignInMethod, SignInPage, check_rate_limits, complete_first_step, confirm, password, provider};
 use app::{Error, OrRefuse, Result};
@@ -8,9 +9,11 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::Entropy;
 use civic::people::account::{Account, AccountKind, AccountState, parse_staff_user_name};
+use civic::people::place::Place;
 use civic::people::sign_in::{self as law, SessionLifetime, SignInRefusal};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
+use std::collections::BTreeSet;
 use store::UnauditedWriteReason;
 use store::people::security_log::SignInResult;
 use store::people::{account, credential, password_link, session};
@@ -103,10 +106,13 @@ fn build_password_form_page(
 }
 
 /// Validates the new password and its repetition.
-fn parse_new_password(ctx: &RequestContext, fields: &mut FormState, account: &Account) -> Option<String> {
+async fn parse_new_password(ctx: &RequestContext, fields: &mut FormState, account: &Account) -> Result<Option<String>> {
+    let places = load_places_of_account(ctx, account).await?;
     let w = ctx.locale();
     let names = [&account.login, &account.name, &account.phone].map(|n| n.as_deref().unwrap_or_default());
-    match law::validate_new_password(fields.value("password"), &names).and_then(password::refuse_common) {
+    let checked = law::validate_new_password(fields.value("password"), &names);
+
+    Ok(match checked.and_then(|password| refuse_common(password, &places)) {
         Err(refusal) => {
             fields.add_refusal_error(&refusal, "password", &w, &ctx.today);
             None
@@ -116,7 +122,25 @@ fn parse_new_password(ctx: &RequestContext, fields: &mut FormState, account: &Ac
             None
         }
         Ok(password) => Some(password),
-    }
+    })
+}
+
+/// The places of the account and of its posts, with those above them.
+async fn load_places_of_account(ctx: &RequestContext, account: &Account) -> Result<Vec<Place>> {
+    let id = account.id;
+    let home = account.place;
+
+    ctx.read_transaction(move |tx| {
+        let posts = store::people::standing::list_all_by_account(tx, id)?;
+        let own: BTreeSet<_> = posts.iter().map(|post| post.place).chain([home]).collect();
+
+        let mut places = Vec::new();
+        for place in own {
+            places.extend(store::people::place::ancestors(tx, place)?);
+        }
+        Ok(places)
+    })
+    .await
 }
 
 /// Loads the account of a valid one-time link.
@@ -161,7 +185,7 @@ pub(super) async fn set_password_by_link(
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let account = load_account_by_token(&ctx, &token).await?;
-    let Some(chosen) = parse_new_password(&ctx, &mut fields, &account) else {
+    let Some(chosen) = parse_new_password(&ctx, &mut fields, &account).await? else {
         return Page(build_set_password_by_link_page(&ctx, fields, &token, &account).await?).render_unprocessable();
     };
     let hash = password::hash_password(chosen, ctx.app.entropy().salt()).await?;
@@ -230,7 +254,7 @@ pub(super) async fn change_password(ctx: RequestContext, mut fields: FormState) 
     if old && !verify_own_password(&ctx, &account, fields.value("old")).await? {
         fields.add_error("old", ctx.locale().t("password-old-wrong"));
     }
-    let chosen = parse_new_password(&ctx, &mut fields, &account);
+    let chosen = parse_new_password(&ctx, &mut fields, &account).await?;
     let (Some(chosen), true) = (chosen, fields.is_valid()) else {
         return Page(build_password_form_page(&ctx, fields, "/password", &account, old)).render_unprocessable();
     };

@@ -33,7 +33,9 @@ fn a_common_password_is_refused_when_it_is_set() {
         let link = one_time_link(town, town.staff_account(StaffRole::Committee, town.village));
         let form = town.visitor().get(&link).form(&link);
 
-        for common in ["password123", "1qaz2wsx3edc", "woaini1314"] {
+        let of_habit = ["wobuzhidao", "ZhiMaKaiMen", "wojiushiwo88", "一二三四五六七八九十", "liu13900000001"];
+        let of_place = ["429990101201", "zhuxicun123", "竹溪村@429990101201", "Jiahexian@2027"];
+        for common in [&["password123", "1qaz2wsx3edc", "woaini1314"][..], &of_habit, &of_place].concat() {
             form.clone().set("password", common).set("again", common).send().is(422).says("太常见");
         }
         form.set("password", PASSWORD).set("again", PASSWORD).send().is(303);
