@@ -24,6 +24,10 @@ impl From<Error> for Fault {
             }
             Error::TooLarge => said!("文件太大了", "the file is too large"),
             Error::TooManyRows { max } => said!("表超过了 {max} 行", "the table has more than {max} rows"),
+            Error::TooManySheets { max } => said!("文件里的表超过了 {max} 张", "the file has more than {max} sheets"),
+            Error::CellTooLong { max, .. } => {
+                said!("这一格超过了 {max} 个字", "this cell has more than {max} characters")
+            }
             Error::Empty => said!("表是空的", "the table is empty"),
             Error::Several(names) => said!(
                 "文件里有几张表（{}）。请把要用的那张单独保存",

@@ -20,6 +20,12 @@ pub enum Error {
     /// A sheet has more filled rows than the limit.
     #[error("the table has more than {max} rows")]
     TooManyRows { max: usize },
+    /// The workbook has more sheets than the limit.
+    #[error("the workbook has more than {max} sheets")]
+    TooManySheets { max: usize },
+    /// A cell has more characters than a spreadsheet allows.
+    #[error("a cell in row {row} has more than {max} characters")]
+    CellTooLong { row: usize, column: usize, max: usize },
     /// No visible sheet has a filled cell.
     #[error("the table is empty")]
     Empty,
@@ -54,7 +60,9 @@ impl Error {
             | Self::OpenQuote { row }
             | Self::Missing { row, .. }
             | Self::SecondTable { row } => (*row, 0),
-            Self::Doubled { row, column, .. } | Self::SplitNumber { row, column, .. } => (*row, *column),
+            Self::Doubled { row, column, .. }
+            | Self::CellTooLong { row, column, .. }
+            | Self::SplitNumber { row, column, .. } => (*row, *column),
             _ => (0, 0),
         }
     }

@@ -29,6 +29,17 @@ impl Limits {
     }
 }
 
+/// Excel's own limit.
+const CELL_CHARS_MAX: usize = 32_767;
+
+/// Comes before any reader looks at the cell, so that none spends time on it or shows it.
+pub(crate) fn check_cell_length(row: usize, column: usize, text: &str) -> Result<(), Error> {
+    if text.len() > CELL_CHARS_MAX && text.chars().count() > CELL_CHARS_MAX {
+        return Err(Error::CellTooLong { row, column, max: CELL_CHARS_MAX });
+    }
+    Ok(())
+}
+
 /// One non-empty row of a sheet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
@@ -149,6 +160,7 @@ pub(crate) fn parse_rows(text: &str, separator: char, mut limits: Limits) -> Res
     let (mut records, mut rows) = (Records::new(text, separator), Vec::new());
     while let Some(row) = records.row()? {
         limits.deduct_cells_and_bytes(row.cells.len(), 0)?;
+        (1..).zip(&row.cells).try_for_each(|(column, text)| check_cell_length(row.number, column, text))?;
         if rows.len() == limits.rows {
             return Err(Error::TooManyRows { max: limits.rows });
         }
@@ -170,7 +182,7 @@ impl Book {
     /// Reads a workbook or a text file. The content decides which, never the file's name.
     ///
     /// # Errors
-    /// `Encoding`, `Broken`, `OldOrLocked`, `TooLarge`, `TooManyRows` or `Empty`. A text with an unclosed quote gives a
+    /// `Encoding`, `Broken`, `OldOrLocked`, `Empty`, or that of a limit. A text with an unclosed quote gives a
     /// sheet without rows, so that a person can still correct it; [`crate::Table`] then reports the quote.
     pub fn read(bytes: &[u8], limits: Limits) -> Result<Self, Error> {
         if bytes.len() > limits.bytes {

@@ -67,6 +67,8 @@ impl From<Error> for RowError {
             Error::OldOrLocked => ("import-old", String::new()),
             Error::TooLarge => ("import-too-large", String::new()),
             Error::TooManyRows { max } => ("row-error-too-many", max.to_string()),
+            Error::TooManySheets { max } => ("import-too-many-sheets", max.to_string()),
+            Error::CellTooLong { max, .. } => ("import-cell-too-long", max.to_string()),
             Error::Empty => ("row-error-empty", String::new()),
             Error::Several(names) => ("import-sheets", names.join(", ")),
             Error::OpenQuote { .. } => ("row-error-quote", String::new()),

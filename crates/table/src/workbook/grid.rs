@@ -1,6 +1,7 @@
 //! Collects the cells of any workbook into sheets, within the limits. Rows and columns count from 1.
 
 use crate::names::trim_invisible;
+use crate::sheet::check_cell_length;
 use crate::{Area, Book, Error, Limits, Row, Sheet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
@@ -9,7 +10,7 @@ use std::ops::RangeInclusive;
 /// The most rows and columns of a sheet in any spreadsheet program.
 pub(super) const ROWS_MAX: usize = 1 << 20;
 pub(super) const COLUMNS_MAX: usize = 1 << 14;
-const SHEETS_MAX: usize = 400;
+pub(super) const SHEETS_MAX: usize = 400;
 
 /// What a sheet shows besides its values.
 #[derive(Default)]
@@ -85,6 +86,8 @@ impl Grid {
         if !(1..=ROWS_MAX).contains(&number) || !(1..=COLUMNS_MAX).contains(&column) {
             return Err(Error::Broken);
         }
+        check_cell_length(number, column, text)?;
+
         let row = self.rows.entry(number).or_insert(Row { number, line: number, cells: Vec::new() });
         set_cell(row, column - 1, text, &mut self.room)?;
         self.layout.struck_cells.extend(is_struck.then_some((number, column)));
@@ -102,7 +105,10 @@ impl Grid {
             let rows = take(&mut self.rows).into_values().collect();
             self.book.sheets.push(apply_layout(name, rows, layout, &mut self.room)?);
         }
-        if self.book.sheets.len() + self.book.hidden_sheets.len() > SHEETS_MAX { Err(Error::TooLarge) } else { Ok(()) }
+        if self.book.sheets.len() + self.book.hidden_sheets.len() > SHEETS_MAX {
+            return Err(Error::TooManySheets { max: SHEETS_MAX });
+        }
+        Ok(())
     }
 
     pub fn into_book(mut self) -> Result<Book, Error> {

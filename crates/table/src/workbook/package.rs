@@ -1,5 +1,6 @@
 //! The ZIP archive of an `.xlsx`, `.xlsb` or `.ods` workbook.
 
+use super::grid::SHEETS_MAX;
 use crate::{Error, Limits};
 use quick_xml::XmlVersion;
 use quick_xml::events::{BytesStart, Event};
@@ -7,7 +8,7 @@ use std::collections::BTreeMap;
 use std::io::{BufReader, Cursor, Read as _};
 
 /// The maximum number of entries in a workbook's zip file, counting sheets, styles, texts and pictures.
-const ZIP_ENTRIES_MAX: usize = 400;
+const ZIP_ENTRIES_MAX: usize = SHEETS_MAX + 100;
 
 /// The ZIP archive of a workbook.
 pub(super) struct Package<'b> {
@@ -31,7 +32,9 @@ impl<'b> Package<'b> {
     pub fn open(bytes: &'b [u8], limits: Limits) -> Result<Self, Error> {
         let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| Error::Broken)?;
         if archive.len() > ZIP_ENTRIES_MAX {
-            return Err(Error::TooLarge);
+            let sheet_past_limit = format!("xl/worksheets/sheet{}.xml", SHEETS_MAX + 1);
+            let error = archive.index_for_name(&sheet_past_limit).map(|_| Error::TooManySheets { max: SHEETS_MAX });
+            return Err(error.unwrap_or(Error::TooLarge));
         }
         let mut left = u64::try_from(limits.bytes).unwrap_or(u64::MAX).saturating_mul(8);
         let mut names = Vec::new();

@@ -91,6 +91,8 @@ impl TableReader {
         match (Book::read(bytes, Limits::OFFICE).and_then(|book| self.choose_sheet(book)), detect_format(bytes)) {
             (Ok(sheet), None) => return sheet,
             (Ok(sheet), _) if table::is_workbook(bytes) => return sheet,
+            // The reader of workbooks allows more sheets than this page offers.
+            (Err(Error::TooManySheets { .. }), _) => self.refuse(Error::TooManySheets { max: SHEETS_MAX }, pasted),
             (Err(error @ (Error::OldOrLocked | Error::TooLarge)), _) if table::is_workbook(bytes) => {
                 self.refuse(error, pasted)
             }
@@ -111,7 +113,7 @@ impl TableReader {
             offered.extend(&book.sheets);
         }
         if offered.len() > SHEETS_MAX {
-            return Err(Error::TooLarge);
+            return Err(Error::TooManySheets { max: SHEETS_MAX });
         }
 
         let joined = if offered.len() > 1 { table::JoinedSheets::join(&offered, self.columns) } else { None };

@@ -250,3 +250,44 @@ fn a_roll_in_other_spellings_keeps_its_hamlets_and_asks_about_its_names() {
         asked.hides("本村没有").says("陳麗雲").says("是另一个人");
     });
 }
+
+#[test]
+fn a_table_past_a_limit_gets_that_limit_on_a_small_page_on_sqlite() {
+    let town = Town::on_sqlite();
+    let who = clerk(&town);
+
+    for count in [101, 450, 600] {
+        let mut book = Workbook::new();
+        (0..count).for_each(|n| _ = sheet(&mut book, &format!("表{n}"), PLAIN));
+        upload(&who, &book.save_to_buffer().unwrap()).is(422).says("最多100张");
+    }
+
+    let long = "长".repeat(2_000_000);
+    for file in
+        [PLAIN.replace("杜梅", &long), format!("<table><tr><td>塆<tr><td>一<tr><td>二<tr><td>三<td>四<td>{long}")]
+    {
+        let page = upload(&who, file.as_bytes()).is(422).says("第4行第3列太长了");
+        assert!(page.html().len() < 50_000);
+    }
+}
+
+#[test]
+fn a_new_kind_of_formula_error_and_a_value_in_cdata_are_read_on_sqlite() {
+    let mut book = Workbook::new();
+    sheet(&mut book, "名册", &PLAIN.replace("成年", "成年,鞋码"))
+        .write_formula(1, 4, rust_xlsxwriter::Formula::new("=1/0").set_result("#DIV/0!"))
+        .unwrap();
+    let mut saved = zip::ZipArchive::new(std::io::Cursor::new(book.save_to_buffer().unwrap())).unwrap();
+    let mut edited = paper::archive::InMemoryZipArchive::default();
+
+    for at in 0..saved.len() {
+        let part = saved.by_index(at).unwrap();
+        let name = String::from_utf8_lossy(part.name_raw()).into_owned();
+        let xml =
+            std::io::read_to_string(part).unwrap().replace("#DIV/0!", "#SPILL!").replace("杜梅", "<![CDATA[杜梅]]>");
+        edited.add_entry(&name, xml.as_bytes(), true).unwrap();
+    }
+
+    let town = Town::on_sqlite();
+    upload(&clerk(&town), &edited.finish().unwrap()).ok().says("杜梅");
+}

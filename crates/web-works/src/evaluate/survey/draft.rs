@@ -72,9 +72,12 @@ async fn read_questions(
                 Ok(book) if table::is_workbook(&bytes) => {
                     Ok((read_xlsform(&book.sheets, asks_forbidden_data), String::new()))
                 }
-                Err(table::Error::TooLarge | table::Error::TooManyRows { .. }) => {
-                    Err(Error::invalid("survey-file-large", Some("file")))
-                }
+                Err(
+                    table::Error::TooLarge
+                    | table::Error::TooManyRows { .. }
+                    | table::Error::TooManySheets { .. }
+                    | table::Error::CellTooLong { .. },
+                ) => Err(Error::invalid("survey-file-large", Some("file"))),
                 Err(table::Error::OldOrLocked) => Err(Error::invalid("survey-file-old", Some("file"))),
                 _ => Err(Error::invalid("survey-file-other", Some("file"))),
             })
