@@ -87,6 +87,10 @@ release() {
   triple=$(uname -m)-unknown-linux-gnu
   programs=$target/$triple/release
   need_rust
+  cargo deny --version >/dev/null 2>&1 || die "./x release needs cargo-deny. Run: cargo install --locked cargo-deny"
+  say "Checking advisories, licences and sources (cargo deny)"
+  cargo deny --locked check || die "cargo deny did not pass, so nothing is released"
+
   need_packaging
   need_venv "zig, which links against an older glibc," "$tools" deploy/release/requirements.txt
 
