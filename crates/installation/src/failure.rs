@@ -1,5 +1,6 @@
 //! A command's error, with its exit code.
 
+use crate::sentence;
 use std::fmt;
 
 #[derive(Debug)]
@@ -31,7 +32,7 @@ impl CommandFailure {
     }
     /// The audit log was altered; the details were already printed.
     pub fn altered_audit_log() -> Self {
-        Self { code: 3, error: anyhow::anyhow!("the record does not add up") }
+        Self { code: 3, error: anyhow::anyhow!(sentence!("command-record-altered")) }
     }
     /// A backup's audit log was altered, so nothing was restored. `said` holds the findings.
     pub fn altered_audit_log_in_backup(said: &str) -> Self {
@@ -51,10 +52,7 @@ impl CommandFailure {
     }
     /// The database schema is older than the program needs; `waiting` names the pending migrations.
     pub fn pending_migrations(waiting: &[&str]) -> Self {
-        let error = anyhow::anyhow!(
-            "the database is older than this program. Make a backup, then run `wugong migrate` (waiting: {})",
-            waiting.join(", ")
-        );
+        let error = anyhow::anyhow!(sentence!("command-database-old", list = waiting.join(", ")));
         Self { code: 4, error }
     }
 }

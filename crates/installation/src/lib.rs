@@ -11,9 +11,11 @@ pub mod output;
 pub mod packs;
 mod provider;
 pub mod region;
+pub mod sentence;
 pub mod settings;
 
 pub use crate::failure::CommandFailure;
+use crate::sentence::Sentence;
 use crate::settings::{Settings, mask_password};
 use anyhow::{Context, Result, anyhow, bail};
 use civic::id::Entropy;
@@ -80,21 +82,25 @@ pub fn open_database(settings: &Settings) -> Result<Db> {
     connect_to_database(settings)
 }
 
-pub const NO_COUNTY_MESSAGE: &str = "there is no county here. Make a county with `wugong county create`, or bring one back with `wugong restore`. \
-    If it lies elsewhere, name it with --settings, --data or --database";
+pub fn describe_missing_county() -> Sentence {
+    sentence!("command-no-county")
+}
 
 /// Opens a database that has a schema, and creates nothing. A missing or empty database gives
 /// `CommandFailure::missing_database`.
 pub fn open_existing_database(settings: &Settings) -> Result<Db, CommandFailure> {
-    let empty =
-        || CommandFailure::missing_database(anyhow!("{}: {NO_COUNTY_MESSAGE}", database_display_name(settings)));
+    let empty = || {
+        CommandFailure::missing_database(
+            Sentence::about(database_display_name(settings), &describe_missing_county()).into(),
+        )
+    };
     if let Some(file) = sqlite_path(settings)
-        && !file.try_exists().with_context(|| format!("{} cannot be read", file.display()))?
+        && !file.try_exists().with_context(|| sentence!("command-unreadable", path = file.display()))?
     {
         return Err(empty());
     }
     let db = connect_to_database(settings)?;
-    let waiting = store::migrate::list_pending(&db).context("the schema of the database cannot be read")?;
+    let waiting = store::migrate::list_pending(&db).with_context(|| sentence!("command-schema-unreadable"))?;
     if waiting.len() == store::migrate::migration_count() { Err(empty()) } else { Ok(db) }
 }
 
@@ -109,7 +115,7 @@ pub fn database_display_name(settings: &Settings) -> String {
 /// Opens the database without creating the data folder.
 pub fn connect_to_database(settings: &Settings) -> Result<Db> {
     let options = DbOptions { url: settings.database.clone(), threads: settings.database_threads };
-    let db = Db::open(&options).map_err(|error| anyhow!("the database cannot be opened: {error}"))?;
+    let db = Db::open(&options).map_err(|error| anyhow!(sentence!("command-database-closed", error)))?;
     db.start_sending_hints();
     Ok(db)
 }
@@ -134,13 +140,13 @@ pub fn create_private_folder(folder: &Path) -> Result<()> {
     builder.recursive(true);
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(folder).with_context(|| format!("the folder {} cannot be made", folder.display()))
+    builder.create(folder).with_context(|| sentence!("command-folder-unmade", path = folder.display()))
 }
 
 /// Reads the installation's secret, creating it at the first start. Private columns and printed cards depend on it.
 pub fn load_or_create_secret(path: &Path) -> Result<[u8; 32]> {
     <[u8; 32]>::try_from(read_or_create_key_file(path, &OsEntropy.token())?)
-        .map_err(|_| anyhow!("{}. {}", describe_unusable_secret(path), store::encrypted::SECRET_ADVICE))
+        .map_err(|_| anyhow!(sentence!("command-secret-unusable", cause = describe_unusable_secret(path))))
 }
 
 pub fn read_secret(path: &Path) -> Option<[u8; 32]> {
@@ -172,22 +178,20 @@ pub fn explain_secret_error(error: anyhow::Error, secret_file: &Path) -> anyhow:
     if !error.downcast_ref().is_some_and(store::encrypted::is_missing_secret) {
         return error;
     }
-    anyhow!(
-        "private columns are encrypted, and {}. {}",
-        describe_unusable_secret(secret_file),
-        store::encrypted::SECRET_ADVICE
-    )
+    let cause = sentence!("command-secret-needed", cause = describe_unusable_secret(secret_file));
+    anyhow!(sentence!("command-secret-unusable", cause))
 }
 
 /// Call it only for a file that did not unlock the database.
-pub fn describe_unusable_secret(secret_file: &Path) -> String {
-    let cause = match std::fs::read(secret_file) {
-        Ok(bytes) if bytes.len() == 32 => "holds another secret".to_owned(),
-        Ok(bytes) => format!("is no secret: it must hold 32 bytes, not {}", bytes.len()),
-        Err(fault) if fault.kind() == std::io::ErrorKind::NotFound => "does not exist".to_owned(),
-        Err(fault) => format!("cannot be read ({fault})"),
-    };
-    format!("{} {cause}", secret_file.display())
+pub fn describe_unusable_secret(secret_file: &Path) -> Sentence {
+    let path = secret_file.display();
+
+    match std::fs::read(secret_file) {
+        Ok(bytes) if bytes.len() == 32 => sentence!("command-secret-other", path),
+        Ok(bytes) => sentence!("command-secret-size", path, n = bytes.len()),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => sentence!("command-secret-missing", path),
+        Err(error) => sentence!("command-secret-closed", path, error),
+    }
 }
 
 /// Encrypts the private columns that an older release stored. Fails if they are encrypted under another secret.
@@ -197,9 +201,7 @@ pub fn encrypt_older_rows(db: &Db) -> Result<()> {
         has_changed |= store::encrypted::encrypt_older_rows(db, county.id).context(county.name)?;
     }
     if has_changed && let Err(error) = store::encrypted::purge_clear_values(db) {
-        eprintln!(
-            "wugong: the database's files may still hold values in clear ({error}). Run VACUUM, on PostgreSQL VACUUM (FULL, ANALYZE)"
-        );
+        eprintln!("wugong: {}", sentence!("command-clear-values", error));
     }
     Ok(())
 }
@@ -208,7 +210,7 @@ pub fn encrypt_older_rows(db: &Db) -> Result<()> {
 pub fn read_or_create_key_file(path: &Path, fresh: &[u8]) -> Result<Vec<u8>> {
     match std::fs::read(path) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
-        read => return read.with_context(|| format!("the secret {} cannot be read", path.display())),
+        read => return read.with_context(|| sentence!("command-secret-unreadable", path = path.display())),
     }
     if let Some(folder) = path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
         create_private_folder(folder)?;
@@ -224,7 +226,7 @@ pub fn read_or_create_key_file(path: &Path, fresh: &[u8]) -> Result<Vec<u8>> {
         file.write_all(fresh)?;
         file.sync_all()
     };
-    write().with_context(|| format!("the secret {} cannot be written", path.display()))?;
+    write().with_context(|| sentence!("command-secret-unwritable", path = path.display()))?;
     let linked = std::fs::hard_link(&part, path);
     let _ = std::fs::remove_file(&part);
     match linked {
@@ -234,7 +236,7 @@ pub fn read_or_create_key_file(path: &Path, fresh: &[u8]) -> Result<Vec<u8>> {
             Ok(fresh.to_vec())
         }
         Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => Ok(std::fs::read(path)?),
-        Err(error) => Err(error).with_context(|| format!("the secret {} cannot be written", path.display())),
+        Err(error) => Err(error).with_context(|| sentence!("command-secret-unwritable", path = path.display())),
     }
 }
 
@@ -254,7 +256,7 @@ pub fn list_counties(db: &Db) -> Result<Vec<County>> {
 
 /// Lists all counties; fails if there is none.
 pub fn list_counties_or_fail_if_none(db: &Db) -> Result<Vec<County>> {
-    Some(list_counties(db)?).filter(|all| !all.is_empty()).context(NO_COUNTY_MESSAGE)
+    Some(list_counties(db)?).filter(|all| !all.is_empty()).with_context(describe_missing_county)
 }
 
 /// The county named by code, name or host, or the only one if `named` is `None`.
@@ -264,7 +266,7 @@ pub fn select_county(db: &Db, named: Option<&str>) -> Result<County> {
     match named {
         None => match all.as_slice() {
             [only] => Ok(only.clone()),
-            _ => bail!("there are several counties, say which one with --county: {}", list()),
+            _ => bail!(sentence!("command-several-counties", list = list())),
         },
         Some(word) => all
             .iter()
@@ -274,7 +276,7 @@ pub fn select_county(db: &Db, named: Option<&str>) -> Result<County> {
                     || c.host.as_deref() == Some(word)
             })
             .cloned()
-            .ok_or_else(|| anyhow!("there is no county {word}; there are: {}", list())),
+            .ok_or_else(|| anyhow!(sentence!("command-unknown-county", word, list = list()))),
     }
 }
 

@@ -1,6 +1,9 @@
 health-resume = `wugong county resume` ends a pause; `wugong county forget` deletes what a move or a closing left
 health-county-state = { $name } is { $state }
 health-see-database = see what the database says
+health-see-original = see the original
+health-original = The original error
+health-bytewise = { $encoding }, byte by byte
 health-name-data = name the folder with `data`, or make it: `wugong county create` does
 health-missing = { $path } is not there
 health-chown = unless the service runs as root: chown -R --reference={ $path } { $path }

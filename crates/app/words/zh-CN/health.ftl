@@ -1,6 +1,9 @@
 health-resume = 暂停的用 `wugong county resume` 恢复；迁出或关闭的用 `wugong county forget` 删除
 health-county-state = { $name }的状态是 { $state }
 health-see-database = 请查看数据库的报错
+health-see-original = 见原文
+health-original = 报错原文（英文，给技术人员看）
+health-bytewise = { $encoding }，按字节排序
 health-name-data = 用设置 `data` 指定目录，或者用 `wugong county create` 新建
 health-missing = { $path } 不存在
 health-chown = 服务不以 root 运行的，请执行 chown -R --reference={ $path } { $path }

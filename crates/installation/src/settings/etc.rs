@@ -29,7 +29,7 @@ pub fn read_secrets() -> Result<BTreeMap<String, String>> {
     match std::fs::read_to_string(SECRETS_PATH) {
         Ok(text) => Ok(text.lines().filter_map(parse_env_variable_line).collect()),
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::PermissionDenied) => Ok(BTreeMap::new()),
-        Err(error) => Err(error).with_context(|| format!("{SECRETS_PATH} cannot be read")),
+        Err(error) => Err(error).with_context(|| crate::sentence!("command-unreadable", path = SECRETS_PATH)),
     }
 }
 

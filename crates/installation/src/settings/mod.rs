@@ -7,6 +7,7 @@
 mod etc;
 
 use crate::region::DataRegion;
+use crate::sentence;
 use anyhow::{Context, Result, bail};
 use app::Lang;
 use app::footer::FooterLink;
@@ -269,7 +270,7 @@ impl Settings {
             None => None,
             Some(path) => {
                 let text = std::fs::read_to_string(&path)
-                    .with_context(|| format!("the settings file {} cannot be read", path.display()))?;
+                    .with_context(|| sentence!("command-settings-unreadable", path = path.display()))?;
                 Some((path, text))
             }
         };
@@ -304,7 +305,7 @@ impl Settings {
             let ours = name == "WUGONG_SETTINGS" || name.starts_with("WUGONG_TEST_");
             if !ours && !ALL.iter().any(|setting| env_var_name(setting) == *name) {
                 // A misspelt variable would otherwise be ignored silently.
-                bail!("the environment holds {name}, which is no setting; `wugong settings` lists them");
+                bail!(sentence!("command-unknown-variable", name));
             }
         }
         Self::validate(shown)
@@ -315,7 +316,7 @@ impl Settings {
             shown.iter().map(|(s, value, source)| (s.name, (value.clone(), *source))).collect();
         let mut take = |name: &str| values.remove(name).unwrap_or_else(|| (String::new(), SettingSource::Default));
         let wrong = |name: &str, source: SettingSource, value: &str, expected: &str| {
-            anyhow::anyhow!("setting {name} (from the {}) is `{value}`, expected {expected}", source.as_str())
+            anyhow::anyhow!(sentence!("command-setting-wrong", name, source = source.as_str(), value, expected))
         };
 
         let (data, source) = take("data");
@@ -598,17 +599,17 @@ fn env_var_name(setting: &SettingSpec) -> String {
 /// Parses a settings file into string values. An unknown key is an error, so that typing errors are noticed.
 pub fn parse_settings_file(path: &Path, text: &str) -> Result<BTreeMap<String, String>> {
     let table: toml::Table =
-        toml::from_str(text).with_context(|| format!("the settings file {} is no TOML", path.display()))?;
+        toml::from_str(text).with_context(|| sentence!("command-settings-broken", path = path.display()))?;
     let mut found = BTreeMap::new();
     for (key, value) in table {
         if !ALL.iter().any(|setting| setting.name == key) {
-            bail!("the settings file {} holds `{key}`, which is no setting", path.display());
+            bail!(sentence!("command-unknown-setting", path = path.display(), key));
         }
         let value = match value {
             toml::Value::String(text) => text,
             toml::Value::Integer(n) => n.to_string(),
             toml::Value::Boolean(yes) => yes.to_string(),
-            _ => bail!("the settings file {}: `{key}` must be a text, a number, or true or false", path.display()),
+            _ => bail!(sentence!("command-setting-type", path = path.display(), key)),
         };
         found.insert(key, value);
     }
