@@ -12,9 +12,9 @@ use civic::hex::{decode_hex_exact, encode_hex};
 use civic::id::Id;
 use civic::time::{CountyTimeZone, Timestamp};
 use installation::CommandFailure;
+use installation::sentence;
 use installation::settings::Settings;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -64,7 +64,7 @@ pub(crate) fn create_archive(
     }
     // Check that the SQLite file exists, because opening a missing database would create it.
     if let Some(file) = installation::sqlite_path(settings).filter(|file| !file.exists()) {
-        bail!("there is no database at {}, so {}", file.display(), installation::NO_COUNTY_MESSAGE);
+        bail!(sentence!("command-no-database", path = file.display(), why = installation::describe_missing_county()));
     }
     let file_name = path.file_name().and_then(|name| name.to_str()).context("the file needs a name")?;
     // Write under a temporary name until complete and synced, so that a file with a backup's name is never partial.
@@ -154,7 +154,7 @@ fn write_archive_file(
     // Owner-only permissions: the archive holds names, phone numbers and the installation's secret.
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let file = options.open(part).with_context(|| format!("{} cannot be written", part.display()))?;
+    let file = options.open(part).with_context(|| sentence!("command-unwritable", path = part.display()))?;
     write_parts(
         settings,
         BackupWriter::with_key(file, BackupKey::load_for_writing(settings)?.as_ref())?,
@@ -174,8 +174,8 @@ pub(crate) fn write_parts(
 ) -> Result<BackupSummary> {
     // A backup without the right secret would look whole, and a prune would then delete the last one that is.
     installation::check_secret_fits(settings, installation::read_secret(&settings.secret_file))
-        .context("this backup could not be restored, so none is made")?;
-    let full = || format!("{} cannot be written", part.display());
+        .with_context(|| sentence!("command-backup-useless"))?;
+    let full = || sentence!("command-unwritable", path = part.display());
     let progress = ProgressLine::start_counter("Copying rows", None);
     let mut out =
         BackupRowSink { writer, tables: Vec::new(), counties: BTreeMap::new(), digests: BTreeSet::new(), progress };
@@ -183,14 +183,14 @@ pub(crate) fn write_parts(
         Some(one) => copy::county::export_county(&settings.database, one.county, one.wrapped_key, &mut out),
         None => copy::export_all(&settings.database, &mut out),
     };
-    let origin = origin.context("the rows of the database")?;
+    let origin = origin.with_context(|| sentence!("command-backup-rows"))?;
     let holds_keys = excerpt.is_none() && out.writer.is_encrypted;
     if out.counties.is_empty() {
         anyhow::ensure!(
             app::record::witness::WitnessFolder::open(&settings.data).is_ok(),
-            installation::NO_COUNTY_MESSAGE
+            installation::describe_missing_county()
         );
-        anyhow::ensure!(holds_keys, "a witness's key goes only into an encrypted backup; run `wugong keys create`");
+        anyhow::ensure!(holds_keys, sentence!("command-witness-needs-key"));
     }
 
     let BackupRowSink { mut writer, tables, counties, digests, progress } = out;
@@ -257,7 +257,8 @@ pub(crate) fn write_parts(
 /// The paths of the installation's custom rule packs.
 pub(crate) fn list_rule_packs(folder: Option<&Path>) -> Result<Vec<PathBuf>> {
     let Some(folder) = folder else { return Ok(Vec::new()) };
-    let listing = std::fs::read_dir(folder).with_context(|| format!("folder of rule packs {}", folder.display()))?;
+    let listing =
+        std::fs::read_dir(folder).with_context(|| sentence!("command-backup-packs", path = folder.display()))?;
     let mut paths: Vec<_> = listing.map(|entry| entry.map(|e| e.path())).collect::<io::Result<_>>()?;
     paths.retain(|path| path.extension().is_some_and(|end| end == "toml"));
     paths.sort();
@@ -268,7 +269,7 @@ pub(crate) fn read_if_exists(path: &Path) -> Result<Option<Vec<u8>>> {
     match std::fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(error).with_context(|| format!("{} cannot be read", path.display())),
+        Err(error) => Err(error).with_context(|| sentence!("command-unreadable", path = path.display())),
     }
 }
 
@@ -352,27 +353,31 @@ pub fn format_report(made: &BackupSummary) -> String {
     if crate::backup_key::is_encrypted_file(&made.path) {
         return describe_contents(made);
     }
-    describe_contents(made) + "Keep it where nobody else can read it: people's names and the secret are in it.\n"
+    describe_contents(made) + &sentence!("command-backup-clear").to_line()
 }
 
 /// Describes the backup's size, and the latest hash of each county's audit log.
 pub(crate) fn describe_contents(made: &BackupSummary) -> String {
-    let mut text = format!(
-        "{} holds {} rows and {} files ({} KiB).\n",
-        made.path.display(),
-        made.rows,
-        made.files - made.missing.len(),
-        made.bytes / 1024
-    );
+    let mut text = sentence!(
+        "command-backup-holds",
+        path = made.path.display(),
+        rows = made.rows,
+        files = made.files - made.missing.len(),
+        size = made.bytes / 1024
+    )
+    .to_line();
     if crate::backup_key::is_encrypted_file(&made.path) {
-        text += "It is encrypted, and opens only with the backup key.\n";
+        text += &sentence!("command-backup-encrypted").to_line();
     }
     for county in &made.counties {
-        let _ = writeln!(
-            text,
-            "{} {}: {} sealed entries, the last seal is {}",
-            county.code, county.name, county.sealed, county.head
-        );
+        text += &sentence!(
+            "command-backup-county",
+            code = county.code,
+            name = county.name,
+            n = county.sealed,
+            seal = county.head
+        )
+        .to_line();
     }
     text
 }
@@ -383,7 +388,7 @@ pub(crate) fn fail_on_missing_files(settings: &Settings, made: &BackupSummary) -
     }
     // The backup stays, because its contents are intact. The error tells the operator about the missing files.
     for digest in &made.missing {
-        eprintln!("wugong: the file {digest} is missing or damaged in {}", settings.data.join("files").display());
+        eprintln!("wugong: {}", sentence!("command-file-lost", digest, path = settings.data.join("files").display()));
     }
-    Err(CommandFailure::from(anyhow::anyhow!("{} files were not to be had", made.missing.len())))
+    Err(CommandFailure::from(anyhow::anyhow!(sentence!("command-backup-lacks", n = made.missing.len()))))
 }

@@ -2,12 +2,12 @@
 
 use crate::nightly::NightlyRun;
 use anyhow::{Result, anyhow};
-use app::locale::{MessageArg, Translations};
+use app::locale::Translations;
 use app::{App, Lang, Locale};
 use civic::health::{Check, Finding, HealthReport, Severity};
-use civic::rules::BilingualText;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
 use std::fmt::Write;
@@ -20,28 +20,7 @@ pub(crate) const ONE_ADDRESS_FILE_NAME: &str = "one-address";
 /// After a start or midnight, the worker first catches up with its jobs and its witnesses.
 const SETTLING_TIME: Duration = Duration::from_secs(60);
 
-/// Translates a key into both languages. Arguments are named as in `format!`.
-macro_rules! text {
-    (@value $name:ident) => { $name };
-    (@value $name:ident $value:expr) => { $value };
-    ($key:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
-        $crate::health::translate($key, &[$(
-            (stringify!($name), civic::health::ToBilingualText::to_bilingual_text(&text!(@value $name $($value)?)))
-        ),*])
-    };
-}
-pub(crate) use text;
-
-pub(crate) fn translate(key: &str, values: &[(&str, BilingualText)]) -> BilingualText {
-    let [zh, en] = [Lang::Zh, Lang::En].map(|lang| {
-        let w = Locale::new(Translations::load(), lang);
-        let values: Vec<_> =
-            values.iter().map(|(name, value)| (*name, MessageArg::from(w.bilingual_label_text(value)))).collect();
-        w.translate_with_args(key, &values)
-    });
-
-    BilingualText { zh, en }
-}
+pub(crate) use installation::text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occasion {
@@ -179,7 +158,7 @@ pub fn format_json(findings: &[Finding]) -> String {
 pub fn fail_on_errors(findings: &[Finding]) -> Result<(), CommandFailure> {
     match findings.iter().filter(|one| one.grade == Severity::Wrong).count() {
         0 => Ok(()),
-        1 => Err(anyhow!("1 thing is wrong").into()),
-        n => Err(anyhow!("{n} things are wrong").into()),
+        1 => Err(anyhow!(sentence!("command-one-fault")).into()),
+        n => Err(anyhow!(sentence!("command-faults", n)).into()),
     }
 }

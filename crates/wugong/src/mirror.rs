@@ -5,6 +5,7 @@ use crate::nightly::{LOG_FILE_NAMES, MirrorOutcome};
 use crate::nights::IncrementalBackupFolder;
 use anyhow::{Context, Result, anyhow, ensure};
 use civic::id::Entropy;
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
 use std::path::{Path, PathBuf};
@@ -33,7 +34,7 @@ pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOu
     let fresh = format!("wugong-{:08x}", OsEntropy.below(1 << 32));
     let name = installation::read_or_create_key_file(&root.join(NAME_FILE_NAME), fresh.as_bytes())?;
     let name = String::from_utf8(name).ok().filter(|name| name.len() == fresh.len() && name.starts_with("wugong-"));
-    let name = name.with_context(|| format!("{} is damaged; delete it", root.join(NAME_FILE_NAME).display()))?;
+    let name = name.with_context(|| sentence!("command-mirror-name", path = root.join(NAME_FILE_NAME).display()))?;
     let target = format!("{place}{}{name}", if place.ends_with(['/', ':']) { "" } else { "/" });
 
     let rsync = |sources: &[&str], options: &[&str]| run_rsync(settings, root, sources, options, &target);
@@ -55,7 +56,7 @@ pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOu
     if differs()? {
         rsync(&["pieces", "nights"], &["--checksum"])?;
         if differs()? {
-            return Err(anyhow!("{target} does not keep what is written there").into());
+            return Err(anyhow!(sentence!("command-mirror-loses", target)).into());
         }
     }
 
@@ -68,16 +69,16 @@ pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOu
 
 fn check_place(settings: &Settings, folder: &IncrementalBackupFolder, place: &str) -> Result<()> {
     let nights = folder.list_indexes()?;
-    ensure!(!nights.is_empty(), "there is no night to copy");
-    ensure!(
-        nights.iter().all(|night| is_encrypted_file(night)),
-        "nights in clear do not leave this machine; run `wugong keys create`, and store nights in a new folder"
-    );
+    ensure!(!nights.is_empty(), sentence!("command-mirror-nothing"));
+    ensure!(nights.iter().all(|night| is_encrypted_file(night)), sentence!("command-mirror-clear"));
 
     if Path::new(place).is_absolute() {
-        let place = Path::new(place).canonicalize().with_context(|| format!("{place} is not there, or not mounted"))?;
+        let place = Path::new(place).canonicalize().with_context(|| sentence!("command-mirror-absent", place))?;
         let key = settings.backup_key_file.as_ref().and_then(|key| key.canonicalize().ok());
-        ensure!(key.is_none_or(|key| !key.starts_with(&place)), "{} holds the backup key", place.display());
+        ensure!(
+            key.is_none_or(|key| !key.starts_with(&place)),
+            sentence!("command-mirror-holds-key", path = place.display())
+        );
     }
     Ok(())
 }
@@ -98,12 +99,9 @@ fn run_rsync(settings: &Settings, root: &Path, sources: &[&str], options: &[&str
         .args(sources)
         .arg(format!("{target}/"))
         .output()
-        .context("rsync cannot be started; install it")?;
-    ensure!(
-        output.status.success(),
-        "{:.300}",
-        String::from_utf8_lossy(&output.stderr).trim().replace(['\r', '\n'], " ")
-    );
+        .with_context(|| sentence!("command-no-rsync"))?;
+    let said = format!("{:.300}", String::from_utf8_lossy(&output.stderr).trim().replace(['\r', '\n'], " "));
+    ensure!(output.status.success(), sentence!("command-rsync-failed", said));
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 

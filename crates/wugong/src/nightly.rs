@@ -11,6 +11,8 @@ use app::record::log::DAYS_FILE_NAME;
 use app::record::witness::replace_private_file;
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -26,7 +28,7 @@ const LOG_COPY_INTERVAL: Duration = Duration::from_secs(2);
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) enum MirrorOutcome {
     Unset,
-    Failed(String),
+    Failed(Sentence),
     OnSameDisk(String),
     Checked(String),
 }
@@ -37,7 +39,7 @@ pub(crate) struct NightlyRun {
     /// In milliseconds.
     pub at: i64,
     pub folder: PathBuf,
-    pub problem: Option<String>,
+    pub problem: Option<Sentence>,
     pub mirror: MirrorOutcome,
 }
 
@@ -55,9 +57,9 @@ pub(crate) fn run_nightly(settings: &Settings, prune: &Prune) -> Result<(), Comm
     let copied =
         mark_log_as_copy(&folder).and_then(|()| copy_logs(&settings.data, &folder)).map_err(CommandFailure::from);
     let mirror = crate::mirror::mirror_folder(settings, &folder)
-        .unwrap_or_else(|error| MirrorOutcome::Failed(error.to_string()));
+        .unwrap_or_else(|error| MirrorOutcome::Failed(Sentence::of_error(&error)));
 
-    let problem = stored.and(pruned).and(copied).err().map(|failure| failure.to_string());
+    let problem = stored.and(pruned).and(copied).err().map(|failure| Sentence::of_error(&failure));
     let run = NightlyRun { at: installation::now().millis(), folder, problem, mirror };
     let noted = replace_private_file(&settings.data.join(RUN_FILE_NAME), serde_json::json!(run).to_string().as_bytes());
 
@@ -78,7 +80,7 @@ pub(crate) fn store_night(settings: &Settings, folder: &Path, read_all: bool) ->
     if stored.spoiled.is_empty() {
         return Ok(());
     }
-    Err(anyhow!("this night is stored, but older ones are spoiled; run `wugong nights check`").into())
+    Err(anyhow!(sentence!("command-older-spoiled")).into())
 }
 
 fn prune_and_check(settings: &Settings, prune: &Prune) -> Result<(), CommandFailure> {
@@ -86,7 +88,7 @@ fn prune_and_check(settings: &Settings, prune: &Prune) -> Result<(), CommandFail
 
     // A prune reads every piece of the newest night, and asks for a full read if one is damaged.
     if IncrementalBackupFolder::open_shared(&prune.folder)?.full_read_request_path().exists() {
-        return Err(anyhow!("the newest night is damaged; run `wugong nights check`").into());
+        return Err(anyhow!(sentence!("command-newest-damaged")).into());
     }
     Ok(())
 }
@@ -117,7 +119,7 @@ pub(crate) fn merge_log(lines: &[u8], path: &Path) -> Result<()> {
     }
 
     let merged: Vec<&[u8]> = split_whole_lines(&kept).chain(new).collect();
-    replace_private_file(path, &merged.concat()).with_context(|| format!("{} cannot be written", path.display()))
+    replace_private_file(path, &merged.concat()).with_context(|| sentence!("command-unwritable", path = path.display()))
 }
 
 /// The worker may be writing the last line just now.

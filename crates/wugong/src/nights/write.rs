@@ -10,9 +10,9 @@ use crate::archive::BackupWriter;
 use crate::backup::{self, BackupSummary};
 use anyhow::{Result, bail};
 use civic::time::{CountyTimeZone, Timestamp};
+use installation::sentence;
 use installation::settings::Settings;
 use std::cell::RefCell;
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -38,18 +38,14 @@ pub struct IncrementalBackupOutcome {
 impl IncrementalBackupOutcome {
     /// The terminal output that follows the usual backup summary.
     pub fn format_summary(&self) -> String {
-        let mut text = format!("This night added {} KiB to the folder.\n", self.written.div_ceil(1024));
+        let mut text = sentence!("command-night-added", size = self.written.div_ceil(1024)).to_line();
         if self.skipped_rows > 0 {
-            let _ = writeln!(
-                text,
-                "{} unchanged rows were taken over unread; `wugong nights check` verifies their pieces.",
-                self.skipped_rows
-            );
+            text += &sentence!("command-night-skipped", n = self.skipped_rows).to_line();
         } else {
-            text += "It read every row.\n";
+            text += &sentence!("command-night-read-all").to_line();
         }
         for path in &self.mended {
-            let _ = writeln!(text, "The piece {} was damaged and is written anew. Check the disk.", path.display());
+            text += &sentence!("command-piece-mended", path = path.display()).to_line();
         }
         text + &self.spoiled
     }
@@ -68,7 +64,7 @@ pub fn store_incremental_backup(
 ) -> Result<IncrementalBackupOutcome> {
     // Check that the SQLite file exists, because opening a missing database would create it.
     if let Some(file) = installation::sqlite_path(settings).filter(|file| !file.exists()) {
-        bail!("there is no database at {}, so {}", file.display(), installation::NO_COUNTY_MESSAGE);
+        bail!(sentence!("command-no-database", path = file.display(), why = installation::describe_missing_county()));
     }
     let folder = IncrementalBackupFolder::open_for_backup(root)?
         .with_key(crate::backup_key::BackupKey::load_for_writing(settings)?);
