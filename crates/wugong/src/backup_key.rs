@@ -6,6 +6,7 @@ use age::x25519::Identity;
 use anyhow::{Context, Result, bail};
 use civic::people::sign_in::{CodeHashingKey, hmac_length_prefixed_parts};
 use civic::record::sha256_concat;
+use installation::sentence;
 use installation::settings::Settings;
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -13,8 +14,6 @@ use std::path::{Path, PathBuf};
 
 /// The file in the data folder that names the newest encrypted backup.
 const NEWEST_FILE_NAME: &str = "newest-backup";
-pub(crate) const UNCONFIRMED_ADVICE: &str =
-    "put `wugong keys print` on paper for the county's safe, then type it back into `wugong keys confirm`";
 
 #[derive(Clone)]
 pub struct BackupKey {
@@ -40,22 +39,16 @@ impl BackupKey {
         let Some(path) = &settings.backup_key_file else { return Ok(None) };
         let text = match std::fs::read_to_string(path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound && !settings.needs_backup_key => return Ok(None),
-            read => read.with_context(|| format!("the backup key {} cannot be read", path.display()))?,
+            read => read.with_context(|| sentence!("command-key-unreadable", path = path.display()))?,
         };
-        Self::parse(&text)
-            .map(Some)
-            .with_context(|| format!("{} does not hold one age key; compare it with the paper", path.display()))
+        Self::parse(&text).map(Some).with_context(|| sentence!("command-key-broken", path = path.display()))
     }
 
     /// Like `load`, but an installation that encrypted before does not go back to plain backups unnoticed.
     pub fn load_for_writing(settings: &Settings) -> Result<Option<Self>> {
         let key = Self::load(settings)?;
         if key.is_none() && find_newest_backup(settings).is_some() {
-            bail!(
-                "backups were encrypted, and now there is no key. Type it from the paper into `wugong keys confirm`, \
-                 or delete {} to back up in clear",
-                settings.data.join(NEWEST_FILE_NAME).display()
-            );
+            bail!(sentence!("command-key-gone", path = settings.data.join(NEWEST_FILE_NAME).display()));
         }
         Ok(key)
     }
@@ -110,15 +103,12 @@ pub fn is_encrypted_file(path: &Path) -> bool {
 
 /// The error continues a sentence that names the file.
 pub fn open_encrypted(file: File, key: Option<&BackupKey>) -> io::Result<StreamReader<io::BufReader<File>>> {
-    let identity: &dyn age::Identity =
-        &key.ok_or_else(|| io::Error::other("it is encrypted: name its key with --backup-key-file"))?.identity;
+    let identity: &dyn age::Identity = &key.ok_or_else(|| io::Error::other(sentence!("command-needs-key")))?.identity;
     age::Decryptor::new_buffered(io::BufReader::new(file))
         .and_then(|file| file.decrypt([identity].into_iter()))
         .map_err(|error| match error {
-            age::DecryptError::NoMatchingKeys => {
-                io::Error::other("it is encrypted for another key: name that with --backup-key-file")
-            }
-            _ => io::Error::new(io::ErrorKind::InvalidData, "it is cut short or damaged"),
+            age::DecryptError::NoMatchingKeys => io::Error::other(sentence!("command-needs-other-key")),
+            _ => io::Error::new(io::ErrorKind::InvalidData, sentence!("command-file-damaged")),
         })
 }
 
@@ -130,11 +120,13 @@ pub fn find_newest_backup(settings: &Settings) -> Option<PathBuf> {
 pub fn check_backup_opens(settings: &Settings, path: &Path) -> Result<()> {
     let key = BackupKey::load(settings)?;
     let opened = if crate::nights::is_incremental_backup_index(path).unwrap_or(false) {
-        crate::nights::open_night_contents(path, key).map(drop).map_err(|failure| anyhow::anyhow!("{failure}"))
+        crate::nights::open_night_contents(path, key)
+            .map(drop)
+            .map_err(|failure| sentence::Sentence::of_error(&failure).into())
     } else {
         crate::archive::BackupReader::open_with_key(path, key.as_ref()).map(drop)
     };
-    opened.context("the newest backup does not open")
+    opened.with_context(|| sentence!("command-newest-closed"))
 }
 
 /// Checks a backup that was just written, and notes it for `doctor`. Does nothing without a key.
@@ -148,7 +140,7 @@ pub(crate) fn check_and_note_backup(settings: &Settings, path: &Path) -> Result<
         )?;
     }
     if !key.is_confirmed(settings) {
-        eprintln!("wugong: if this machine is lost, nothing opens this backup: {UNCONFIRMED_ADVICE}");
+        eprintln!("wugong: {}", sentence!("command-keys-unconfirmed"));
     }
     Ok(())
 }

@@ -21,6 +21,7 @@ use civic::time::{CountyTimeZone, Timestamp};
 use civic::token::StrEnum;
 use installation::machine;
 use installation::packs;
+use installation::sentence::{Sentence, render_in_both_languages};
 use installation::settings::{LogFormat, MessageDeliveryTarget, Settings};
 use pdf::document::Fonts;
 use std::net::TcpStream;
@@ -52,7 +53,7 @@ impl DoctorFindings {
         self.list.push(Finding {
             check,
             grade,
-            found: found.to_bilingual_text(),
+            found: render_in_both_languages(found),
             advice: advice.to_bilingual_text(),
             county: self.county,
         });
@@ -288,7 +289,7 @@ fn check_gateway(f: &mut DoctorFindings, settings: &Settings) {
 fn check_rule_packs(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) {
     match packs::load_all_rule_packs(settings.rules.as_deref(), CountyTimeZone::china().local_day_of(now)) {
         Ok(packs) => f.add_ok(Check::RulePacks, text!("health-packs", n = packs.len())),
-        Err(error) => f.add_error(Check::RulePacks, format!("{error:#}"), &text!("health-mend-pack")),
+        Err(error) => f.add_error(Check::RulePacks, Sentence::of_error(&error), &text!("health-mend-pack")),
     }
 }
 
@@ -319,13 +320,17 @@ fn check_database(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) -
     let (about, db) = match opened {
         Ok(opened) => opened,
         Err(error) => {
-            f.add_error(Check::Database, format!("{error:#}"), &text!("health-start-database"));
+            f.add_error(Check::Database, Sentence::of_error(&error), &text!("health-start-database"));
             return None;
         }
     };
+    let texts = match about.texts.strip_suffix(", byte by byte") {
+        Some(encoding) => text!("health-bytewise", encoding),
+        None => about.texts.to_bilingual_text(),
+    };
     f.add_ok(
         Check::Database,
-        text!("health-database", engine, version = about.version, size = about.bytes >> 20, texts = about.texts),
+        text!("health-database", engine, version = about.version, size = about.bytes >> 20, texts),
     );
     match store::migrate::list_pending(&db) {
         Ok(waiting) if waiting.is_empty() => f.add_ok(Check::Schema, text!("health-schema-current")),

@@ -23,6 +23,7 @@ use clap::Subcommand;
 use folder::DamagedBackupError;
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
 use installation::settings::Settings;
 use night::IncrementalBackup;
 use std::path::{Path, PathBuf};
@@ -76,7 +77,7 @@ pub fn run_incremental_backup_command(command: &Command, key: Option<BackupKey>)
 fn list_incremental_backups(folder: &IncrementalBackupFolder) -> Result<(), CommandFailure> {
     let nights = folder.list_indexes()?;
     if nights.is_empty() {
-        return say("The folder holds no night yet.\n");
+        return say(&sentence!("command-nights-empty").to_line());
     }
     for path in nights {
         let holds = match IncrementalBackup::open_contents(folder, &path) {
@@ -84,9 +85,9 @@ fn list_incremental_backups(folder: &IncrementalBackupFolder) -> Result<(), Comm
                 let manifest = &night.contents.manifest;
                 let rows: u64 = manifest.tables.iter().map(|table| table.rows).sum();
                 let files = manifest.parts.iter().filter(|part| part.name.starts_with("files/")).count();
-                format!("{rows} rows, {files} files, version {}", manifest.program)
+                sentence!("command-night-holds", rows, files, version = manifest.program)
             }
-            Err(damaged) => format!("unreadable: {damaged}"),
+            Err(damaged) => sentence!("command-night-unreadable", damaged),
         };
         say(&format!("{}  {holds}\n", path.display()))?;
     }
@@ -145,9 +146,7 @@ pub(crate) fn open_backup_reader(settings: &Settings, file: &Path) -> Result<Bac
 pub(crate) fn is_incremental_backup_index(file: &Path) -> Result<bool, CommandFailure> {
     if IncrementalBackupFolder::is_backup_folder(file) {
         let shown = file.display();
-        return Err(CommandFailure::invalid_backup(anyhow!(
-            "{shown} is a folder; name one night of `wugong nights list {shown}`"
-        )));
+        return Err(CommandFailure::invalid_backup(anyhow!(sentence!("command-night-is-folder", shown))));
     }
     Ok(folder::is_index_file(file) && !crate::verify::dossier::is_zip_archive(file).unwrap_or(false))
 }
@@ -170,14 +169,12 @@ pub(crate) fn open_night_contents(
     let shown = index.display();
     let path = index
         .canonicalize()
-        .with_context(|| format!("{shown} cannot be opened"))
+        .with_context(|| sentence!("command-night-closed", shown))
         .map_err(CommandFailure::invalid_backup)?;
     let Some(root) =
         path.ancestors().nth(2).filter(|root| path.is_file() && IncrementalBackupFolder::is_backup_folder(root))
     else {
-        return Err(CommandFailure::invalid_backup(anyhow!(
-            "{shown} is no night in a folder of pieces; see `wugong nights list`"
-        )));
+        return Err(CommandFailure::invalid_backup(anyhow!(sentence!("command-no-night", shown))));
     };
     let folder = IncrementalBackupFolder::open_shared(root)?.with_key(key).for_index(&path);
     let night = IncrementalBackup::open_contents(&folder, &path)
@@ -192,7 +189,7 @@ fn damaged_backup_failure(folder: &IncrementalBackupFolder, damaged: &DamagedBac
 /// Also asks the next backup to read everything, which mends what it can.
 fn report_damage(folder: &IncrementalBackupFolder, damaged: &DamagedBackupError) -> anyhow::Error {
     folder.request_full_read();
-    anyhow!("{damaged}. `wugong nights check {}` says which nights are whole", folder.root().display())
+    anyhow!(sentence!("command-night-damaged", damaged, path = folder.root().display()))
 }
 
 fn write_archive(
@@ -229,5 +226,7 @@ pub(crate) fn find_newest_night(root: &Path) -> Result<PathBuf, CommandFailure> 
     let nights = folder.list_indexes()?;
 
     let newest = nights.iter().rfind(|night| **night <= limit).or(nights.last());
-    newest.cloned().ok_or_else(|| CommandFailure::invalid_backup(anyhow!("{} holds no night", root.display())))
+    newest.cloned().ok_or_else(|| {
+        CommandFailure::invalid_backup(anyhow!(sentence!("command-holds-no-night", path = root.display())))
+    })
 }

@@ -7,6 +7,8 @@ use anyhow::{Context, anyhow};
 use civic::time::Timestamp;
 use clap::Args;
 use installation::CommandFailure;
+use installation::sentence;
+use installation::sentence::Sentence;
 use std::path::PathBuf;
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -33,7 +35,7 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
     crate::nights::reject_backup_subfolder_path(&prune.folder)?;
     let shown = prune.folder.display();
     let mut found = Vec::new();
-    for entry in std::fs::read_dir(&prune.folder).with_context(|| format!("the folder {shown} cannot be read"))? {
+    for entry in std::fs::read_dir(&prune.folder).with_context(|| sentence!("command-folder-unreadable", shown))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
         let archive = name.starts_with("wugong-") && (name.ends_with(".zip") || name.ends_with(".zip.age"));
@@ -48,7 +50,7 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
         found.iter().rfind(|(.., archive)| *archive).filter(|(_, path, _)| crate::backup_key::is_encrypted_file(path))
     {
         crate::backup_key::open_encrypted(std::fs::File::open(path)?, key.as_ref())
-            .with_context(|| format!("nothing is deleted, because {} cannot be opened", path.display()))?;
+            .with_context(|| sentence!("command-prune-closed", path = path.display()))?;
     }
     let instant = |millis: i64| UNIX_EPOCH + Duration::from_millis(u64::try_from(millis).unwrap_or_default());
     let limit = now.plus_seconds(-86_400 * i64::from(prune.days));
@@ -67,13 +69,15 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
 
     let limit = instant(limit.millis());
     found.retain(|(written, ..)| *written < limit);
-    let failed: Vec<String> = found
+    let failed = found
         .iter()
-        .filter_map(|(_, path, _)| std::fs::remove_file(path).err().map(|error| format!("{}: {error}", path.display())))
+        .filter_map(|(_, path, _)| {
+            std::fs::remove_file(path).err().map(|error| Sentence::about(path.display(), &error))
+        })
         .chain(nights.problems)
-        .collect();
-    if !failed.is_empty() {
-        return Err(anyhow!("some old backups cannot be deleted: {}", failed.join("; ")).into());
+        .reduce(|earlier, next| Sentence::of_error(&format_args!("{earlier}; {next}")));
+    if let Some(list) = failed {
+        return Err(anyhow!(sentence!("command-prune-failed", list)).into());
     }
-    Ok(format!("Old backups deleted from {shown}: {}.\n{}", found.len(), nights.said))
+    Ok(sentence!("command-pruned", shown, n = found.len()).to_line() + &nights.said)
 }

@@ -8,6 +8,7 @@ use civic::rules::calendar::HolidayCalendarGap;
 use civic::rules::{Pack, Rules, overlay};
 use civic::time::{Day, Timestamp};
 use installation::packs;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use store::Db;
 use store::people::county::County;
@@ -35,7 +36,7 @@ pub(super) fn check_calendars(f: &mut DoctorFindings, settings: &Settings, db: &
             let remedy = text!("health-check-packs");
             f.add_warning(
                 Check::Calendar,
-                text!("health-rules-unreadable", name, error = format!("{error:#}")),
+                text!("health-rules-unreadable", name, error = Sentence::of_error(&error)),
                 &remedy,
             );
         }

@@ -6,6 +6,7 @@ use crate::health::text;
 use crate::region;
 use civic::health::Check;
 use installation::http_client;
+use installation::sentence;
 use installation::settings::Settings;
 use std::collections::HashMap;
 use store::cipher::StoredSecretCipher;
@@ -101,10 +102,10 @@ fn check_county_url_reachable(f: &mut DoctorFindings, settings: &Settings, count
                 if response.body_mut().read_to_string().is_ok_and(|body| body.trim() == "ok") {
                     return f.add_ok(Check::Address, text!("health-address-answers", name, address));
                 }
-                "another site answers".to_owned()
+                sentence!("command-other-site")
             }
-            Ok(response) => format!("it answers {}", response.status().as_u16()),
-            Err(error) => error.to_string(),
+            Ok(response) => sentence!("command-http-status", status = response.status().as_u16()),
+            Err(error) => sentence::Sentence::of_error(&error),
         };
     let todo = text!("health-try-phone");
     f.add_warning(Check::Address, text!("health-address-fails", name, address, problem), &todo);

@@ -9,6 +9,7 @@ use app::App;
 use app::record::log::PublicLog;
 use civic::health::Check;
 use civic::time::Timestamp;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use store::Db;
 use store::people::county::County;
@@ -28,7 +29,7 @@ pub(super) fn check_keys(f: &mut DoctorFindings, settings: &Settings) {
     }
     match BackupKey::load_for_writing(settings) {
         Err(error) => {
-            return f.add_error(WHAT, format!("{error:#}"), &text!("health-type-key"));
+            return f.add_error(WHAT, Sentence::of_error(&error), &text!("health-type-key"));
         }
         Ok(None) => {
             return f.add_warning(WHAT, text!("health-no-key"), &"`wugong keys create`");
@@ -42,9 +43,11 @@ pub(super) fn check_keys(f: &mut DoctorFindings, settings: &Settings) {
     {
         None => f.add_warning(WHAT, text!("health-key-untried"), &"`wugong backup`"),
         Some(Ok(path)) => f.add_ok(WHAT, text!("health-key-opens", path = path.display())),
-        Some(Err(error)) => {
-            f.add_error(WHAT, text!("health-backup-closed", why = format!("{error:#}")), &text!("health-compare-key"))
-        }
+        Some(Err(error)) => f.add_error(
+            WHAT,
+            text!("health-backup-closed", why = Sentence::of_error(&error)),
+            &text!("health-compare-key"),
+        ),
     }
 }
 
@@ -61,7 +64,7 @@ pub(super) fn check_log(f: &mut DoctorFindings, settings: &Settings, db: &Db, co
     let (log, witnesses) = match loaded {
         Ok(loaded) => loaded,
         Err(error) => {
-            return f.add_error(Check::Witness, format!("{name}: {}", to_failure(error)), &text!("health-mend-log"));
+            return f.add_error(Check::Witness, Sentence::about(name, &to_failure(error)), &text!("health-mend-log"));
         }
     };
     if !log.state.key.is_empty() && !settings.signing_key_file.exists() {

@@ -5,6 +5,7 @@ use super::night::{self, IncrementalBackup};
 use anyhow::{Result, anyhow};
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
@@ -21,7 +22,7 @@ impl IncrementalBackupCheckReport {
     pub fn format_damage(&self) -> String {
         let mut text = String::new();
         for (damage, nights) in &self.damage {
-            let _ = writeln!(text, "Damage: {damage}. It spoils {}.", nights.join(", "));
+            let _ = writeln!(text, "{}", sentence!("command-damage", damage, nights = nights.join(", ")));
         }
         text
     }
@@ -40,7 +41,7 @@ pub fn verify_incremental_backup_folder(
             Ok(opened) => (opened.referenced_chunks(), BTreeSet::new()),
             Err(damaged) => (
                 night::read_backup_index(folder, &path).unwrap_or_default().into_iter().collect(),
-                BTreeSet::from([damaged.0]),
+                BTreeSet::from([damaged.to_string()]),
             ),
         };
         for piece in pieces.into_iter().filter(|piece| suspect(*piece)) {
@@ -68,16 +69,17 @@ pub fn run_backup_check_command(folder: &IncrementalBackupFolder) -> Result<(), 
     let findings = verify_incremental_backup_folder(folder, |_| true)?;
     say(&findings.format_damage())?;
     for name in &findings.whole {
-        say(&format!("{name} is whole.\n"))?;
+        say(&sentence!("command-night-whole", name).to_line())?;
     }
     if !findings.damage.is_empty() {
         folder.request_full_read();
-        return Err(CommandFailure::invalid_backup(anyhow!(
-            "some nights are spoiled. Check the disk, then make a backup or take the named files from a copy of the folder"
-        )));
+        return Err(CommandFailure::invalid_backup(anyhow!(sentence!("command-nights-spoiled"))));
     }
     if findings.whole.is_empty() {
-        return Err(CommandFailure::invalid_backup(anyhow!("{} holds no night", folder.root().display())));
+        return Err(CommandFailure::invalid_backup(anyhow!(sentence!(
+            "command-holds-no-night",
+            path = folder.root().display()
+        ))));
     }
     Ok(())
 }

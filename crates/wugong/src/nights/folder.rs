@@ -7,6 +7,7 @@ use civic::hex::{decode_hex_exact, encode_hex};
 use civic::time::{Day, Timestamp};
 use flate2::read::GzDecoder;
 use installation::CommandFailure;
+use installation::sentence;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::fmt;
@@ -63,11 +64,11 @@ impl TryFrom<String> for BackupChunkHash {
 
 /// Why a chunk (piece) or an incremental backup (night) cannot be read. The text names the file.
 #[derive(Clone, Debug)]
-pub struct DamagedBackupError(pub String);
+pub struct DamagedBackupError(pub sentence::Sentence);
 
 impl fmt::Display for DamagedBackupError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        write!(f, "{}", self.0)
     }
 }
 
@@ -99,9 +100,7 @@ impl IncrementalBackupFolder {
         reject_backup_subfolder_path(root)?;
         if !Self::is_backup_folder(root) {
             let shown = root.display();
-            return Err(CommandFailure::from_usage_error(anyhow!(
-                "{shown} holds no nights, or this user may not read it; `wugong backup {shown} --pieces` makes one"
-            )));
+            return Err(CommandFailure::from_usage_error(anyhow!(sentence!("command-no-nights", shown))));
         }
         let path = root.join(LOCK_FILE);
         let lock = match File::open(&path) {
@@ -111,7 +110,7 @@ impl IncrementalBackupFolder {
                 opened.and_then(|file| acquire_lock(file, root, File::try_lock_shared, File::lock_shared)).map(Some)
             }
         };
-        let lock = lock.with_context(|| format!("{} cannot be locked", path.display()))?;
+        let lock = lock.with_context(|| sentence!("command-unlockable", path = path.display()))?;
         Ok(Self { root: root.to_owned(), key: None, _lock: lock.map(Arc::new) })
     }
 
@@ -137,7 +136,7 @@ impl IncrementalBackupFolder {
             Err(error) => Err(error),
         };
         let lock = opened.and_then(|file| acquire_lock(file, root, File::try_lock, File::lock));
-        let lock = lock.with_context(|| format!("{} cannot be locked", path.display()))?;
+        let lock = lock.with_context(|| sentence!("command-unlockable", path = path.display()))?;
         Ok(Self { root: root.to_owned(), key: None, _lock: Some(Arc::new(lock)) })
     }
 
@@ -148,7 +147,7 @@ impl IncrementalBackupFolder {
     /// As `open_exclusive`, and if `root` is not an existing folder, since it may be on a disk that is not mounted.
     pub fn open_for_backup(root: &Path) -> Result<Self> {
         if !root.is_dir() {
-            bail!("{} is no folder; make it first", root.display());
+            bail!(sentence!("command-no-folder", path = root.display()));
         }
         installation::create_private_folder(&root.join(BACKUP_INDEXES_DIR))?;
         installation::create_private_folder(&root.join(BACKUP_CHUNKS_DIR))?;
@@ -169,7 +168,7 @@ impl IncrementalBackupFolder {
         let newest = self.list_indexes()?.pop().filter(|path| is_encrypted_file(path));
         match newest.map(|path| (self.open_file(&path), path)) {
             Some((Err(error), path)) if error.kind() != io::ErrorKind::InvalidData => {
-                bail!("{} cannot be opened: {error}", path.display())
+                bail!(sentence!("command-unopened", path = path.display(), error))
             }
             _ => Ok(()),
         }
@@ -239,7 +238,7 @@ impl IncrementalBackupFolder {
         let folder = self.root.join(BACKUP_INDEXES_DIR);
         let paths = std::fs::read_dir(&folder)
             .and_then(|listing| listing.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<PathBuf>>>());
-        let mut paths = paths.with_context(|| format!("{} cannot be read", folder.display()))?;
+        let mut paths = paths.with_context(|| sentence!("command-unreadable", path = folder.display()))?;
         paths.retain(|path| is_index_file(path));
         paths.sort();
         Ok(paths)
@@ -267,11 +266,11 @@ impl IncrementalBackupFolder {
             .and_then(|file| GzDecoder::new(file).take(CHUNK_READ_BYTES_MAX).read_to_end(&mut bytes))
         {
             Ok(_) if BackupChunkHash::from_content(&bytes) == name => return Ok(bytes),
-            Ok(_) => "does not match its name".to_owned(),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => "is missing".to_owned(),
-            Err(error) => format!("cannot be read ({error})"),
+            Ok(_) => sentence!("command-part-altered"),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => sentence!("command-part-missing"),
+            Err(error) => sentence!("command-part-unreadable", error),
         };
-        Err(DamagedBackupError(format!("the piece {} {why}", path.display())))
+        Err(DamagedBackupError(sentence!("command-piece", path = path.display(), why)))
     }
 }
 
@@ -300,11 +299,11 @@ pub fn reject_backup_subfolder_path(path: &Path) -> Result<(), CommandFailure> {
                 && IncrementalBackupFolder::is_backup_folder(root)
                 && !IncrementalBackupFolder::is_backup_folder(path) =>
         {
-            Err(CommandFailure::from_usage_error(anyhow!(
-                "{} is only a part of the backups; name the folder above it, {}",
-                path.display(),
-                root.display()
-            )))
+            Err(CommandFailure::from_usage_error(anyhow!(sentence!(
+                "command-subfolder",
+                path = path.display(),
+                root = root.display()
+            ))))
         }
         _ => Ok(()),
     }
@@ -322,7 +321,7 @@ pub fn create_private_file(path: &Path) -> io::Result<File> {
 /// Rejects a symlink, because root would follow it and write or delete wherever the folder's owner points it.
 pub fn check_not_symlink(path: &Path) -> io::Result<()> {
     if path.is_symlink() {
-        return Err(io::Error::other(format!("{} is a link; put the folder itself there", path.display())));
+        return Err(io::Error::other(sentence!("command-folder-is-link", path = path.display())));
     }
     Ok(())
 }
@@ -336,7 +335,7 @@ fn acquire_lock(
     match try_lock(&file) {
         Ok(()) => {}
         Err(TryLockError::WouldBlock) => {
-            eprintln!("Waiting for another command that uses {}.", root.display());
+            eprintln!("{}", sentence!("command-waiting", path = root.display()));
             lock(&file)?;
         }
         Err(TryLockError::Error(error)) => return Err(error),

@@ -6,6 +6,7 @@ use super::range::StoredRange;
 use super::tier::{CHUNK_LAYERS_PER_TABLE_MAX, LayeredChunkReader, TableChunksByLayer};
 use crate::archive::{Manifest, ManifestFileEntry};
 use anyhow::Result;
+use installation::sentence;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
@@ -29,19 +30,19 @@ pub fn read_backup_index(
     folder: &IncrementalBackupFolder,
     path: &Path,
 ) -> Result<Vec<BackupChunkHash>, DamagedBackupError> {
-    let damaged = |why: &str| DamagedBackupError(format!("the index {} {why}", path.display()));
+    let damaged = |why: sentence::Sentence| DamagedBackupError(sentence!("command-index", path = path.display(), why));
     let mut text = String::new();
     folder
         .open_file(path)
         .and_then(|file| file.take(CHUNK_READ_BYTES_MAX).read_to_string(&mut text))
-        .map_err(|error| damaged(&format!("cannot be read ({error})")))?;
+        .map_err(|error| damaged(sentence!("command-part-unreadable", error)))?;
     let pieces: Vec<BackupChunkHash> = text.lines().filter_map(BackupChunkHash::parse).collect();
     match text.split_once('\n') {
         Some((format, _)) if FORMATS.contains(&format) && text == format_backup_index(format, &pieces) => Ok(pieces),
         Some((format, _)) if !FORMATS.contains(&format) && format.starts_with("wugong.night.") => {
-            Err(damaged("has another format: a newer program made it"))
+            Err(damaged(sentence!("command-index-newer")))
         }
-        _ => Err(damaged("is cut short or damaged")),
+        _ => Err(damaged(sentence!("command-index-cut"))),
     }
 }
 
@@ -70,7 +71,7 @@ impl IncrementalBackupContents {
         part: &ManifestFileEntry,
         take: &mut dyn FnMut(&[u8]) -> Result<()>,
     ) -> Result<()> {
-        let altered = || DamagedBackupError(format!("the part {} does not match the manifest", part.name));
+        let altered = || DamagedBackupError(sentence!("command-part-differs", name = part.name));
         let Some(tiers) = self.tiers.get(&part.name) else {
             let name = BackupChunkHash::parse(&part.sha256).ok_or_else(altered)?;
             return take(&folder.read_chunk(name)?);
@@ -124,15 +125,16 @@ impl IncrementalBackup {
     pub fn open_contents(folder: &IncrementalBackupFolder, path: &Path) -> Result<Self, DamagedBackupError> {
         let folder = &folder.for_index(path);
         let index = read_backup_index(folder, path)?;
-        let damaged = |why: &str| DamagedBackupError(format!("the contents of {} {why}", path.display()));
+        let damaged =
+            |why: sentence::Sentence| DamagedBackupError(sentence!("command-contents", path = path.display(), why));
         let mut text = Vec::new();
         for piece in &index {
             text.extend(folder.read_chunk(*piece)?);
         }
-        let contents: IncrementalBackupContents = serde_json::from_slice(&text)
-            .map_err(|error| damaged(&format!("do not read; a newer program may have made them ({error})")))?;
+        let contents: IncrementalBackupContents =
+            serde_json::from_slice(&text).map_err(|error| damaged(sentence!("command-contents-newer", error)))?;
         if contents.tiers.values().any(|tiers| tiers.len() > CHUNK_LAYERS_PER_TABLE_MAX) {
-            return Err(damaged("have too many tiers"));
+            return Err(damaged(sentence!("command-contents-tiers")));
         }
         Ok(Self { index, contents })
     }

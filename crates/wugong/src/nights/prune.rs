@@ -5,6 +5,8 @@ use super::night::IncrementalBackup;
 use crate::backup_key::BackupKey;
 use anyhow::{Context, Result, bail};
 use civic::time::Timestamp;
+use installation::sentence;
+use installation::sentence::Sentence;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io;
@@ -19,7 +21,7 @@ pub struct PruneOutcome {
     /// How many stay whatever their age.
     pub spared: usize,
     /// The files that could not be deleted, with the reasons.
-    pub problems: Vec<String>,
+    pub problems: Vec<Sentence>,
 }
 
 /// Deletes the incremental backups (nights) older than `limit`, except `keep` of them: the newest intact one and
@@ -35,7 +37,7 @@ pub fn prune_incremental_backups(
     if IncrementalBackupFolder::is_backup_folder(root)
         && let Err(error) = prune_folder(root, key, limit, keep, now, &mut pruned)
     {
-        pruned.problems.push(format!("{error:#}"));
+        pruned.problems.push(Sentence::of_error(&error));
     }
     pruned
 }
@@ -57,18 +59,15 @@ fn prune_folder(
     let tomorrow = folder.index_path(tomorrow);
     let mut nights = folder.list_indexes()?;
     if nights.is_empty() && has_backup_chunks(&folder)? {
-        bail!(
-            "all pieces stay, because {} holds no index of a night. Bring the .night files back, or make a backup",
-            root.display()
-        );
+        bail!(sentence!("command-prune-no-index", path = root.display()));
     }
     nights.retain(|path| {
         let why = match (has_dated_name(path), *path > tomorrow) {
             (true, false) => return true,
-            (true, true) => "it is dated in the future. Check the clock, or delete that file",
-            (false, _) => "its name tells no age. Save it with `wugong nights archive`, then delete that file",
+            (true, true) => sentence!("command-prune-future"),
+            (false, _) => sentence!("command-prune-undated"),
         };
-        pruned.problems.push(format!("{} stays, because {why}", path.display()));
+        pruned.problems.push(sentence!("command-prune-stays", path = path.display(), why));
         false
     });
     let whole = nights.iter().rev().find_map(|path| {
@@ -82,7 +81,7 @@ fn prune_folder(
         folder.request_full_read();
         // Nothing is kept too long, so the exit code stays 0.
         if *newest >= limit {
-            pruned.said = format!("The newest night, {}, is damaged; make a backup.\n", newest.display());
+            pruned.said = sentence!("command-prune-newest", path = newest.display()).to_line();
         }
     }
 
@@ -93,22 +92,22 @@ fn prune_folder(
     let mut deleted = 0;
     for path in nights.iter().filter(|path| **path < limit) {
         match whole {
-            None => pruned.problems.push(format!("{} stays, because no night is whole; make a backup", path.display())),
+            None => pruned.problems.push(sentence!("command-prune-none-whole", path = path.display())),
             Some(_) if spared.contains(&path) => {}
             Some(_) => deleted += delete_file(path, &mut pruned.problems),
         }
     }
     // Sync first, so that a power loss cannot bring back an index without its pieces.
-    crate::backup::sync_folder(&limit).context("the folder of nights")?;
+    crate::backup::sync_folder(&limit).with_context(|| sentence!("command-nights-folder"))?;
     let swept = delete_unreferenced_chunks(&folder, &list_referenced_chunks(&folder)?, &mut pruned.problems);
-    let swept = swept.with_context(|| format!("the pieces in {}", folder.chunks_dir().display()))?;
-    pruned.said = format!("{}Old nights deleted: {deleted}. Pieces deleted: {swept}.\n", pruned.said);
+    let swept = swept.with_context(|| sentence!("command-pieces-folder", path = folder.chunks_dir().display()))?;
+    pruned.said += &sentence!("command-pruned-nights", deleted, swept).to_line();
     Ok(())
 }
 
 /// Whether the folder holds any piece. A first backup that failed leaves none.
 fn has_backup_chunks(folder: &IncrementalBackupFolder) -> Result<bool> {
-    let unread = || format!("the pieces in {}", folder.chunks_dir().display());
+    let unread = || sentence!("command-pieces-folder", path = folder.chunks_dir().display());
     for (_, shelf) in folder.list_chunk_subfolders().with_context(unread)? {
         if std::fs::read_dir(shelf).with_context(unread)?.next().is_some() {
             return Ok(true);
@@ -124,10 +123,7 @@ fn list_referenced_chunks(folder: &IncrementalBackupFolder) -> Result<BTreeSet<B
         let folder = &folder.for_index(&path);
         match IncrementalBackup::open(folder, &path) {
             Ok(night) => named.extend(night.referenced_chunks().into_iter().map(|piece| folder.name_on_disk(piece))),
-            Err(damaged) => bail!(
-                "all pieces stay, because {} may need any of them: {damaged}. Unless a backup mends it, take that file from a copy, or delete the night",
-                path.display()
-            ),
+            Err(damaged) => bail!(sentence!("command-prune-damaged", path = path.display(), damaged)),
         }
     }
     Ok(named)
@@ -137,7 +133,7 @@ fn list_referenced_chunks(folder: &IncrementalBackupFolder) -> Result<BTreeSet<B
 fn delete_unreferenced_chunks(
     folder: &IncrementalBackupFolder,
     named: &BTreeSet<BackupChunkHash>,
-    problems: &mut Vec<String>,
+    problems: &mut Vec<Sentence>,
 ) -> io::Result<usize> {
     delete_file(&folder.temp_path(), problems);
     let mut swept = 0;
@@ -158,12 +154,12 @@ fn delete_unreferenced_chunks(
 }
 
 /// Deletes a file. Returns 1 if it was deleted, and 0 otherwise.
-fn delete_file(path: &Path, problems: &mut Vec<String>) -> usize {
+fn delete_file(path: &Path, problems: &mut Vec<Sentence>) -> usize {
     match std::fs::remove_file(path) {
         Ok(()) => 1,
         Err(error) if error.kind() == io::ErrorKind::NotFound => 0,
         Err(error) => {
-            problems.push(format!("{}: {error}", path.display()));
+            problems.push(Sentence::about(path.display(), &error));
             0
         }
     }

@@ -37,8 +37,9 @@ impl StoredRange {
     }
 
     pub fn read_tiers(&self, folder: &IncrementalBackupFolder) -> Result<TableChunksByLayer, DamagedBackupError> {
-        serde_json::from_slice(&folder.read_chunk(self.tiers)?)
-            .map_err(|error| DamagedBackupError(format!("the piece {} lists no tiers ({error})", self.tiers)))
+        serde_json::from_slice(&folder.read_chunk(self.tiers)?).map_err(|error| {
+            DamagedBackupError(installation::sentence!("command-piece-tiers", name = self.tiers, error))
+        })
     }
 }
 
