@@ -12,6 +12,8 @@ use civic::time::{CountyTimeZone, Timestamp};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
+use installation::sentence::Sentence;
 use installation::settings::{self, Flags, LogFormat, Settings};
 use std::ffi::OsString;
 use std::io::Write;
@@ -271,7 +273,7 @@ pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
             if let Some(document) = count::command::usage_document(&args, &error) {
                 let _ = std::io::stdout().write_all(document.as_bytes());
             }
-            let _ = error.print();
+            let _ = crate::help::print_usage_error(&error);
             return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2));
         }
     };
@@ -279,7 +281,7 @@ pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
             if !failure.is_reported() {
-                let _ = writeln!(std::io::stderr(), "wugong: {failure}");
+                let _ = writeln!(std::io::stderr(), "wugong: {}", Sentence::of_error(&failure));
             }
             ExitCode::from(failure.code)
         }
@@ -316,7 +318,7 @@ fn enter(settings: &Settings, command: &Command) {
     if settings.log == LogFormat::Json || matches!(command, Command::Serve { .. } | Command::Work) {
         tracing::info!(database, "opening");
     } else {
-        let _ = writeln!(std::io::stderr(), "Database: {database}");
+        let _ = writeln!(std::io::stderr(), "{}", sentence!("command-database", database));
     }
     let adopted = owner::switch_to_folder_owner_user(&settings.data).unwrap_or_else(|error| {
         tracing::warn!(%error, "new files will belong to root, not to the owner of the data folder");
@@ -333,6 +335,12 @@ fn enter(settings: &Settings, command: &Command) {
 }
 
 fn run(cli: Cli) -> Result<(), CommandFailure> {
+    if let Command::Doctor { lang: Some(named), .. }
+    | Command::Verify(verify::command::Verify { lang: Some(named), .. }) = &cli.command
+    {
+        installation::sentence::name_terminal_language(named);
+    }
+
     let mut flags = cli.flags;
     if let Command::Demo(options) = &cli.command {
         crate::demo_server::apply_demo_defaults(options, &mut flags);

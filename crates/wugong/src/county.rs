@@ -22,6 +22,7 @@ use importers::places::PlaceImportRow;
 use installation::new_county::{
     NewCounty, PreparedCounty, format_refusal, normalise_division_code, operator_locale, prepare_county,
 };
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
 use places::{PlacesTable, add_county_row, parse_places_table};
@@ -153,11 +154,10 @@ pub fn issue_password_link(
         store::people::password_link::issue_link(uow.tx, account.id, uow.now, uow.chance).map(Some)
     })?;
     let token =
-        token.ok_or_else(|| CommandFailure::from_usage_error(anyhow!("nobody with a post signs in as `{login}`")))?;
-    Ok(format!(
-        "`{login}` sets a password at:  {}\n\nThe link works once, for seven days; links made before open nothing any more.\n",
-        build_password_link_url(settings, county.host.as_deref(), &token)
-    ))
+        token.ok_or_else(|| CommandFailure::from_usage_error(anyhow!(sentence!("command-unknown-login", login))))?;
+    let link = build_password_link_url(settings, county.host.as_deref(), &token);
+
+    Ok(format!("{}\n\n{}\n", sentence!("command-link", login, link), sentence!("command-link-lasts")))
 }
 
 /// Revokes a staff account's second-factor credentials and sessions. The audit log gets an entry for each credential.
@@ -170,13 +170,13 @@ pub fn reset_second_factors(db: &Db, county: &County, login: &str) -> Result<Str
             .transpose()
     })?;
     let (ended, has_password) =
-        found.ok_or_else(|| CommandFailure::from_usage_error(anyhow!("nobody with a post signs in as `{login}`")))?;
+        found.ok_or_else(|| CommandFailure::from_usage_error(anyhow!(sentence!("command-unknown-login", login))))?;
     let done = match ended {
-        0 => "has no second factor and no link to the provider; nothing was changed",
-        _ => "has no second factor, recovery code, link to the provider or session any more",
+        0 => sentence!("command-factors-none", login),
+        _ => sentence!("command-factors-reset", login),
     };
-    let next = if has_password { "The password still works." } else { "It has no password: run `wugong county link`." };
-    Ok(format!("`{login}` {done}.\n{next}\n"))
+    let next = if has_password { sentence!("command-password-stays") } else { sentence!("command-password-none") };
+    Ok(format!("{done}\n{next}\n"))
 }
 
 /// Validates and normalises a county's telephone number; `None` for an empty text.
@@ -251,9 +251,9 @@ pub(crate) fn has_officer(db: &Db, county: &County) -> store::Result<bool> {
 }
 
 pub(crate) fn appoint_missing_officer(db: &Db, county: &County, login: &str, name: &str) -> Result<(), CommandFailure> {
-    let refuse = |why: String| CommandFailure::from_usage_error(anyhow!(why));
+    let refuse = |why: sentence::Sentence| CommandFailure::from_usage_error(why.into());
     if has_officer(db, county)? {
-        return Err(refuse(format!("{} has an officer, who appoints the others", county.name)));
+        return Err(refuse(sentence!("command-has-officer", name = county.name)));
     }
 
     let root = db.read_blocking(county.id, store::people::place::get_root)?.id;
@@ -261,7 +261,7 @@ pub(crate) fn appoint_missing_officer(db: &Db, county: &County, login: &str, nam
         build_officer(login, name, root, app::App::county_time_zone(county).local_day_of(installation::now()))?;
 
     match installation::write_as_operator(db, county, move |uow| insert_officer(uow, &officer)) {
-        Err(store::Error::Clash) => Err(refuse(format!("`{login}` is taken; choose another"))),
+        Err(store::Error::Clash) => Err(refuse(sentence!("command-login-taken", login))),
         written => Ok(written?),
     }
 }
@@ -327,9 +327,7 @@ fn read_places(create: &Create, code: &str, w: &Locale) -> anyhow::Result<Vec<Pl
 pub fn confirm_date(db: &Db, county: &County, typed: &str) -> Result<String, CommandFailure> {
     let today = app::App::county_time_zone(county).local_day_of(installation::now());
     if Day::parse(typed) != Some(today) {
-        return Err(CommandFailure::from_usage_error(anyhow::anyhow!(
-            "this machine says {today}, not {typed}; set its clock right"
-        )));
+        return Err(CommandFailure::from_usage_error(anyhow::anyhow!(sentence!("command-other-date", today, typed))));
     }
 
     let id = county.id;
@@ -337,5 +335,5 @@ pub fn confirm_date(db: &Db, county: &County, typed: &str) -> Result<String, Com
         store::operating::trust_day(uow.tx, today)?;
         store::people::county::record_settings_change(uow, id)
     })?;
-    Ok(format!("{} trusts {today}. The worker goes on within ten minutes.\n", county.name))
+    Ok(sentence!("command-date-confirmed", name = county.name, today).to_line())
 }

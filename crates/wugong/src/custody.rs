@@ -158,15 +158,15 @@ pub(crate) fn run_command_on_county(
     };
     let why = match read_county_hosting_state(&db, county.id) {
         Ok(CountyHostingState::Paused) => {
-            "is paused. Wait for the command that is at work on it; if that was killed, run `wugong county resume`"
+            installation::sentence!("command-county-paused")
         }
         Ok(CountyHostingState::Moved) => {
-            "has moved out. Make the change at its new installation; if it runs nowhere else, `wugong county resume --take-back` opens it"
+            installation::sentence!("command-county-moved")
         }
-        Ok(CountyHostingState::Closed) => "has closed. `wugong county resume --take-back` opens it again",
+        Ok(CountyHostingState::Closed) => installation::sentence!("command-county-closed"),
         Ok(CountyHostingState::Open | CountyHostingState::Pausing) | Err(_) => return Err(failure),
     };
-    Err(anyhow!("nothing was changed, because {} {why}", county.name).into())
+    Err(anyhow!(installation::sentence!("command-county-unchanged", name = county.name, why)).into())
 }
 
 /// Loads a county's secret key, derived as the servers derive it. Never creates a missing installation secret.

@@ -1,7 +1,9 @@
 //! Keeps `--help` short. Every command takes every setting as a flag, but only `wugong settings --help` lists them all.
 
+use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, Command};
-use installation::settings;
+use installation::{sentence, settings};
+use std::io::Write;
 
 /// The settings that stay visible in every command's help, because most commands need them to find the installation.
 const SETTINGS_SHOWN_IN_EVERY_HELP: [&str; 2] = ["data", "database"];
@@ -25,6 +27,26 @@ pub(crate) fn hide_setting_flags(command: Command) -> Command {
 
 fn is_setting(arg: &Arg) -> bool {
     settings::ALL.iter().any(|setting| arg.get_id().as_str() == setting.name)
+}
+
+/// clap has only English sentences.
+pub(crate) fn print_usage_error(error: &clap::Error) -> std::io::Result<()> {
+    let Some(word) = error.get(ContextKind::InvalidArg).or(error.get(ContextKind::InvalidSubcommand)) else {
+        return error.print();
+    };
+    if sentence::terminal_language() != app::Lang::Zh {
+        return error.print();
+    }
+
+    let cause = match error.kind() {
+        ErrorKind::MissingRequiredArgument => sentence!("command-usage-missing", word),
+        ErrorKind::MissingSubcommand => sentence!("command-usage-incomplete", word),
+        ErrorKind::UnknownArgument | ErrorKind::InvalidSubcommand => sentence!("command-usage-unknown", word),
+        _ => sentence!("command-usage-wrong", word),
+    };
+    let detail = std::error::Error::source(error).map(|detail| format!(" ({detail})")).unwrap_or_default();
+
+    writeln!(std::io::stderr(), "wugong: {cause}{detail}\n{}", sentence!("command-usage-help"))
 }
 
 /// Gives `county create` its Chinese help where the locale is Chinese. A county's own staff run that command.

@@ -3,6 +3,7 @@
 use crate::progress::run_with_progress_spinner;
 use anyhow::{Context, Result};
 use installation::output::say;
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, check_secret_fits, read_secret};
 use std::io::Write;
@@ -11,7 +12,7 @@ use store::Db;
 /// Checks the secret first: a failure after the schema has changed would leave a database that neither program serves.
 pub(crate) fn apply_migrations(settings: &Settings, db: &Db, secret: Option<[u8; 32]>) -> Result<usize> {
     if (1..store::migrate::migration_count()).contains(&store::migrate::list_pending(db)?.len()) {
-        check_secret_fits(settings, secret).context("nothing was changed")?;
+        check_secret_fits(settings, secret).with_context(|| sentence!("command-unchanged"))?;
     }
     Ok(store::migrate::migrate(db, secret, installation::now())?)
 }
@@ -21,23 +22,11 @@ pub(crate) fn apply_migrations(settings: &Settings, db: &Db, secret: Option<[u8;
 fn choose_first_secret(settings: &Settings, has_pending: bool) -> Option<[u8; 32]> {
     let (named, usual) = (settings.secret_file.display(), settings.data.join("secret"));
     let (secret, note) = match (read_secret(&settings.secret_file), read_secret(&usual)) {
-        (Some(one), Some(other)) if one != other => (
-            None,
-            format!(
-                "{named} and {} hold different secrets. Private columns stay in clear until a server starts and encrypts them.",
-                usual.display()
-            ),
-        ),
-        (Some(one), _) => (
-            Some(one),
-            format!("Private columns depend on the secret {named}; keep it, because no server starts without it."),
-        ),
-        (None, _) if has_pending => (
-            None,
-            format!(
-                "Private columns depend on the secret {named}; it is missing: put it back, or the first server makes a new one."
-            ),
-        ),
+        (Some(one), Some(other)) if one != other => {
+            (None, sentence!("command-two-secrets", named, usual = usual.display()))
+        }
+        (Some(one), _) => (Some(one), sentence!("command-keep-secret", named)),
+        (None, _) if has_pending => (None, sentence!("command-lost-secret", named)),
         (None, _) => return None,
     };
     let _ = writeln!(std::io::stderr(), "{note}");
@@ -60,30 +49,35 @@ pub(crate) fn migrate_database(settings: &Settings) -> Result<(), CommandFailure
         (true, false) => choose_first_secret(settings, pending > 0),
         (false, _) => read_secret(&settings.secret_file),
     };
-    let applied = run_with_progress_spinner("Applying migrations", || apply_migrations(settings, &db, secret))?;
+    let applied = run_with_progress_spinner(&sentence!("command-migrating").to_string(), || {
+        apply_migrations(settings, &db, secret)
+    })?;
     if secret.is_some() {
-        run_with_progress_spinner("Encrypting private columns", || installation::encrypt_older_rows(&db))
-            .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
+        run_with_progress_spinner(&sentence!("command-encrypting").to_string(), || {
+            installation::encrypt_older_rows(&db)
+        })
+        .map_err(|error| installation::explain_secret_error(error, &settings.secret_file))?;
     } else if has_counties && (is_node_away || !is_in_clear) && read_secret(&settings.secret_file).is_none() {
         let cause = installation::describe_unusable_secret(&settings.secret_file);
-        let _ = writeln!(std::io::stderr(), "Note: {cause}. No server starts without the secret.");
+        let _ = writeln!(std::io::stderr(), "{}", sentence!("command-note-secret", cause));
     }
     if is_node_away {
-        let _ = writeln!(
-            std::io::stderr(),
-            "Note: a node is away, so the secret was not checked for its counties. Run this again when it is back."
-        );
+        let _ = writeln!(std::io::stderr(), "{}", sentence!("command-note-node"));
     }
-    run_with_progress_spinner("Updating the database's statistics", || store::refresh_planner_statistics(&db));
+    run_with_progress_spinner(&sentence!("command-analysing").to_string(), || store::refresh_planner_statistics(&db));
     say(&match (applied, pending) {
-        (0, 0) => "The database was up to date already.\n".to_owned(),
-        (0 | 1, _) => "The database was brought up to date (1 step).\n".to_owned(),
-        _ => format!("The database was brought up to date ({applied} steps).\n"),
+        (0, 0) => sentence!("command-migrated-none").to_line(),
+        (0 | 1, _) => sentence!("command-migrated-one").to_line(),
+        _ => sentence!("command-migrated", applied).to_line(),
     })?;
     if !named {
         installation::list_counties_or_fail_if_none(&db)?;
     } else if !has_counties {
-        let _ = writeln!(std::io::stderr(), "Note: {}", installation::NO_COUNTY_MESSAGE);
+        let _ = writeln!(
+            std::io::stderr(),
+            "{}",
+            sentence!("command-note", note = installation::describe_missing_county())
+        );
     }
     Ok(())
 }

@@ -1,6 +1,4 @@
 //! One line on standard error that shows what a long command is doing. Only a terminal gets it, and it is erased afterwards.
-//!
-//! Labels must be ASCII: without its feature `unicode-width`, indicatif measures Chinese too narrow and leaves wrapped lines behind.
 
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::IsTerminal;

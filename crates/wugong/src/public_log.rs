@@ -3,10 +3,11 @@
 use crate::days::DemoClock;
 use crate::serve;
 use anyhow::anyhow;
-use app::record::log::{LogSettings, PublicLog, WitnessProblem, advance_log, recover};
+use app::record::log::{CLOCK_JUMPED, FOREIGN_LEAVES, LogSettings, PublicLog, WitnessProblem, advance_log, recover};
 use clap::{Args, Subcommand};
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
 use installation::settings::Settings;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -41,6 +42,8 @@ enum Action {
 
 pub(crate) fn to_failure(error: app::Error) -> anyhow::Error {
     match error {
+        app::Error::Internal(why) if why == CLOCK_JUMPED => sentence!("command-log-clock").into(),
+        app::Error::Internal(why) if why == FOREIGN_LEAVES => sentence!("command-log-foreign-leaves").into(),
         app::Error::Internal(why) => anyhow!(why),
         app::Error::Store(error) => error.into(),
         error => anyhow!("{error:?}"),
@@ -56,17 +59,14 @@ pub(crate) fn build_log_settings(settings: &Settings) -> LogSettings {
     }
 }
 
-pub(crate) fn describe_problem(problem: &WitnessProblem) -> String {
+pub(crate) fn describe_problem(problem: &WitnessProblem) -> sentence::Sentence {
     match problem {
-        WitnessProblem::NoAnswer(why) => return format!("gives no cosignature: {why}"),
-        WitnessProblem::UnknownOrigin => "does not know this log; its operator runs `wugong witness register`",
-        WitnessProblem::UntrustedKey => "has another key of this log; ask its operator in writing to replace it",
-        WitnessProblem::OtherHistory => {
-            "holds another history: the record was rewritten, or a second copy of the county runs"
-        }
-        WitnessProblem::Ahead => "holds later days: the database was restored, or a second copy of the county runs",
+        WitnessProblem::NoAnswer(why) => sentence!("command-witness-silent", why),
+        WitnessProblem::UnknownOrigin => sentence!("command-witness-unknown-log"),
+        WitnessProblem::UntrustedKey => sentence!("command-witness-other-key"),
+        WitnessProblem::OtherHistory => sentence!("command-witness-other-history"),
+        WitnessProblem::Ahead => sentence!("command-witness-ahead"),
     }
-    .to_owned()
 }
 
 pub fn run_log_command(settings: &Settings, command: &Command) -> Result<(), CommandFailure> {
@@ -78,17 +78,18 @@ pub fn run_log_command(settings: &Settings, command: &Command) -> Result<(), Com
         Action::Status | Action::Sync => {}
         Action::Resume { leaves } => {
             say(&match recover::resume_log(&app, &county, leaves.as_deref()).map_err(to_failure)? {
-                Some(day) => {
-                    format!("The record matches the log up to {day}. The next leaf declares what came later as lost.\n")
-                }
-                None => "No later leaves were found. If there are some, name their file with --leaves.\n".to_owned(),
+                Some(day) => sentence!("command-log-resumed", day).to_line(),
+                None => sentence!("command-log-no-leaves").to_line(),
             })?
         }
         Action::Restart { origin } if *origin == log.state.origin => {
             recover::restart_log(&app, &county).map_err(to_failure)?
         }
         Action::Restart { .. } => {
-            return Err(CommandFailure::from_usage_error(anyhow!("the origin is {}", log.state.origin)));
+            return Err(CommandFailure::from_usage_error(anyhow!(sentence!(
+                "command-log-origin",
+                origin = log.state.origin
+            ))));
         }
     }
     if !matches!(command.action, Action::Status) {
@@ -101,25 +102,29 @@ pub fn run_log_command(settings: &Settings, command: &Command) -> Result<(), Com
     for (at, signer) in app.setup().log.load_signers(&log.state.origin).map_err(to_failure)?.iter().enumerate() {
         say(&format!("{} {}\n", if at == 0 { "key" } else { "older key" }, signer.key))?;
     }
-    say(&log.days.last().map_or("No day is closed yet.\n".to_owned(), |last| format!("Closed up to {}.\n", last.day)))?;
+    let closed = log.days.last().map(|last| sentence!("command-log-closed", day = last.day));
+    say(&closed.unwrap_or_else(|| sentence!("command-log-empty")).to_line())?;
+
     let (witnesses, mut is_well) = (app.setup().log.load_witnesses().map_err(to_failure)?, !log.state.is_halted);
     for witness in &witnesses {
         let status = log.get_status(witness);
-        let held = status.holds_until.map_or("holds no day yet".to_owned(), |day| format!("holds it up to {day}"));
-        say(&format!("{} {}.\n", witness.name, status.problem.as_ref().map_or(held, describe_problem)))?;
+        let held = status
+            .holds_until
+            .map_or_else(|| sentence!("command-witness-empty"), |day| sentence!("command-witness-holds", day));
+        let state = status.problem.as_ref().map_or(held, describe_problem);
+        say(&sentence!("command-witness-state", name = witness.name, state).to_line())?;
         is_well &= status.problem.is_none();
     }
     if witnesses.is_empty() {
-        say("There is no witness; the setting witness_policy names one.\n")?;
+        say(&sentence!("command-log-no-witness").to_line())?;
     }
     if log.state.is_halted {
-        say("No day is being closed, because a witness or days.log may hold other days. \
-             See that each witness answers. If days were lost in a restore, run `wugong log resume`.\n")?;
+        say(&sentence!("command-log-halted").to_line())?;
     }
     if is_well || matches!(command.action, Action::Status | Action::Restart { .. }) {
         Ok(())
     } else {
-        Err(anyhow!("the log is halted or not cosigned").into())
+        Err(anyhow!(sentence!("command-log-unsigned")).into())
     }
 }
 

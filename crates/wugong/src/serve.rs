@@ -12,6 +12,7 @@ use civic::time::CountyTimeZone;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use installation::packs;
+use installation::sentence;
 use installation::settings::{MessageDeliveryTarget, Settings};
 use installation::{CommandFailure, machine};
 use std::convert::Infallible;
@@ -31,7 +32,7 @@ pub fn open_database_with_current_schema(
 ) -> std::result::Result<Db, CommandFailure> {
     let db =
         if migrate { installation::open_database(settings)? } else { installation::open_existing_database(settings)? };
-    let waiting = store::migrate::list_pending(&db).context("the schema of the database cannot be read")?;
+    let waiting = store::migrate::list_pending(&db).with_context(|| sentence!("command-schema-unreadable"))?;
     if !waiting.is_empty() {
         if !migrate {
             return Err(CommandFailure::pending_migrations(&waiting));
@@ -50,7 +51,7 @@ pub type StartupMessageBuilder<'g> = &'g dyn Fn(&str) -> String;
 /// Builds the application state that the handlers and the worker share.
 pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, base_url: String) -> Result<App> {
     installation::create_private_folder(&settings.data)?;
-    let files = FileStore::open(&settings.data.join("files")).context("the folder of files cannot be made")?;
+    let files = FileStore::open(&settings.data.join("files")).with_context(|| sentence!("command-no-file-folder"))?;
     let today = CountyTimeZone::china().local_day_of(installation::now());
     let packs = packs::load_all_rule_packs(settings.rules.as_deref(), today)?;
     // The first call fails if the secret is lost, before a new one could take its place.

@@ -16,6 +16,7 @@ use civic::hex::encode_hex;
 use civic::id::Entropy;
 use civic::record::sha256_concat;
 use civic::time::Timestamp;
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -32,7 +33,7 @@ pub(crate) fn prepare_installation(settings: &Settings) -> Result<String, Comman
     let db = crate::serve::open_database_with_current_schema(settings, is_new)?;
 
     invite_if_empty(settings, &db, &crate::county::address::build_url_for_host(settings, None))?
-        .ok_or_else(|| CommandFailure::from_usage_error(anyhow!("this installation is set up already")))
+        .ok_or_else(|| CommandFailure::from_usage_error(anyhow!(sentence!("command-set-up-already"))))
 }
 
 fn is_empty(settings: &Settings, db: &Db) -> Result<bool> {
@@ -49,7 +50,13 @@ pub fn invite_if_empty(settings: &Settings, db: &Db, base_url: &str) -> Result<O
 
     let token = installation::read_or_create_key_file(&path, encode_hex(&OsEntropy.token()).as_bytes())?;
     let invitation = text!("first-invitation");
-    Ok(Some(format!("{}\n{}\n{base_url}/setup/{}\n", invitation.zh, invitation.en, String::from_utf8(token)?)))
+    // A new server's terminal is often English although its operator is not.
+    let lines = match sentence::terminal_language() {
+        Lang::Zh => invitation.zh,
+        Lang::En => format!("{}\n{}", invitation.zh, invitation.en),
+    };
+
+    Ok(Some(format!("{lines}\n{base_url}/setup/{}\n", String::from_utf8(token)?)))
 }
 
 /// The browser that made the county. A proxy may have logged the link, so the link alone does not show the key.

@@ -1,12 +1,12 @@
 //! `wugong witness`: makes this installation the witness of other counties.
 
 use crate::public_log::to_failure;
-use anyhow::anyhow;
 use app::App;
 use app::record::log::PublicLog;
 use app::record::witness::WitnessFolder;
 use civic::id::Entropy;
 use clap::Subcommand;
+use installation::sentence;
 use installation::settings::{Settings, is_safe_gateway_url};
 use installation::{CommandFailure, OsEntropy};
 use transparency::note::{LOG_KEY, VerifierKey, is_key_name};
@@ -43,25 +43,22 @@ pub enum Command {
     Policy,
 }
 
-fn usage(why: &str) -> CommandFailure {
-    CommandFailure::from_usage_error(anyhow!("{why}"))
+fn usage(why: sentence::Sentence) -> CommandFailure {
+    CommandFailure::from_usage_error(why.into())
 }
 
 pub fn run_witness_command(settings: &Settings, command: &Command) -> Result<String, CommandFailure> {
     let open = || {
         WitnessFolder::open(&settings.data).map_err(|error| match error {
-            app::Error::NotFound => usage("this installation is no witness; `wugong witness create` makes it one"),
+            app::Error::NotFound => usage(sentence!("command-witness-none")),
             error => to_failure(error).into(),
         })
     };
     match command {
         Command::Create { name, contact } => {
-            let url = settings
-                .base_url
-                .as_ref()
-                .ok_or_else(|| usage("set base_url first: printed sheets will lead there"))?;
+            let url = settings.base_url.as_ref().ok_or_else(|| usage(sentence!("command-witness-needs-url")))?;
             if !is_key_name(name) || name == "none" {
-                return Err(usage("the name must be one word, without spaces or a plus sign"));
+                return Err(usage(sentence!("command-witness-bad-name")));
             }
             installation::create_private_folder(&settings.data)?;
             let witness = WitnessFolder::create(
@@ -71,17 +68,17 @@ pub fn run_witness_command(settings: &Settings, command: &Command) -> Result<Str
                 OsEntropy.token(),
             )
             .map_err(to_failure)?;
-            Ok(format!("{name} is a witness at {}. Next: `wugong witness register`.\n", witness.url))
+            Ok(sentence!("command-witness-made", name, url = witness.url).to_line())
         }
         Command::Register { key, name, address, replace_key } => {
             let (witness, address) = (open()?, address.trim_end_matches('/'));
-            let key = VerifierKey::parse(key.trim(), LOG_KEY)
-                .ok_or_else(|| usage("that is no whole key of a log; `wugong log status` prints it at the county"))?;
+            let key =
+                VerifierKey::parse(key.trim(), LOG_KEY).ok_or_else(|| usage(sentence!("command-witness-bad-key")))?;
             if !is_safe_gateway_url(address) || !is_key_name(address) || address.matches('/').count() != 2 {
-                return Err(usage("the address must be https:// and a host name, no path"));
+                return Err(usage(sentence!("command-witness-bad-address")));
             }
             if name.trim().is_empty() || name.contains(char::is_control) {
-                return Err(usage("the name must be one line"));
+                return Err(usage(sentence!("command-witness-bad-county")));
             }
             if !replace_key
                 && witness
@@ -89,12 +86,10 @@ pub fn run_witness_command(settings: &Settings, command: &Command) -> Result<Str
                     .map_err(to_failure)?
                     .is_some_and(|log| log.list_keys().last() != Some(&key))
             {
-                return Err(usage(
-                    "that county has another key here. Add --replace-key if it asked for this in writing",
-                ));
+                return Err(usage(sentence!("command-witness-known-county")));
             }
             witness.register(&key, name.trim(), address, installation::now().millis()).map_err(to_failure)?;
-            Ok(format!("{name} is registered. It names the file {}/policy as its witness_policy.\n", witness.url))
+            Ok(sentence!("command-witness-registered", name, url = witness.url).to_line())
         }
         Command::Policy => Ok(open()?.format_policy().map_err(to_failure)?),
     }

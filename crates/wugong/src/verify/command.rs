@@ -8,6 +8,7 @@ use app::Locale;
 use clap::Args;
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
 use installation::settings::Settings;
 use std::path::{Path, PathBuf};
 
@@ -32,7 +33,7 @@ pub struct Verify {
     county: Option<String>,
     /// The language of the answer: zh-CN or en; otherwise that of this machine
     #[arg(long)]
-    lang: Option<String>,
+    pub lang: Option<String>,
     #[command(flatten)]
     outside: TrustOptions,
 }
@@ -55,26 +56,26 @@ pub fn run_verify_command(settings: &Settings, options: &Verify) -> Result<(), C
         return counting::run_count_command(&counting::build_verify_command(file, inputs), lang.as_deref());
     }
     // An option that is ignored would read as a check that passed.
-    let usage = |why: &str| Err(CommandFailure::from_usage_error(anyhow::anyhow!("{why}")));
+    let usage = |why: sentence::Sentence| Err(CommandFailure::from_usage_error(why.into()));
     let (text, is_archive) =
         (proof::read_proof_or_receipt(file)?, verify::dossier::is_zip_archive(file).unwrap_or(false));
     if (text.is_some() || is_archive) && (!outside.seal.is_empty() || outside.leaves.is_some()) {
-        return usage("--seal and --leaves go with the database or an exported record");
+        return usage(sentence!("command-verify-seal"));
     }
     match (text, &outside.trust) {
         (Some(text), Some(policy)) => {
             return print_findings(proof::check_proof_or_receipt(&text, proof, policy, &words));
         }
         (Some(_), None) => {
-            return usage("add --trust POLICY, with the file that the witness publishes at /witness/policy");
+            return usage(sentence!("command-verify-trust"));
         }
         (None, Some(_)) if is_archive != proof.is_some() && file.exists() => {
-            return usage("a dossier or a bundle needs --proof beside --trust, and a record needs none");
+            return usage(sentence!("command-verify-proof"));
         }
         (None, _) => {}
     }
     let sample = seed.as_deref().map(|seed| (seed, *sample));
-    match run_with_progress_spinner("Checking the file", || {
+    match run_with_progress_spinner(&sentence!("command-checking-file").to_string(), || {
         crate::audit_bundle::verify_bundle(file, record, sample, &words)
     })? {
         Some((said, whole)) => say(&said).and_then(|()| fail_unless(whole))?,
@@ -99,10 +100,11 @@ fn verify_database(
     let (reachable, away): (Vec<_>, Vec<_>) =
         cli::one_or_all(&db, county)?.into_iter().partition(|one| db.is_county_reachable(one.id));
     for county in reachable {
-        let label = format!("Verifying the record of county {}", county.division_code);
+        let label = sentence!("command-verifying", code = county.division_code).to_string();
         let report = run_with_progress_spinner(&label, || store::record::verify::verify_county(&db, county.id))?;
-        let more =
-            run_with_progress_spinner("Recomputing its days", || log::check_database(&db, county.id, outside, words))?;
+        let more = run_with_progress_spinner(&sentence!("command-recomputing").to_string(), || {
+            log::check_database(&db, county.id, outside, words)
+        })?;
         say(&verify::format_database_report(&county.name, &report, &more, words))?;
         whole &= report.problems.is_empty() && !more.has_fault;
     }
@@ -111,7 +113,7 @@ fn verify_database(
         return Ok(());
     }
     let names: Vec<_> = away.into_iter().map(|one| one.name).collect();
-    Err(anyhow::anyhow!("not verified, because their node is away: {}", names.join(", ")).into())
+    Err(anyhow::anyhow!(sentence!("command-verify-away", names = names.join(", "))).into())
 }
 
 /// Checks a file of the record or a dossier; the latter also against a file of the record.
@@ -120,15 +122,15 @@ fn verify_file(file: &Path, record: Option<&Path>, trust: &TrustOptions, words: 
         let opened = std::fs::File::open(path);
         opened
             .map(std::io::BufReader::new)
-            .map_err(|error| anyhow::anyhow!("{} cannot be opened: {error}", path.display()))
+            .map_err(|error| anyhow::anyhow!(sentence!("command-unopened", path = path.display(), error)))
     };
     open(file)?;
     if !verify::dossier::is_zip_archive(file)? {
         if record.is_some() {
-            return Err(CommandFailure::from_usage_error(anyhow::anyhow!(
-                "--record goes with a dossier, {} is none",
-                file.display()
-            )));
+            return Err(CommandFailure::from_usage_error(anyhow::anyhow!(sentence!(
+                "command-verify-record",
+                path = file.display()
+            ))));
         }
         let (report, more) = log::check_export(file, trust, words).map_err(CommandFailure::invalid_backup)?;
         say(&verify::format_file_report(&report, &more, words))?;

@@ -43,6 +43,7 @@ mod cash_rows;
 mod cash_rules;
 mod cashbook;
 mod chat_list;
+mod chinese_terminal;
 mod cli_output;
 mod clock_gate;
 mod cluster;

@@ -47,7 +47,7 @@ pub fn advance_log(app: &App, county: &County, stop: &dyn Fn() -> bool) -> Resul
         times.into_iter().filter(|(key, _)| Some(key) != own_key.as_ref()).map(|(_, at)| zone.local_day_of(at)).max();
     if !pass_clock_gate(app, county, witnessed == Some(today))? {
         log.save(db, closed)?;
-        return Err(Error::Internal("the clock has jumped, so no day is signed; see `wugong doctor`".to_owned()));
+        return Err(Error::Internal(super::CLOCK_JUMPED.to_owned()));
     }
 
     // A witness may be seconds short of midnight, so its own day can be closed.

@@ -22,6 +22,10 @@ use transparency::day::Leaf;
 use transparency::note::{LOG_KEY, Signer};
 use transparency::policy::{Policy, Witness};
 
+/// The causes of two internal errors that an operator can mend. The commands translate them.
+pub const CLOCK_JUMPED: &str = "the clock has jumped, so no day is signed; see `wugong doctor`";
+pub const FOREIGN_LEAVES: &str = "those leaves have no day in common with this log";
+
 /// Gets an address, or posts a text to it. Returns status and body, or why there is no answer.
 pub type LogClient = Arc<dyn Fn(&str, Option<&str>) -> std::result::Result<(u16, String), String> + Send + Sync>;
 

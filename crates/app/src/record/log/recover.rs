@@ -61,7 +61,7 @@ pub fn resume_log(app: &App, county: &County, file: Option<&Path>) -> Result<Opt
     let common = supplied.iter().zip(&log.days).take_while(|(leaf, day)| leaf.to_string() == day.leaf).count();
     let Some(last) = supplied.last().filter(|_| common < supplied.len()) else { return Ok(None) };
     if common == 0 && !log.days.is_empty() {
-        return Err(Error::Internal("those leaves have no day in common with this log".to_owned()));
+        return Err(Error::Internal(super::FOREIGN_LEAVES.to_owned()));
     }
     let today = zone.local_day_of(app.now()).max(last.day.plus_days(1));
     log.days.truncate(common);
