@@ -2,6 +2,7 @@
 //! other counties.
 
 mod connections;
+pub(crate) mod finding;
 mod messages;
 
 use app::clock_gate::read_machine_day;

@@ -78,3 +78,29 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         assert_eq!(count_messages(town), sent + 2);
     });
 }
+
+#[test]
+fn the_english_of_another_program_is_folded_away_on_sqlite() {
+    let town = Town::on_sqlite();
+    let found =
+        civic::health::ToBilingualText::to_bilingual_text(&"没有复制成功：rsync: connection unexpectedly closed");
+    let finding = Finding {
+        check: Check::Mirror,
+        grade: civic::health::Severity::Wrong,
+        found,
+        advice: Default::default(),
+        county: None,
+    };
+    let report =
+        civic::health::HealthReport { checked_at: town.now().millis(), findings: vec![finding], ..Default::default() };
+    let today = town.today();
+    town.write(move |tx| {
+        store::health::save_report(tx, &report, today)?;
+        Ok(tx.commit_unaudited(store::UnauditedWriteReason::Backup, ()))
+    });
+
+    for path in ["/work", "/operator"] {
+        let page = town.staff(StaffRole::County, town.root).get(path).ok().says("没有复制成功：见原文");
+        assert!(page.html().contains("</summary><p class=\"say\">没有复制成功：rsync: connection"));
+    }
+}
