@@ -80,7 +80,7 @@ fn the_commands_of_the_manual_fail_and_succeed_in_chinese_on_sqlite() {
 
     let nights = place.file("nights");
     std::fs::create_dir(&nights).unwrap();
-    assert_eq!(place.run(&["backup", &nights, "--pieces"]).code, 0);
+    assert_eq!(run_in_chinese(&place, &["backup", &nights, "--pieces"], "").code, 0);
     let sheet = run_in_chinese(&place, &["keys", "print"], "").out;
     let status = run_in_chinese(&place, &["log", "status"], "").out;
     let key = status.lines().find_map(|line| line.strip_prefix("key ")).unwrap();

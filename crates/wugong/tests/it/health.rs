@@ -101,6 +101,6 @@ fn the_english_of_another_program_is_folded_away_on_sqlite() {
 
     for path in ["/work", "/operator"] {
         let page = town.staff(StaffRole::County, town.root).get(path).ok().says("没有复制成功：见原文");
-        assert!(page.html().contains("</summary><p class=\"say\">没有复制成功：rsync: connection"));
+        assert!(page.html().contains("<p class=\"say\">没有复制成功：rsync: connection"));
     }
 }

@@ -284,10 +284,10 @@ fn a_new_kind_of_formula_error_and_a_value_in_cdata_are_read_on_sqlite() {
         let part = saved.by_index(at).unwrap();
         let name = String::from_utf8_lossy(part.name_raw()).into_owned();
         let xml =
-            std::io::read_to_string(part).unwrap().replace("#DIV/0!", "#SPILL!").replace("杜梅", "<![CDATA[杜梅]]>");
+            std::io::read_to_string(part).unwrap().replace("#DIV/0!", "#SPILL!").replace("鞋码", "<![CDATA[鞋码]]>");
         edited.add_entry(&name, xml.as_bytes(), true).unwrap();
     }
 
     let town = Town::on_sqlite();
-    upload(&clerk(&town), &edited.finish().unwrap()).ok().says("杜梅");
+    upload(&clerk(&town), &edited.finish().unwrap()).says("第2行写着“鞋码：#SPILL!”");
 }
