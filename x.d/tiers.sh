@@ -13,6 +13,10 @@ browser() {
 
 # Ends the run if the build fails: an old program must not stand in for one that no longer compiles.
 prepare_tests() {
+  # Tests read the English of the commands, also on a Chinese terminal.
+  unset LC_ALL
+  export LC_MESSAGES=C
+
   need_rust
   take_turn
   open_scratch
