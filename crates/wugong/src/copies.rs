@@ -8,10 +8,11 @@ use crate::mirror::Mirror;
 use crate::nights::IncrementalBackupFolder;
 use crate::nights::copy::{CopyOutcome, find_fitting_night, store_copy};
 use anyhow::{Context, anyhow};
-use app::Locale;
 use app::record::witness::{WitnessFolder, replace_private_file};
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
@@ -26,7 +27,7 @@ pub(crate) struct CopyRun {
     pub mirrored_at: Option<i64>,
     /// How many runs in a row have failed.
     pub failures: u32,
-    pub problem: Option<String>,
+    pub problem: Option<Sentence>,
 }
 
 impl CopyRun {
@@ -37,23 +38,23 @@ impl CopyRun {
 
 enum MirrorUpdate {
     Done(CopyOutcome),
-    /// Nothing was tried, for the reason that this key gives.
-    LeftOut(&'static str),
+    /// Nothing was tried, for this reason.
+    LeftOut(Sentence),
 }
 
-pub(crate) fn run_copy(settings: &Settings, root: &Path, w: &Locale) -> Result<(), CommandFailure> {
+pub(crate) fn run_copy(settings: &Settings, root: &Path) -> Result<(), CommandFailure> {
     let stopped = crate::watch::find_stopped_server(settings);
     if stopped.is_some() {
         raise_alarm(settings);
     }
 
     if settings.backup_mirror.is_some() {
-        copy_and_note(settings, &std::path::absolute(root)?, w)?;
+        copy_and_note(settings, &std::path::absolute(root)?)?;
     } else {
-        say(&(w.t("copy-no-mirror") + "\n"))?;
+        say(&sentence!("copy-no-mirror").to_line())?;
     }
 
-    stopped.map_or(Ok(()), |address| Err(anyhow!(w.t1("health-server-down", "address", address.to_string())).into()))
+    stopped.map_or(Ok(()), |address| Err(anyhow!(sentence!("health-server-down", address)).into()))
 }
 
 /// The server has left the contacts in the data folder. The database is not asked, because it may be the cause.
@@ -61,7 +62,7 @@ fn raise_alarm(settings: &Settings) {
     Alarm::load(settings).raise_for_every_county(installation::now());
 }
 
-fn copy_and_note(settings: &Settings, root: &Path, w: &Locale) -> Result<(), CommandFailure> {
+fn copy_and_note(settings: &Settings, root: &Path) -> Result<(), CommandFailure> {
     let began = installation::now();
     let duties = list_machine_duties(settings, began);
     let update = update_mirror(settings, root);
@@ -71,9 +72,12 @@ fn copy_and_note(settings: &Settings, root: &Path, w: &Locale) -> Result<(), Com
     let run = match &update {
         Ok(MirrorUpdate::Done(_)) => CopyRun { ran_at, mirrored_at: Some(began.millis()), failures: 0, problem: None },
         Ok(MirrorUpdate::LeftOut(_)) => CopyRun { ran_at, ..last },
-        Err(failure) => {
-            CopyRun { ran_at, failures: last.failures.saturating_add(1), problem: Some(failure.to_string()), ..last }
-        }
+        Err(failure) => CopyRun {
+            ran_at,
+            failures: last.failures.saturating_add(1),
+            problem: Some(Sentence::of_error(failure)),
+            ..last
+        },
     };
 
     let noted = replace_private_file(&settings.data.join(RUN_FILE_NAME), serde_json::json!(run).to_string().as_bytes());
@@ -84,18 +88,18 @@ fn copy_and_note(settings: &Settings, root: &Path, w: &Locale) -> Result<(), Com
     }
 
     let said = match update? {
-        MirrorUpdate::Done(CopyOutcome::Stored(path)) => w.t1("copy-stored", "path", path.display().to_string()),
-        MirrorUpdate::Done(CopyOutcome::Unchanged(_)) => w.t("copy-unchanged"),
-        MirrorUpdate::LeftOut(reason) => w.t(reason),
+        MirrorUpdate::Done(CopyOutcome::Stored(path)) => sentence!("copy-stored", path = path.display()),
+        MirrorUpdate::Done(CopyOutcome::Unchanged(_)) => sentence!("copy-unchanged"),
+        MirrorUpdate::LeftOut(reason) => reason,
     };
-    say(&(said + "\n"))?;
+    say(&said.to_line())?;
     Ok(noted.context(RUN_FILE_NAME)?)
 }
 
 fn update_mirror(settings: &Settings, root: &Path) -> Result<MirrorUpdate, CommandFailure> {
     // Waiting for a long night would keep this run's successors from looking at the server.
     if IncrementalBackupFolder::is_in_use(root) {
-        return Ok(MirrorUpdate::LeftOut("copy-busy"));
+        return Ok(MirrorUpdate::LeftOut(sentence!("copy-busy")));
     }
 
     let key = BackupKey::load_for_writing(settings)?;
@@ -104,12 +108,13 @@ fn update_mirror(settings: &Settings, root: &Path) -> Result<MirrorUpdate, Comma
 
     let night = match find_fitting_night(settings, &folder)? {
         Some(night) => night,
-        None if holds_nothing(settings)? => return Ok(MirrorUpdate::LeftOut("copy-nothing-yet")),
+        None if holds_nothing(settings)? => return Ok(MirrorUpdate::LeftOut(sentence!("copy-nothing-yet"))),
         None => {
             drop(folder);
             crate::nightly::store_night(settings, root, false)?;
             folder = open()?;
-            find_fitting_night(settings, &folder)?.context("the new night cannot be read")?
+            find_fitting_night(settings, &folder)?
+                .with_context(|| sentence!("command-holds-no-night", path = root.display()))?
         }
     };
 

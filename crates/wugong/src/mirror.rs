@@ -6,6 +6,7 @@ use crate::nights::IncrementalBackupFolder;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use app::record::witness::replace_private_file;
 use civic::id::Entropy;
+use installation::sentence;
 use installation::settings::Settings;
 use installation::{CommandFailure, OsEntropy};
 use serde::{Deserialize, Serialize};
@@ -57,7 +58,8 @@ pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOu
     let folder = IncrementalBackupFolder::open_shared(root)?.with_key(BackupKey::load(settings)?);
     let Some(mirror) = Mirror::open(settings, folder)? else { return Ok(MirrorOutcome::Unset) };
 
-    let newest = mirror.folder.find_newest_index(installation::now())?.context("there is no night to copy")?;
+    let newest =
+        mirror.folder.find_newest_index(installation::now())?.with_context(|| sentence!("command-mirror-nothing"))?;
     mirror.send_missing_files()?;
     mirror.save_state(&newest)?;
 
@@ -69,7 +71,7 @@ pub(crate) fn mirror_folder(settings: &Settings, root: &Path) -> Result<MirrorOu
     if mirror.would_send(&all)? {
         mirror.run_rsync(&all, &["--checksum"])?;
         if mirror.would_send(&all)? {
-            return Err(anyhow!("{} does not keep what is written there", mirror.target).into());
+            return Err(anyhow!(sentence!("command-mirror-loses", target = mirror.target)).into());
         }
     }
 
@@ -90,7 +92,8 @@ impl<'s> Mirror<'s> {
         let fresh = format!("wugong-{:08x}", OsEntropy.below(1 << 32));
         let name = installation::read_or_create_key_file(&root.join(NAME_FILE_NAME), fresh.as_bytes())?;
         let name = String::from_utf8(name).ok().filter(|name| name.len() == fresh.len() && name.starts_with("wugong-"));
-        let name = name.with_context(|| format!("{} is damaged; delete it", root.join(NAME_FILE_NAME).display()))?;
+        let name =
+            name.with_context(|| sentence!("command-mirror-name", path = root.join(NAME_FILE_NAME).display()))?;
         let target = format!("{place}{}{name}", if place.ends_with(['/', ':']) { "" } else { "/" });
 
         let state_path = root.join(STATE_FILE_NAME);
@@ -99,8 +102,7 @@ impl<'s> Mirror<'s> {
 
         // The empty folder of a disk that is not mounted would take the copy, and fill the first disk.
         if state.as_ref().is_some_and(|state| !state.is_on_same_disk) && is_on_same_disk(root, Path::new(place)) {
-            let w = crate::cli::words(None);
-            bail!(w.t2("health-mirror-unmounted", "path", place.clone(), "state", state_path.display().to_string()));
+            bail!(sentence!("health-mirror-unmounted", path = place, state = state_path.display()));
         }
 
         Ok(Some(Self { settings, folder, place, target, state }))
@@ -193,16 +195,16 @@ impl<'s> Mirror<'s> {
 
 fn check_place(settings: &Settings, folder: &IncrementalBackupFolder, place: &str) -> Result<()> {
     let nights = folder.list_indexes()?;
-    ensure!(!nights.is_empty(), "there is no night to copy");
-    ensure!(
-        nights.iter().all(|night| is_encrypted_file(night)),
-        "nights in clear do not leave this machine; run `wugong keys create`, and store nights in a new folder"
-    );
+    ensure!(!nights.is_empty(), sentence!("command-mirror-nothing"));
+    ensure!(nights.iter().all(|night| is_encrypted_file(night)), sentence!("command-mirror-clear"));
 
     if Path::new(place).is_absolute() {
-        let place = Path::new(place).canonicalize().with_context(|| format!("{place} is not there, or not mounted"))?;
+        let place = Path::new(place).canonicalize().with_context(|| sentence!("command-mirror-absent", place))?;
         let key = settings.backup_key_file.as_ref().and_then(|key| key.canonicalize().ok());
-        ensure!(key.is_none_or(|key| !key.starts_with(&place)), "{} holds the backup key", place.display());
+        ensure!(
+            key.is_none_or(|key| !key.starts_with(&place)),
+            sentence!("command-mirror-holds-key", path = place.display())
+        );
     }
     Ok(())
 }
@@ -223,12 +225,9 @@ fn run_rsync(settings: &Settings, root: &Path, sources: &[&str], options: &[&str
         .args(sources)
         .arg(format!("{target}/"))
         .output()
-        .context("rsync cannot be started; install it")?;
-    ensure!(
-        output.status.success(),
-        "{:.300}",
-        String::from_utf8_lossy(&output.stderr).trim().replace(['\r', '\n'], " ")
-    );
+        .with_context(|| sentence!("command-no-rsync"))?;
+    let said = format!("{:.300}", String::from_utf8_lossy(&output.stderr).trim().replace(['\r', '\n'], " "));
+    ensure!(output.status.success(), sentence!("command-rsync-failed", said));
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
