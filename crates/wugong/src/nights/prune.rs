@@ -113,7 +113,7 @@ fn prune_folder(
 fn delete_outdated_copies(
     folder: &IncrementalBackupFolder,
     whole: Option<&Path>,
-    problems: &mut Vec<String>,
+    problems: &mut Vec<Sentence>,
 ) -> Result<()> {
     let Some(whole) = whole else { return Ok(()) };
 
