@@ -1,4 +1,4 @@
-//! Says when a change ends access or publicity, and how an older state of the same row loses it too (decision 0451).
+//! For the acts that a restore repeats: says when a change is one, and how an older state of the row follows (decision 0451).
 
 use crate::build::contribution::Contribution;
 use crate::build::resource::Resource;

@@ -1,11 +1,9 @@
-//! Notes each act that ends access or publicity, and repeats it after a restore (decision 0451).
+//! Notes erasures and some acts that end access or publicity, and repeats them after a restore (decision 0451).
 //!
 //! A note is written with its act, and counts how often that act happened. So a restored county knows which notes are
 //! later than itself, whatever the clocks said. The worker copies the notes to `erased.log`.
 
 mod tables;
-
-pub use tables::list_declared_tables;
 
 use crate::entity::Entity;
 use crate::{Error, Result, Tx, UnitOfWork, args, sql};

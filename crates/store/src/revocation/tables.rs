@@ -1,5 +1,4 @@
-//! Declares for each table whether it grants something, and how a restored county loses that grant again.
-//! A test fails for a table that is backed up and not declared.
+//! The acts that a restore repeats, by table. Add none: a restore lists every other change (`crate::restore`).
 
 use super::Target;
 use crate::entity::{self, Entity};
@@ -150,42 +149,6 @@ pub(super) const GRANTING_TABLES: &[GrantingTable] = &[
         delete(uow, target, sql!("DELETE FROM visit_note WHERE county_id = $1 AND id = $2 RETURNING id"))
     }),
 ];
-
-/// The tables that a restore takes back as they were.
-const TABLES_WITHOUT_GRANT: &[&str] = &[
-    // A note would show who voted or answered.
-    "caster conversation_answer poll_ballot poll_sheet survey_choice survey_part survey_remark",
-    // An end comes with a successor, which the restore loses. The end alone would leave a person or a task nowhere.
-    "membership household departure organisation place responsibility remit referral",
-    // These need a post, a term or a sign-in beside them.
-    "point_keeper poll_teller removal_recusal talk_host",
-    // The operator's own. A county's restore keeps the live rows, and a whole restore repeats moves and closings.
-    "county county_setting custody",
-    // Records of work. Their names, texts and photos go through a granting table.
-    "acceptance acceptance_line acceptance_paper activity alert announcement_correction annual_report
-    annual_report_row answer appraisal attendance attic_entry attic_matter audit_bundle authorisation backup benefit
-    bill bill_note bill_paper bookable cash_cell cashbook change_order claim clearance competence convention
-    conversation conversation_file convocation danger defect disclosure distribution doorstep dossier due_head entry
-    entry_head entry_matter entry_salt facility facility_photo final_account final_account_income final_account_line
-    form_key hand_over heard_count held_text hold holding honour_pause idea inbound_request inspection
-    inspection_plan job jotting key_check kit_file layer_piece levy local_brand log_day log_state matter_case
-    matter_count matter_reach meeting meeting_matter milestone month_end month_end_difference month_end_till motion
-    motion_count motion_recusal movement name_request need_count notification number_series objection opening
-    opening_cause operating_fault option_note outbound_request overlay overview panel panel_file payment poll
-    poll_file poll_option poll_paper posting posting_correction practice_base practice_base_organisation prior_step
-    programme project project_line project_source promise promise_reminder purse quiet_hours receipt rectification
-    relief request_note resolution resolution_scan resource_pledge retirement revision roll roll_import
-    roll_import_row roll_row roster roster_slot rule_activation second_count settlement should_build sounding
-    stage_households statement survey survey_household survey_subject survey_tally survey_theme task
-    task_organisation tender tender_offer tick_sheet till topic topic_option upkeep_award upload_choice
-    wait_unfilled waiver work_order works works_photo revocation security_event",
-];
-
-#[doc(hidden)]
-pub fn list_declared_tables() -> impl Iterator<Item = &'static str> {
-    let others = TABLES_WITHOUT_GRANT.iter().flat_map(|names| names.split_whitespace());
-    GRANTING_TABLES.iter().map(|table| table.name).chain(others)
-}
 
 fn watch<K: Entity + Granting>(uow: &mut UnitOfWork<'_, '_>, after: &dyn Any) -> Result<()> {
     let Some(after) = after.downcast_ref::<K>() else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! A restore never widens access or publicity (decision 0451).
+//! A restore repeats erasures, and the acts that `store::revocation` names (decision 0451).
 
 use crate::levy::form_of;
 use crate::need::{code_of, filled, row};
@@ -9,7 +9,6 @@ use crate::sign_in_factor::{Member, PASSWORD};
 use crate::town::{HOST, Town, on_both_unshared};
 use civic::id::ResidentId;
 use civic::people::standing::StaffRole;
-use std::collections::BTreeSet;
 use store::people::account;
 use store::{Db, DbOptions, Tx};
 
@@ -274,13 +273,4 @@ fn an_old_note_does_not_end_what_was_given_anew() {
         assert!(wugong::erase_again::replay_erasures(&town.db, &log).unwrap().revoked.is_empty());
         assert!(town.read(has_rows("SELECT COUNT(*) FROM subscription WHERE county_id = $1")));
     });
-}
-
-#[test]
-fn every_table_of_a_backup_declares_whether_it_grants_something_on_sqlite() {
-    let town = Town::on_sqlite();
-    let copied: BTreeSet<String> = crate::backup::rows(&town.url).into_keys().collect();
-    let declared: BTreeSet<String> = store::revocation::list_declared_tables().map(str::to_owned).collect();
-
-    assert_eq!(&copied ^ &declared, BTreeSet::new(), "see crates/store/src/revocation/tables.rs");
 }
