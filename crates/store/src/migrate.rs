@@ -174,6 +174,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     477 "0477_private_answers"
     478 "0478_spellings"
     479 "0479_village_start"
+    482 "0482_restore_aftermath"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

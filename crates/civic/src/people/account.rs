@@ -74,6 +74,14 @@ impl HasPersonalData for Account {
             )
             .with_erasure_policy(ErasurePolicy::Emptied)
             .visible_to_any_sign_in(),
+            PersonalDataColumns::new(
+                PersonalDataKind::SignIn,
+                "held_access.holder_id, key_id",
+                RetentionPeriod::Closed,
+                "to keep a card or an account out after a restore, until the level above has checked it",
+            )
+            .with_erasure_policy(ErasurePolicy::Emptied)
+            .visible_to_any_sign_in(),
         ]
     }
 }

@@ -181,6 +181,13 @@ pub fn non_entity_personal_data_columns() -> Vec<PersonalDataColumns> {
             "to prove what was written; facts hold ids, and texts and the actor only as salted digests",
         )
         .shown_as_description_only(),
+        PersonalDataColumns::new(
+            PersonalDataKind::Record,
+            "taken_back.noun_id",
+            RetentionPeriod::Files,
+            "to list what a restore took back; the row goes after 90 days",
+        )
+        .shown_as_description_only(),
         technical("session.helping_id", "for whom a helper acts; it goes with the session"),
         technical("password_link.account_id", "to set a password once; it goes seven days after it expired"),
         technical("phone_code.phone", "to check one code; it goes when used, or with the sweep after it expired"),
