@@ -54,7 +54,7 @@ pub(super) fn publish_need(
     uow.actor = find_staff_actor(uow.tx, village, StaffRole::Committee)?;
     let (need, today) = (uow.get(need.id)?, uow.today);
     let abbreviation = village.abbreviation.clone().ok_or(Error::NotFound)?;
-    let serial = place::allocate_public_number_serial(uow.tx, &abbreviation, today.year())?;
+    let serial = store::people::number_series::allocate_public_number_serial(uow.tx, &abbreviation, today.year())?;
     let text = format!(
         "{}：{}",
         Vocabulary::of(std::slice::from_ref(village)).reword("有村民提出"),

@@ -160,7 +160,7 @@ fn reserve_last_public_numbers(db: &Db, world: &CountyModel) -> Result<Vec<((Pla
         for (letters, year) in &series {
             last.push((
                 (letters.clone(), *year),
-                store::people::place::allocate_public_number_serial(tx, letters, *year)?,
+                store::people::number_series::allocate_public_number_serial(tx, letters, *year)?,
             ));
         }
         Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, last))

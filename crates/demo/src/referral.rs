@@ -125,7 +125,7 @@ fn raise_need_and_refer_to_office(
     let raised = need::insert_with_matter(uow, id, &intake, due)?.map_err(|faults| Error::from_refusals(&faults))?;
     uow.actor = find_staff_actor(uow.tx, village, StaffRole::Committee)?;
     let abbreviation = village.abbreviation.clone().ok_or(Error::NotFound)?;
-    let serial = place::allocate_public_number_serial(uow.tx, &abbreviation, today.year())?;
+    let serial = store::people::number_series::allocate_public_number_serial(uow.tx, &abbreviation, today.year())?;
     let form = TriageForm {
         sorting: TriageDecision::Government,
         title,

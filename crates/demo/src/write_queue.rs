@@ -274,7 +274,8 @@ impl WriteQueue {
         let number = PublicNumber { abbreviation: abbreviation.clone(), year, serial: *last };
         let drawn = number.clone();
         self.queue_unaudited_write(move |tx| {
-            let serial = store::people::place::allocate_public_number_serial(tx, &drawn.abbreviation, drawn.year)?;
+            let serial =
+                store::people::number_series::allocate_public_number_serial(tx, &drawn.abbreviation, drawn.year)?;
             if serial == drawn.serial { Ok(()) } else { Err(Error::Clash) }
         });
         number

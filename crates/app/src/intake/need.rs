@@ -103,6 +103,6 @@ pub fn check_handler_is_not_named(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> 
 /// Allocates a public number, using the abbreviation of the nearest place in `ancestors` that has one.
 pub fn allocate_public_number(tx: &mut Tx<'_>, ancestors: &[Place], today: Day) -> Result<Option<PublicNumber>> {
     let Some(abbreviation) = ancestors.iter().find_map(|place| place.abbreviation.clone()) else { return Ok(None) };
-    let serial = place::allocate_public_number_serial(tx, &abbreviation, today.year())?;
+    let serial = store::people::number_series::allocate_public_number_serial(tx, &abbreviation, today.year())?;
     Ok(Some(PublicNumber { abbreviation, year: today.year(), serial }))
 }

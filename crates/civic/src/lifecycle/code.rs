@@ -141,6 +141,15 @@ pub struct PublicNumber {
 impl PublicNumber {
     pub const SERIAL_MAX: u32 = 999_999;
 
+    /// How many serials a restore skips, because the lost time may have given them out.
+    ///
+    /// A lost machine remembers no earlier restore of the same backup. So the skip grows with the backup's age, and a
+    /// second restore lands beyond the first. The root keeps it short: 321 after five minutes, 3,909 after a day.
+    pub fn count_skipped_serials(backup_age_seconds: i64) -> i64 {
+        const FIVE_YEARS: i64 = 5 * 366 * 86_400;
+        100 + 13 * backup_age_seconds.clamp(0, FIVE_YEARS).isqrt()
+    }
+
     /// Parses a typed number. Accepts lower case, full-width characters, missing dashes and a serial without leading
     /// zeros.
     pub fn parse(typed: &str) -> Result<Self, CodeRefusal> {

@@ -16,6 +16,7 @@ pub mod household;
 pub mod membership;
 pub mod name_request;
 pub mod notification;
+pub mod number_series;
 pub mod opening;
 pub mod organisation;
 pub mod password_link;

@@ -1,4 +1,4 @@
-//! Storage of places, and of the serial counters for their public numbers.
+//! Storage of places.
 
 use crate::entity::{self, Entity, entity_table};
 use crate::{Result, Tx, UnitOfWork, args, sql, wait};
@@ -270,19 +270,6 @@ pub fn list_villages(tx: &mut Tx<'_>, within: PlaceId, day: Day, after: &str, ro
         ),
         args![within, day, after, rows_max],
     )
-}
-
-/// Allocates the next serial for public numbers with this prefix and year. Gaps are possible, duplicates are not.
-pub fn allocate_public_number_serial(tx: &mut Tx<'_>, abbreviation: &PlaceAbbreviation, year: i16) -> Result<u32> {
-    let (last,): (i64,) = tx.fetch_one(
-        sql!(
-            "INSERT INTO number_series (county_id, abbreviation, year, last) VALUES ($1, $2, $3, 1)
-             ON CONFLICT (county_id, abbreviation, year) DO UPDATE SET last = number_series.last + 1
-             RETURNING last"
-        ),
-        args![abbreviation.as_str(), i32::from(year)],
-    )?;
-    u32::try_from(last).map_err(|_| crate::Error::Clash)
 }
 
 /// Reads a place's name as pages show it.

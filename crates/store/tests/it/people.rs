@@ -150,7 +150,7 @@ fn a_place_knows_what_is_above_and_below_it() {
         let serial = |ground: &Ground| {
             let letters = PlaceAbbreviation::parse("ZX").unwrap();
             write(ground, move |tx| {
-                let serial = place::allocate_public_number_serial(tx, &letters, 2026)?;
+                let serial = store::people::number_series::allocate_public_number_serial(tx, &letters, 2026)?;
                 Ok(tx.commit_unaudited(UnauditedWriteReason::Index, serial))
             })
         };

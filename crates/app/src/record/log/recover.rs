@@ -3,16 +3,19 @@
 use super::{DAYS_FILE_NAME, LogState, PublicLog, compute_new_days, days_file, file_error};
 use crate::{App, Error, Result};
 use civic::id::Entropy;
+use civic::lifecycle::code::PublicNumber;
 use civic::time::{Day, Timestamp};
 use std::path::Path;
 use store::Db;
 use store::people::county::County;
+use store::people::number_series;
 use store::record::log::LogDay;
 use store::record::restore::RestoreKind;
 use store::record::restore::{self, RestoreEntry};
 use transparency::day::{Leaf, parse_leaves};
 
-/// Writes the public entry of a restore or a move. After a restore, the next leaves declare it too.
+/// Writes the public entry of a restore or a move. After a restore, the next leaves declare it too, public numbers
+/// skip ahead, and all that is unpaid waits for a look at the bank.
 pub fn record_restore<E: Entropy>(
     db: &Db,
     county: &County,
@@ -23,6 +26,12 @@ pub fn record_restore<E: Entropy>(
     let [backup_on, on] = [backup_at, now].map(|at| App::county_time_zone(county).local_day_of(at));
     db.write_blocking(county.id, move |tx| {
         store::serial::PROCESS_ID_COUNTER.advance_past_newest_audit_entry(tx)?;
+        if kind != RestoreKind::Move {
+            let backup_age_seconds = now.millis().saturating_sub(backup_at.millis()) / 1000;
+            number_series::skip_ahead(tx, on.year(), PublicNumber::count_skipped_serials(backup_age_seconds))?;
+            store::restore::bank_check::require_for_all_unpaid(tx)?;
+        }
+
         restore::insert(tx, RestoreEntry { on, backup_on, kind }, now, &mut entropy())
     })?;
     if kind == RestoreKind::Move {
