@@ -2,7 +2,6 @@
 //! the secret key that it was imported with (decision 0450).
 
 pub mod carried;
-pub mod taken_back;
 
 pub use db::CountyHostingState;
 

@@ -44,6 +44,7 @@ pub mod pile;
 pub mod programme;
 mod public;
 pub mod record;
+pub mod restore;
 pub mod retirement;
 pub mod revision;
 pub mod revocation;

@@ -11,6 +11,7 @@ pub mod doer;
 pub mod errand;
 pub mod factor_rule;
 pub mod hand_over;
+pub mod held_access;
 pub mod household;
 pub mod membership;
 pub mod notification;

@@ -11,6 +11,7 @@ mod facts;
 pub mod given;
 mod in_name_of;
 mod seal;
+pub mod taken_back;
 
 pub use entry::{
     Actor, AuditEntry, AuditFieldSalt, AuditVerb, Auditable, DossierTextVisibility, EntityKind, monotonic_timestamp,

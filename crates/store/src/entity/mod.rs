@@ -8,6 +8,7 @@ mod described;
 pub(crate) mod nouns;
 pub(crate) mod table;
 pub(crate) mod text;
+pub(crate) mod whereabouts;
 
 pub(crate) use described::RawRow;
 pub use described::{EntityDescriptor, describe_entities};

@@ -184,7 +184,7 @@ impl FromRow for StoredEntry {
 }
 
 /// An entry from the live table or the archive. The last columns hold the packed salts and facts, or NULL for a live entry.
-pub(super) struct LiveOrArchivedRow(pub(super) StoredEntry);
+pub(crate) struct LiveOrArchivedRow(pub(crate) StoredEntry);
 
 impl FromRow for LiveOrArchivedRow {
     const TABLE: &'static str = "entry";

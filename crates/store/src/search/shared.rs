@@ -1,6 +1,7 @@
 //! Loads a public text by id for a share card (link preview image). The search index holds nothing private, so neither
 //! does the card.
 
+use super::SearchDocument;
 use crate::{Result, Tx, args, sql};
 use civic::id::PlaceId;
 use civic::public::SearchListingKind;
@@ -13,4 +14,9 @@ pub fn find_excerpt(tx: &mut Tx<'_>, kind: SearchListingKind, id: Uuid) -> Resul
         sql!("SELECT title, SUBSTR(text, 1, 200), place_id FROM search_text WHERE county_id = $1 AND kind = $2 AND row_id = $3"),
         args![kind.as_str(), id],
     )
+}
+
+/// The public document of an entity, or of the one on whose page it stands.
+pub fn find_document(tx: &mut Tx<'_>, id: Uuid) -> Result<Option<SearchDocument>> {
+    Ok(super::compose::compose_document(tx, id)?.and_then(|(.., document)| document))
 }
