@@ -75,6 +75,7 @@ pub fn send_batch(
 ) -> Result<Distribution> {
     let (bill, is_cash) = (load_payable_bill(uow.tx, &one)?, uow.get(batch.till)?.kind == CashOrBankKind::CashBox);
     one.check_may_pay(find_payment_verdict(uow.tx, &one)?).refuse()?;
+    store::restore::bank_check::find_refusal(uow.tx, &bill)?.map_or(Ok(()), Err).refuse()?;
     if batch.day < bill.says.dated {
         return Err(Error::refused(&BillRefusal::Early { day: bill.says.dated }));
     }

@@ -34,6 +34,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/bills/{id}/agreed", Action::ApproveBill, steps::record_reviewer_agreements),
         Route::post("/bills/{id}/resolution", Action::ApproveBill, steps::link_resolution),
         Route::post("/bills/{id}/approve", Action::ApproveBill, steps::sign_as_approver),
+        Route::post("/bills/{id}/bank", Action::KeepCash, steps::record_bank_check),
         Route::post("/bills/{id}/pay", Action::KeepCash, steps::pay_bill),
         Route::post("/bills/{id}/take-back", Action::KeepCash, steps::reverse_payment),
         Route::post("/bills/{id}/withdraw", Action::WriteBill, steps::withdraw_bill),

@@ -54,6 +54,8 @@ struct BillPage {
     /// The reason why the bill was returned, sent back or withdrawn.
     reason: Option<String>,
     warnings: Vec<String>,
+    /// Whether the reader must look at the bank before the page offers payment.
+    awaits_bank: bool,
     signatures: Vec<BillSignatureView>,
     /// The bill's attachments; empty for public visitors.
     papers: Vec<BillAttachmentView>,
@@ -181,7 +183,11 @@ pub(super) async fn render_bill_page(
 
     let mut tills: Vec<_> = found.names.tills.iter().filter(|till| till.is_open()).collect();
     tills.sort_by_key(|till| till.kind == CashOrBankKind::CashBox);
-    tills.retain(|_| steps.contains(&BillStep::Pay) && facing.stop.is_none());
+    let is_payable = steps.contains(&BillStep::Pay) && facing.stop.is_none();
+    let unpaid = one.clone();
+    let awaits_bank = is_payable
+        && ctx.read_transaction(move |tx| Ok(store::restore::bank_check::find_refusal(tx, &unpaid)?.is_some())).await?;
+    tills.retain(|_| is_payable && !awaits_bank);
     let blank = FormState::empty(&ctx.app)
         .with_value("amount", one.says.amount.to_string())
         .with_value("day", one.paid.as_ref().map_or(today, |paid| book.clamp_to_open_period(paid.on)).to_string())
@@ -249,6 +255,7 @@ pub(super) async fn render_bill_page(
             .map(|from| w.t1("bill-transfer-from", "from", w.format_money(&from)))
             .unwrap_or_default(),
         steps,
+        awaits_bank,
         hand: super::bundle::handover_batches_url(book.id),
         bundle: one
             .bundle

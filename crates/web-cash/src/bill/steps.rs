@@ -154,6 +154,25 @@ pub(super) async fn link_resolution(ctx: RequestContext, Path(id): Path<String>,
     .await
 }
 
+/// A payout's form comes here too, and leads back to its distribution.
+pub(super) async fn record_bank_check(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    form: FormState,
+) -> Result<Response> {
+    let found = load_authorised_bill(&ctx, &id).await?;
+    let id = found.detail.bill.id;
+
+    idempotent_write(&ctx, found.role, &form, move |uow| {
+        let bill = uow.get(id)?;
+        store::restore::bank_check::record_check(uow, &bill)?;
+
+        let payout = bill.subject.filter(|_| bill.is_payout());
+        Ok(payout.map_or_else(|| bill_url(id), |(_, distribution)| format!("/distributions/{distribution}/keep")))
+    })
+    .await
+}
+
 pub(super) async fn pay_bill(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
     let till = TillId::parse(f.value("till")).filter(|id| found.names.tills.iter().any(|one| one.id == *id));

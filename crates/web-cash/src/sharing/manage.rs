@@ -44,6 +44,8 @@ pub(super) struct ManagePage {
     tills: Vec<(String, String)>,
     batches: Vec<(String, String)>,
     open: String,
+    /// The bill's address, while the reader must look at the bank.
+    unchecked_bill: Option<String>,
 }
 
 impl ManagePage {
@@ -71,6 +73,7 @@ fn find_next_step_key(data: &DistributionData, has_resolution: bool) -> &'static
         DistributionState::Withdrawn => "distribution-state-withdrawn",
         _ if data.one.lines.iter().any(|line| line.state == LineState::Missing) => "sharing-next-missing",
         DistributionState::Paying if !data.one.lines.iter().any(PayoutLine::is_open) => "sharing-next-answer",
+        _ if data.awaits_bank && data.is_due() => "bank-check-next",
         _ if data.bill.as_ref().is_some_and(payout::is_payable) => "sharing-next-pay",
         _ if data.bill.as_ref().is_some_and(|bill| bill.state == BillState::Signing) => "sharing-next-sign",
         _ => "sharing-sign-first",
@@ -168,6 +171,11 @@ pub(super) async fn build_manage_page(
             .filter(|_| lacks_members && data.allows(ctx, Action::KeepRoll))
             .map(|village| format!("/roll/members?village={}&as=collective", village.code)),
         is_stale,
+        unchecked_bill: data
+            .bill
+            .as_ref()
+            .filter(|_| data.awaits_bank && data.is_due() && data.allows(ctx, Action::KeepCash))
+            .map(|bill| app::cash::bill::bill_url(bill.id)),
         batches,
         bases: vec![("total".to_owned(), w.t("sharing-base-total")), ("share".to_owned(), w.t("sharing-base-share"))],
         resolutions: resolutions

@@ -50,6 +50,8 @@ struct DistributionData {
     loaded: CashbookWithPlace,
     /// Unless it was withdrawn.
     bill: Option<Bill>,
+    /// Whether a restore asks for a look at the bank before more is paid.
+    awaits_bank: bool,
     number: String,
     title: String,
     href: String,
@@ -87,6 +89,10 @@ impl DistributionData {
     }
 
     fn is_payable(&self) -> bool {
+        self.is_due() && !self.awaits_bank
+    }
+
+    fn is_due(&self) -> bool {
         self.one.check_may_pay(self.verdict).is_ok()
             && self.bill.as_ref().is_some_and(payout::is_payable)
             && self.one.lines.iter().any(PayoutLine::is_open)
@@ -113,7 +119,12 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
             let resolution = one.resolution.filter(|_| one.state != DistributionState::Withdrawn);
             let is_paid = one.state == DistributionState::Closed;
             let objections = resolution.map(|id| ObjectionStatus::load(tx, id, is_paid, today)).transpose()?.flatten();
+            let bill = one.bill.map(|id| tx.get(id)).transpose()?.filter(|bill| bill.state != BillState::Withdrawn);
+            let paying = bill.as_ref().filter(|bill| !is_paid && payout::is_payable(bill));
+            let bank_refusal = paying.map(|bill| store::restore::bank_check::find_refusal(tx, bill)).transpose()?;
+
             Ok(DistributionData {
+                awaits_bank: bank_refusal.flatten().is_some(),
                 objections,
                 verdict: app::cash::sharing::find_payment_verdict(tx, &one)?,
                 other_motions: if one.is_public() {
@@ -122,7 +133,7 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
                     Vec::new()
                 },
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
-                bill: one.bill.map(|id| tx.get(id)).transpose()?.filter(|bill| bill.state != BillState::Withdrawn),
+                bill,
                 number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),
                 title: format_title(&one, &w),
                 href: format!("/distributions/{id}"),

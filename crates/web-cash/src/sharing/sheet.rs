@@ -91,7 +91,8 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
         here: format!("{}/photos", data.href),
         sheet: format!("{}/signatures", data.href),
         by_hand: format!("{}/keep", data.href),
-        shut: (!data.is_payable()).then(|| w.t("sharing-nothing-to-pay")),
+        shut: (!data.is_payable())
+            .then(|| w.t(if data.awaits_bank { "refusal-bill-bank-unchecked" } else { "sharing-nothing-to-pay" })),
         kind: ScanBatchKind::Payout(PayoutList {
             distribution: data.one.id,
             names: load_lines(ctx, &data).await?.into_iter().map(name).collect(),

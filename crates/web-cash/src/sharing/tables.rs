@@ -198,6 +198,9 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
     if !data.bill.as_ref().is_some_and(payout::is_payable) {
         return Err(Error::invalid("sharing-sign-first", None));
     }
+    if data.awaits_bank {
+        return Err(Error::refused(&civic::cash::bill::BillRefusal::BankUnchecked));
+    }
     // A bank reads Chinese headings, and would take a row of totals for a payee. So count and total are in the file's name.
     let zh = ctx.app.locale(app::Lang::Zh);
     let purpose = super::format_title(&data.one, &zh);

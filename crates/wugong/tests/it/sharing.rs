@@ -255,6 +255,14 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
                 .set("reference", reference)
                 .send()
         };
+
+        // After a restore nothing leaves before a look at the bank.
+        let opened_before = step(&who, &plan, "send").set("till", &cash.bank.to_string()).set("amount", "196000");
+        crate::taken_back::declare_restore(town, &town.db, 300);
+        opened_before.set("reference", "DF1").send().says("可能已经付过");
+        assert_ne!(who.get(&format!("{plan}/lines?bank=1&as=csv")).says("可能已经付过").status, 200);
+        who.get(&format!("{plan}/keep")).ok().hides("记一批").form_ending("/bank").send().is(303);
+
         send("195000", "DF1").is(422).says("加起来是196,000元");
         send("196000", "DF1").is(303);
         let table = "序号,账号,金额,结果\n1,6222000011112222333,14518.52,成功\n2,,29037.04,成功\n3,,36296.30,成功\n4,,43555.55,不成功\n5,,72592.59,成功";

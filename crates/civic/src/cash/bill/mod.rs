@@ -252,6 +252,8 @@ refusals! {
         HeldByTownship => Conflict("refusal-bill-held"),
         Late => Conflict("refusal-bill-late"),
         AboveSettled { left: Fen } => Invalid("refusal-bill-above-settled").field("amount").values(left),
+        /// It was unpaid in a restored backup, and may have been paid since.
+        BankUnchecked => Conflict("refusal-bill-bank-unchecked"),
         JobDoubted => Conflict("refusal-bill-job-doubted"),
         ResolutionUsed { left: Fen } => Conflict("refusal-bill-resolution-used").values(left),
         ReservedForContractor { left: Fen } => Invalid("refusal-bill-reserved-for-contractor").field("amount").values(left),

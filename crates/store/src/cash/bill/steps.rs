@@ -210,6 +210,7 @@ pub fn pay(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, form: &BillP
         return Ok(Err(vec![CashRefusal::DividendApart.into()]));
     }
     allowed!(super::ground::find_payment_stop(uow.tx, &old)?.map_or(Ok(()), Err));
+    allowed!(crate::restore::bank_check::find_refusal(uow.tx, &old)?.map_or(Ok(()), Err));
 
     let cash_box = uow.get(form.till)?.kind == CashOrBankKind::CashBox;
     let (spending, _) = load_rule_for_bill(uow.tx, rules, &old, uow.today)?;
