@@ -149,6 +149,8 @@ refusals! {
         Used => Conflict("refusal-card-used").field("card"),
         /// A newer card has replaced this one.
         Replaced => Conflict("refusal-card-replaced").field("card"),
+        /// Its holder's access had ended when an older backup was restored.
+        Held => Conflict("refusal-access-held").field("card"),
         Expired { until: Day } => Conflict("refusal-card-expired").field("card").values(until),
     }
 }

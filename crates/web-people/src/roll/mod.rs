@@ -4,6 +4,7 @@
 pub(crate) mod approval;
 mod card;
 mod departures;
+mod held_access;
 mod household;
 mod import;
 mod lost_phone;
@@ -50,6 +51,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/departures", Action::ConfirmDeparture, MenuEntry::Departures, departures::list_departures),
         Route::post("/departures", Action::ConfirmDeparture, departures::decide_departures),
         Route::post("/mine/departure", Action::OwnThings, departures::answer_own_departure),
+        Route::get("/held-access", Action::ConfirmDeparture, MenuEntry::Departures, held_access::list_held_persons),
+        Route::post("/held-access", Action::ConfirmDeparture, held_access::release_person),
         Route::get("/lost-phone", Action::ConfirmLostPhone, MenuEntry::LostPhone, lost_phone::show_lost_phone_form),
         Route::post("/lost-phone", Action::ConfirmLostPhone, lost_phone::detach_lost_phone),
         Route::get("/roll/import", Action::KeepRoll, MenuEntry::Roll, import::show_import_form),

@@ -48,6 +48,13 @@ pub(super) async fn sign_in_with_card(ctx: RequestContext, mut fields: FormState
                 Ok(used) => used,
                 Err(refusal) => return Ok(CardSignInOutcome::Refused(refusal)),
             };
+            // Refuse before the card is used up.
+            for key in [found.id.uuid(), id.uuid()] {
+                if !store::restore::held_access::list_holders(uow.tx, key)?.is_empty() {
+                    return Ok(CardSignInOutcome::Refused(SignInCardRefusal::Held));
+                }
+            }
+
             uow.actor = Actor { account: Some(id), role: None };
             if before.is_none() {
                 let home = signed::find_name_and_home(uow.tx, found.resident, uow.today)?;

@@ -62,6 +62,10 @@ pub(super) async fn select_resident(ctx: RequestContext, fields: FormState) -> R
             let links = account::list_links_by_account(tx, signed.account)?;
             // Gives 404 for a resident who is not linked to the account.
             let chosen = account.select_acting_resident(resident, &links, own.today).map_err(|_| Error::NotFound)?;
+            if store::restore::held_access::list_holders(tx, account.id.uuid())?.contains(&chosen.uuid()) {
+                return Err(Error::invalid("refusal-access-held", None));
+            }
+
             session::set_acting_resident(tx, signed.session.hash, Some(chosen), None)?;
             Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Session, ()))
         })

@@ -231,6 +231,8 @@ enum FirstSignInStepOutcome {
     Session(StartedSession),
     Factor(second_factor::PendingSecondFactor),
     OtherNetwork,
+    /// A restore keeps the account out.
+    Held(SignInMethod),
 }
 
 impl FirstSignInStepOutcome {
@@ -243,6 +245,10 @@ impl FirstSignInStepOutcome {
                     .with_note(ctx, ctx.locale().t("sign-in-other-network")),
             )
             .render_with_status(axum::http::StatusCode::FORBIDDEN),
+            Self::Held(by) => {
+                Page(SignInPage::new(ctx, fields.clone(), *by).with_note(ctx, ctx.locale().t("refusal-access-held")))
+                    .render_with_status(axum::http::StatusCode::FORBIDDEN)
+            }
         }
     }
 }
@@ -314,13 +320,21 @@ fn start_session(
         security_log::log_result(tx, ctx, &account, SignInResult::OtherNetwork)?;
         return Ok(FirstSignInStepOutcome::OtherNetwork);
     }
+
+    // A family's phone stays open for those of them who are not held.
+    let held = store::restore::held_access::list_holders(tx, id.uuid())?;
+    let mut serves = account::list_linked_residents(tx, id, ctx.today)?;
+    serves.retain(|(resident, _)| !held.contains(&resident.uuid()));
+    if held.contains(&id.uuid()) || (!held.is_empty() && serves.is_empty()) {
+        let by = if account.login.is_some() { SignInMethod::Staff } else { SignInMethod::Card };
+        return Ok(FirstSignInStepOutcome::Held(by));
+    }
     security_log::log_result(tx, ctx, &account, SignInResult::SignedIn)?;
 
     if let Some(before) = ctx.signed.as_ref().or(ctx.phone_owner.as_ref()) {
         session::delete(tx, before.session.hash)?;
     }
     let lasting = own_phone::limit_lifetime(tx, ctx, lasting, &posts)?;
-    let serves = account::list_linked_residents(tx, id, ctx.today)?;
     let resident = match serves.as_slice() {
         [(one, _)] => Some(*one),
         _ => None,
