@@ -81,6 +81,8 @@ pub struct PageLayout {
     /// Whether the dark theme was chosen.
     pub dark: bool,
     pub restore_notice: Option<String>,
+    /// Whether that notice links to the reader's list of what was taken back.
+    pub offers_taken_back: bool,
     pub footer_links: Vec<FooterLink>,
     /// Whether a county may have set up WeChat or a speech recogniser.
     pub has_services: bool,
@@ -139,6 +141,7 @@ impl PageLayout {
             acting_for: resident.filter(|r| !r.own).and_then(|r| r.name.clone()),
             password_href: crate::own_phone::find_strip_href(ctx),
             restore_notice: crate::parts::restore_notice::describe_restore(ctx),
+            offers_taken_back: ctx.signed.as_ref().is_some_and(|signed| !signed.standings.is_empty()),
             register_names: ctx.register_names.clone(),
             inlines_style: ctx.inlines_style(),
             tour: crate::demo_tour::TourStrip::for_request(ctx),

@@ -217,7 +217,8 @@ pub const WAYS_BACK: &[Declaration] = &[
     Declaration {
         way: WayBack::Final,
         words: "way-back-signature",
-        routes: "/hand-overs /acceptances/{id}/confirm /acceptances/{id}/refuse /cashbooks/{id}/cash-seen /claims/{id}/approve
+        routes: "/bills/{id}/bank /held-access
+                 /hand-overs /acceptances/{id}/confirm /acceptances/{id}/refuse /cashbooks/{id}/cash-seen /claims/{id}/approve
                  /claims/{id}/confirm /claims/{id}/dispute /claims/{id}/refuse /claims/{id}/review /coverage/judge
                  /defects/{id}/rechecked /departures /distributions/{id}/check /distributions/{id}/photos/confirm
                  /distributions/{id}/review /doorstep/{id}/look /final-accounts/{id}/check

@@ -404,6 +404,7 @@ impl Worker {
                 gone += store::people::notification::delete_expired(tx, today, CLEANUP_ROWS_MAX)?;
                 gone += store::people::security_log::delete_expired(tx, now)?;
                 gone += store::backup::delete_before(tx, now.plus_millis(-BACKUP_RECORD_RETENTION_MS))?;
+                gone += store::restore::taken_back::delete_expired(tx, today)?;
                 gone += store::share::honour_pause::delete_expired(tx, today)?;
                 gone += store::intake::we_too::delete_expired(tx, today)?;
                 gone += store::decide::kit::delete_expired_texts_and_files(tx, today)?;

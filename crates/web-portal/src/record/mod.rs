@@ -5,6 +5,7 @@ mod log;
 mod openings;
 mod pages;
 mod rules;
+mod taken_back;
 pub mod witness;
 
 use web::Route;
@@ -17,5 +18,6 @@ pub fn routes() -> Vec<Route> {
     routes.extend(rules::routes());
     routes.extend(openings::routes());
     routes.extend(dossier::routes());
+    routes.extend(taken_back::routes());
     routes
 }

@@ -116,7 +116,10 @@ impl MenuEntry {
             Self::Organisations => &[("/organisations/import", "organisation-import", Action::KeepOrganisation)],
             Self::Consultations => &[("/surveys/new", "survey-begin", Action::HostSurvey)],
             Self::Cases => &[("/brands", "brands-title", Action::ReadPublic)],
-            Self::Record => &[("/open", "nav-open", Action::ReadPublic)],
+            Self::Record => {
+                &[("/open", "nav-open", Action::ReadPublic), ("/taken-back", "taken-back-title", Action::ReadWork)]
+            }
+            Self::Departures => &[("/held-access", "held-access-title", Action::ConfirmDeparture)],
             Self::Contacts => &[
                 ("/duty-phones", "noun-duty_phone", Action::StepIn),
                 ("/places/phone", "office-phone", Action::ArrangePlaces),

@@ -545,7 +545,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /standings/change /standings/links /standings/{standing}/end /surveys/{id}/answer
     /talks/{id}/point/{point}/strike /talks/{id}/point/{point}/pass
     /surveys/{id}/paper /surveys/{id}/hand-out /tasks/{id}/show /m/{number}/we-too /visits /visits/new /mine/visits /operator/mended /s/{code}/danger
-    /hand-overs /organisations/{id}/hand-over
+    /hand-overs /organisations/{id}/hand-over /bills/{id}/bank /held-access
     /roll/person/{resident}/stay /departures /mine/departure /surveys/{id}/dispute /surveys/{id}/retype /work/digest";
 
 /// The text fields of `ROUTES_WITHOUT_PUBLIC_TEXT`, by template path prefix.

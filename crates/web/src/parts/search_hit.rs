@@ -3,7 +3,7 @@
 use app::Locale;
 use civic::id::Id;
 use civic::public::SearchListingKind;
-use store::search::SearchHit;
+use store::search::{SearchDocument, SearchHit};
 use uuid::Uuid;
 
 /// Maximum length of a summary, in characters.
@@ -11,8 +11,18 @@ const SUMMARY_CHARS_MAX: usize = 300;
 
 /// The URL path of the page that shows the hit.
 pub fn build_href(hit: &SearchHit) -> String {
-    let (id, parent, number) = (hit.id, hit.parent.unwrap_or_default(), hit.number.as_deref().unwrap_or_default());
-    match hit.kind {
+    format_href(hit.kind, hit.id, hit.parent, hit.number.as_deref())
+}
+
+pub fn build_document_href(document: &SearchDocument) -> String {
+    format_href(document.kind, document.id, document.parent, document.number.as_deref())
+}
+
+fn format_href(kind: SearchListingKind, id: Uuid, parent: Option<Uuid>, number: Option<&str>) -> String {
+    let parent = parent.unwrap_or_default();
+    let number = number.unwrap_or_default();
+
+    match kind {
         SearchListingKind::Matter => format!("/m/{number}"),
         SearchListingKind::Resolution => format!("/r/{id}"),
         SearchListingKind::Posting => format!("/postings/{id}"),

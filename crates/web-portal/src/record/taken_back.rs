@@ -1,0 +1,151 @@
+//! A desk's list of what a restore took back.
+
+use app::list_limits::truncate_to_page;
+use app::{Locale, Result};
+use askama::Template;
+use axum::response::Response;
+use civic::people::standing::Action;
+use civic::record::EntityKind;
+use civic::record::taken_back::TakenBackSection;
+use civic::time::Day;
+use civic::token::StrEnum;
+use store::Tx;
+use store::restore::taken_back::{self, TakenBackCursor, TakenBackRow, WithheldCount};
+use uuid::Uuid;
+use web::parts::search_hit::build_document_href;
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
+
+const ROWS_PER_PAGE: u32 = 50;
+const OPENING_CHARS_MAX: usize = 30;
+
+pub(super) fn routes() -> Vec<Route> {
+    vec![Route::get("/taken-back", Action::ReadWork, MenuEntry::Record, show_taken_back)]
+}
+
+struct RowView {
+    name: String,
+    href: Option<String>,
+    text: String,
+}
+
+struct SectionView {
+    heading: String,
+    rows: Vec<RowView>,
+}
+
+#[derive(Template)]
+#[template(path = "record/taken-back.html")]
+struct TakenBackPage {
+    layout: PageLayout,
+    sections: Vec<SectionView>,
+    checks_access: bool,
+    first: Option<String>,
+    next: Option<String>,
+}
+
+fn parse_cursor(text: &str) -> Option<TakenBackCursor> {
+    let mut parts = text.split('~');
+
+    Some(TakenBackCursor {
+        rank: parts.next()?.parse().ok()?,
+        noun_id: Uuid::try_parse(parts.next()?).ok()?,
+        noun: EntityKind::parse(parts.next()?)?.as_str(),
+    })
+}
+
+fn describe_loss(is_gone: bool, w: &Locale) -> String {
+    w.t(if is_gone { "taken-back-gone" } else { "taken-back-older" })
+}
+
+/// Titles come from what is public now, so the list keeps no word that was taken down.
+fn load_row_view(tx: &mut Tx<'_>, row: &TakenBackRow, w: &Locale, today: Day) -> Result<RowView> {
+    let place = tx.get(row.place)?;
+    let document = store::search::find_document(tx, row.noun_id)?;
+    let href = match row.section {
+        _ if row.is_gone => None,
+        TakenBackSection::Roll => Some(format!("/roll/person/{}", row.noun_id)),
+        _ if row.noun_id == place.id.uuid() => Some(format!("/p/{}", place.code)),
+        _ => document.as_ref().map(build_document_href),
+    };
+
+    // A thing without a title of its own, such as an activity, is told from its siblings by its first words.
+    let untitled = document.as_ref().filter(|document| document.id == row.noun_id && document.name.trim().is_empty());
+    let opening = untitled.and_then(|document| document.text.lines().next()).unwrap_or_default();
+    let title = document.as_ref().map(|document| document.title.as_str()).unwrap_or_default();
+    let title = w.join_list(&[title, &civic::text::truncate(opening, OPENING_CHARS_MAX)]);
+    let amount = row.amount.map(|amount| w.format_money(&amount)).unwrap_or_default();
+    let day = row.changed_on.map(|day| w.format_day(&day, &today)).unwrap_or_default();
+
+    Ok(RowView {
+        name: w.join_list(&[&w.enum_label(row.noun), &title, row.number.as_deref().unwrap_or_default(), &amount]),
+        href,
+        text: w.join_list(&[&place.name, &day, &describe_loss(row.is_gone, w)]),
+    })
+}
+
+fn build_count_view(counted: &WithheldCount, w: &Locale) -> RowView {
+    RowView {
+        name: w.t2("taken-back-count", "kind", w.enum_label(counted.noun), "n", counted.count.to_string()),
+        href: None,
+        text: describe_loss(counted.is_gone, w),
+    }
+}
+
+/// Returns the sections of one page, and where the next page begins. The counts stand on the last page.
+fn load_sections(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    after: &TakenBackCursor,
+) -> Result<(Vec<SectionView>, Option<TakenBackCursor>)> {
+    let w = ctx.locale();
+    let desks = ctx.principal().standings;
+
+    let mut rows = Vec::new();
+    for desk in &desks {
+        rows.extend(taken_back::list_shown(tx, desk, after, ROWS_PER_PAGE + 1)?);
+    }
+    rows.sort_by_key(TakenBackRow::to_cursor);
+    rows.dedup_by_key(|row| row.to_cursor());
+    let has_more = truncate_to_page(&mut rows, ROWS_PER_PAGE);
+
+    let mut sections = Vec::new();
+    for section in TakenBackSection::ALL {
+        let mut views = Vec::new();
+        for row in rows.iter().filter(|row| row.section == section) {
+            views.push(load_row_view(tx, row, &w, ctx.today)?);
+        }
+        for desk in desks.iter().filter(|_| section == TakenBackSection::Withheld && !has_more) {
+            views.extend(taken_back::count_withheld(tx, desk)?.iter().map(|counted| build_count_view(counted, &w)));
+        }
+
+        let heading = w.t(match section {
+            TakenBackSection::Money => "taken-back-money",
+            TakenBackSection::Public => "taken-back-public",
+            TakenBackSection::Roll => "taken-back-roll",
+            TakenBackSection::Withheld => "taken-back-withheld",
+        });
+        sections.extend((!views.is_empty()).then_some(SectionView { heading, rows: views }));
+    }
+
+    Ok((sections, rows.last().filter(|_| has_more).map(TakenBackRow::to_cursor)))
+}
+
+async fn show_taken_back(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    ctx.authorise_at_any_place()?;
+    let after = parse_cursor(asked.value("after"));
+    let first = after.is_some().then(|| "/taken-back".to_owned());
+    let after = after.unwrap_or_default();
+
+    let own = ctx.clone();
+    let (sections, next) = ctx.read_transaction(move |tx| load_sections(tx, &own, &after)).await?;
+    let places: Vec<_> = ctx.principal().standings.iter().map(|post| post.place).collect();
+
+    Page(TakenBackPage {
+        layout: PageLayout::new(&ctx),
+        sections,
+        checks_access: ctx.is_allowed(Action::ConfirmDeparture, &places),
+        first,
+        next: next.map(|last| format!("/taken-back?after={}~{}~{}", last.rank, last.noun_id, last.noun)),
+    })
+    .render_ok()
+}
