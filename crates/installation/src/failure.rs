@@ -35,9 +35,7 @@ impl CommandFailure {
     }
     /// A backup's audit log was altered, so nothing was restored. `said` holds the findings.
     pub fn altered_audit_log_in_backup(said: &str) -> Self {
-        let error = anyhow::anyhow!(
-            "the record of the backup does not add up, and nothing was restored (--keep-altered keeps it all the same):\n{said}"
-        );
+        let error = anyhow::anyhow!("{}\n{said}", crate::new_county::operator_locale().t("restore-altered"));
         Self { code: 3, error }
     }
     /// A file is not a backup of this program, is damaged, or was made by a newer version.

@@ -7,9 +7,9 @@ mod import;
 mod proof;
 mod redirect;
 mod staging;
-mod taken_back;
 
 use crate::backup::{self, BackupSummary};
+use crate::restore::phrase;
 use crate::serve;
 use anyhow::{Context, anyhow};
 use civic::id::CountyId;
@@ -211,9 +211,7 @@ fn lock_county(settings: &Settings, county: CountyId) -> Result<File, CommandFai
     let file = File::options().create(true).append(true).open(&path).with_context(|| path.display().to_string())?;
     match file.try_lock() {
         Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => {
-            Err(anyhow!("another command is at work on this county; wait for its end").into())
-        }
+        Err(TryLockError::WouldBlock) => Err(anyhow!(phrase!("restore-county-busy")).into()),
         Err(TryLockError::Error(error)) => Err(error.into()),
     }
 }
@@ -221,10 +219,10 @@ fn lock_county(settings: &Settings, county: CountyId) -> Result<File, CommandFai
 /// Rejects an unusable backup target early, before the county is paused.
 fn check_backup_target_usable(target: &Path) -> Result<(), CommandFailure> {
     if !target.is_dir() && target.symlink_metadata().is_ok() {
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "{} is there already; nothing is overwritten",
-            target.display()
-        )));
+        return Err(CommandFailure::from_usage_error(anyhow!(phrase!(
+            "restore-target-there",
+            path = target.display()
+        ))));
     }
     Ok(())
 }
@@ -245,7 +243,7 @@ fn wait_for_claimed_jobs(db: &Db, county: CountyId) -> store::Result<()> {
         }
         std::thread::sleep(std::time::Duration::from_millis(LOOK_MS.into()));
     }
-    tracing::warn!("a job of the county has not ended; it will be done again");
+    tracing::warn!("{}", phrase!("restore-job-running"));
     Ok(())
 }
 
@@ -271,13 +269,13 @@ fn with_county_paused<T>(
         && before == CountyHostingState::Open
         && let Err(error) = set_county_hosting_state(db, county, CountyHostingState::Open)
     {
-        tracing::error!(%error, "the county may still be paused; run `wugong county resume`");
+        tracing::error!(%error, "{}", phrase!("restore-still-paused"));
     }
     result
 }
 
 /// Adds the pending audit log entries to the hash chain, so that the chain in the final archive covers every entry.
-fn seal_pending_entries(db: &Db, county: CountyId) -> store::Result<()> {
+pub(crate) fn seal_pending_entries(db: &Db, county: CountyId) -> store::Result<()> {
     while db.read_blocking(county, store::record::seal::has_unsealed_entries)? {
         db.write_blocking(county, store::record::seal::seal_pending)?;
     }

@@ -1,6 +1,7 @@
-//! `erased.log` lists by id each act that ended access or publicity. It outlives the database, so a restore can repeat them.
+//! `erased.log` lists by id the erasures, and some acts that ended access or publicity. It outlives the database, so a restore can repeat them.
 
 use crate::custody::changes;
+use crate::restore::phrase;
 use anyhow::{Context, Result, anyhow};
 use civic::id::CountyId;
 use installation::CommandFailure;
@@ -36,7 +37,7 @@ impl ErasureReplayCounts {
     }
 
     pub(crate) fn describe(&self) -> String {
-        format!("{} erased again; {} needed nothing.\n{}", self.erased, self.left, self.describe_revoked())
+        phrase!("restore-erased", erased = self.erased, left = self.left) + "\n" + &self.describe_revoked()
     }
 
     pub(crate) fn describe_revoked(&self) -> String {
@@ -44,8 +45,7 @@ impl ErasureReplayCounts {
             return String::new();
         }
 
-        let list: Vec<String> = self.revoked.iter().map(|(table, n)| format!("{table} {n}")).collect();
-        installation::new_county::operator_locale().t1("restore-revoked", "list", list.join(", ")) + "\n"
+        phrase!("restore-revoked", n = self.revoked.values().sum::<usize>()) + "\n"
     }
 }
 
@@ -104,7 +104,7 @@ pub fn replay_erasures(db: &Db, path: &Path) -> Result<ErasureReplayCounts, Comm
 }
 
 fn read_notes(path: &Path) -> Result<BTreeMap<CountyId, Vec<RevocationNote>>> {
-    let source = std::fs::read_to_string(path).with_context(|| format!("{} cannot be read", path.display()))?;
+    let source = std::fs::read_to_string(path).with_context(|| phrase!("restore-unreadable", path = path.display()))?;
     let mut notes = BTreeMap::<_, Vec<_>>::new();
 
     for (n, line) in
@@ -113,7 +113,7 @@ fn read_notes(path: &Path) -> Result<BTreeMap<CountyId, Vec<RevocationNote>>> {
         let (county, note) = line
             .split_once(' ')
             .and_then(|(county, note)| CountyId::parse(county).zip(RevocationNote::parse(note)))
-            .ok_or_else(|| anyhow!("line {n} of {} names nothing that was erased", path.display()))?;
+            .ok_or_else(|| anyhow!(phrase!("restore-log-line", n, path = path.display())))?;
         notes.entry(county).or_default().push(note);
     }
 

@@ -2,6 +2,11 @@
 //! everything is verified: each part of the archive, the rows with their references, and every county's audit log. Then
 //! the erasures, moves and closings since the backup are replayed.
 
+pub(crate) mod later_record;
+mod phrase;
+
+pub(crate) use phrase::phrase;
+
 use crate::archive::{BackupReader, Manifest};
 use crate::days::{ClockOffset, DemoClock};
 use crate::progress::{ProgressLine, run_with_progress_spinner};
@@ -13,7 +18,6 @@ use installation::CommandFailure;
 use installation::output::say;
 use installation::settings::Settings;
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -46,6 +50,7 @@ pub(crate) fn run_restore_command(
     mut options: Restore,
     reload: impl Fn() -> Result<Settings>,
 ) -> Result<(), CommandFailure> {
+    installation::settings::set_command_language(options.lang.as_deref());
     let w = crate::cli::words(options.lang.as_deref());
     options.file = crate::mirror::find_only_copy(&options.file).unwrap_or(options.file);
     let is_folder = crate::nights::IncrementalBackupFolder::is_backup_folder(&options.file);
@@ -63,7 +68,7 @@ pub(crate) fn run_restore_command(
     if is_folder && settings.find_own_file().is_some() && settings.signing_key_file.exists() {
         return crate::public_log::resume_every_log(&reload()?, &w);
     }
-    say(RESTORE_IS_PUBLIC)
+    say(&(w.t("restore-is-public") + "\n"))
 }
 
 /// Restores the archive and returns a summary. A failure leaves the installation empty.
@@ -72,14 +77,14 @@ pub fn restore_archive(settings: &Settings, options: &Restore, w: &Locale) -> Re
     check_schema_known(&reader.manifest).map_err(CommandFailure::invalid_backup)?;
     let erased = LaterLog::read(settings, options)?;
     check_target_empty(settings, &reader.manifest).map_err(CommandFailure::from_usage_error)?;
-    run_with_progress_spinner("Checking the archive", || reader.verify_parts_outside(&["files/"]))
+    run_with_progress_spinner(&phrase!("restore-step-checking"), || reader.verify_parts_outside(&["files/"]))
         .map_err(CommandFailure::invalid_backup)?;
     let place = RestorePaths::from_settings(settings);
     let restored = restore_contents(settings, &place, options, &mut reader, &erased, w);
     let said = restored.inspect_err(|_| place.remove_partial_restore())?;
 
     let beside = crate::whole_backup::restore_parts(settings, &mut reader, w)
-        .context("the data is restored, but not every key or setting")?;
+        .with_context(|| phrase!("restore-settings-failed"))?;
     if let Some(folder) = crate::nights::find_backup_folder(&options.file) {
         crate::nightly::copy_logs(&folder, &settings.data)?;
     }
@@ -91,15 +96,11 @@ pub(crate) fn check_schema_known(manifest: &Manifest) -> Result<()> {
     let known = store::migrate::list_known_migrations();
     for (number, name) in &manifest.schema {
         if !known.iter().any(|(ours, called)| ours == number && called == name) {
-            bail!(
-                "the backup was made by a newer program (version {}): this one, version {}, does not know {name}",
-                manifest.program,
-                env!("CARGO_PKG_VERSION")
-            );
+            bail!(phrase!("restore-newer-program", theirs = &manifest.program, ours = env!("CARGO_PKG_VERSION"), name));
         }
     }
     if manifest.schema.is_empty() {
-        bail!("the backup does not say under which schema it was made");
+        bail!(phrase!("restore-no-schema"));
     }
     Ok(())
 }
@@ -142,7 +143,7 @@ impl RestorePaths {
             Some((part, _)) => remove_database(part),
             None => {
                 if let Err(error) = copy::clear_all_tables(&self.database) {
-                    tracing::error!(%error, "the database could not be emptied again");
+                    tracing::error!(%error, "{}", phrase!("restore-not-emptied"));
                 }
             }
         }
@@ -167,7 +168,7 @@ fn remove_database(path: &Path) {
 pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Result<()> {
     let files = settings.data.join("files");
     if files.is_dir() && std::fs::read_dir(&files)?.next().is_some() {
-        bail!("{} is not empty; restore into an empty folder of data", files.display());
+        bail!(phrase!("restore-folder-full", path = files.display()));
     }
     // A secret outside the data folder outlives the data. It may stay if it is the backup's own.
     let own = manifest.parts.iter().find(|part| part.name == format!("beside/{}", backup::SECRET_PART_NAME));
@@ -176,21 +177,21 @@ pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Re
     if backup::read_if_exists(&settings.secret_file)?
         .is_some_and(|secret| crate::keys::is_in_data_folder(settings, &settings.secret_file) || is_other(secret))
     {
-        bail!(
-            "{} is there already; restore into an empty folder of data, or move it away",
-            settings.secret_file.display()
-        );
+        bail!(phrase!("restore-secret-there", path = settings.secret_file.display()));
     }
     match installation::sqlite_path(settings) {
-        Some(path) if path.exists() => bail!("{} is there already; a restore overwrites nothing", path.display()),
+        Some(path) if path.exists() => bail!(phrase!("restore-database-there", path = path.display())),
         Some(_) => Ok(()),
         None => {
-            let seen = copy::list_applied_migrations(&settings.database).context("the database")?;
+            let seen =
+                copy::list_applied_migrations(&settings.database).with_context(|| phrase!("restore-at-database"))?;
             if let Some((_, name)) = seen.iter().find(|(number, _)| !manifest.schema.iter().any(|(n, _)| n == number)) {
-                bail!("the database is not empty: it has seen {name}, which the backup has not. Make a new one");
+                bail!(phrase!("restore-database-newer", name));
             }
-            if let Some(table) = copy::find_non_empty_table(&settings.database).context("the database")? {
-                bail!("the database is not empty: {table} holds rows. Make a new one");
+            if let Some(table) =
+                copy::find_non_empty_table(&settings.database).with_context(|| phrase!("restore-at-database"))?
+            {
+                bail!(phrase!("restore-database-full", table));
             }
             Ok(())
         }
@@ -213,7 +214,7 @@ impl LaterLog {
 
         for path in options.erased.iter().chain(&find_log(&settings.data)).chain(&copy) {
             let text = std::fs::read_to_string(path)
-                .with_context(|| format!("{} cannot be read", path.display()))
+                .with_context(|| phrase!("restore-unreadable", path = path.display()))
                 .map_err(CommandFailure::from_usage_error)?;
             let is_copy = path.canonicalize().ok() == copy || text.starts_with(crate::nightly::COPY_MARK);
             let lines = if is_copy { &mut log.copied } else { &mut log.own };
@@ -261,18 +262,19 @@ fn restore_contents(
     if let Some((part, _)) = &place.file {
         remove_database(part);
     }
-    let folder = FileStore::open(&place.files.0).context("the folder of files")?;
+    let folder = FileStore::open(&place.files.0).with_context(|| phrase!("restore-at-files"))?;
     let files = reader.list_folder("files/");
     let damaged = restore_files(reader, &files, &folder, options.skip_damaged_files)?;
 
-    let db =
-        Db::open(&DbOptions { url: place.database.clone(), threads: 4 }).context("the database")?.to_operator_handle();
+    let db = Db::open(&DbOptions { url: place.database.clone(), threads: 4 })
+        .with_context(|| phrase!("restore-at-database"))?
+        .to_operator_handle();
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
-    run_with_progress_spinner("Creating the tables", || {
+    run_with_progress_spinner(&phrase!("restore-step-tables"), || {
         store::migrate::apply_selected_migrations(&db, &numbers, installation::now())
     })
-    .context("the schema of the backup")?;
-    let rows = run_with_progress_spinner("Restoring rows", || copy::import_all(&place.database, reader))
+    .with_context(|| phrase!("restore-at-schema"))?;
+    let rows = run_with_progress_spinner(&phrase!("restore-step-rows"), || copy::import_all(&place.database, reader))
         .map_err(map_copy_error)?;
 
     // Compare the audit log heads before the migrations, which may add entries. `verify` then checks that the hash
@@ -282,19 +284,19 @@ fn restore_contents(
         let head = db.read_blocking(county, store::record::export::find_chain_head);
         whole &= head.is_ok_and(|head| audit_log_head_matches_manifest(&reader.manifest, &county.to_string(), head));
     }
-    run_with_progress_spinner("Applying migrations", || {
+    run_with_progress_spinner(&phrase!("restore-step-migrating"), || {
         migrate_with_archive_secret(&db, &settings.secret_file, reader)
     })?;
-    let mut said = format!("{rows} rows and {} files are back.\n", files.len() - damaged.len())
+    let mut said = phrase!(in w, "restore-counts", rows, files = files.len() - damaged.len())
+        + "\n"
         + &describe_damaged_files(&damaged);
     if !reader.manifest.missing.is_empty() {
-        let _ = writeln!(said, "{} files were not to be had when the backup was made.", reader.manifest.missing.len());
+        said += &(phrase!(in w, "restore-files-missing", n = reader.manifest.missing.len()) + "\n");
     }
     for county in installation::list_counties(&db)? {
-        let report = run_with_progress_spinner(
-            "Verifying the record, and rebuilding the search index and the work lists",
-            || verify_and_derive(&db, county.id, options.keep_altered),
-        )?;
+        let report = run_with_progress_spinner(&phrase!("restore-step-verifying"), || {
+            verify_and_derive(&db, county.id, options.keep_altered)
+        })?;
         said.push_str(&verify::format_database_report(&county.name, &report, &Default::default(), w));
         whole &= report.problems.is_empty();
     }
@@ -324,11 +326,21 @@ fn restore_contents(
         said += &erase_again::replay_erasures(&db, &place.erased)?.describe();
     }
     said.push_str(&crate::custody::changes::replay_hosting_state_log(&db, lines.iter().map(String::as_str))?);
+    let mut restored = Vec::new();
     for county in installation::list_counties(&db)? {
         if !crate::custody::read_county_hosting_state(&db, county.id)?.is_moved_or_closed() {
             record_restore(&db, &county, reader, kind)?;
             said += &describe_missing_officer(&db, &county, w)?;
+            restored.push(county);
         }
+    }
+
+    if !restored.is_empty() {
+        let backup = (options.file.as_path(), reader.manifest.made_at);
+        said += &run_with_progress_spinner(&w.t("restore-step-comparing"), || {
+            later_record::compare_with_newer_night(settings, backup, &db, &restored, w)
+        });
+        said += &(w.t("restore-money-and-numbers") + "\n");
     }
 
     store::refresh_planner_statistics(&db);
@@ -339,8 +351,7 @@ fn restore_contents(
     if !reader.manifest.counties.is_empty() {
         said += &describe_doubt(kind, w);
     }
-    let ending = if whole { "The backup is restored." } else { "It was kept although its record does not add up." };
-    let _ = writeln!(said, "{ending}");
+    said += &(w.t(if whole { "restore-done" } else { "restore-kept-altered" }) + "\n");
     Ok(said)
 }
 
@@ -356,8 +367,11 @@ pub(crate) fn verify_and_derive(
         let report = store::record::verify::verify_without_derived_tables(db, county)?;
 
         if report.problems.is_empty() || keeps_altered {
-            store::wait::rebuild_pending_tasks(db, county).context("the work lists")?;
-            indexing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)).context("the search index")?;
+            store::wait::rebuild_pending_tasks(db, county).with_context(|| phrase!("restore-at-work"))?;
+            indexing
+                .join()
+                .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+                .with_context(|| phrase!("restore-at-index"))?;
         }
         Ok(report)
     })
@@ -370,25 +384,25 @@ pub(crate) fn restore_files(
     folder: &FileStore,
     skips_damaged: bool,
 ) -> Result<Vec<String>, CommandFailure> {
-    let (progress, mut damaged) = (ProgressLine::start_counter("Restoring files", Some(names.len())), Vec::new());
+    let (progress, mut damaged) =
+        (ProgressLine::start_counter(&phrase!("restore-step-files"), Some(names.len())), Vec::new());
     for name in names {
         progress.increment_counter();
         let digest = backup::parse_digest(name);
         // A running installation may still have the file. Saving it again keeps the sweep of unused files away from it.
         let read_own_copy = |error| {
             let own = digest.and_then(|digest| folder.read(&digest).ok()).ok_or(error);
-            own.inspect(|_| {
-                tracing::warn!("files/{name} is damaged in the backup; this installation's copy is whole and stays")
-            })
+            own.inspect(|_| tracing::warn!("{}", phrase!("restore-own-copy", name)))
         };
         match reader.read_part(&format!("files/{name}")).or_else(read_own_copy) {
-            Ok(bytes) if Some(folder.save(&bytes).context("the folder of files cannot be written")?) == digest => {}
-            Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!("the file {name} is not what its name says"))),
+            Ok(bytes) if Some(folder.save(&bytes).with_context(|| phrase!("restore-at-files-written"))?) == digest => {}
+            Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!(phrase!("restore-file-other", name)))),
             Err(_) if skips_damaged => damaged.push(name.clone()),
             Err(error) => {
-                return Err(CommandFailure::invalid_backup(anyhow!(
-                    "{error:#}. It is a photo, recording or scan; --skip-damaged-files restores the rest"
-                )));
+                return Err(CommandFailure::invalid_backup(anyhow!(phrase!(
+                    "restore-file-damaged",
+                    error = format!("{error:#}")
+                ))));
             }
         }
     }
@@ -396,17 +410,14 @@ pub(crate) fn restore_files(
 }
 
 pub(crate) fn describe_damaged_files(names: &[String]) -> String {
-    names.iter().flat_map(|name| ["Left out, because it is damaged in the backup: files/", name, "\n"]).collect()
+    names.iter().map(|name| phrase!("restore-file-skipped", name) + "\n").collect()
 }
-
-pub(crate) const RESTORE_IS_PUBLIC: &str =
-    "The restore stands in the public record. If days were closed after the backup, run `wugong log resume`.\n";
 
 /// Brings restored rows up to date with the archive's secret, or else ours, and encrypts what an older release stored in clear.
 pub(crate) fn migrate_with_archive_secret(db: &Db, secret_file: &Path, reader: &mut BackupReader) -> Result<()> {
     let archived = reader.read_part(&format!("beside/{}", backup::SECRET_PART_NAME)).ok();
     let secret = archived.and_then(|bytes| bytes.try_into().ok()).or_else(|| installation::read_secret(secret_file));
-    store::migrate::migrate(db, secret, installation::now()).context("bringing the database up to date")?;
+    store::migrate::migrate(db, secret, installation::now()).with_context(|| phrase!("restore-at-migration"))?;
     installation::encrypt_older_rows(db)
 }
 
@@ -432,9 +443,9 @@ pub(crate) fn map_copy_error(failed: copy::CopyError) -> CommandFailure {
     match failed {
         copy::CopyError::Unfit(why) => CommandFailure::invalid_backup(anyhow!(why)),
         copy::CopyError::Database(store::Error::Clash) => {
-            CommandFailure::invalid_backup(anyhow!("two rows of the backup have the same key, or a value is missing"))
+            CommandFailure::invalid_backup(anyhow!(phrase!("restore-rows-clash")))
         }
-        failed => CommandFailure::from(anyhow!(failed).context("the rows of the backup")),
+        failed => CommandFailure::from(anyhow!(failed).context(phrase!("restore-at-rows"))),
     }
 }
 
@@ -451,9 +462,11 @@ pub(crate) fn audit_log_head_matches_manifest(
 
 /// Syncs the database file to disk, after its last connection has checkpointed the write-ahead log.
 fn flush_database(db: &Db, place: &RestorePaths) -> Result<()> {
-    db.checkpoint_sqlite_wal().context("the database file")?;
+    db.checkpoint_sqlite_wal().with_context(|| phrase!("restore-at-database-file"))?;
     if let Some((part, _)) = &place.file {
-        std::fs::File::open(part).and_then(|file| file.sync_all()).context("the database file")?;
+        std::fs::File::open(part)
+            .and_then(|file| file.sync_all())
+            .with_context(|| phrase!("restore-at-database-file"))?;
     }
     Ok(())
 }
@@ -461,7 +474,7 @@ fn flush_database(db: &Db, place: &RestorePaths) -> Result<()> {
 fn move_restore_into_place(place: &RestorePaths, reader: &mut BackupReader) -> Result<()> {
     // Remove the target folder first, in case it already exists and is empty.
     let _ = std::fs::remove_dir(&place.files.1);
-    std::fs::rename(&place.files.0, &place.files.1).context("the folder of files")?;
+    std::fs::rename(&place.files.0, &place.files.1).with_context(|| phrase!("restore-at-files"))?;
     for name in reader.list_folder("rules/") {
         std::fs::create_dir_all(&place.rules)?;
         let to = place.rules.join(&name);
@@ -487,7 +500,7 @@ fn move_restore_into_place(place: &RestorePaths, reader: &mut BackupReader) -> R
             }
             std::thread::sleep(Duration::from_millis(25));
         }
-        std::fs::rename(part, file).context("the database file")?;
+        std::fs::rename(part, file).with_context(|| phrase!("restore-at-database-file"))?;
         backup::sync_folder(file)?;
     }
     Ok(())
@@ -506,5 +519,5 @@ pub(crate) fn write_private_file(path: &Path, bytes: &[u8]) -> Result<()> {
         file.write_all(bytes)?;
         file.sync_all()
     };
-    write().with_context(|| format!("{} cannot be written", path.display()))
+    write().with_context(|| phrase!("restore-unwritable", path = path.display()))
 }

@@ -558,8 +558,17 @@ impl Settings {
 pub fn select_language(named: Option<&str>) -> Lang {
     let machine =
         ["LC_ALL", "LC_MESSAGES", "LANG"].iter().find_map(|name| std::env::var(name).ok().filter(|v| !v.is_empty()));
-    let word = named.map(str::to_owned).or(machine).unwrap_or_default();
+    let word = named.map(str::to_owned).or_else(|| COMMAND_LANGUAGE.get().cloned()).or(machine).unwrap_or_default();
     if word.to_lowercase().starts_with("zh") { Lang::Zh } else { Lang::En }
+}
+
+static COMMAND_LANGUAGE: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+
+/// Lets a command's `--lang` hold for all that it prints, so that no error comes in the machine's language.
+pub fn set_command_language(named: Option<&str>) {
+    if let Some(named) = named {
+        COMMAND_LANGUAGE.get_or_init(|| named.to_owned());
+    }
 }
 
 /// Whether messages may be sent to a URL: it must use TLS or be on this machine.

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::backup_key::{BackupKey, is_encrypted_file, open_encrypted};
 use crate::nights::NightReader;
+use crate::restore::phrase;
 use anyhow::{Context, Result, bail};
 use civic::hex::encode_hex;
 use sha2::{Digest, Sha256};
@@ -42,7 +43,7 @@ impl BackupReader {
 
     /// Like `open`, also for an encrypted archive.
     pub fn open_with_key(path: &Path, key: Option<&BackupKey>) -> Result<Self> {
-        let unopened = || format!("{} cannot be opened", path.display());
+        let unopened = || phrase!("archive-unopened", path = path.display());
         let (file, is_encrypted) = (File::open(path).with_context(unopened)?, is_encrypted_file(path));
         let begins_as_one = is_encrypted || crate::verify::dossier::is_zip_archive(path)?;
         let input: Box<dyn ArchiveInput> = if is_encrypted {
@@ -53,27 +54,28 @@ impl BackupReader {
         let zip = ZipArchive::new(input);
         let mut zip = match zip {
             Ok(zip) => zip,
-            Err(_) if begins_as_one => bail!("{} is cut short or damaged: its end is not there", path.display()),
-            Err(_) => bail!("{} is no backup of this program", path.display()),
+            Err(_) if begins_as_one => bail!(phrase!("archive-cut", path = path.display())),
+            Err(_) => bail!(phrase!("archive-foreign", path = path.display())),
         };
         let text = {
             let part = zip.by_name(MANIFEST_NAME);
-            let Ok(part) = part else { bail!("{} is no backup of this program: it has no manifest", path.display()) };
+            let Ok(part) = part else { bail!(phrase!("archive-no-manifest", path = path.display())) };
             let mut text = Vec::new();
-            part.take(MANIFEST_OR_ROW_BYTES_MAX).read_to_end(&mut text).context("the manifest is damaged")?;
+            part.take(MANIFEST_OR_ROW_BYTES_MAX)
+                .read_to_end(&mut text)
+                .with_context(|| phrase!("archive-manifest-damaged"))?;
             text
         };
-        let head: serde_json::Value = serde_json::from_slice(&text).context("the manifest is no JSON")?;
+        let head: serde_json::Value =
+            serde_json::from_slice(&text).with_context(|| phrase!("archive-manifest-text"))?;
         match head.get("format").and_then(serde_json::Value::as_str) {
             Some(BACKUP_FORMAT_ID) => {}
             Some(other) if other.starts_with("wugong.backup.") => {
-                bail!(
-                    "the backup is of the format {other}, this program reads {BACKUP_FORMAT_ID}: a newer program made it"
-                )
+                bail!(phrase!("archive-newer-format", other, own = BACKUP_FORMAT_ID))
             }
-            _ => bail!("{} is no backup of this program", path.display()),
+            _ => bail!(phrase!("archive-foreign", path = path.display())),
         }
-        let manifest: Manifest = serde_json::from_value(head).context("the manifest does not read")?;
+        let manifest: Manifest = serde_json::from_value(head).with_context(|| phrase!("archive-manifest-unread"))?;
         Ok(Self::new(BackupSource::Zip(zip), manifest))
     }
 
@@ -95,7 +97,7 @@ impl BackupReader {
             .positions
             .get(name)
             .and_then(|at| self.manifest.parts.get(*at))
-            .with_context(|| format!("the part {name} is missing"))?;
+            .with_context(|| phrase!("archive-part-missing", name))?;
         match &mut self.source {
             BackupSource::Zip(zip) => stream_zip_part(zip, part, take),
             BackupSource::Night(night) => night.read_part(part, take),
@@ -127,11 +129,11 @@ impl BackupReader {
         if let BackupSource::Zip(zip) = &self.source
             && zip.len() != self.manifest.parts.len() + 1
         {
-            bail!("the archive has {} parts, its manifest speaks of {}", zip.len(), self.manifest.parts.len() + 1);
+            bail!(phrase!("archive-part-count", found = zip.len(), listed = self.manifest.parts.len() + 1));
         }
         for name in self.list_folder("") {
             if !is_safe_part_name(&name) {
-                bail!("the part {name} is none that a backup has");
+                bail!(phrase!("archive-part-foreign", name));
             }
             if !folders.iter().any(|folder| name.starts_with(folder)) {
                 self.stream_part(&name, &mut |_| Ok(()))?;
@@ -139,7 +141,7 @@ impl BackupReader {
         }
         for table in &self.manifest.tables {
             if !self.manifest.parts.iter().any(|part| part.name == table.archive_entry_name()) {
-                bail!("the table {} has no part", table.name);
+                bail!(phrase!("archive-table-missing", name = &table.name));
             }
         }
         Ok(())
@@ -156,7 +158,10 @@ impl BackupReader {
         let mut bytes = Vec::new();
         self.stream_part(name, &mut |more| {
             bytes.extend_from_slice(more);
-            anyhow::ensure!(u64::try_from(bytes.len())? <= MANIFEST_OR_ROW_BYTES_MAX, "the part {name} is too large");
+            anyhow::ensure!(
+                u64::try_from(bytes.len())? <= MANIFEST_OR_ROW_BYTES_MAX,
+                phrase!("archive-part-large", name)
+            );
             Ok(())
         })?;
         Ok(bytes)
@@ -190,15 +195,11 @@ impl RowSource for BackupReader {
         let (name, mut rows) = (table_archive_entry_name(&table.name), 0);
         self.stream_part(&name, &mut |line| {
             rows += 1;
-            Ok(take(
-                &decode_row(line, table).with_context(|| format!("line {rows} of {name} is no row of that table"))?,
-            )?)
+            Ok(take(&decode_row(line, table).with_context(|| phrase!("archive-line-wrong", rows, name = &name))?)?)
         })
         .map_err(to_copy_error)?;
         match self.manifest.tables.iter().find(|one| one.name == table.name && one.rows != rows) {
-            Some(one) => {
-                Err(CopyError::Unfit(format!("{name} holds {rows} rows, its manifest speaks of {}", one.rows)))
-            }
+            Some(one) => Err(CopyError::Unfit(phrase!("archive-row-count", name, rows, listed = one.rows))),
             None => Ok(()),
         }
     }
@@ -209,14 +210,14 @@ fn stream_zip_part(
     part: &ManifestFileEntry,
     take: &mut dyn FnMut(&[u8]) -> Result<()>,
 ) -> Result<()> {
-    let Ok(found) = zip.by_name(&part.name) else { bail!("the part {} is missing", part.name) };
+    let Ok(found) = zip.by_name(&part.name) else { bail!(phrase!("archive-part-missing", name = &part.name)) };
     let mut lines = BufReader::with_capacity(1 << 18, found.take(part.bytes.saturating_add(1)));
     let (mut hash, mut line) = (Sha256::new(), Vec::new());
     while lines
         .by_ref()
         .take(MANIFEST_OR_ROW_BYTES_MAX)
         .read_until(b'\n', &mut line)
-        .with_context(|| format!("the part {} is damaged", part.name))?
+        .with_context(|| phrase!("archive-part-damaged", name = &part.name))?
         > 0
     {
         hash.update(&line);
@@ -224,7 +225,7 @@ fn stream_zip_part(
         line.clear();
     }
     if lines.get_ref().limit() != 1 || encode_hex(&hash.finalize()) != part.sha256 {
-        bail!("the part {} was altered: it does not match the manifest", part.name);
+        bail!(phrase!("archive-part-altered", name = &part.name));
     }
     Ok(())
 }

@@ -5,12 +5,12 @@
 //! out of a county's archive.
 
 use crate::erase_again;
+use crate::restore::phrase;
 use anyhow::{Context, Result};
 use civic::id::CountyId;
 use installation::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::io::Write as _;
 use store::custody::{CountyHostingState, CountyHostingStatus};
 use store::{Db, UnauditedWriteReason};
@@ -119,7 +119,7 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
         }
         let HostingStateLogEntry { version, host, address, note, forgotten, .. } = change;
         if forgotten {
-            store::copy::county::remove_county(db.url(), county).context("the rows of a forgotten county")?;
+            store::copy::county::remove_county(db.url(), county).with_context(|| phrase!("restore-at-forgotten"))?;
         }
         let wrapped_key = old.wrapped_key.filter(|_| !forgotten);
         let new = CountyHostingStatus { county, state, host, address, note, wrapped_key, version: version - 1 };
@@ -128,10 +128,7 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
             Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Custody, ()))
         })?;
         if state == CountyHostingState::Open && !names.contains_key(&county) {
-            let _ = writeln!(
-                said,
-                "The county {county} came after this backup. `wugong county move-in` brings it here again."
-            );
+            said += &(phrase!("restore-county-later", county) + "\n");
         }
     }
     let here = db.run_on_shared_tables_blocking(false, store::people::county::list_ids)?;
@@ -140,14 +137,19 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
         .into_iter()
         .filter(|one| one.state != CountyHostingState::Open)
     {
-        let name = names.get(&one.county).cloned().unwrap_or_else(|| format!("The county {}", one.county));
-        let to = one.address.map(|address| format!(" to {address}")).unwrap_or_default();
-        let next = match (here.contains(&one.county), one.state.is_moved_or_closed()) {
-            (false, _) => "Its rows are not here.",
-            (true, true) => "If it runs nowhere else, `wugong county resume --take-back` opens it.",
-            (true, false) => "A command was at work on it. If it runs nowhere else, `wugong county resume` opens it.",
+        let name = names.get(&one.county).cloned().unwrap_or_else(|| phrase!("restore-county-id", id = one.county));
+        let state = match (one.state, one.address) {
+            (CountyHostingState::Moved, Some(address)) => phrase!("restore-county-moved-to", name, address),
+            (CountyHostingState::Moved, None) => phrase!("restore-county-moved", name),
+            (CountyHostingState::Closed, _) => phrase!("restore-county-closed", name),
+            _ => phrase!("restore-county-paused", name),
         };
-        let _ = writeln!(said, "{name} is {}{to}. {next}", one.state.as_str());
+        let next = match (here.contains(&one.county), one.state.is_moved_or_closed()) {
+            (false, _) => phrase!("restore-county-absent", state),
+            (true, true) => phrase!("restore-county-take-back", state),
+            (true, false) => phrase!("restore-county-resume", state),
+        };
+        said += &(next + "\n");
     }
     Ok(said)
 }

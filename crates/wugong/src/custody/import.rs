@@ -3,6 +3,7 @@
 use super::staging::StagedCounty;
 use super::{county_archive, lock_county, with_county_paused};
 use crate::archive::BackupReader;
+use crate::restore::phrase;
 use crate::{erase_again, restore, serve};
 use anyhow::{Context, anyhow};
 use app::Locale;
@@ -66,27 +67,27 @@ fn select_county(reader: &BackupReader, named: Option<&str>, here: &[County]) ->
     });
     match (found.next(), found.next()) {
         (Some(of), None) => CountyId::parse(&of.id)
-            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!("{} is no id of a county", of.id))),
+            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(phrase!("restore-county-id-wrong", id = &of.id)))),
         _ => {
             let list: Vec<String> = all.iter().map(|of| format!("{} {}", of.code, of.name)).collect();
-            usage_error(format!("name one county of the archive with --county; it holds: {}", list.join(", ")))
+            usage_error(phrase!("restore-name-county", list = list.join(", ")))
         }
     }
 }
 
 /// Restores a county of this installation from an archive. It keeps its host name and its settings.
 pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<String, CommandFailure> {
+    installation::settings::set_command_language(arrival.lang.as_deref());
+    let w = crate::cli::words(arrival.lang.as_deref());
     let db = serve::open_database_with_current_schema(settings, false)?.to_operator_handle();
     let (mut reader, here) = (open_archive(settings, &arrival.file)?, installation::list_counties(&db)?);
     let id = select_county(&reader, arrival.county.as_deref(), &here)?;
     let Some(live) = here.iter().find(|county| county.id == id) else {
-        return usage_error(
-            "that county is not in this installation; `wugong county move-in` brings it here".to_owned(),
-        );
+        return usage_error(phrase!("restore-county-elsewhere"));
     };
     let _lock = lock_county(settings, id)?;
     if matches!(super::read_county_hosting_state(&db, id)?, CountyHostingState::Moved | CountyHostingState::Closed) {
-        return usage_error(format!("{} has moved or closed; `wugong county move-in` brings it back", live.name));
+        return usage_error(phrase!("restore-county-left", name = &live.name));
     }
     let secret = county_archive::read_existing_secret(settings)?;
     arrival.safety.as_deref().map(super::check_backup_target_usable).transpose()?;
@@ -98,13 +99,13 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
 
         let kind = restore::classify_restore(&reader.manifest, true);
         restore::record_restore(&stage.db, &stage.county, &mut reader, kind)?;
-        stage.said += &restore::describe_doubt(kind, &crate::cli::words(arrival.lang.as_deref()));
-        stage.said += restore::RESTORE_IS_PUBLIC;
+        stage.said += &restore::describe_doubt(kind, &w);
+        stage.said += &format!("{}\n{}\n", w.t("restore-is-public"), w.t("restore-money-and-numbers"));
         install_staged_county(settings, arrival, &db, &mut stage, Some(live), &secret)
     })?;
-    let said = said + &restore::describe_missing_officer(&db, live, &crate::cli::words(arrival.lang.as_deref()))?;
+    let said = said + &restore::describe_missing_officer(&db, live, &w)?;
 
-    Ok(format!("{said}{} is restored and open. Everybody signs in again.\n", live.name))
+    Ok(said + &phrase!(in w, "restore-county-done", name = &live.name) + "\n")
 }
 
 /// Imports a county from another installation, including one that moved out of this one earlier.
@@ -113,6 +114,7 @@ pub(super) fn import_moved_county(
     arrival: &Arrival,
     host: Option<&str>,
 ) -> Result<String, CommandFailure> {
+    installation::settings::set_command_language(arrival.lang.as_deref());
     let mut reader = open_archive(settings, &arrival.file)?;
     let db = installation::open_database(settings)?.to_operator_handle();
     let waiting = store::migrate::list_pending(&db)?;
@@ -129,28 +131,20 @@ pub(super) fn import_moved_county(
     if let Some(live) = live
         && !matches!(super::read_county_hosting_state(&db, id)?, CountyHostingState::Moved | CountyHostingState::Closed)
     {
-        return usage_error(format!(
-            "{} is here already; `wugong county restore` takes it back to an archive",
-            live.name
-        ));
+        return usage_error(phrase!("move-in-here", name = &live.name));
     }
     if let Some(live) = live {
         let kept = db.read_blocking(id, store::record::export::find_chain_head)?.map_or(0, |(sealed, _)| sealed);
         let brought = reader.manifest.counties.iter().find(|of| of.id == id.to_string()).map_or(0, |of| of.sealed);
         if brought < kept {
-            return usage_error(format!(
-                "the archive has fewer sealed entries ({brought}) than the copy of {} here ({kept}). Take a new archive with \
-                 `wugong county move-out` where the county runs. If it runs nowhere else, `wugong county resume --take-back` opens this \
-                 copy, and `wugong county restore` can then take it back to the older archive",
-                live.name
-            ));
+            return usage_error(phrase!("move-in-older", brought, kept, name = &live.name));
         }
     }
     if !others.is_empty() && db.engine() == Engine::Sqlite {
-        return usage_error("a SQLite file holds one county; several need PostgreSQL".to_owned());
+        return usage_error(phrase!("move-in-sqlite"));
     }
     if let Some(nameless) = others.iter().find(|county| county.host.is_none()) {
-        return usage_error(format!("{} has no host name yet; set it first with `wugong county host`", nameless.name));
+        return usage_error(phrase!("move-in-nameless", name = &nameless.name));
     }
     let first = others.is_empty() && live.is_none();
     let secret = if first {
@@ -163,14 +157,14 @@ pub(super) fn import_moved_county(
     match host {
         Some(host) => drop(crate::county::set_host(&stage.db, &stage.county, host)?),
         None if others.is_empty() => set_staged_host(&stage, None)?,
-        None => return usage_error("several counties are told apart by host name: say which with --host".to_owned()),
+        None => return usage_error(phrase!("move-in-host")),
     }
     let county = installation::select_county(&stage.db, None)?;
     restore::record_restore(&stage.db, &county, &mut reader, store::record::restore::RestoreKind::Move)?;
     db.set_secret(secret);
     if let Some(other) = others.iter().find(|one| one.division_code == county.division_code || one.host == county.host)
     {
-        return usage_error(format!("{} has that code or that host name already", other.name));
+        return usage_error(phrase!("move-in-taken", name = &other.name));
     }
     if !others.is_empty() {
         // Wait for the servers to reload, because a running server may still assume that another county is the only
@@ -178,13 +172,8 @@ pub(super) fn import_moved_county(
         super::wait_for_server_reload();
     }
     let said = install_staged_county(settings, arrival, &db, &mut stage, live, &secret)?;
-    super::changes::log_hosting_state(settings, &db, id)
-        .context("the county has moved in; run `wugong county resume --take-back` to note that")?;
-    Ok(format!(
-        "{said}{} has moved in and is open. Everybody signs in again.\n\
-         Once it answers here, run `wugong county redirect` at the old installation.\n",
-        county.name
-    ))
+    super::changes::log_hosting_state(settings, &db, id).with_context(|| phrase!("move-in-unnoted"))?;
+    Ok(said + &phrase!("move-in-done", name = &county.name) + "\n")
 }
 
 fn extract_county_for_import(
@@ -196,10 +185,10 @@ fn extract_county_for_import(
     let log = arrival
         .erased
         .as_ref()
-        .map(|path| std::fs::read(path).with_context(|| format!("{} cannot be read", path.display())));
+        .map(|path| std::fs::read(path).with_context(|| phrase!("restore-unreadable", path = path.display())));
     let log = log.transpose().map_err(CommandFailure::from_usage_error)?;
     let w = Locale::new(Translations::load(), installation::settings::select_language(arrival.lang.as_deref()));
-    let _progress = crate::progress::ProgressLine::start_spinner("Loading and verifying the county");
+    let _progress = crate::progress::ProgressLine::start_spinner(&phrase!("restore-step-loading"));
     let mut stage = StagedCounty::from_archive(settings, reader, id, arrival, &w)?;
     stage.replay_erasures(&log.unwrap_or_default())?;
     Ok(stage)
@@ -241,10 +230,11 @@ fn install_staged_county(
             stage.copy_settings_and_sent_reminders(db)?;
             // An erasure is repeated, so it must not be listed as lost.
             stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
-            stage.said += &super::taken_back::write_list(db, &stage.db, live, &kept.path)?;
+            let w = crate::cli::words(arrival.lang.as_deref());
+            stage.said += &restore::later_record::compare_county(db, &stage.db, live, &w)?;
         }
         let said = replace_county_rows_with_staged(settings, db, stage, secret)?;
-        Ok(format!("{said}What was replaced is in {}. Delete it when you no longer need it.\n", kept.path.display()))
+        Ok(said + &phrase!("restore-replaced", path = kept.path.display()) + "\n")
     })
 }
 
@@ -255,7 +245,7 @@ fn replace_county_rows_with_staged(
     stage: &mut StagedCounty,
     secret: &[u8; 32],
 ) -> Result<String, CommandFailure> {
-    let _progress = crate::progress::ProgressLine::start_spinner("Putting the county in place");
+    let _progress = crate::progress::ProgressLine::start_spinner(&phrase!("restore-step-placing"));
     let id = stage.county.id;
     stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
     let before = db.read_blocking(id, store::custody::get_hosting_status)?;
@@ -270,7 +260,7 @@ fn replace_county_rows_with_staged(
         Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Custody, ()))
     })?;
     let rows = store::copy::county::replace_county(&settings.database, id, stage.db.url())
-        .context("the rows of the county")?;
+        .with_context(|| phrase!("restore-at-county"))?;
     store::refresh_planner_statistics(db);
-    Ok(format!("{}{rows} rows are in place; {} erased again.\n", stage.said, stage.erased))
+    Ok(stage.said.clone() + &phrase!("restore-county-counts", rows, erased = stage.erased) + "\n")
 }

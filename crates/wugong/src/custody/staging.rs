@@ -3,6 +3,7 @@
 
 use super::county_archive;
 use crate::archive::BackupReader;
+use crate::restore::phrase;
 use crate::{backup, erase_again, restore, verify};
 use anyhow::{Context, Result, anyhow, bail};
 use app::Locale;
@@ -102,7 +103,7 @@ fn list_unfinished_jobs(db: &Db, county: CountyId, kind: &'static str) -> store:
 pub(super) fn delete_staging_folder(settings: &Settings, county: CountyId) -> anyhow::Result<()> {
     let folder = staging_folder(settings, county);
     if folder.exists() {
-        std::fs::remove_dir_all(&folder).with_context(|| format!("{} cannot be deleted", folder.display()))?;
+        std::fs::remove_dir_all(&folder).with_context(|| phrase!("restore-undeletable", path = folder.display()))?;
     }
     Ok(())
 }
@@ -121,37 +122,39 @@ impl StagedCounty {
         delete_staging_folder(settings, id)?;
         installation::create_private_folder(&folder.0)?;
         let url = folder.0.join("county.db").display().to_string();
-        let db = Db::open(&DbOptions { url, threads: 2 }).context("the staging database")?.to_operator_handle();
+        let db = Db::open(&DbOptions { url, threads: 2 })
+            .with_context(|| phrase!("restore-at-staging"))?
+            .to_operator_handle();
         let digests = copy_county_rows(&db, reader, id)?;
         // Read the audit log's head before the migrations, which may add entries.
         let head = db.read_blocking(id, store::record::export::find_chain_head);
         let promised =
             head.is_ok_and(|head| restore::audit_log_head_matches_manifest(&reader.manifest, &id.to_string(), head));
         restore::migrate_with_archive_secret(&db, &settings.secret_file, reader)?;
-        let county = installation::list_counties(&db)?.pop().ok_or_else(|| {
-            CommandFailure::invalid_backup(anyhow!("the archive lacks the county that its manifest names"))
-        })?;
+        let county = installation::list_counties(&db)?
+            .pop()
+            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(phrase!("restore-county-lacking"))))?;
         let report = restore::verify_and_derive(&db, id, options.keep_altered)?;
         let mut said = format!(
-            "The record in the archive:\n{}\n",
+            "{}\n{}\n",
+            phrase!(in w, "restore-archive-record"),
             verify::format_database_report(&county.name, &report, &Default::default(), w)
         );
         if !promised || !report.problems.is_empty() {
             if !options.keep_altered {
                 return Err(CommandFailure::altered_audit_log_in_backup(&said));
             }
-            said.push_str("It was kept although its record does not add up.\n");
+            said += &(w.t("restore-kept-altered") + "\n");
         }
         check_rule_packs(settings, &db, &county, reader).map_err(CommandFailure::from_usage_error)?;
         let secret =
             read_extra_file_from_archive(reader, backup::SECRET_PART_NAME)?.map(<[u8; 32]>::try_from).transpose();
-        let secret = secret
-            .map_err(|_| CommandFailure::invalid_backup(anyhow!("the secret of the archive does not hold 32 bytes")))?;
+        let secret = secret.map_err(|_| CommandFailure::invalid_backup(anyhow!(phrase!("restore-secret-size"))))?;
         let wrapped = db.read_blocking(id, store::custody::get_hosting_status)?.wrapped_key;
         let key = secret.map(|secret| county_key(&secret, id, wrapped));
         let mut files = reader.list_folder("files/");
         files.retain(|name| backup::parse_digest(name).is_some_and(|digest| digests.contains(digest.as_slice())));
-        let store = FileStore::open(&settings.data.join("files")).context("the folder of files")?;
+        let store = FileStore::open(&settings.data.join("files")).with_context(|| phrase!("restore-at-files"))?;
         said += &restore::describe_damaged_files(&restore::restore_files(
             reader,
             &files,
@@ -160,7 +163,7 @@ impl StagedCounty {
         )?);
         let missing = digests.len().saturating_sub(files.len());
         if missing > 0 {
-            said.push_str(&format!("{missing} files were not to be had when the backup was made.\n"));
+            said += &(phrase!(in w, "restore-files-missing", n = missing) + "\n");
         }
 
         let mut stage = Self { db, county, key, said, erased: 0, repeated: BTreeSet::new(), folder };
@@ -258,7 +261,8 @@ impl StagedCounty {
 fn copy_county_rows(db: &Db, reader: &mut BackupReader, county: CountyId) -> Result<BTreeSet<Vec<u8>>, CommandFailure> {
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
 
-    store::migrate::apply_selected_migrations(db, &numbers, installation::now()).context("the schema of the backup")?;
+    store::migrate::apply_selected_migrations(db, &numbers, installation::now())
+        .with_context(|| phrase!("restore-at-schema"))?;
     let mut only = CountyRowFilter { reader, county, digests: BTreeSet::new() };
     copy::import_all(db.url(), &mut only).map_err(restore::map_copy_error)?;
 
@@ -268,8 +272,6 @@ fn copy_county_rows(db: &Db, reader: &mut BackupReader, county: CountyId) -> Res
 /// Checks that this installation has the packs that the county activated. Without them, no server of any county could
 /// start again.
 fn check_rule_packs(settings: &Settings, db: &Db, county: &County, reader: &mut BackupReader) -> Result<()> {
-    const REMEDY: &str =
-        "Copy the files in rules/ of the archive into the folder of rule packs, restart the servers and try again";
     let here = packs::load_all_rule_packs(
         settings.rules.as_deref(),
         app::App::county_time_zone(county).local_day_of(installation::now()),
@@ -281,14 +283,14 @@ fn check_rule_packs(settings: &Settings, db: &Db, county: &County, reader: &mut 
     let activations = db.read_blocking(county.id, store::rules::list_activations)?;
     for name in reader.list_folder("rules/") {
         let text = String::from_utf8(reader.read_part(&format!("rules/{name}"))?)?;
-        let pack = Pack::parse(&text).with_context(|| format!("the rule pack {name} of the archive"))?;
+        let pack = Pack::parse(&text).with_context(|| phrase!("restore-at-pack", name))?;
         let used = activations.iter().any(|one| one.pack == pack.name && one.version == pack.version);
         if used && !here.iter().any(|own| own.digest == pack.digest) {
-            bail!("{} uses the rule pack {name}, which is missing here or has another text. {REMEDY}", county.name);
+            bail!(phrase!("restore-pack-missing", county = &county.name, name));
         }
     }
     match Rules::new(here, activations) {
         Ok(_) => Ok(()),
-        Err(error) => bail!("the rules of {} do not fit the packs here: {error}. {REMEDY}", county.name),
+        Err(error) => bail!(phrase!("restore-packs-unfit", county = &county.name, error)),
     }
 }
