@@ -174,9 +174,13 @@ fn back_to_yesterday(program: &Program, (code, host): (&str, &str), backup: &[&s
     meanwhile();
     let safety = file(program, "safety.zip");
     let said = run(program, 0, &["county", "restore", &source, "--county", &code[..6], "--safety", &safety]);
-    assert!(said.contains("Taken back: needs 1, complaints 0, other listed records 0."), "{said}");
-    let list = std::fs::read_to_string(format!("{safety}.taken-back.csv")).unwrap();
-    assert!(list.lines().count() == 2 && list.contains("竹溪村,反映,") && !list.contains("路灯"), "{list}");
+    assert!(said.contains("/taken-back: 2.") && said.contains("releases them: 0."), "{said}");
+    for listed in [
+        "SELECT COUNT(*) FROM taken_back WHERE county_id = $1 AND noun = 'need' AND post = 'committee'",
+        "SELECT COUNT(*) FROM taken_back WHERE county_id = $1 AND noun = 'need' AND post = 'county' AND NOT is_gone",
+    ] {
+        assert_eq!(count(&db, &county, listed), 1, "{listed}");
+    }
     let (status, _, page) = ask(program, &build_get_request(&lost_slip, host));
     assert!(status == 404 && page.contains("恢复"), "{page}");
 

@@ -208,6 +208,7 @@ mod survey;
 mod survey_forms;
 mod table_review;
 mod take_down;
+mod taken_back;
 mod talk;
 mod term;
 mod together;

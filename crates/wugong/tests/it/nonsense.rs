@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 63] = [
+const LATER: [(&str, &str); 65] = [
     ("/own-phone", "while a phone stays signed in: pressed in its story"),
     ("/announcements/{id}/files", "once an announcement has a file; nothing is typed"),
     ("/surveys/{id}/collectors", "while a field survey runs: sent in the story of the county's year"),
@@ -68,6 +68,8 @@ const LATER: [(&str, &str); 63] = [
     ("/promises/{id}/hand-back", "for an organisation that was given a promise: pressed in its story"),
     ("/s/{code}/appeal", "once a proposal is declined: pressed in its story"),
     ("/bills/{id}/resolution", "once a body that may spend the purse has decided: pressed in the stories of bills"),
+    ("/held-access", "only after a restore; nothing is typed"),
+    ("/bills/{id}/bank", "only after a restore; nothing is typed"),
     ("/departures", "only while a departure waits; nothing is typed"),
     ("/mine/departure", "only while a departure waits; nothing is typed"),
     ("/roll/person/{resident}/stay", "only while a departure waits; nothing is typed"),
