@@ -175,6 +175,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     478 "0478_spellings"
     479 "0479_village_start"
     480 "0480_send_failures"
+    482 "0482_restore_aftermath"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.
