@@ -36,7 +36,7 @@ impl CommandFailure {
     }
     /// A backup's audit log was altered, so nothing was restored. `said` holds the findings.
     pub fn altered_audit_log_in_backup(said: &str) -> Self {
-        let error = anyhow::anyhow!("{}\n{said}", crate::new_county::operator_locale().t("restore-altered"));
+        let error = anyhow::anyhow!("{}\n{said}", crate::sentence!("restore-altered"));
         Self { code: 3, error }
     }
     /// A file is not a backup of this program, is damaged, or was made by a newer version.

@@ -8,10 +8,6 @@ use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::fmt;
 use std::io::{self, ErrorKind};
-use std::sync::OnceLock;
-
-/// What `--lang` named.
-static NAMED_LANGUAGE: OnceLock<Lang> = OnceLock::new();
 
 thread_local! {
     /// An error shows its causes only through `Display`, which takes no language.
@@ -79,12 +75,8 @@ impl fmt::Display for Sentence {
 
 impl std::error::Error for Sentence {}
 
-pub fn name_terminal_language(named: &str) {
-    NAMED_LANGUAGE.get_or_init(|| crate::settings::select_language(Some(named)));
-}
-
 pub fn terminal_language() -> Lang {
-    NAMED_LANGUAGE.get().copied().unwrap_or_else(|| crate::settings::select_language(None))
+    crate::settings::select_language(None)
 }
 
 pub fn translate(key: &str, values: &[(&str, BilingualText)]) -> BilingualText {

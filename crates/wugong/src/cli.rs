@@ -344,7 +344,7 @@ fn run(cli: Cli) -> Result<(), CommandFailure> {
     if let Command::Doctor { lang: Some(named), .. }
     | Command::Verify(verify::command::Verify { lang: Some(named), .. }) = &cli.command
     {
-        installation::sentence::name_terminal_language(named);
+        settings::set_command_language(Some(named));
     }
 
     let mut flags = cli.flags;

@@ -9,7 +9,6 @@ mod redirect;
 mod staging;
 
 use crate::backup::{self, BackupSummary};
-use crate::restore::phrase;
 use crate::serve;
 use anyhow::{Context, anyhow};
 use civic::id::CountyId;
@@ -18,6 +17,7 @@ use civic::retirement::RetirableFeature;
 use clap::{Args, Subcommand};
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
 use installation::settings::Settings;
 use std::collections::BTreeSet;
 use std::fs::{File, TryLockError};
@@ -211,7 +211,7 @@ fn lock_county(settings: &Settings, county: CountyId) -> Result<File, CommandFai
     let file = File::options().create(true).append(true).open(&path).with_context(|| path.display().to_string())?;
     match file.try_lock() {
         Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => Err(anyhow!(phrase!("restore-county-busy")).into()),
+        Err(TryLockError::WouldBlock) => Err(anyhow!(sentence!("restore-county-busy")).into()),
         Err(TryLockError::Error(error)) => Err(error.into()),
     }
 }
@@ -219,7 +219,7 @@ fn lock_county(settings: &Settings, county: CountyId) -> Result<File, CommandFai
 /// Rejects an unusable backup target early, before the county is paused.
 fn check_backup_target_usable(target: &Path) -> Result<(), CommandFailure> {
     if !target.is_dir() && target.symlink_metadata().is_ok() {
-        return Err(CommandFailure::from_usage_error(anyhow!(phrase!(
+        return Err(CommandFailure::from_usage_error(anyhow!(sentence!(
             "restore-target-there",
             path = target.display()
         ))));
@@ -243,7 +243,7 @@ fn wait_for_claimed_jobs(db: &Db, county: CountyId) -> store::Result<()> {
         }
         std::thread::sleep(std::time::Duration::from_millis(LOOK_MS.into()));
     }
-    tracing::warn!("{}", phrase!("restore-job-running"));
+    tracing::warn!("{}", sentence!("restore-job-running"));
     Ok(())
 }
 
@@ -269,7 +269,7 @@ fn with_county_paused<T>(
         && before == CountyHostingState::Open
         && let Err(error) = set_county_hosting_state(db, county, CountyHostingState::Open)
     {
-        tracing::error!(%error, "{}", phrase!("restore-still-paused"));
+        tracing::error!(%error, "{}", sentence!("restore-still-paused"));
     }
     result
 }

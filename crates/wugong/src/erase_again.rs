@@ -1,10 +1,10 @@
 //! `erased.log` lists by id the erasures, and some acts that ended access or publicity. It outlives the database, so a restore can repeat them.
 
 use crate::custody::changes;
-use crate::restore::phrase;
 use anyhow::{Context, Result, anyhow};
 use civic::id::CountyId;
 use installation::CommandFailure;
+use installation::sentence;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::Path;
@@ -37,7 +37,7 @@ impl ErasureReplayCounts {
     }
 
     pub(crate) fn describe(&self) -> String {
-        phrase!("restore-erased", erased = self.erased, left = self.left) + "\n" + &self.describe_revoked()
+        sentence!("restore-erased", erased = self.erased, left = self.left).to_line() + &self.describe_revoked()
     }
 
     pub(crate) fn describe_revoked(&self) -> String {
@@ -45,7 +45,7 @@ impl ErasureReplayCounts {
             return String::new();
         }
 
-        phrase!("restore-revoked", n = self.revoked.values().sum::<usize>()) + "\n"
+        sentence!("restore-revoked", n = self.revoked.values().sum::<usize>()).to_line()
     }
 }
 
@@ -104,7 +104,8 @@ pub fn replay_erasures(db: &Db, path: &Path) -> Result<ErasureReplayCounts, Comm
 }
 
 fn read_notes(path: &Path) -> Result<BTreeMap<CountyId, Vec<RevocationNote>>> {
-    let source = std::fs::read_to_string(path).with_context(|| phrase!("restore-unreadable", path = path.display()))?;
+    let source =
+        std::fs::read_to_string(path).with_context(|| sentence!("restore-unreadable", path = path.display()))?;
     let mut notes = BTreeMap::<_, Vec<_>>::new();
 
     for (n, line) in
@@ -113,7 +114,7 @@ fn read_notes(path: &Path) -> Result<BTreeMap<CountyId, Vec<RevocationNote>>> {
         let (county, note) = line
             .split_once(' ')
             .and_then(|(county, note)| CountyId::parse(county).zip(RevocationNote::parse(note)))
-            .ok_or_else(|| anyhow!(phrase!("restore-log-line", n, path = path.display())))?;
+            .ok_or_else(|| anyhow!(sentence!("restore-log-line", n, path = path.display())))?;
         notes.entry(county).or_default().push(note);
     }
 

@@ -217,7 +217,9 @@ fn run_rsync(settings: &Settings, root: &Path, sources: &[&str], options: &[&str
         locate_ssh_key(settings).filter(|key| key.exists() && !target.contains("://") && !target.contains("::"))
     {
         let key = std::path::absolute(key)?;
-        rsync.arg(format!("--rsh=ssh -i '{}' -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=30 -o StrictHostKeyChecking=accept-new", key.display()));
+        let options =
+            "-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=30 -o StrictHostKeyChecking=accept-new";
+        rsync.arg(format!("--rsh=ssh -i '{}' {options}", key.display()));
     }
 
     let output = rsync

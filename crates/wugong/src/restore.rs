@@ -3,9 +3,6 @@
 //! the erasures, moves and closings since the backup are replayed.
 
 pub(crate) mod later_record;
-mod phrase;
-
-pub(crate) use phrase::phrase;
 
 use crate::archive::{BackupReader, Manifest};
 use crate::days::{ClockOffset, DemoClock};
@@ -16,6 +13,8 @@ use app::Locale;
 use clap::Args;
 use installation::CommandFailure;
 use installation::output::say;
+use installation::sentence;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use std::collections::BTreeSet;
 use std::io;
@@ -77,14 +76,16 @@ pub fn restore_archive(settings: &Settings, options: &Restore, w: &Locale) -> Re
     check_schema_known(&reader.manifest).map_err(CommandFailure::invalid_backup)?;
     let erased = LaterLog::read(settings, options)?;
     check_target_empty(settings, &reader.manifest).map_err(CommandFailure::from_usage_error)?;
-    run_with_progress_spinner(&phrase!("restore-step-checking"), || reader.verify_parts_outside(&["files/"]))
-        .map_err(CommandFailure::invalid_backup)?;
+    run_with_progress_spinner(&sentence!("restore-step-checking").to_string(), || {
+        reader.verify_parts_outside(&["files/"])
+    })
+    .map_err(CommandFailure::invalid_backup)?;
     let place = RestorePaths::from_settings(settings);
     let restored = restore_contents(settings, &place, options, &mut reader, &erased, w);
     let said = restored.inspect_err(|_| place.remove_partial_restore())?;
 
     let beside = crate::whole_backup::restore_parts(settings, &mut reader, w)
-        .with_context(|| phrase!("restore-settings-failed"))?;
+        .with_context(|| sentence!("restore-settings-failed"))?;
     if let Some(folder) = crate::nights::find_backup_folder(&options.file) {
         crate::nightly::copy_logs(&folder, &settings.data)?;
     }
@@ -96,11 +97,16 @@ pub(crate) fn check_schema_known(manifest: &Manifest) -> Result<()> {
     let known = store::migrate::list_known_migrations();
     for (number, name) in &manifest.schema {
         if !known.iter().any(|(ours, called)| ours == number && called == name) {
-            bail!(phrase!("restore-newer-program", theirs = &manifest.program, ours = env!("CARGO_PKG_VERSION"), name));
+            bail!(sentence!(
+                "restore-newer-program",
+                theirs = &manifest.program,
+                ours = env!("CARGO_PKG_VERSION"),
+                name
+            ));
         }
     }
     if manifest.schema.is_empty() {
-        bail!(phrase!("restore-no-schema"));
+        bail!(sentence!("restore-no-schema"));
     }
     Ok(())
 }
@@ -143,7 +149,7 @@ impl RestorePaths {
             Some((part, _)) => remove_database(part),
             None => {
                 if let Err(error) = copy::clear_all_tables(&self.database) {
-                    tracing::error!(%error, "{}", phrase!("restore-not-emptied"));
+                    tracing::error!(%error, "{}", sentence!("restore-not-emptied"));
                 }
             }
         }
@@ -168,7 +174,7 @@ fn remove_database(path: &Path) {
 pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Result<()> {
     let files = settings.data.join("files");
     if files.is_dir() && std::fs::read_dir(&files)?.next().is_some() {
-        bail!(phrase!("restore-folder-full", path = files.display()));
+        bail!(sentence!("restore-folder-full", path = files.display()));
     }
     // A secret outside the data folder outlives the data. It may stay if it is the backup's own.
     let own = manifest.parts.iter().find(|part| part.name == format!("beside/{}", backup::SECRET_PART_NAME));
@@ -177,21 +183,21 @@ pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Re
     if backup::read_if_exists(&settings.secret_file)?
         .is_some_and(|secret| crate::keys::is_in_data_folder(settings, &settings.secret_file) || is_other(secret))
     {
-        bail!(phrase!("restore-secret-there", path = settings.secret_file.display()));
+        bail!(sentence!("restore-secret-there", path = settings.secret_file.display()));
     }
     match installation::sqlite_path(settings) {
-        Some(path) if path.exists() => bail!(phrase!("restore-database-there", path = path.display())),
+        Some(path) if path.exists() => bail!(sentence!("restore-database-there", path = path.display())),
         Some(_) => Ok(()),
         None => {
             let seen =
-                copy::list_applied_migrations(&settings.database).with_context(|| phrase!("restore-at-database"))?;
+                copy::list_applied_migrations(&settings.database).with_context(|| sentence!("restore-at-database"))?;
             if let Some((_, name)) = seen.iter().find(|(number, _)| !manifest.schema.iter().any(|(n, _)| n == number)) {
-                bail!(phrase!("restore-database-newer", name));
+                bail!(sentence!("restore-database-newer", name));
             }
             if let Some(table) =
-                copy::find_non_empty_table(&settings.database).with_context(|| phrase!("restore-at-database"))?
+                copy::find_non_empty_table(&settings.database).with_context(|| sentence!("restore-at-database"))?
             {
-                bail!(phrase!("restore-database-full", table));
+                bail!(sentence!("restore-database-full", table));
             }
             Ok(())
         }
@@ -214,7 +220,7 @@ impl LaterLog {
 
         for path in options.erased.iter().chain(&find_log(&settings.data)).chain(&copy) {
             let text = std::fs::read_to_string(path)
-                .with_context(|| phrase!("restore-unreadable", path = path.display()))
+                .with_context(|| sentence!("restore-unreadable", path = path.display()))
                 .map_err(CommandFailure::from_usage_error)?;
             let is_copy = path.canonicalize().ok() == copy || text.starts_with(crate::nightly::COPY_MARK);
             let lines = if is_copy { &mut log.copied } else { &mut log.own };
@@ -262,20 +268,22 @@ fn restore_contents(
     if let Some((part, _)) = &place.file {
         remove_database(part);
     }
-    let folder = FileStore::open(&place.files.0).with_context(|| phrase!("restore-at-files"))?;
+    let folder = FileStore::open(&place.files.0).with_context(|| sentence!("restore-at-files"))?;
     let files = reader.list_folder("files/");
     let damaged = restore_files(reader, &files, &folder, options.skip_damaged_files)?;
 
     let db = Db::open(&DbOptions { url: place.database.clone(), threads: 4 })
-        .with_context(|| phrase!("restore-at-database"))?
+        .with_context(|| sentence!("restore-at-database"))?
         .to_operator_handle();
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
-    run_with_progress_spinner(&phrase!("restore-step-tables"), || {
+    run_with_progress_spinner(&sentence!("restore-step-tables").to_string(), || {
         store::migrate::apply_selected_migrations(&db, &numbers, installation::now())
     })
-    .with_context(|| phrase!("restore-at-schema"))?;
-    let rows = run_with_progress_spinner(&phrase!("restore-step-rows"), || copy::import_all(&place.database, reader))
-        .map_err(map_copy_error)?;
+    .with_context(|| sentence!("restore-at-schema"))?;
+    let rows = run_with_progress_spinner(&sentence!("restore-step-rows").to_string(), || {
+        copy::import_all(&place.database, reader)
+    })
+    .map_err(map_copy_error)?;
 
     // Compare the audit log heads before the migrations, which may add entries. `verify` then checks that the hash
     // chain passes through this head.
@@ -284,17 +292,16 @@ fn restore_contents(
         let head = db.read_blocking(county, store::record::export::find_chain_head);
         whole &= head.is_ok_and(|head| audit_log_head_matches_manifest(&reader.manifest, &county.to_string(), head));
     }
-    run_with_progress_spinner(&phrase!("restore-step-migrating"), || {
+    run_with_progress_spinner(&sentence!("restore-step-migrating").to_string(), || {
         migrate_with_archive_secret(&db, &settings.secret_file, reader)
     })?;
-    let mut said = phrase!(in w, "restore-counts", rows, files = files.len() - damaged.len())
-        + "\n"
+    let mut said = sentence!("restore-counts", rows, files = files.len() - damaged.len()).to_line()
         + &describe_damaged_files(&damaged);
     if !reader.manifest.missing.is_empty() {
-        said += &(phrase!(in w, "restore-files-missing", n = reader.manifest.missing.len()) + "\n");
+        said += &sentence!("restore-files-missing", n = reader.manifest.missing.len()).to_line();
     }
     for county in installation::list_counties(&db)? {
-        let report = run_with_progress_spinner(&phrase!("restore-step-verifying"), || {
+        let report = run_with_progress_spinner(&sentence!("restore-step-verifying").to_string(), || {
             verify_and_derive(&db, county.id, options.keep_altered)
         })?;
         said.push_str(&verify::format_database_report(&county.name, &report, &Default::default(), w));
@@ -368,11 +375,11 @@ pub(crate) fn verify_and_derive(
         let report = store::record::verify::verify_without_derived_tables(db, county)?;
 
         if report.problems.is_empty() || keeps_altered {
-            store::wait::rebuild_pending_tasks(db, county).with_context(|| phrase!("restore-at-work"))?;
+            store::wait::rebuild_pending_tasks(db, county).with_context(|| sentence!("restore-at-work"))?;
             indexing
                 .join()
                 .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-                .with_context(|| phrase!("restore-at-index"))?;
+                .with_context(|| sentence!("restore-at-index"))?;
         }
         Ok(report)
     })
@@ -386,23 +393,24 @@ pub(crate) fn restore_files(
     skips_damaged: bool,
 ) -> Result<Vec<String>, CommandFailure> {
     let (progress, mut damaged) =
-        (ProgressLine::start_counter(&phrase!("restore-step-files"), Some(names.len())), Vec::new());
+        (ProgressLine::start_counter(&sentence!("restore-step-files").to_string(), Some(names.len())), Vec::new());
     for name in names {
         progress.increment_counter();
         let digest = backup::parse_digest(name);
         // A running installation may still have the file. Saving it again keeps the sweep of unused files away from it.
         let read_own_copy = |error| {
             let own = digest.and_then(|digest| folder.read(&digest).ok()).ok_or(error);
-            own.inspect(|_| tracing::warn!("{}", phrase!("restore-own-copy", name)))
+            own.inspect(|_| tracing::warn!("{}", sentence!("restore-own-copy", name)))
         };
         match reader.read_part(&format!("files/{name}")).or_else(read_own_copy) {
-            Ok(bytes) if Some(folder.save(&bytes).with_context(|| phrase!("restore-at-files-written"))?) == digest => {}
-            Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!(phrase!("restore-file-other", name)))),
+            Ok(bytes)
+                if Some(folder.save(&bytes).with_context(|| sentence!("restore-at-files-written"))?) == digest => {}
+            Ok(_) => return Err(CommandFailure::invalid_backup(anyhow!(sentence!("restore-file-other", name)))),
             Err(_) if skips_damaged => damaged.push(name.clone()),
             Err(error) => {
-                return Err(CommandFailure::invalid_backup(anyhow!(phrase!(
+                return Err(CommandFailure::invalid_backup(anyhow!(sentence!(
                     "restore-file-damaged",
-                    error = format!("{error:#}")
+                    error = Sentence::of_error(&error)
                 ))));
             }
         }
@@ -411,14 +419,14 @@ pub(crate) fn restore_files(
 }
 
 pub(crate) fn describe_damaged_files(names: &[String]) -> String {
-    names.iter().map(|name| phrase!("restore-file-skipped", name) + "\n").collect()
+    names.iter().map(|name| sentence!("restore-file-skipped", name).to_line()).collect()
 }
 
 /// Brings restored rows up to date with the archive's secret, or else ours, and encrypts what an older release stored in clear.
 pub(crate) fn migrate_with_archive_secret(db: &Db, secret_file: &Path, reader: &mut BackupReader) -> Result<()> {
     let archived = reader.read_part(&format!("beside/{}", backup::SECRET_PART_NAME)).ok();
     let secret = archived.and_then(|bytes| bytes.try_into().ok()).or_else(|| installation::read_secret(secret_file));
-    store::migrate::migrate(db, secret, installation::now()).with_context(|| phrase!("restore-at-migration"))?;
+    store::migrate::migrate(db, secret, installation::now()).with_context(|| sentence!("restore-at-migration"))?;
     installation::encrypt_older_rows(db)
 }
 
@@ -444,9 +452,9 @@ pub(crate) fn map_copy_error(failed: copy::CopyError) -> CommandFailure {
     match failed {
         copy::CopyError::Unfit(why) => CommandFailure::invalid_backup(anyhow!(why)),
         copy::CopyError::Database(store::Error::Clash) => {
-            CommandFailure::invalid_backup(anyhow!(phrase!("restore-rows-clash")))
+            CommandFailure::invalid_backup(anyhow!(sentence!("restore-rows-clash")))
         }
-        failed => CommandFailure::from(anyhow!(failed).context(phrase!("restore-at-rows"))),
+        failed => CommandFailure::from(anyhow!(failed).context(sentence!("restore-at-rows"))),
     }
 }
 
@@ -463,11 +471,11 @@ pub(crate) fn audit_log_head_matches_manifest(
 
 /// Syncs the database file to disk, after its last connection has checkpointed the write-ahead log.
 fn flush_database(db: &Db, place: &RestorePaths) -> Result<()> {
-    db.checkpoint_sqlite_wal().with_context(|| phrase!("restore-at-database-file"))?;
+    db.checkpoint_sqlite_wal().with_context(|| sentence!("restore-at-database-file"))?;
     if let Some((part, _)) = &place.file {
         std::fs::File::open(part)
             .and_then(|file| file.sync_all())
-            .with_context(|| phrase!("restore-at-database-file"))?;
+            .with_context(|| sentence!("restore-at-database-file"))?;
     }
     Ok(())
 }
@@ -475,7 +483,7 @@ fn flush_database(db: &Db, place: &RestorePaths) -> Result<()> {
 fn move_restore_into_place(place: &RestorePaths, reader: &mut BackupReader) -> Result<()> {
     // Remove the target folder first, in case it already exists and is empty.
     let _ = std::fs::remove_dir(&place.files.1);
-    std::fs::rename(&place.files.0, &place.files.1).with_context(|| phrase!("restore-at-files"))?;
+    std::fs::rename(&place.files.0, &place.files.1).with_context(|| sentence!("restore-at-files"))?;
     for name in reader.list_folder("rules/") {
         std::fs::create_dir_all(&place.rules)?;
         let to = place.rules.join(&name);
@@ -501,7 +509,7 @@ fn move_restore_into_place(place: &RestorePaths, reader: &mut BackupReader) -> R
             }
             std::thread::sleep(Duration::from_millis(25));
         }
-        std::fs::rename(part, file).with_context(|| phrase!("restore-at-database-file"))?;
+        std::fs::rename(part, file).with_context(|| sentence!("restore-at-database-file"))?;
         backup::sync_folder(file)?;
     }
     Ok(())
@@ -520,5 +528,5 @@ pub(crate) fn write_private_file(path: &Path, bytes: &[u8]) -> Result<()> {
         file.write_all(bytes)?;
         file.sync_all()
     };
-    write().with_context(|| phrase!("restore-unwritable", path = path.display()))
+    write().with_context(|| sentence!("restore-unwritable", path = path.display()))
 }

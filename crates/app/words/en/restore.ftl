@@ -121,3 +121,5 @@ archive-line-wrong = line { $rows } of { $name } is no row of that table
 archive-row-count = { $name } holds { $rows } rows, its manifest speaks of { $listed }
 archive-part-damaged = the part { $name } is damaged
 archive-part-altered = the part { $name } was altered: it does not match the manifest
+restore-no-secret = there is no secret at { $path }. Name the servers' own with --data or --secret-file; if no server ever ran, start one first
+restore-answers-held = Votes and surveys that were open are as the nightly backup of { $day } had them. If you answered later, please answer again.

@@ -121,3 +121,5 @@ archive-line-wrong = { $name } 的第{ $rows }行不是这张表的数据
 archive-row-count = { $name } 有{ $rows }行，清单上写的是{ $listed }行
 archive-part-damaged = 备份里的 { $name } 坏了
 archive-part-altered = 备份里的 { $name } 被改过，跟清单对不上
+restore-no-secret = { $path } 没有密钥文件。请用 --data 或 --secret-file 指明服务器用的那一个；还没有启动过服务的，请先启动一次
+restore-answers-held = 当时还没结束的投票和问卷，只恢复到{ $day }的夜间备份。此后投过票、答过问卷的，请再来一次。

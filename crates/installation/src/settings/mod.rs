@@ -660,7 +660,7 @@ pub fn render_documentation() -> String {
          |---|---|---|\n\
          | `/healthz` | 200 while the process runs | the supervisor, to restart the process |\n\
          | `/readyz` | 200 if the database holds a county, or at a witness; otherwise, or with a wrong secret, 503 | the reverse proxy, to route requests |\n\
-         | `/readyz?write=1` | the same, but 503 while nothing can be saved; the server probes that every 15 seconds | a monitor on another machine, never the proxy |\n\n\
+         | `/readyz?write=1` | the same, but 503 while nothing can be saved | a monitor on another machine, never the proxy |\n\n\
          These paths work under any host name and need no sign-in. They respond even before a county exists.\n\n\
          ## HTTPS\n\n\
          With an https `base_url`, every response carries `Strict-Transport-Security`. Browsers then refuse plain HTTP for a year.\n\

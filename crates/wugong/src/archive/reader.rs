@@ -6,9 +6,9 @@ use super::{
 };
 use crate::backup_key::{BackupKey, is_encrypted_file, open_encrypted};
 use crate::nights::NightReader;
-use crate::restore::phrase;
 use anyhow::{Context, Result, bail};
 use civic::hex::encode_hex;
+use installation::sentence;
 use sha2::{Digest, Sha256};
 use std::collections::HashMap;
 use std::fs::File;
@@ -43,7 +43,7 @@ impl BackupReader {
 
     /// Like `open`, also for an encrypted archive.
     pub fn open_with_key(path: &Path, key: Option<&BackupKey>) -> Result<Self> {
-        let unopened = || phrase!("archive-unopened", path = path.display());
+        let unopened = || sentence!("archive-unopened", path = path.display());
         let (file, is_encrypted) = (File::open(path).with_context(unopened)?, is_encrypted_file(path));
         let begins_as_one = is_encrypted || crate::verify::dossier::is_zip_archive(path)?;
         let input: Box<dyn ArchiveInput> = if is_encrypted {
@@ -54,28 +54,28 @@ impl BackupReader {
         let zip = ZipArchive::new(input);
         let mut zip = match zip {
             Ok(zip) => zip,
-            Err(_) if begins_as_one => bail!(phrase!("archive-cut", path = path.display())),
-            Err(_) => bail!(phrase!("archive-foreign", path = path.display())),
+            Err(_) if begins_as_one => bail!(sentence!("archive-cut", path = path.display())),
+            Err(_) => bail!(sentence!("archive-foreign", path = path.display())),
         };
         let text = {
             let part = zip.by_name(MANIFEST_NAME);
-            let Ok(part) = part else { bail!(phrase!("archive-no-manifest", path = path.display())) };
+            let Ok(part) = part else { bail!(sentence!("archive-no-manifest", path = path.display())) };
             let mut text = Vec::new();
             part.take(MANIFEST_OR_ROW_BYTES_MAX)
                 .read_to_end(&mut text)
-                .with_context(|| phrase!("archive-manifest-damaged"))?;
+                .with_context(|| sentence!("archive-manifest-damaged"))?;
             text
         };
         let head: serde_json::Value =
-            serde_json::from_slice(&text).with_context(|| phrase!("archive-manifest-text"))?;
+            serde_json::from_slice(&text).with_context(|| sentence!("archive-manifest-text"))?;
         match head.get("format").and_then(serde_json::Value::as_str) {
             Some(BACKUP_FORMAT_ID) => {}
             Some(other) if other.starts_with("wugong.backup.") => {
-                bail!(phrase!("archive-newer-format", other, own = BACKUP_FORMAT_ID))
+                bail!(sentence!("archive-newer-format", other, own = BACKUP_FORMAT_ID))
             }
-            _ => bail!(phrase!("archive-foreign", path = path.display())),
+            _ => bail!(sentence!("archive-foreign", path = path.display())),
         }
-        let manifest: Manifest = serde_json::from_value(head).with_context(|| phrase!("archive-manifest-unread"))?;
+        let manifest: Manifest = serde_json::from_value(head).with_context(|| sentence!("archive-manifest-unread"))?;
         Ok(Self::new(BackupSource::Zip(zip), manifest))
     }
 
@@ -97,7 +97,7 @@ impl BackupReader {
             .positions
             .get(name)
             .and_then(|at| self.manifest.parts.get(*at))
-            .with_context(|| phrase!("archive-part-missing", name))?;
+            .with_context(|| sentence!("archive-part-missing", name))?;
         match &mut self.source {
             BackupSource::Zip(zip) => stream_zip_part(zip, part, take),
             BackupSource::Night(night) => night.read_part(part, take),
@@ -129,11 +129,11 @@ impl BackupReader {
         if let BackupSource::Zip(zip) = &self.source
             && zip.len() != self.manifest.parts.len() + 1
         {
-            bail!(phrase!("archive-part-count", found = zip.len(), listed = self.manifest.parts.len() + 1));
+            bail!(sentence!("archive-part-count", found = zip.len(), listed = self.manifest.parts.len() + 1));
         }
         for name in self.list_folder("") {
             if !is_safe_part_name(&name) {
-                bail!(phrase!("archive-part-foreign", name));
+                bail!(sentence!("archive-part-foreign", name));
             }
             if !folders.iter().any(|folder| name.starts_with(folder)) {
                 self.stream_part(&name, &mut |_| Ok(()))?;
@@ -141,7 +141,7 @@ impl BackupReader {
         }
         for table in &self.manifest.tables {
             if !self.manifest.parts.iter().any(|part| part.name == table.archive_entry_name()) {
-                bail!(phrase!("archive-table-missing", name = &table.name));
+                bail!(sentence!("archive-table-missing", name = &table.name));
             }
         }
         Ok(())
@@ -160,7 +160,7 @@ impl BackupReader {
             bytes.extend_from_slice(more);
             anyhow::ensure!(
                 u64::try_from(bytes.len())? <= MANIFEST_OR_ROW_BYTES_MAX,
-                phrase!("archive-part-large", name)
+                sentence!("archive-part-large", name).to_string()
             );
             Ok(())
         })?;
@@ -195,11 +195,13 @@ impl RowSource for BackupReader {
         let (name, mut rows) = (table_archive_entry_name(&table.name), 0);
         self.stream_part(&name, &mut |line| {
             rows += 1;
-            Ok(take(&decode_row(line, table).with_context(|| phrase!("archive-line-wrong", rows, name = &name))?)?)
+            Ok(take(&decode_row(line, table).with_context(|| sentence!("archive-line-wrong", rows, name = &name))?)?)
         })
         .map_err(to_copy_error)?;
         match self.manifest.tables.iter().find(|one| one.name == table.name && one.rows != rows) {
-            Some(one) => Err(CopyError::Unfit(phrase!("archive-row-count", name, rows, listed = one.rows))),
+            Some(one) => {
+                Err(CopyError::Unfit(sentence!("archive-row-count", name, rows, listed = one.rows).to_string()))
+            }
             None => Ok(()),
         }
     }
@@ -210,14 +212,14 @@ fn stream_zip_part(
     part: &ManifestFileEntry,
     take: &mut dyn FnMut(&[u8]) -> Result<()>,
 ) -> Result<()> {
-    let Ok(found) = zip.by_name(&part.name) else { bail!(phrase!("archive-part-missing", name = &part.name)) };
+    let Ok(found) = zip.by_name(&part.name) else { bail!(sentence!("archive-part-missing", name = &part.name)) };
     let mut lines = BufReader::with_capacity(1 << 18, found.take(part.bytes.saturating_add(1)));
     let (mut hash, mut line) = (Sha256::new(), Vec::new());
     while lines
         .by_ref()
         .take(MANIFEST_OR_ROW_BYTES_MAX)
         .read_until(b'\n', &mut line)
-        .with_context(|| phrase!("archive-part-damaged", name = &part.name))?
+        .with_context(|| sentence!("archive-part-damaged", name = &part.name))?
         > 0
     {
         hash.update(&line);
@@ -225,7 +227,7 @@ fn stream_zip_part(
         line.clear();
     }
     if lines.get_ref().limit() != 1 || encode_hex(&hash.finalize()) != part.sha256 {
-        bail!(phrase!("archive-part-altered", name = &part.name));
+        bail!(sentence!("archive-part-altered", name = &part.name));
     }
     Ok(())
 }

@@ -5,9 +5,9 @@
 //! out of a county's archive.
 
 use crate::erase_again;
-use crate::restore::phrase;
 use anyhow::{Context, Result};
 use civic::id::CountyId;
+use installation::sentence;
 use installation::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -119,7 +119,7 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
         }
         let HostingStateLogEntry { version, host, address, note, forgotten, .. } = change;
         if forgotten {
-            store::copy::county::remove_county(db.url(), county).with_context(|| phrase!("restore-at-forgotten"))?;
+            store::copy::county::remove_county(db.url(), county).with_context(|| sentence!("restore-at-forgotten"))?;
         }
         let wrapped_key = old.wrapped_key.filter(|_| !forgotten);
         let new = CountyHostingStatus { county, state, host, address, note, wrapped_key, version: version - 1 };
@@ -128,7 +128,7 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
             Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Custody, ()))
         })?;
         if state == CountyHostingState::Open && !names.contains_key(&county) {
-            said += &(phrase!("restore-county-later", county) + "\n");
+            said += &sentence!("restore-county-later", county).to_line();
         }
     }
     let here = db.run_on_shared_tables_blocking(false, store::people::county::list_ids)?;
@@ -137,17 +137,19 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
         .into_iter()
         .filter(|one| one.state != CountyHostingState::Open)
     {
-        let name = names.get(&one.county).cloned().unwrap_or_else(|| phrase!("restore-county-id", id = one.county));
+        let name = names.get(&one.county).cloned().unwrap_or_else(|| sentence!("restore-county-id", id = one.county));
         let state = match (one.state, one.address) {
-            (CountyHostingState::Moved, Some(address)) => phrase!("restore-county-moved-to", name, address),
-            (CountyHostingState::Moved, None) => phrase!("restore-county-moved", name),
-            (CountyHostingState::Closed, _) => phrase!("restore-county-closed", name),
-            _ => phrase!("restore-county-paused", name),
+            (CountyHostingState::Moved, Some(address)) => {
+                sentence!("restore-county-moved-to", name, address).to_string()
+            }
+            (CountyHostingState::Moved, None) => sentence!("restore-county-moved", name).to_string(),
+            (CountyHostingState::Closed, _) => sentence!("restore-county-closed", name).to_string(),
+            _ => sentence!("restore-county-paused", name).to_string(),
         };
         let next = match (here.contains(&one.county), one.state.is_moved_or_closed()) {
-            (false, _) => phrase!("restore-county-absent", state),
-            (true, true) => phrase!("restore-county-take-back", state),
-            (true, false) => phrase!("restore-county-resume", state),
+            (false, _) => sentence!("restore-county-absent", state).to_string(),
+            (true, true) => sentence!("restore-county-take-back", state).to_string(),
+            (true, false) => sentence!("restore-county-resume", state).to_string(),
         };
         said += &(next + "\n");
     }

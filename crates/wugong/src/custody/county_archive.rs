@@ -27,10 +27,10 @@ pub(crate) struct SingleCountyBackupData {
 /// key.
 pub(super) fn read_existing_secret(settings: &Settings) -> Result<[u8; 32], CommandFailure> {
     if !settings.secret_file.exists() {
-        return Err(CommandFailure::from_usage_error(anyhow!(
-            "there is no secret at {}. Name the servers' own with --data or --secret-file; if no server ever ran, start one first",
-            settings.secret_file.display()
-        )));
+        return Err(CommandFailure::from_usage_error(anyhow!(installation::sentence!(
+            "restore-no-secret",
+            path = settings.secret_file.display()
+        ))));
     }
     Ok(installation::load_or_create_secret(&settings.secret_file)?)
 }

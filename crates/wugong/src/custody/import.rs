@@ -3,7 +3,6 @@
 use super::staging::StagedCounty;
 use super::{county_archive, lock_county, with_county_paused};
 use crate::archive::BackupReader;
-use crate::restore::phrase;
 use crate::{erase_again, restore, serve};
 use anyhow::{Context, anyhow};
 use app::Locale;
@@ -11,6 +10,7 @@ use app::locale::Translations;
 use civic::id::CountyId;
 use clap::Args;
 use installation::CommandFailure;
+use installation::sentence;
 use installation::settings::Settings;
 use std::path::PathBuf;
 use store::cipher::{county_key, wrap_or_unwrap_county_key};
@@ -67,10 +67,10 @@ fn select_county(reader: &BackupReader, named: Option<&str>, here: &[County]) ->
     });
     match (found.next(), found.next()) {
         (Some(of), None) => CountyId::parse(&of.id)
-            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(phrase!("restore-county-id-wrong", id = &of.id)))),
+            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(sentence!("restore-county-id-wrong", id = &of.id)))),
         _ => {
             let list: Vec<String> = all.iter().map(|of| format!("{} {}", of.code, of.name)).collect();
-            usage_error(phrase!("restore-name-county", list = list.join(", ")))
+            usage_error(sentence!("restore-name-county", list = list.join(", ")).to_string())
         }
     }
 }
@@ -83,11 +83,11 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
     let (mut reader, here) = (open_archive(settings, &arrival.file)?, installation::list_counties(&db)?);
     let id = select_county(&reader, arrival.county.as_deref(), &here)?;
     let Some(live) = here.iter().find(|county| county.id == id) else {
-        return usage_error(phrase!("restore-county-elsewhere"));
+        return usage_error(sentence!("restore-county-elsewhere").to_string());
     };
     let _lock = lock_county(settings, id)?;
     if matches!(super::read_county_hosting_state(&db, id)?, CountyHostingState::Moved | CountyHostingState::Closed) {
-        return usage_error(phrase!("restore-county-left", name = &live.name));
+        return usage_error(sentence!("restore-county-left", name = &live.name).to_string());
     }
     let secret = county_archive::read_existing_secret(settings)?;
     arrival.safety.as_deref().map(super::check_backup_target_usable).transpose()?;
@@ -105,7 +105,7 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
     })?;
     let said = said + &restore::describe_missing_officer(&db, live, &w)?;
 
-    Ok(said + &phrase!(in w, "restore-county-done", name = &live.name) + "\n")
+    Ok(said + &sentence!("restore-county-done", name = &live.name).to_string() + "\n")
 }
 
 /// Imports a county from another installation, including one that moved out of this one earlier.
@@ -131,20 +131,20 @@ pub(super) fn import_moved_county(
     if let Some(live) = live
         && !matches!(super::read_county_hosting_state(&db, id)?, CountyHostingState::Moved | CountyHostingState::Closed)
     {
-        return usage_error(phrase!("move-in-here", name = &live.name));
+        return usage_error(sentence!("move-in-here", name = &live.name).to_string());
     }
     if let Some(live) = live {
         let kept = db.read_blocking(id, store::record::export::find_chain_head)?.map_or(0, |(sealed, _)| sealed);
         let brought = reader.manifest.counties.iter().find(|of| of.id == id.to_string()).map_or(0, |of| of.sealed);
         if brought < kept {
-            return usage_error(phrase!("move-in-older", brought, kept, name = &live.name));
+            return usage_error(sentence!("move-in-older", brought, kept, name = &live.name).to_string());
         }
     }
     if !others.is_empty() && db.engine() == Engine::Sqlite {
-        return usage_error(phrase!("move-in-sqlite"));
+        return usage_error(sentence!("move-in-sqlite").to_string());
     }
     if let Some(nameless) = others.iter().find(|county| county.host.is_none()) {
-        return usage_error(phrase!("move-in-nameless", name = &nameless.name));
+        return usage_error(sentence!("move-in-nameless", name = &nameless.name).to_string());
     }
     let first = others.is_empty() && live.is_none();
     let secret = if first {
@@ -157,14 +157,14 @@ pub(super) fn import_moved_county(
     match host {
         Some(host) => drop(crate::county::set_host(&stage.db, &stage.county, host)?),
         None if others.is_empty() => set_staged_host(&stage, None)?,
-        None => return usage_error(phrase!("move-in-host")),
+        None => return usage_error(sentence!("move-in-host").to_string()),
     }
     let county = installation::select_county(&stage.db, None)?;
     restore::record_restore(&stage.db, &county, &mut reader, store::record::restore::RestoreKind::Move)?;
     db.set_secret(secret);
     if let Some(other) = others.iter().find(|one| one.division_code == county.division_code || one.host == county.host)
     {
-        return usage_error(phrase!("move-in-taken", name = &other.name));
+        return usage_error(sentence!("move-in-taken", name = &other.name).to_string());
     }
     if !others.is_empty() {
         // Wait for the servers to reload, because a running server may still assume that another county is the only
@@ -172,8 +172,8 @@ pub(super) fn import_moved_county(
         super::wait_for_server_reload();
     }
     let said = install_staged_county(settings, arrival, &db, &mut stage, live, &secret)?;
-    super::changes::log_hosting_state(settings, &db, id).with_context(|| phrase!("move-in-unnoted"))?;
-    Ok(said + &phrase!("move-in-done", name = &county.name) + "\n")
+    super::changes::log_hosting_state(settings, &db, id).with_context(|| sentence!("move-in-unnoted"))?;
+    Ok(said + &sentence!("move-in-done", name = &county.name).to_string() + "\n")
 }
 
 fn extract_county_for_import(
@@ -185,10 +185,10 @@ fn extract_county_for_import(
     let log = arrival
         .erased
         .as_ref()
-        .map(|path| std::fs::read(path).with_context(|| phrase!("restore-unreadable", path = path.display())));
+        .map(|path| std::fs::read(path).with_context(|| sentence!("restore-unreadable", path = path.display())));
     let log = log.transpose().map_err(CommandFailure::from_usage_error)?;
     let w = Locale::new(Translations::load(), installation::settings::select_language(arrival.lang.as_deref()));
-    let _progress = crate::progress::ProgressLine::start_spinner(&phrase!("restore-step-loading"));
+    let _progress = crate::progress::ProgressLine::start_spinner(&sentence!("restore-step-loading").to_string());
     let mut stage = StagedCounty::from_archive(settings, reader, id, arrival, &w)?;
     stage.replay_erasures(&log.unwrap_or_default())?;
     Ok(stage)
@@ -234,7 +234,7 @@ fn install_staged_county(
             stage.said += &restore::later_record::compare_county(db, &stage.db, live, &w)?;
         }
         let said = replace_county_rows_with_staged(settings, db, stage, secret)?;
-        Ok(said + &phrase!("restore-replaced", path = kept.path.display()) + "\n")
+        Ok(said + &sentence!("restore-replaced", path = kept.path.display()).to_string() + "\n")
     })
 }
 
@@ -245,7 +245,7 @@ fn replace_county_rows_with_staged(
     stage: &mut StagedCounty,
     secret: &[u8; 32],
 ) -> Result<String, CommandFailure> {
-    let _progress = crate::progress::ProgressLine::start_spinner(&phrase!("restore-step-placing"));
+    let _progress = crate::progress::ProgressLine::start_spinner(&sentence!("restore-step-placing").to_string());
     let id = stage.county.id;
     stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
     let before = db.read_blocking(id, store::custody::get_hosting_status)?;
@@ -260,7 +260,7 @@ fn replace_county_rows_with_staged(
         Ok::<_, store::Error>(tx.commit_unaudited(UnauditedWriteReason::Custody, ()))
     })?;
     let rows = store::copy::county::replace_county(&settings.database, id, stage.db.url())
-        .with_context(|| phrase!("restore-at-county"))?;
+        .with_context(|| sentence!("restore-at-county"))?;
     store::refresh_planner_statistics(db);
-    Ok(stage.said.clone() + &phrase!("restore-county-counts", rows, erased = stage.erased) + "\n")
+    Ok(stage.said.clone() + &sentence!("restore-county-counts", rows, erased = stage.erased).to_string() + "\n")
 }

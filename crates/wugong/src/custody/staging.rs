@@ -3,7 +3,6 @@
 
 use super::county_archive;
 use crate::archive::BackupReader;
-use crate::restore::phrase;
 use crate::{backup, erase_again, restore, verify};
 use anyhow::{Context, Result, anyhow, bail};
 use app::Locale;
@@ -13,6 +12,7 @@ use civic::people::sign_in::CodeHashingKey;
 use civic::rules::{Pack, Rules, overlay};
 use installation::CommandFailure;
 use installation::packs;
+use installation::sentence;
 use installation::settings::Settings;
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -103,7 +103,7 @@ fn list_unfinished_jobs(db: &Db, county: CountyId, kind: &'static str) -> store:
 pub(super) fn delete_staging_folder(settings: &Settings, county: CountyId) -> anyhow::Result<()> {
     let folder = staging_folder(settings, county);
     if folder.exists() {
-        std::fs::remove_dir_all(&folder).with_context(|| phrase!("restore-undeletable", path = folder.display()))?;
+        std::fs::remove_dir_all(&folder).with_context(|| sentence!("restore-undeletable", path = folder.display()))?;
     }
     Ok(())
 }
@@ -123,7 +123,7 @@ impl StagedCounty {
         installation::create_private_folder(&folder.0)?;
         let url = folder.0.join("county.db").display().to_string();
         let db = Db::open(&DbOptions { url, threads: 2 })
-            .with_context(|| phrase!("restore-at-staging"))?
+            .with_context(|| sentence!("restore-at-staging"))?
             .to_operator_handle();
         let digests = copy_county_rows(&db, reader, id)?;
         // Read the audit log's head before the migrations, which may add entries.
@@ -133,11 +133,11 @@ impl StagedCounty {
         restore::migrate_with_archive_secret(&db, &settings.secret_file, reader)?;
         let county = installation::list_counties(&db)?
             .pop()
-            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(phrase!("restore-county-lacking"))))?;
+            .ok_or_else(|| CommandFailure::invalid_backup(anyhow!(sentence!("restore-county-lacking"))))?;
         let report = restore::verify_and_derive(&db, id, options.keep_altered)?;
         let mut said = format!(
             "{}\n{}\n",
-            phrase!(in w, "restore-archive-record"),
+            sentence!("restore-archive-record").to_string(),
             verify::format_database_report(&county.name, &report, &Default::default(), w)
         );
         if !promised || !report.problems.is_empty() {
@@ -149,12 +149,12 @@ impl StagedCounty {
         check_rule_packs(settings, &db, &county, reader).map_err(CommandFailure::from_usage_error)?;
         let secret =
             read_extra_file_from_archive(reader, backup::SECRET_PART_NAME)?.map(<[u8; 32]>::try_from).transpose();
-        let secret = secret.map_err(|_| CommandFailure::invalid_backup(anyhow!(phrase!("restore-secret-size"))))?;
+        let secret = secret.map_err(|_| CommandFailure::invalid_backup(anyhow!(sentence!("restore-secret-size"))))?;
         let wrapped = db.read_blocking(id, store::custody::get_hosting_status)?.wrapped_key;
         let key = secret.map(|secret| county_key(&secret, id, wrapped));
         let mut files = reader.list_folder("files/");
         files.retain(|name| backup::parse_digest(name).is_some_and(|digest| digests.contains(digest.as_slice())));
-        let store = FileStore::open(&settings.data.join("files")).with_context(|| phrase!("restore-at-files"))?;
+        let store = FileStore::open(&settings.data.join("files")).with_context(|| sentence!("restore-at-files"))?;
         said += &restore::describe_damaged_files(&restore::restore_files(
             reader,
             &files,
@@ -163,7 +163,7 @@ impl StagedCounty {
         )?);
         let missing = digests.len().saturating_sub(files.len());
         if missing > 0 {
-            said += &(phrase!(in w, "restore-files-missing", n = missing) + "\n");
+            said += &sentence!("restore-files-missing", n = missing).to_line();
         }
 
         let mut stage = Self { db, county, key, said, erased: 0, repeated: BTreeSet::new(), folder };
@@ -262,7 +262,7 @@ fn copy_county_rows(db: &Db, reader: &mut BackupReader, county: CountyId) -> Res
     let numbers: Vec<i64> = reader.manifest.schema.iter().map(|(number, _)| *number).collect();
 
     store::migrate::apply_selected_migrations(db, &numbers, installation::now())
-        .with_context(|| phrase!("restore-at-schema"))?;
+        .with_context(|| sentence!("restore-at-schema"))?;
     let mut only = CountyRowFilter { reader, county, digests: BTreeSet::new() };
     copy::import_all(db.url(), &mut only).map_err(restore::map_copy_error)?;
 
@@ -283,14 +283,14 @@ fn check_rule_packs(settings: &Settings, db: &Db, county: &County, reader: &mut 
     let activations = db.read_blocking(county.id, store::rules::list_activations)?;
     for name in reader.list_folder("rules/") {
         let text = String::from_utf8(reader.read_part(&format!("rules/{name}"))?)?;
-        let pack = Pack::parse(&text).with_context(|| phrase!("restore-at-pack", name))?;
+        let pack = Pack::parse(&text).with_context(|| sentence!("restore-at-pack", name))?;
         let used = activations.iter().any(|one| one.pack == pack.name && one.version == pack.version);
         if used && !here.iter().any(|own| own.digest == pack.digest) {
-            bail!(phrase!("restore-pack-missing", county = &county.name, name));
+            bail!(sentence!("restore-pack-missing", county = &county.name, name));
         }
     }
     match Rules::new(here, activations) {
         Ok(_) => Ok(()),
-        Err(error) => bail!(phrase!("restore-packs-unfit", county = &county.name, error)),
+        Err(error) => bail!(sentence!("restore-packs-unfit", county = &county.name, error)),
     }
 }

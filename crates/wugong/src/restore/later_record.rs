@@ -1,9 +1,11 @@
 //! Finds out what a restore takes back, where a later state of the county survives.
 
-use super::{check_schema_known, migrate_with_archive_secret, phrase, remove_database, temp_path_for};
+use super::{check_schema_known, migrate_with_archive_secret, remove_database, temp_path_for};
 use crate::nights;
 use anyhow::{Result, anyhow};
 use app::{App, Locale};
+use installation::sentence;
+use installation::sentence::Sentence;
 use installation::settings::Settings;
 use std::path::{Path, PathBuf};
 use store::people::county::County;
@@ -16,10 +18,8 @@ pub(crate) fn compare_county(later: &Db, restored: &Db, county: &County, w: &Loc
     let today = zone.local_day_of(installation::now());
     let found = store::restore::compare_with_later_record(later, restored, county.id, &zone, today)?;
 
-    Ok(
-        phrase!(in w, "restore-compared", name = &county.name, things = found.listed_things, persons = found.held_persons)
-            + "\n",
-    )
+    Ok(sentence!("restore-compared", name = &county.name, things = found.listed_things, persons = found.held_persons)
+        .to_line())
 }
 
 /// The newest night beside `file`, unless that is `file` itself.
@@ -36,7 +36,7 @@ pub(super) fn compare_with_newer_night(
     counties: &[County],
     w: &Locale,
 ) -> String {
-    let unlisted = phrase!(in w, "restore-no-later-record") + "\n";
+    let unlisted = sentence!("restore-no-later-record").to_line();
     let Some(night) = find_newer_night(file) else { return unlisted };
 
     let scratch = temp_path_for(&settings.data.join("later.db"));
@@ -56,8 +56,7 @@ pub(super) fn compare_with_newer_night(
     remove_database(&scratch);
 
     compared.unwrap_or_else(|error| {
-        phrase!(in w, "restore-later-unreadable", path = night.display(), error = format!("{error:#}"))
-            + "\n"
+        sentence!("restore-later-unreadable", path = night.display(), error = Sentence::of_error(&error)).to_line()
             + &unlisted
     })
 }
