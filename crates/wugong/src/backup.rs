@@ -133,6 +133,21 @@ pub(crate) fn record_backup(settings: &Settings, made: &BackupSummary, now: Time
     Ok(())
 }
 
+pub(crate) fn record_restored_backup(db: &store::Db, county: civic::id::CountyId, manifest: &Manifest) -> Result<()> {
+    let at = Timestamp::from_millis(manifest.made_at);
+    let row = Backup {
+        id: Id::generate(at, &mut installation::OsEntropy),
+        at,
+        bytes_len: i64::try_from(manifest.parts.iter().map(|part| part.bytes).sum::<u64>())?,
+        files_missing: i64::try_from(manifest.missing.len())?,
+        sealed: manifest.counties.iter().find(|of| of.id == county.to_string()).map_or(0, |of| of.sealed),
+    };
+
+    Ok(db.write_blocking(county, move |tx| {
+        store::backup::insert(tx, &row).map(|()| tx.commit_unaudited(UnauditedWriteReason::Backup, ()))
+    })?)
+}
+
 /// A backup's file name, such as `wugong-2026-04-12-013000Z.zip`. It uses UTC, so that names sort by time in any time
 /// zone.
 pub(crate) fn backup_file_name(now: Timestamp) -> String {

@@ -6,10 +6,12 @@ pub(crate) mod later_record;
 
 use crate::archive::{BackupReader, Manifest};
 use crate::days::{ClockOffset, DemoClock};
+use crate::nights::held_answers::{describe_held_answers, find_time_of_answers};
 use crate::progress::{ProgressLine, run_with_progress_spinner};
 use crate::{backup, erase_again, verify};
 use anyhow::{Context, Result, anyhow, bail};
 use app::Locale;
+use app::record::log::recover::RestoreTimes;
 use clap::Args;
 use installation::CommandFailure;
 use installation::output::say;
@@ -338,7 +340,7 @@ fn restore_contents(
         if !crate::custody::read_county_hosting_state(&db, county.id)?.is_moved_or_closed() {
             record_restore(&db, &county, reader, kind)?;
             said += &describe_missing_officer(&db, &county, w)?;
-            said += &crate::nights::held_answers::describe_held_answers(reader, &county, w);
+            said += &describe_held_answers(reader, &county);
             restored.push(county);
         }
     }
@@ -346,7 +348,7 @@ fn restore_contents(
     if !restored.is_empty() {
         let backup = (options.file.as_path(), reader.manifest.made_at);
         said += &run_with_progress_spinner(&w.t("restore-step-comparing"), || {
-            later_record::compare_with_newer_night(settings, backup, &db, &restored, w)
+            later_record::compare_with_newer_night(settings, backup, &db, &restored)
         });
         said += &(w.t("restore-money-and-numbers") + "\n");
     }
@@ -442,9 +444,17 @@ pub(crate) fn record_restore(
     let made_at = civic::time::Timestamp::from_millis(reader.manifest.made_at);
     let now = installation::system_time().plus_millis(offset.shift_ms);
 
-    let times = [made_at, now].map(|at| at.plus_millis(offset.passed_ms()));
+    let shift = |at: civic::time::Timestamp| at.plus_millis(offset.passed_ms());
+    let answers_at = find_time_of_answers(reader, county.id).map(shift);
+    let times = RestoreTimes { backup_at: shift(made_at), answers_at, now: shift(now) };
     app::record::log::recover::record_restore(db, county, times, kind, || installation::OsEntropy)
-        .map_err(crate::public_log::to_failure)
+        .map_err(crate::public_log::to_failure)?;
+
+    // A backup cannot hold the note of itself, so the list of health would say that none was made.
+    if kind != RestoreKind::Move {
+        backup::record_restored_backup(db, county.id, &reader.manifest)?;
+    }
+    Ok(())
 }
 
 /// Maps a row copy error to a failure, distinguishing a damaged archive from a local problem.

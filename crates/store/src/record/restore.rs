@@ -12,6 +12,8 @@ use serde_json::{Value as Json, json};
 pub struct RestoreEntry {
     pub on: Day,
     pub backup_on: Day,
+    /// For a copy between nights: the day of the night whose open ballots and answers it holds.
+    pub answers_on: Option<Day>,
     pub kind: RestoreKind,
 }
 
@@ -36,6 +38,7 @@ pub fn insert(
         ("on", json!(one.on)),
     ]);
     facts.extend((one.kind == RestoreKind::RestoreInDoubt).then_some(("in_doubt", json!(true))));
+    facts.extend(one.answers_on.map(|day| ("answers_on", json!(day))));
 
     let entry = AuditEntry {
         id: EntryId::generate(now, chance),
@@ -71,7 +74,7 @@ pub fn list(tx: &mut Tx<'_>) -> Result<Vec<RestoreEntry>> {
             (false, Some(_)) => RestoreKind::RestoreInDoubt,
         };
 
-        Some(RestoreEntry { on: day("on")?, backup_on: day("backup_on")?, kind })
+        Some(RestoreEntry { on: day("on")?, backup_on: day("backup_on")?, answers_on: day("answers_on"), kind })
     };
     Ok(rows.into_iter().filter_map(parse).collect())
 }

@@ -23,6 +23,8 @@ pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
         (RestoreKind::RestoreInDoubt, false) => "restore-doubt-resident",
         _ => "restore-ask-again",
     });
+    let answers = restore.answers_on.map(|day| w.t1("restore-answers-held", "day", w.format_day(&day, &today)));
+    let advice = answers.into_iter().chain([advice]).collect::<Vec<_>>().join(" ");
 
     Some(w.t3(
         "restore-notice",

@@ -137,7 +137,10 @@ pub(crate) fn replay_hosting_state_log<'l>(db: &Db, lines: impl Iterator<Item = 
         .into_iter()
         .filter(|one| one.state != CountyHostingState::Open)
     {
-        let name = names.get(&one.county).cloned().unwrap_or_else(|| sentence!("restore-county-id", id = one.county));
+        let name = names
+            .get(&one.county)
+            .cloned()
+            .unwrap_or_else(|| sentence!("restore-county-id", id = one.county).to_string());
         let state = match (one.state, one.address) {
             (CountyHostingState::Moved, Some(address)) => {
                 sentence!("restore-county-moved-to", name, address).to_string()

@@ -100,6 +100,7 @@ pub(super) fn restore_county(settings: &Settings, arrival: &Arrival) -> Result<S
         let kind = restore::classify_restore(&reader.manifest, true);
         restore::record_restore(&stage.db, &stage.county, &mut reader, kind)?;
         stage.said += &restore::describe_doubt(kind, &w);
+        stage.said += &crate::nights::held_answers::describe_held_answers(&mut reader, live);
         stage.said += &format!("{}\n{}\n", w.t("restore-is-public"), w.t("restore-money-and-numbers"));
         install_staged_county(settings, arrival, &db, &mut stage, Some(live), &secret)
     })?;
@@ -231,7 +232,7 @@ fn install_staged_county(
             // An erasure is repeated, so it must not be listed as lost.
             stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
             let w = crate::cli::words(arrival.lang.as_deref());
-            stage.said += &restore::later_record::compare_county(db, &stage.db, live, &w)?;
+            stage.said += &restore::later_record::compare_county(db, &stage.db, live)?;
         }
         let said = replace_county_rows_with_staged(settings, db, stage, secret)?;
         Ok(said + &sentence!("restore-replaced", path = kept.path.display()).to_string() + "\n")

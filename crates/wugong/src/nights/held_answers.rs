@@ -7,7 +7,7 @@ use super::NightReader;
 use super::folder::IncrementalBackupFolder;
 use super::night::IncrementalBackup;
 use crate::archive::{BackupReader, table_archive_entry_name};
-use app::{App, Locale};
+use app::App;
 use civic::id::CountyId;
 use civic::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -37,13 +37,13 @@ pub(crate) fn find_time_of_answers(reader: &mut BackupReader, county: CountyId) 
 }
 
 /// A line for the terminal, or nothing.
-pub(crate) fn describe_held_answers(reader: &mut BackupReader, county: &County, w: &Locale) -> String {
+pub(crate) fn describe_held_answers(reader: &mut BackupReader, county: &County) -> String {
     let Some(at) = find_time_of_answers(reader, county.id) else { return String::new() };
 
     let zone = App::county_time_zone(county);
     let (hour, minute) = zone.hour_minute(at);
     let when = format!("{} {hour:02}:{minute:02}", zone.local_day_of(at));
-    w.t2("copy-answers-held", "name", county.name.clone(), "when", when) + "\n"
+    installation::sentence!("copy-answers-held", name = county.name, when).to_line()
 }
 
 pub(crate) struct HeldAnswers {

@@ -3,7 +3,7 @@
 use super::{check_schema_known, migrate_with_archive_secret, remove_database, temp_path_for};
 use crate::nights;
 use anyhow::{Result, anyhow};
-use app::{App, Locale};
+use app::App;
 use installation::sentence;
 use installation::sentence::Sentence;
 use installation::settings::Settings;
@@ -12,7 +12,7 @@ use store::people::county::County;
 use store::{Db, DbOptions};
 
 /// Writes the desks' lists and the holds into `restored`, and returns what the command says about them.
-pub(crate) fn compare_county(later: &Db, restored: &Db, county: &County, w: &Locale) -> Result<String> {
+pub(crate) fn compare_county(later: &Db, restored: &Db, county: &County) -> Result<String> {
     crate::custody::seal_pending_entries(later, county.id)?;
     let zone = App::county_time_zone(county);
     let today = zone.local_day_of(installation::now());
@@ -34,7 +34,6 @@ pub(super) fn compare_with_newer_night(
     (file, made_at): (&Path, i64),
     restored: &Db,
     counties: &[County],
-    w: &Locale,
 ) -> String {
     let unlisted = sentence!("restore-no-later-record").to_line();
     let Some(night) = find_newer_night(file) else { return unlisted };
@@ -49,7 +48,7 @@ pub(super) fn compare_with_newer_night(
         for county in counties.iter().filter(|county| known.iter().any(|other| other.id == county.id)) {
             store::search::rebuild_index(&later, county.id)?;
             store::wait::rebuild_pending_tasks(&later, county.id)?;
-            said += &compare_county(&later, restored, county, w)?;
+            said += &compare_county(&later, restored, county)?;
         }
         Ok(said)
     });

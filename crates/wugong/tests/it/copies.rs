@@ -120,6 +120,7 @@ fn two_copies_reveal_no_answer_and_a_restore_says_that_answers_are_the_nights() 
         let (place, said) = vault.restore_from_mirror();
         assert!(said.contains("open votes and surveys"), "{said}");
         let restored = crate::backup::rows(&place.file("data/wugong.db"));
+        assert!(restored["entry"].iter().any(|entry| entry.contains("answers_on")), "the pages say it from this entry");
         assert_eq!(restored["matter"], crate::backup::rows(&town.url)["matter"]);
         for table in answered {
             assert_eq!(restored[table], at_night[table], "{table}");
@@ -219,6 +220,9 @@ fn a_machine_that_is_lost_during_writes_costs_only_what_came_after_the_last_copy
         let needs =
             db.read_blocking(county, |tx| tx.fetch_number("SELECT COUNT(*) FROM need WHERE county_id = $1", &[]));
         assert_eq!(usize::try_from(needs.unwrap()).unwrap(), kept.len());
+
+        let health = place.run(&["doctor", "--listen", "127.0.0.1:0"]).out;
+        assert!(health.lines().any(|line| line.starts_with("good") && line.contains(" 0 hours ago")), "{health}");
 
         let acknowledged = list_acknowledged();
         let missing = acknowledged.difference(&kept).count();

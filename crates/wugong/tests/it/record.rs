@@ -113,9 +113,11 @@ fn the_rules_in_force_are_shown_with_value_source_evidence_version_and_digest() 
         let page = page.says("村民会议").says("至少提前10天通知").says("村民委员会组织法第二十五条").says("原文核对过");
         let page = page.says("演示县规则").says("5天以内").says("自己拟的，不是法规").says("没有采用的");
         assert!(page.text().find("没有采用的") < page.text().rfind("例子"), "examples stand apart");
-        let pack = page.click("国家规则2026版").ok().says("国家法律").says("第1版");
-        let digest = installation::packs::load_embedded_rule_packs().unwrap()[0].digest;
-        pack.says(&civic::record::SealHash(digest).to_hex());
+        let pack = page.click("国家规则2026版").ok().says("国家法律");
+        let packs = installation::packs::load_embedded_rule_packs().unwrap();
+        let shown =
+            packs.iter().find(|known| pack.text().contains(&civic::record::SealHash(known.digest).to_hex())).unwrap();
+        pack.says(&format!("第{}版", shown.version));
         visitor.get("/rules/zhejiang-2020").ok().says("未生效").says("例子，不是本县的规定");
         visitor.get("/rules/four-deliberations").ok().says("没有核对").says("第1步：党支部提议");
         visitor.get("/rules/demo-county").ok().says("嘉禾县：1月1日起采用");

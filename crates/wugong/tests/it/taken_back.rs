@@ -27,7 +27,8 @@ const BANK_FIRST: &str = "这笔钱可能已经付过";
 /// What every restore does to the county, for a backup of this age.
 pub fn declare_restore(town: &Town, db: &Db, backup_age_seconds: i64) {
     let county = installation::select_county(db, None).unwrap();
-    let times = [town.now().plus_seconds(-backup_age_seconds), town.now()];
+    let backup_at = town.now().plus_seconds(-backup_age_seconds);
+    let times = app::record::log::recover::RestoreTimes { backup_at, answers_at: None, now: town.now() };
     let chance = town.chance();
     app::record::log::recover::record_restore(db, &county, times, RestoreKind::Restore, move || chance.clone())
         .unwrap();

@@ -41,7 +41,9 @@ fn a_missing_limit_and_a_missing_test_are_found() {
 #[test]
 fn every_sender_of_messages_has_a_stated_purpose() {
     let mut senders: Vec<&str> = tree::texts(&["rs"])
-        .filter(|(file, text)| file.path.contains("/src/") && text.contains("messages::enqueue"))
+        .filter(|(file, text)| {
+            file.path.contains("/src/") && ["messages::enqueue", "channel.send("].iter().any(|call| text.contains(call))
+        })
         .map(|(file, _)| file.path.as_str())
         .collect();
     let mut listed: Vec<&str> =

@@ -14,16 +14,27 @@ use store::record::restore::RestoreKind;
 use store::record::restore::{self, RestoreEntry};
 use transparency::day::{Leaf, parse_leaves};
 
+#[derive(Clone, Copy, Debug)]
+pub struct RestoreTimes {
+    pub backup_at: Timestamp,
+    /// See `RestoreEntry::answers_on`.
+    pub answers_at: Option<Timestamp>,
+    pub now: Timestamp,
+}
+
 /// Writes the public entry of a restore or a move. After a restore, the next leaves declare it too, public numbers
 /// skip ahead, and all that is unpaid waits for a look at the bank.
 pub fn record_restore<E: Entropy>(
     db: &Db,
     county: &County,
-    [backup_at, now]: [Timestamp; 2],
+    RestoreTimes { backup_at, answers_at, now }: RestoreTimes,
     kind: RestoreKind,
     entropy: impl Fn() -> E + Send + 'static,
 ) -> Result<()> {
-    let [backup_on, on] = [backup_at, now].map(|at| App::county_time_zone(county).local_day_of(at));
+    let zone = App::county_time_zone(county);
+    let [backup_on, on] = [backup_at, now].map(|at| zone.local_day_of(at));
+    let answers_on = answers_at.map(|at| zone.local_day_of(at));
+
     db.write_blocking(county.id, move |tx| {
         store::serial::PROCESS_ID_COUNTER.advance_past_newest_audit_entry(tx)?;
         if kind != RestoreKind::Move {
@@ -32,7 +43,7 @@ pub fn record_restore<E: Entropy>(
             store::restore::bank_check::require_for_all_unpaid(tx)?;
         }
 
-        restore::insert(tx, RestoreEntry { on, backup_on, kind }, now, &mut entropy())
+        restore::insert(tx, RestoreEntry { on, backup_on, answers_on, kind }, now, &mut entropy())
     })?;
     if kind == RestoreKind::Move {
         return Ok(());
@@ -94,7 +105,7 @@ pub fn resume_log(app: &App, county: &County, file: Option<&Path>) -> Result<Opt
         record_restore(
             db,
             county,
-            [zone.start_of_day(whole.plus_days(1)), app.now()],
+            RestoreTimes { backup_at: zone.start_of_day(whole.plus_days(1)), answers_at: None, now: app.now() },
             RestoreKind::RestoreInDoubt,
             move || own.entropy(),
         )?;
