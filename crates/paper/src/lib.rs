@@ -32,6 +32,7 @@
 
 pub mod archive;
 pub mod audio;
+mod binary_word;
 pub mod chart;
 #[cfg(test)]
 mod damage;

@@ -1,5 +1,6 @@
 //! Checks that a Word file (ECMA-376) holds only what its pages show, and removes the names of its authors.
 
+use crate::binary_word::clean_binary_word_file;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,23 +22,26 @@ pub enum UnseenContent {
     Comments,
     /// A whole other file, such as the workbook behind a chart.
     EmbeddedFile,
+    /// What a fast save of the binary format left behind.
+    DeletedText,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WordRefusal {
-    /// The binary format of Word 97, which can keep deleted text and names anywhere in the file.
+    /// Older than Word 97.
     OldFormat,
+    Encrypted,
     Unreadable,
     Unseen(BTreeSet<UnseenContent>),
 }
 
-/// Returns the file without its metadata. One that has none keeps its bytes.
+/// Returns a `.docx` or `.doc` file without its metadata.
 ///
 /// # Errors
 /// With every kind of unseen content that was found, or if the file cannot be checked.
 pub fn clean_word_file(bytes: &[u8]) -> Result<Vec<u8>, WordRefusal> {
     if !bytes.starts_with(b"PK") {
-        return Err(WordRefusal::OldFormat);
+        return clean_binary_word_file(bytes);
     }
 
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| WordRefusal::Unreadable)?;

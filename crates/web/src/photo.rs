@@ -114,7 +114,6 @@ enum AcceptedFiles {
 }
 
 const DOCX: &str = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
-/// No longer taken, but stored files have it.
 const DOC: &str = "application/msword";
 /// File systems take 255 bytes.
 const DOWNLOAD_NAME_CHARS_MAX: usize = 60;
@@ -150,10 +149,12 @@ fn describe_word_refusal(refusal: WordRefusal, w: &Locale) -> String {
         UnseenContent::TrackedChanges => w.t("upload-tracked-changes"),
         UnseenContent::Comments => w.t("upload-comments"),
         UnseenContent::EmbeddedFile => w.t("upload-embedded-file"),
+        UnseenContent::DeletedText => w.t("upload-deleted-text"),
     };
 
     match refusal {
         WordRefusal::OldFormat => w.t("upload-old-word"),
+        WordRefusal::Encrypted => w.t("upload-locked"),
         WordRefusal::Unreadable => w.t("upload-unchecked-word"),
         WordRefusal::Unseen(found) => found.into_iter().map(describe).collect::<Vec<_>>().join(" "),
     }

@@ -233,6 +233,7 @@ mod wechat;
 mod week;
 mod whole_backup;
 mod wind_up;
+mod word_binary;
 mod word_upload;
 mod work;
 mod work_list;

@@ -66,10 +66,6 @@ fn a_word_file_is_refused_with_each_cause_or_loses_its_authors_on_sqlite() {
     announce(&author, &all).is(422).says("隐藏文字").says("接受所有修订").says("删除所有批注").says("材料见附件");
     announce(&author, &add_parts(&[("word/embeddings/a.xlsx", "PK".into())])).is(422).says("嵌着别的文件");
     announce(&author, &add_parts(&[("word/header1.xml", "<a>".repeat(1000))])).is(422).says("查不出");
-    let stream: Vec<u8> = "WordDocument\0".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    announce(&author, &[b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1".as_slice(), &[0; 504], &stream].concat())
-        .is(422)
-        .says("旧格式");
 
     let properties = r#"<cp:coreProperties xmlns:cp="c"><creator>杜梅</creator></cp:coreProperties>"#;
     let signed = add_parts(&[("docProps/core.xml", properties.into())]);
