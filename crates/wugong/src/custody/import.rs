@@ -231,7 +231,6 @@ fn install_staged_county(
             stage.copy_settings_and_sent_reminders(db)?;
             // An erasure is repeated, so it must not be listed as lost.
             stage.merge_erasure_log(&settings.data.join(erase_again::ERASURE_LOG_FILE_NAME))?;
-            let w = crate::cli::words(arrival.lang.as_deref());
             stage.said += &restore::later_record::compare_county(db, &stage.db, live)?;
         }
         let said = replace_county_rows_with_staged(settings, db, stage, secret)?;

@@ -260,8 +260,9 @@ fn every_row_and_file_goes_over_to_the_other_engine_and_who_was_erased_since_sta
         assert!(said.contains("1 files were not to be had") && said.contains("Nothing was changed."), "{said}");
         let back = rows(&url);
         for (table, rows) in &as_it_was {
-            // The restore adds its own entry, tells the log, and lets public numbers skip ahead.
-            let added = usize::from(["entry", "log_state", "key_check", "number_series"].contains(&table.as_str()));
+            // The restore adds its own entry, tells the log, notes its backup, and lets public numbers skip ahead.
+            let added =
+                usize::from(["entry", "log_state", "key_check", "backup", "number_series"].contains(&table.as_str()));
             assert!(
                 rows.iter().all(|row| back[table].contains(row)) && back[table].len() == rows.len() + added,
                 "{table}"
