@@ -200,6 +200,7 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         // A copy of whole tables, of every county, for backup and restore.
         let copy =
             matches!(literal.file.as_str(), "db/copy.rs" | "db/copy/county.rs" | "db/copy/ranges.rs" | "db/about.rs");
+        let copy = copy || literal.file.starts_with("copy/");
         // It reads statements, and runs none.
         let driver = driver || literal.file == "db/change_tracking.rs";
         // It wraps statements that are checked where they stand.

@@ -137,9 +137,12 @@ fn a_night_replaces_the_copies_and_a_mirror_that_has_gone_is_a_fault() {
     let run = |command| vault.run_beside(&program, command);
     let change = |number| assert!(program.command(&["county", "phone", number]).output().unwrap().status.success());
 
-    // A link to a folder in memory stands for a second disk.
+    // A link into another file system stands for a second disk. The test's own folders can lie in memory or not.
     let second = vault.0.0.join("second");
-    let disk = Place(PathBuf::from(format!("/dev/shm/wugong-second-{}", std::process::id())));
+    let find_device = |path: &Path| std::os::unix::fs::MetadataExt::dev(&path.metadata().unwrap());
+    let mut candidates = ["/dev/shm", "/tmp", "/var/tmp"].into_iter().map(Path::new);
+    let other = candidates.find(|path| find_device(path) != find_device(&second)).unwrap();
+    let disk = Place(other.join(format!("wugong-second-{}", std::process::id())));
     fs::create_dir(&disk.0).unwrap();
     let mount = || fs::remove_dir(&second).and_then(|()| std::os::unix::fs::symlink(&disk.0, &second)).unwrap();
     mount();

@@ -487,5 +487,9 @@ fn damage_in_a_night_blocks_only_the_county_that_it_belongs_to_and_files_can_be_
     assert!(run(&program, 5, &restore_other).contains("is missing"));
     assert_eq!(wugong::custody::read_county_hosting_state(&db, other.id), Ok(CountyHostingState::Open));
     run(&program, 0, &["county", "restore", &night, "--county", FIRST]);
-    assert_eq!(count(&db, &first, "SELECT COUNT(*) FROM backup WHERE county_id = $1"), 3122);
+    assert_eq!(
+        count(&db, &first, "SELECT COUNT(*) FROM backup WHERE county_id = $1"),
+        3123,
+        "with three nights' notes"
+    );
 }
