@@ -7,6 +7,7 @@ use civic::decide::competence::{
     DecidingBodyAnswerRound, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place,
 };
 use civic::decide::meeting::{Meeting, MeetingKind};
+use civic::decide::motion::Motion;
 use civic::id::MatterId;
 use civic::people::membership::MembershipKind;
 use civic::rules::{DecisionBody, MotionCategory, RulesInForce, VoteCountingMode};
@@ -67,17 +68,17 @@ pub fn settle_motion_category(
     tx: &mut Tx<'_>,
     rules: &RulesInForce<'_>,
     meeting: &Meeting,
-    matter: MatterId,
-    chosen: MotionCategory,
+    motion: &Motion,
 ) -> Result<MotionCategory> {
-    let case = load_decidable_case(tx, rules, meeting, matter)?;
-    let Some((case, body)) = case.zip(meeting.sort.deciding_body()) else { return Ok(chosen) };
+    let case = load_decidable_case(tx, rules, meeting, motion.matter)?;
+    let Some((case, body)) = case.zip(meeting.sort.deciding_body()) else { return Ok(motion.item) };
+    case.check_owner_is_known(body, &motion.text).map_err(|refusal| Error::refused(&*refusal))?;
 
     let notice = match case.current_answers().motion_category() {
         MotionCategory::General => None,
         _ => store::decide::convocation::list_by_meeting(tx, meeting.id)?.pop(),
     };
-    case.settle_motion_category(rules, body, chosen, notice.as_ref()).map_err(|refusal| Error::refused(&*refusal))
+    case.settle_motion_category(rules, body, motion.item, notice.as_ref()).map_err(|refusal| Error::refused(&*refusal))
 }
 
 /// The categories of a meeting's matters, the strictest first.

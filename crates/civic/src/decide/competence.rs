@@ -25,6 +25,10 @@ pub const COMPETENCE_REASON_CHARS_MAX: usize = 200;
 /// Maximum number of times that the questions about one matter can be answered.
 pub const ANSWER_ROUNDS_MAX: usize = 50;
 
+/// Words for giving property away or out of hand. They decide nothing, and only make the questions compulsory.
+const DISPOSAL_WORDS: &str =
+    "出租 租给 租出 租赁 发包 承包 转包 转让 出让 流转 入股 出售 变卖 卖给 卖掉 拍卖 抵押 置换";
+
 /// The committee's answers to the questions that select the deciding body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DecidingBodyAnswers {
@@ -112,6 +116,8 @@ refusals! {
         /// The meeting was called with less notice than this matter needs.
         ShortNotice { matter: String, days: u16, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-short-notice").values(matter, days, source).rule(rule),
+        /// The motion reads as if it disposed of property, and nobody has said whose that is.
+        OwnerUnasked { matter: String, word: String } => Conflict("refusal-body-owner-unasked").values(matter, word),
         /// The motion was counted before the matter was known to need a larger majority.
         OtherMajority { matter: String } => Conflict("refusal-body-other-majority").values(matter),
     }
@@ -409,6 +415,24 @@ impl DecidingBodyContext {
             return Err(Box::new(DecidingBodyRefusal::ShortNotice { matter, days: value.days, source, rule }));
         }
         Ok(item)
+    }
+
+    /// The presumed answers would let a village's or a hamlet's simple majority decide on a collective's property.
+    pub fn check_owner_is_known(&self, body: DecisionBody, motion: &str) -> Result<(), Box<DecidingBodyRefusal>> {
+        let has_simple_majority =
+            matches!(body, DecisionBody::GroupMeeting | DecisionBody::VillagersAssembly | DecisionBody::VillagersReps);
+        if !has_simple_majority || !self.rounds.is_empty() || !self.can_change_answers() {
+            return Ok(());
+        }
+
+        let title = self.matter.title.as_deref().unwrap_or_default();
+        let word = DISPOSAL_WORDS.split(' ').find(|word| motion.contains(word) || title.contains(word));
+        word.map_or(Ok(()), |word| {
+            Err(Box::new(DecidingBodyRefusal::OwnerUnasked {
+                matter: self.format_matter_number(),
+                word: word.to_owned(),
+            }))
+        })
     }
 
     /// Refuses a motion that was counted under a lower majority than the matter now needs.

@@ -22,7 +22,7 @@ pub(crate) fn explain_whether_body_may_decide(
     }
     let say = |rule| {
         w.t2(
-            "competence-may",
+            if case.rounds.is_empty() { "competence-may-presumed" } else { "competence-may" },
             "what",
             describe_competence_answers(w, case.current_answers()),
             "source",

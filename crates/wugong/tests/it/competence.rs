@@ -225,8 +225,14 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
     on_both(|town| {
         people(town, town.hamlet, MembershipKind::Villager, 6);
         let who = town.staff(StaffRole::Committee, town.village);
-        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        let number = topic(town, &who, town.hamlet, "门口塘怎么用");
         let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
+
+        // Nobody has answered the questions, and the motion says what the title does not.
+        who.get(&format!("/m/{number}/body")).ok().says("暂按这样算");
+        let lease = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("ballot_mode", "hands");
+        refused(lease.set("text", "把塘租给养殖户三年").send(), &["租给", "这事由谁定"]);
+
         put(&who, &meeting);
         count(&who, &meeting, [3, 1, 0]).send().is(303);
 
@@ -242,7 +248,7 @@ fn a_pond_that_was_leased_under_the_released_packs_keeps_its_rules() {
     on_both(|town| {
         people(town, town.hamlet, MembershipKind::Villager, 6);
         let who = town.staff(StaffRole::Committee, town.village);
-        let number = topic(town, &who, town.hamlet, "门口塘出租");
+        let number = topic(town, &who, town.hamlet, "门口塘怎么用");
         let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
         put(&who, &meeting);
         count(&who, &meeting, [3, 1, 0]).send().is(303);

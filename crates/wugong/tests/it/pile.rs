@@ -69,7 +69,7 @@ fn kept(town: &Town) -> (usize, usize) {
 /// Puts a secret motion; its address.
 pub fn secret_motion(keeper: &Visitor, meeting: &str) -> String {
     let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
-    form.set("text", "塘边那块地租给谁").set("ballot_mode", "secret").send().is(303);
+    form.set("text", "塘边那块地修什么").set("ballot_mode", "secret").send().is(303);
     let link = keeper.get(&format!("{meeting}/motions")).ok().links("打印表决票").remove(0);
     link.strip_suffix("/ballot").unwrap().to_owned()
 }
@@ -213,7 +213,7 @@ fn photos_of_secret_ballots_are_a_second_count_and_leave_only_sums() {
         let motion = secret_motion(&keeper, &meeting);
         let (pile, sheet) = (format!("{motion}/photos"), format!("{motion}/ballot"));
         let paper = print(town, &keeper, &sheet).remove(0);
-        let copy = keeper.get(&sheet).ok().says("塘边那块地租给谁").hides("西巷1号").html();
+        let copy = keeper.get(&sheet).ok().says("塘边那块地修什么").hides("西巷1号").html();
         town.wait_minutes(5);
         assert_eq!(keeper.get(&sheet).html(), copy, "every copy is the same");
         assert_eq!(crate::papers::pages(keeper.get(&format!("{sheet}?as=pdf"))), 1);

@@ -150,7 +150,7 @@ pub fn propose_motion(
         None => wording,
     };
     let put = motion_law::create_motion(&held, wording, uow.new_id(), at).refuse()?;
-    let item = crate::decide::competence::settle_motion_category(uow.tx, rules, &held, put.matter, put.item)?;
+    let item = crate::decide::competence::settle_motion_category(uow.tx, rules, &held, &put)?;
     let put = Motion { item, ..put };
     uow.insert(&put, AuditVerb::Create)?;
     Ok(put)

@@ -101,3 +101,5 @@ refusal-body-no-members = Nobody here is registered for the { $body }, so it can
 refusal-body-not-by-household = { $matter } concerns the hamlet's property, so each person has one vote. Call a meeting that counts by person. Source: { $source }.
 refusal-body-short-notice = { $matter } concerns the hamlet's property, which needs { $days } days of notice. This meeting had less, so call another. Source: { $source }.
 refusal-body-other-majority = { $matter } concerns the hamlet's property, but this vote was counted as a general matter. Put it to the vote again.
+competence-may-presumed = May decide: { $what } (presumed, because nobody has answered the questions). Source: { $source }.
+refusal-body-owner-unasked = This mentions “{ $word }”. A collective's or a hamlet's property needs two thirds of all members. First answer “Who decides this?” for { $matter }.

@@ -101,3 +101,5 @@ refusal-body-no-members = 这里的名册上没有人能参加{ $body }，现在
 refusal-body-not-by-household = { $matter }定的是本组的财产，要一人一票，不能按户。请开按人计票的会。依据：{ $source }。
 refusal-body-short-notice = { $matter }定的是本组的财产，要提前{ $days }天通知。这次会通知晚了，请另外召集。依据：{ $source }。
 refusal-body-other-majority = { $matter }定的是本组的财产，这次表决却是按一般的事算的票。请重新表决。
+competence-may-presumed = 可以定：{ $what }（还没有人回答是哪类事，暂按这样算）。依据：{ $source }。
+refusal-body-owner-unasked = 这里提到“{ $word }”。动的要是集体或本组的财产，得全体成员的三分之二同意。请先到{ $matter }的“这事由谁定”回答是哪类事。
