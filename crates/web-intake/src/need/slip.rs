@@ -393,6 +393,8 @@ async fn render_need_receipt_page(
         None
     };
 
+    let danger =
+        web::parts::danger::clock::DangerDeadlineCountdown::load_for_receipt_page(ctx, TicketId::Need(id)).await?;
     let comeback = ComebackView::new(&need, &w, today).filter(|_| need.needs_own_answer());
     let text = if is_done {
         w.t("need-slip-done")
@@ -401,12 +403,11 @@ async fn render_need_receipt_page(
     {
         text
     } else if is_unread {
-        // This slip has no countdown, which otherwise says what a danger was taken without.
-        let nobody = w.t(if need.is_complaint() { "complaint-nobody" } else { "need-unopened" });
-        match web::parts::danger::left_out::describe_left_out_parts(ctx) {
-            Some(left_out) => format!("{left_out} {nobody}"),
-            None => nobody,
-        }
+        // This slip has no countdown, which otherwise says what a danger was taken without, and how its alerts fare.
+        let mut sentences = Vec::from_iter(web::parts::danger::left_out::describe_left_out_parts(ctx));
+        sentences.push(w.t(if need.is_complaint() { "complaint-nobody" } else { "need-unopened" }));
+        sentences.extend(danger.describe_alerts(ctx).into_iter().filter(|_| open));
+        sentences.join(" ")
     } else if !open {
         w.t1("complaint-slip-receipt", "office", format_office_name(need.desk, &ancestors, &w))
     } else if need.is_complaint() && need.is_open() {
@@ -421,8 +422,6 @@ async fn render_need_receipt_page(
         w.t(&format!("need-slip-{}", civic::token::StrEnum::as_str(need.state)))
     };
     let follow_up = web::parts::follow_up::render_follow_up(ctx, TicketId::Need(id)).await?;
-    let danger =
-        web::parts::danger::clock::DangerDeadlineCountdown::load_for_receipt_page(ctx, TicketId::Need(id)).await?;
     let promises = promise::build_receipt_promise_views(ctx, code).await?;
     // Show only the village, not the hamlet or the exact location, because a stranger may find the receipt.
     let status = if back.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };

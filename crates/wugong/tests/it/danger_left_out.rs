@@ -79,3 +79,11 @@ fn nonsense_in_any_field_that_the_forms_ask_for_refuses_no_danger_on_sqlite() {
         filled(&town.visitor(), "沟边塌了", "").set("concern", "danger").forge("reply", "sms").forge("phone", "139");
     by_text.send().is(303).follow().says("手机号不对");
 }
+
+#[test]
+fn the_slip_of_a_village_without_staff_says_how_its_alert_fares_on_sqlite() {
+    let town = Town::on_sqlite();
+    let form = town.visitor().get("/danger?at=429990101202").ok().form("/danger").set("what", "电线断在路上");
+
+    form.send().is(303).follow().ok().says("没留值班电话，没发短信");
+}

@@ -535,6 +535,11 @@ fn one_field(town: &Town, form: &Form, wrong: &mut Vec<String>) {
         }
         let odd = &unreadable()[at % 3];
         let back = send(town, &form.clone().set(name, odd));
+        // A danger goes through without its bad part, and the slip says so.
+        if back.header("location").is_some_and(|slip| slip.contains("left_out=")) {
+            continue;
+        }
+
         let status = back.status.as_u16();
         let beside = beside(&back);
         // What is wrong with a table or with what it is about stands above the form, by its lines.

@@ -110,6 +110,18 @@ impl DangerDeadlineCountdown {
         self.danger.as_ref().is_some_and(Danger::is_open)
     }
 
+    /// One line for each alert: when, to whom, and whether it arrived.
+    pub fn describe_alerts(&self, ctx: &RequestContext) -> Vec<String> {
+        let w = ctx.locale();
+        let describe = |alert: &Alert| {
+            let who = format_responsible_body_name(alert.to, alert.office.as_ref(), &w);
+            let said = w.t1(&format!("danger-alert-{}", alert.state.as_str()), "who", who);
+            w.join_list(&[&w.format_timestamp(&alert.at, &ctx.zone, &ctx.today), &said])
+        };
+
+        self.alerts.iter().map(describe).collect()
+    }
+
     /// Renders the countdown as an HTML section; empty if there is no danger.
     pub fn render_html(&self, ctx: &RequestContext) -> Result<String> {
         let Some(danger) = &self.danger else { return Ok(String::new()) };
@@ -125,14 +137,6 @@ impl DangerDeadlineCountdown {
             (Some(at), None) => w.t2("danger-ended", "from", moment(&danger.begun), "time", moment(&at)),
             (None, _) => w.t2("danger-due", "who", who(holder), "time", moment(&danger.due)),
         };
-        let alert = |one: &Alert| {
-            let said = w.t1(
-                &format!("danger-alert-{}", one.state.as_str()),
-                "who",
-                format_responsible_body_name(one.to, one.office.as_ref(), &w),
-            );
-            w.join_list(&[&moment(&one.at), &said])
-        };
         let part = CountdownPartial {
             w: &w,
             open: danger.is_open(),
@@ -144,7 +148,7 @@ impl DangerDeadlineCountdown {
             says,
             left: format_time_left(danger, ctx.now, &w),
             left_out: super::left_out::describe_left_out_parts(ctx),
-            alerts: self.alerts.iter().map(alert).collect(),
+            alerts: self.describe_alerts(ctx),
             again: self.alerts.iter().any(|one| one.state == AlertState::Waiting).then_some(ctx.path.as_str()),
             numbers: &self.numbers,
             report_again_at: self.report_again_at,
