@@ -1,6 +1,6 @@
 taken-back-title = What the restore took back
 taken-back-text = These things changed after the backup, and are now as the backup had them. Check each one, and enter again what is missing. A withdrawn notice or an old phone number may be back.
-taken-back-none = Nothing is listed for your post. After a lost server there is no list: compare with your papers and the bank statement.
+taken-back-none = Nothing is listed for your post. If the server was lost, no list can be made: check your papers and the bank's statement.
 taken-back-money = Money
 taken-back-public = Public things and office records
 taken-back-roll = People on the roll
@@ -122,4 +122,7 @@ archive-row-count = { $name } holds { $rows } rows, its manifest speaks of { $li
 archive-part-damaged = the part { $name } is damaged
 archive-part-altered = the part { $name } was altered: it does not match the manifest
 restore-no-secret = there is no secret at { $path }. Name the servers' own with --data or --secret-file; if no server ever ran, start one first
-restore-answers-held = Votes and surveys that were open are as the nightly backup of { $day } had them. If you answered later, please answer again.
+restore-answers-held = After a restore, votes and surveys that were open went back to the nightly backup of { $day }. If you answered between that and the restore, please answer again.
+taken-back-person = Open this person
+taken-back-person-text = a death, move or correction since the backup is lost; check, and enter it again
+taken-back-unpublished = it is back to before it was public, so this number opens nothing; take it up again from the desk

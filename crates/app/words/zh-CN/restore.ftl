@@ -1,6 +1,6 @@
 taken-back-title = 恢复备份以后要重办的事
 taken-back-text = 这些事在备份以后变过，现在退回了原样。请逐件核对，缺的重新登记。撤销的公告、删掉的活动、换掉的电话，都可能又出现了。
-taken-back-none = 您的岗位没有列出的事。服务器坏了以后恢复的，列不出清单，请对照纸质材料和银行流水。
+taken-back-none = 您的岗位没有列出的事。如果是服务器坏了以后恢复的，系统列不出清单，请对照纸质材料和银行流水。
 taken-back-money = 钱款
 taken-back-public = 公开的事和办事记录
 taken-back-roll = 名册上的人
@@ -122,4 +122,7 @@ archive-row-count = { $name } 有{ $rows }行，清单上写的是{ $listed }行
 archive-part-damaged = 备份里的 { $name } 坏了
 archive-part-altered = 备份里的 { $name } 被改过，跟清单对不上
 restore-no-secret = { $path } 没有密钥文件。请用 --data 或 --secret-file 指明服务器用的那一个；还没有启动过服务的，请先启动一次
-restore-answers-held = 当时还没结束的投票和问卷，只恢复到{ $day }的夜间备份。此后投过票、答过问卷的，请再来一次。
+restore-answers-held = 本站恢复过备份，当时还没结束的投票和问卷回到了{ $day }夜间备份时的样子。在那以后、恢复以前投的票和答的问卷，请再来一次。
+taken-back-person = 打开看是谁
+taken-back-person-text = 备份以后登记的去世、迁出或更正没有了，请核对以后补登
+taken-back-unpublished = 退回到了公开以前，这个编号现在打不开，请在待办里重新办

@@ -129,12 +129,16 @@ fn list_lost_things(later: &Db, restored: &Db, county: CountyId, zone: &CountyTi
                 continue;
             }
 
+            // An imported row has no entry of its own, so only its table shows that it is there.
+            let find_row = move |tx: &mut Tx<'_>| whereabouts::find_place(tx, entry.noun, entry.noun_id);
+            let is_gone = kept.is_empty() && restored.read_blocking(county, find_row)?.is_none();
+
             let thing = things.entry((entry.noun.as_str(), entry.noun_id)).or_insert(LostThing {
                 noun: entry.noun,
                 id: entry.noun_id,
                 newest_entry: entry.id,
                 newest_seq: stored.seq.unwrap_or_default(),
-                is_gone: kept.is_empty(),
+                is_gone,
                 shown: None,
             });
             thing.shown =

@@ -4,6 +4,7 @@ use app::list_limits::truncate_to_page;
 use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
+use civic::id::ResidentId;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
 use civic::record::taken_back::TakenBackSection;
@@ -60,10 +61,19 @@ fn describe_loss(is_gone: bool, w: &Locale) -> String {
 /// Titles come from what is public now, so the list keeps no word that was taken down.
 fn load_row_view(tx: &mut Tx<'_>, row: &TakenBackRow, w: &Locale, today: Day) -> Result<RowView> {
     let place = tx.get(row.place)?;
+
+    // A death or a move is a new row of the roll. That row is gone, but the person is there to be looked at.
+    if row.section == TakenBackSection::Roll && tx.find(ResidentId::from(row.noun_id))?.is_some() {
+        return Ok(RowView {
+            name: w.t("taken-back-person"),
+            href: Some(format!("/roll/person/{}", row.noun_id)),
+            text: w.join_list(&[&place.name, &w.t("taken-back-person-text")]),
+        });
+    }
+
     let document = store::search::find_document(tx, row.noun_id)?;
     let href = match row.section {
         _ if row.is_gone => None,
-        TakenBackSection::Roll => Some(format!("/roll/person/{}", row.noun_id)),
         _ if row.noun_id == place.id.uuid() => Some(format!("/p/{}", place.code)),
         _ => document.as_ref().map(build_document_href),
     };
@@ -76,10 +86,14 @@ fn load_row_view(tx: &mut Tx<'_>, row: &TakenBackRow, w: &Locale, today: Day) ->
     let amount = row.amount.map(|amount| w.format_money(&amount)).unwrap_or_default();
     let day = row.changed_on.map(|day| w.format_day(&day, &today)).unwrap_or_default();
 
+    // It became public only after the backup, so its number opens nothing now.
+    let has_lost_number = !row.is_gone && row.number.is_some() && document.is_none();
+    let loss = if has_lost_number { w.t("taken-back-unpublished") } else { describe_loss(row.is_gone, w) };
+
     Ok(RowView {
         name: w.join_list(&[&w.enum_label(row.noun), &title, row.number.as_deref().unwrap_or_default(), &amount]),
         href,
-        text: w.join_list(&[&place.name, &day, &describe_loss(row.is_gone, w)]),
+        text: w.join_list(&[&place.name, &day, &loss]),
     })
 }
 

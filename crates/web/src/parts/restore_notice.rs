@@ -6,8 +6,19 @@ use store::record::restore::RestoreKind;
 
 const ROUTES: [&str; 2] = ["/mine", "/mine/data"];
 const SLIP_ROUTES: [&str; 4] = ["/s/{code}", "/q/{code}", "/reports/{code}", "/removal/{code}"];
+const ANSWER_ROUTE_STARTS: [&str; 3] = ["/polls/", "/surveys/", "/conversations/"];
+
+fn describe_held_answers(ctx: &RequestContext) -> Option<String> {
+    let w = ctx.locale();
+    let day = ctx.county_facts.restore?.answers_on?;
+    Some(w.t1("restore-answers-held", "day", w.format_day(&day, &ctx.today)))
+}
 
 pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
+    if ANSWER_ROUTE_STARTS.iter().any(|start| ctx.route.starts_with(start)) {
+        return describe_held_answers(ctx);
+    }
+
     let is_own_page =
         ctx.signed.is_some() && (ROUTES.contains(&ctx.route.as_str()) || ctx.menu_entry == crate::MenuEntry::Work);
     let is_slip = SLIP_ROUTES.contains(&ctx.route.as_str());
@@ -23,8 +34,7 @@ pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
         (RestoreKind::RestoreInDoubt, false) => "restore-doubt-resident",
         _ => "restore-ask-again",
     });
-    let answers = restore.answers_on.map(|day| w.t1("restore-answers-held", "day", w.format_day(&day, &today)));
-    let advice = answers.into_iter().chain([advice]).collect::<Vec<_>>().join(" ");
+    let advice = describe_held_answers(ctx).into_iter().chain([advice]).collect::<Vec<_>>().join(" ");
 
     Some(w.t3(
         "restore-notice",
