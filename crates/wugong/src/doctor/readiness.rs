@@ -12,7 +12,11 @@ use store::record::restore::{self, RestoreKind};
 
 pub(super) fn check_faults(f: &mut DoctorFindings, db: &Db, county: &County) -> Result<()> {
     let name = &county.name;
-    for fault in db.read_blocking(county.id, store::operating::list_faults)? {
+    let mut faults = db.read_blocking(county.id, store::operating::list_faults)?;
+    // The account's fault comes first, and covers those of its templates.
+    faults.dedup_by(|template, account| template.part == account.part && account.template.is_empty());
+
+    for fault in faults {
         let todo = text!("health-mend-account");
         let refusal = text!("health-refused", name, day = fault.since, why = fault.problem, template = fault.template);
         match fault.part {

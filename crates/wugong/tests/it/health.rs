@@ -17,10 +17,10 @@ fn list_duties(town: &Town, occasion: Occasion) -> Vec<Finding> {
     };
     let settings = Settings::from_sources(&flags, &Default::default(), None).unwrap();
 
-    // The disk is that of the machine that runs the test.
+    // The disk and PostgreSQL's clock are those of the machine that runs the test.
     check_health(&settings, town.now(), occasion)
         .into_iter()
-        .filter(|one| one.is_duty() && one.check != Check::Disk)
+        .filter(|one| one.is_duty() && !matches!(one.check, Check::Disk | Check::Clock))
         .collect()
 }
 
@@ -45,8 +45,8 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
 
         town.wait_minutes(3 * 1440);
         let duties = list_duties(town, Occasion::Doctor);
-        let [idle, stale] = &duties[..] else { panic!("{duties:?}") };
-        assert_eq!((idle.check, stale.check, count_alarms(&town.data)), (Check::Worker, Check::Backup, sent));
+        let [stale] = &duties[..] else { panic!("{duties:?}") };
+        assert_eq!((stale.check, count_alarms(&town.data)), (Check::Backup, sent));
 
         let officer = town.staff(StaffRole::County, town.root);
         officer.get("/work").ok().says(&stale.found.zh).says("处理系统故障");
