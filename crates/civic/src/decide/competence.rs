@@ -28,6 +28,8 @@ pub const ANSWER_ROUNDS_MAX: usize = 50;
 /// Words for giving property away or out of hand. They decide nothing, and only make the questions compulsory.
 const DISPOSAL_WORDS: &str =
     "出租 租给 租出 租赁 发包 承包 转包 转让 出让 流转 入股 出售 变卖 卖给 卖掉 拍卖 抵押 置换";
+/// After such a word, these make it the name of a thing, as in 承包款 or 出租屋.
+const NOUN_ENDINGS: [char; 4] = ['款', '费', '屋', '车'];
 
 /// The committee's answers to the questions that select the deciding body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -426,7 +428,8 @@ impl DecidingBodyContext {
         }
 
         let title = self.matter.title.as_deref().unwrap_or_default();
-        let word = DISPOSAL_WORDS.split(' ').find(|word| motion.contains(word) || title.contains(word));
+        let has_verb = |text: &str, word: &str| text.split(word).skip(1).any(|rest| !rest.starts_with(NOUN_ENDINGS));
+        let word = DISPOSAL_WORDS.split(' ').find(|word| has_verb(motion, word) || has_verb(title, word));
         word.map_or(Ok(()), |word| {
             Err(Box::new(DecidingBodyRefusal::OwnerUnasked {
                 matter: self.format_matter_number(),

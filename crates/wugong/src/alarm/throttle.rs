@@ -37,6 +37,7 @@ fn set_mark(file: &File, millis: i64) {
 
 impl AlarmThrottle {
     /// Under systemd a folder in memory takes the mark too, because a failing disk turns read-only.
+    #[expect(clippy::disallowed_methods, reason = "systemd names this folder; it is no setting")]
     pub(super) fn new(folder: PathBuf) -> Self {
         let in_memory = std::env::var_os("RUNTIME_DIRECTORY").map(PathBuf::from);
         Self { folders: [folder].into_iter().chain(in_memory).collect(), marks: Mutex::default() }

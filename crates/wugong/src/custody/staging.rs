@@ -137,7 +137,7 @@ impl StagedCounty {
         let report = restore::verify_and_derive(&db, id, options.keep_altered)?;
         let mut said = format!(
             "{}\n{}\n",
-            sentence!("restore-archive-record").to_string(),
+            sentence!("restore-archive-record"),
             verify::format_database_report(&county.name, &report, &Default::default(), w)
         );
         if !promised || !report.problems.is_empty() {

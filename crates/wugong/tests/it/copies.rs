@@ -173,6 +173,23 @@ fn a_night_replaces_the_copies_and_a_mirror_that_has_gone_is_a_fault() {
 }
 
 #[test]
+#[ignore = "ci: starts the program"]
+fn a_folder_that_another_machine_lacks_is_made() {
+    let vault = Vault::new();
+    let program = Program::install("remote", None);
+    installation::load_or_create_secret(&program.data.join("secret")).unwrap();
+
+    // In place of ssh, this runs rsync's other half in the second place.
+    let shell = vault.0.file("shell");
+    fs::write(&shell, format!("cd '{}' && shift && exec \"$@\"", vault.0.file("second"))).unwrap();
+    let mut command = program.command(&["copy", &vault.0.file("backups"), "--backup-mirror", "host:wugong"]);
+    command.args(["--backup-key-file", &vault.0.file("backup.key")]).env("RSYNC_RSH", format!("sh {shell}"));
+
+    ends(Ended::of(command.output().unwrap()), 0, "");
+    assert_eq!(vault.count_copies("second/wugong"), 1);
+}
+
+#[test]
 #[ignore = "outage: disturbs running servers"]
 fn a_machine_that_is_lost_during_writes_costs_only_what_came_after_the_last_copy() {
     let server = Server::start();

@@ -243,10 +243,7 @@ fn every_kind_that_a_post_wrote_comes_onto_a_list_of_that_post_on_sqlite() {
         let noun = if noun == "membership" { "resident" } else { noun };
         noun == "file" || rows.iter().any(|row| row.noun.as_str() == noun && row.post.as_str() == post)
     };
-    assert_eq!(
-        written.iter().filter(|pair| !is_listed(pair)).collect::<Vec<_>>(),
-        [&(String::new(), String::new()); 0]
-    );
+    assert_eq!(written.iter().filter(|pair| !is_listed(pair)).collect::<Vec<_>>(), Vec::<&(String, String)>::new());
 
     // A row that lies at the county would reach no village's desk.
     let in_village = [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator];
