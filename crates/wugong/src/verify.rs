@@ -58,8 +58,9 @@ fn verify_export_and_visit_entries(
     mut seen: impl FnMut(&ExportedEntry),
 ) -> Result<AuditLogExportReport> {
     let mut lines = reader.lines();
-    let first = lines.next().context("the file is empty")??;
-    let first: Json = serde_json::from_str(&first).context("line 1 is no JSON: this is no file of the record")?;
+    let first = lines.next().with_context(|| installation::sentence!("command-verify-empty"))??;
+    let first: Json =
+        serde_json::from_str(&first).ok().with_context(|| installation::sentence!("command-verify-no-record"))?;
     if !first.get("format").and_then(Json::as_str).is_some_and(|format| SUPPORTED_EXPORT_FORMATS.contains(&format)) {
         bail!(
             "line 1 does not say `{CURRENT_EXPORT_FORMAT}`: this is no file of the record, or one of another program"

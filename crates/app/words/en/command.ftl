@@ -197,3 +197,5 @@ command-night-added = This night added { $size } KiB to the folder.
 command-night-skipped = { $n } unchanged rows were taken over unread; `wugong nights check` verifies their pieces.
 command-night-read-all = It read every row.
 command-piece-mended = The piece { $path } was damaged and is written anew. Check the disk.
+command-verify-empty = the file is empty
+command-verify-no-record = line 1 is no JSON: this is no file of the record

@@ -196,3 +196,5 @@ command-night-added = 这次备份新占用 { $size } KiB。
 command-night-skipped = { $n }行没有变化，沿用了上一次的；`wugong nights check` 可以核对。
 command-night-read-all = 每一行都重新读过。
 command-piece-mended = 数据块 { $path } 损坏了，已经重写。请检查磁盘。
+command-verify-empty = 文件是空的
+command-verify-no-record = 这不是本程序导出的记录文件

@@ -12,6 +12,8 @@ use serde_json::{Value as Json, json};
 pub struct RestoreEntry {
     pub on: Day,
     pub backup_on: Day,
+    /// Released programs noted only the day.
+    pub backup_at: Option<Timestamp>,
     /// For a copy between nights: the day of the night whose open ballots and answers it holds.
     pub answers_on: Option<Day>,
     pub kind: RestoreKind,
@@ -38,6 +40,7 @@ pub fn insert(
         ("on", json!(one.on)),
     ]);
     facts.extend((one.kind == RestoreKind::RestoreInDoubt).then_some(("in_doubt", json!(true))));
+    facts.extend(one.backup_at.map(|at| ("backup_at", json!(at.floor_to_multiple(60_000).millis()))));
     facts.extend(one.answers_on.map(|day| ("answers_on", json!(day))));
 
     let entry = AuditEntry {
@@ -73,8 +76,15 @@ pub fn list(tx: &mut Tx<'_>) -> Result<Vec<RestoreEntry>> {
             (false, None) => RestoreKind::Restore,
             (false, Some(_)) => RestoreKind::RestoreInDoubt,
         };
+        let backup_at = facts.get("backup_at").and_then(Json::as_i64).map(Timestamp::from_millis);
 
-        Some(RestoreEntry { on: day("on")?, backup_on: day("backup_on")?, answers_on: day("answers_on"), kind })
+        Some(RestoreEntry {
+            on: day("on")?,
+            backup_on: day("backup_on")?,
+            backup_at,
+            answers_on: day("answers_on"),
+            kind,
+        })
     };
     Ok(rows.into_iter().filter_map(parse).collect())
 }

@@ -161,7 +161,7 @@ pub(super) async fn report_danger(ctx: RequestContext, mut form: FormState) -> R
     // Only a form on which nothing at all was entered is refused.
     let hazard = HazardKind::parse(form.value("hazard"));
     if hazard.is_some() || !left_out.is_empty() {
-        what = fill_missing_words(what, &attachments, &ctx.locale());
+        what = fill_missing_words(what, &attachments, &left_out, &ctx.locale());
     }
 
     let hazard = hazard.unwrap_or(HazardKind::Other);

@@ -274,7 +274,7 @@ fn leave_out_faulty_parts(
 
     left_out.waive_errors(&mut form.clone(), attachments);
     if !left_out.is_empty() {
-        what = fill_missing_words(what, attachments, &ctx.locale());
+        what = fill_missing_words(what, attachments, &left_out, &ctx.locale());
     }
 
     let danger = NeedDraft { what, spot, ..danger.clone() }.drop_faulty_details(standing, ctx, &mut left_out);

@@ -36,13 +36,10 @@ pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
     });
     let advice = describe_held_answers(ctx).into_iter().chain([advice]).collect::<Vec<_>>().join(" ");
 
-    Some(w.t3(
-        "restore-notice",
-        "on",
-        w.format_day(&restore.on, &today),
-        "from",
-        w.format_day(&restore.backup_on, &today),
-        "advice",
-        advice,
-    ))
+    // A copy can be minutes old, so its day alone would not tell what is lost.
+    let backup = restore
+        .backup_at
+        .map_or_else(|| w.format_day(&restore.backup_on, &today), |at| w.format_timestamp(&at, &ctx.zone, &today));
+
+    Some(w.t3("restore-notice", "on", w.format_day(&restore.on, &today), "from", backup, "advice", advice))
 }

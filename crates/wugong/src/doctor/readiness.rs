@@ -18,7 +18,8 @@ pub(super) fn check_faults(f: &mut DoctorFindings, db: &Db, county: &County) -> 
 
     for fault in faults {
         let todo = text!("health-mend-account");
-        let refusal = text!("health-refused", name, day = fault.since, why = fault.problem, template = fault.template);
+        let template = if fault.template.is_empty() { String::new() } else { format!("({})", fault.template) };
+        let refusal = text!("health-refused", name, day = fault.since, why = fault.problem, template);
         match fault.part {
             OperatedPart::Messages => f.add_error(Check::Carrier, refusal, &todo),
             OperatedPart::Wechat => f.add_error(Check::Wechat, refusal, &todo),

@@ -43,7 +43,12 @@ pub fn record_restore<E: Entropy>(
             store::restore::bank_check::require_for_all_unpaid(tx)?;
         }
 
-        restore::insert(tx, RestoreEntry { on, backup_on, answers_on, kind }, now, &mut entropy())
+        restore::insert(
+            tx,
+            RestoreEntry { on, backup_on, backup_at: Some(backup_at), answers_on, kind },
+            now,
+            &mut entropy(),
+        )
     })?;
     if kind == RestoreKind::Move {
         return Ok(());

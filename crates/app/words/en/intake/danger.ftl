@@ -100,3 +100,4 @@ danger-left-out-words = Part of the text was left out, because it was too long o
 danger-left-out-phone = The phone number was wrong and was left out. Use your code to read the answer.
 danger-left-out-name = Your name was left out.
 danger-left-out-other = One entry was wrong and was left out.
+danger-only-lost-file = (The reporter sent only a photo or a recording, which could not be taken. Please go and look.)

@@ -100,3 +100,4 @@ danger-left-out-words = 文字太长或有显示不了的字，只收下了一�
 danger-left-out-phone = 手机号不对，没有收下。请凭查询号看答复。
 danger-left-out-name = 姓名没有收下，按不留名办。
 danger-left-out-other = 有一项填得不对，没有收下。
+danger-only-lost-file = （报的人只发了照片或录音，但文件没有收下，请到现场查看）

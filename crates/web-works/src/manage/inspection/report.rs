@@ -83,7 +83,12 @@ pub(super) async fn submit_report(
     let mut left_out = LeftOutParts::default();
     let words = if hazard.is_some() {
         left_out.waive_errors(&mut f, &attachments);
-        fill_missing_words(left_out.fit_text(&f, "words", REPORT_TEXT_CHARS_MAX), &attachments, &ctx.locale())
+        fill_missing_words(
+            left_out.fit_text(&f, "words", REPORT_TEXT_CHARS_MAX),
+            &attachments,
+            &left_out,
+            &ctx.locale(),
+        )
     } else {
         attachments.require_all()?;
         f.value("words").to_owned()

@@ -92,10 +92,20 @@ impl LeftOutParts {
     }
 }
 
-/// A report must say something, so a danger that has nothing left says that.
-pub fn fill_missing_words(words: String, attachments: &ReportAttachments, w: &Locale) -> String {
+/// A report must say something, so a danger that has nothing left says that. The desk then learns that something was sent.
+pub fn fill_missing_words(
+    words: String,
+    attachments: &ReportAttachments,
+    left_out: &LeftOutParts,
+    w: &Locale,
+) -> String {
     let is_empty = parse_optional_multiline_text(&words, usize::MAX) == Ok(None);
-    if is_empty && !attachments.has_photo_or_voice() { w.t("danger-no-words") } else { words }
+    if !is_empty || attachments.has_photo_or_voice() {
+        return words;
+    }
+
+    let has_lost_file = left_out.0.contains("photo") || left_out.0.contains("say");
+    w.t(if has_lost_file { "danger-only-lost-file" } else { "danger-no-words" })
 }
 
 /// Chooses only the wording. A part keeps its name, so that a slip can pass its own query through here.
