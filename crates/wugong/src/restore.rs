@@ -210,7 +210,7 @@ pub(crate) fn check_target_empty(settings: &Settings, manifest: &Manifest) -> Re
 struct LaterLog {
     /// From the lost installation itself: the named file, and the data folder's.
     own: BTreeSet<String>,
-    /// From the folder of backups. It may be a mirror, which lags by a day.
+    /// From the folder of backups. It may be a mirror, which lags.
     copied: BTreeSet<String>,
 }
 
