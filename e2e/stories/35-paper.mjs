@@ -83,7 +83,7 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
   await step("both prints of a secret ballot give a second count", async () => {
     await p.goto(`${meeting}/motions`);
     const put = p.locator('form[action$="/motions"]');
-    await field(put, "motion-text").fill("塘边那块地租给合作社种三年，租金每年一亩六百元，归集体。");
+    await field(put, "motion-text").fill("塘边那块空地修成晒谷场，三年内分两期做完，每期不超过六万元。");
     await field(put, "motion-mode").selectOption({ label: t("ballot-mode-secret") });
     await button(put, "motion-put").click();
     const pile = await link(p, "pile-ballots").getAttribute("href");
