@@ -53,7 +53,7 @@ fn a_file_beyond_the_limit_refuses_only_a_report_that_is_no_danger_on_sqlite() {
         .is(303)
         .follow()
         .says("照片没有收下")
-        .says("文件没有收下");
+        .says("只发了照片");
     filled(&town.visitor(), "沟堵了", "").upload("photo", "a.jpg", "image/jpeg", &huge).send().is(413);
 }
 
