@@ -80,6 +80,7 @@ impl JobRun<'_> {
         let result = JobResult {
             matter,
             title: self.job.work.to_owned(),
+            name: None,
             keeper,
             beneficiaries: Some(self.job.beneficiaries.to_owned()),
         };

@@ -32,6 +32,8 @@ pub struct UnitOfWork<'t, 'c> {
     unused_ids: BTreeSet<Uuid>,
     /// Matters whose facts changed. Their stages follow at the end, when no caller holds an older version of the matter.
     pub(crate) stale_stages: BTreeSet<MatterId>,
+    /// Matters that an entry names. Their outcomes follow after the stages.
+    pub(crate) stale_outcomes: BTreeSet<MatterId>,
 }
 
 impl<'t, 'c> UnitOfWork<'t, 'c> {
@@ -46,6 +48,7 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
             written: Vec::new(),
             unused_ids: BTreeSet::new(),
             stale_stages: BTreeSet::new(),
+            stale_outcomes: BTreeSet::new(),
         }
     }
 
@@ -151,13 +154,18 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
             ),
             None => AuditEntry::from_entity_write(one, verb, self.actor, self.now, self.chance),
         };
-        if self.unused_ids.remove(&made.noun_id) {
+        let is_new = self.unused_ids.remove(&made.noun_id);
+        if is_new {
             entry::insert_as_turn(self.tx, &made, 1, made.at)?;
         } else {
             entry::insert(self.tx, &made)?;
         }
         if crate::lifecycle::stages::FACT_NOUNS.contains(&R::NOUN) {
             self.stale_stages.extend(&made.matters);
+        }
+        // Raising a need is the most frequent write, and ends nothing.
+        if !(is_new && matches!(R::NOUN, EntityKind::Need | EntityKind::Matter)) {
+            self.stale_outcomes.extend(&made.matters);
         }
         self.written.push((R::NOUN, verb, one.noun_id()));
         if self.written.len() == BULK_WRITE_MIN_ENTRIES { self.tx.analyse_tables() } else { Ok(()) }

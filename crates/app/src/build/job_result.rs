@@ -19,7 +19,9 @@ const NOT_ENTERED: &str = "未登记";
 
 pub struct JobResult {
     pub matter: MatterId,
+    /// The name of the job, which a facility takes if the thing has none.
     pub title: String,
+    pub name: Option<String>,
     pub keeper: Option<String>,
     pub beneficiaries: Option<String>,
 }
@@ -27,8 +29,10 @@ pub struct JobResult {
 impl JobResult {
     pub fn save(&self, uow: &mut UnitOfWork<'_, '_>, project: Option<ProjectId>) -> Result<()> {
         let mut matter = matter::get_following_merge(uow.tx, self.matter)?;
-        if self.beneficiaries.is_some() {
-            matter = uow.update(&Matter { beneficiaries: self.beneficiaries.clone(), ..matter }, AuditVerb::Change)?;
+        if self.name.is_some() || self.beneficiaries.is_some() {
+            let result_name = self.name.clone().or(matter.result_name.clone());
+            let beneficiaries = self.beneficiaries.clone().or(matter.beneficiaries.clone());
+            matter = uow.update(&Matter { result_name, beneficiaries, ..matter }, AuditVerb::Change)?;
         }
 
         self.keeper.as_ref().map_or(Ok(()), |keeper| self.register_with_keeper(uow, &matter, project, keeper))
@@ -45,7 +49,7 @@ impl JobResult {
         let ancestors = place::ancestors(uow.tx, matter.place)?;
         let unknown = || NOT_ENTERED.to_owned();
         let details = FacilityDetails {
-            name: self.title.clone(),
+            name: self.name.clone().unwrap_or_else(|| self.title.clone()),
             kind: FacilityKind::Other,
             spot: ancestors.first().map_or_else(unknown, |place| place.name.clone()),
             owner: unknown(),

@@ -100,6 +100,8 @@ pub struct Matter {
     pub is_small: bool,
     /// Who has the good of a small job, as its report says.
     pub beneficiaries: Option<String>,
+    /// What now exists, such as 六盏太阳能路灯. The title names the problem.
+    pub result_name: Option<String>,
     /// The matter into which this one was merged. A merge target is never itself merged.
     pub merged_into: Option<MatterId>,
     /// The day on which the matter was created.
@@ -159,6 +161,7 @@ pub fn create_matter_for_need(id: MatterId, place: PlaceId, today: Day) -> Matte
         stages: StageStates::NONE_STARTED,
         is_small: false,
         beneficiaries: None,
+        result_name: None,
         merged_into: None,
         point: None,
         before: None,
@@ -459,10 +462,13 @@ impl Auditable for Matter {
         if let Some(beneficiaries) = &self.beneficiaries {
             sheet.write_text_digest("beneficiaries", beneficiaries);
         }
+        if let Some(name) = &self.result_name {
+            sheet.write_text_digest("result_name", name);
+        }
     }
     fn shown(&self) -> DossierTextVisibility {
         if self.is_public() {
-            DossierTextVisibility::Texts(&["title", "beneficiaries"])
+            DossierTextVisibility::Texts(&["title", "beneficiaries", "result_name"])
         } else {
             DossierTextVisibility::Draft
         }
@@ -486,7 +492,12 @@ impl Public for Matter {
             stage,
             ..SearchResultHeading::new(SearchListingKind::Matter, self.created)
         };
-        Some(heading.with_place(self.place).into_root_listing().with_searchable_texts(&self.beneficiaries))
+        Some(
+            heading
+                .with_place(self.place)
+                .into_root_listing()
+                .with_searchable_texts(self.beneficiaries.iter().chain(&self.result_name)),
+        )
     }
 }
 

@@ -5,4 +5,5 @@ pub mod digest;
 pub mod matter;
 pub mod picture;
 pub mod privacy;
+pub mod result;
 pub mod work;

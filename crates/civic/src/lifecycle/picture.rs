@@ -81,6 +81,7 @@ impl Matter {
             is_small: self.is_small,
             ground: self.ground,
             beneficiaries: self.beneficiaries.clone(),
+            result_name: self.result_name.clone(),
             merged_into: self.merged_into,
             created: self.created,
             after: self.after,

@@ -31,6 +31,7 @@ impl Matter {
             number: None,
             private_number: Some(number),
             beneficiaries: None,
+            result_name: None,
             ..self.clone()
         })
     }

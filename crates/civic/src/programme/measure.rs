@@ -83,6 +83,9 @@ str_enum! {
         UnsortedNeeds = "unsorted_needs",
         Waivers = "waivers",
         UnmendedFaults = "unmended_faults",
+        Results = "results",
+        Failures = "failures",
+        Spent = "spent",
     }
 }
 
@@ -109,6 +112,7 @@ impl AnnualReportSection {
                 &[M::Resolutions, M::DecideHouseholds],
             ],
             Self::Build => &[
+                &[M::Results, M::Spent],
                 &[M::Projects, M::ProjectsAccepted],
                 &[M::GivenMoney, M::GivenLabour, M::GivenThings],
                 &[M::LeviedMoney, M::LeviedLabour],
@@ -128,6 +132,7 @@ impl AnnualReportSection {
                 &[M::UnsortedNeeds],
                 &[M::LatePromises],
                 &[M::AbandonedPromises],
+                &[M::Failures],
                 &[M::StoppedProjects],
                 &[M::UnmendedFaults],
                 &[M::WaitingProposals],
@@ -157,7 +162,7 @@ pub enum Unit {
 impl Measure {
     pub const fn unit(self) -> Unit {
         match self {
-            Self::GivenMoney | Self::LeviedMoney | Self::Awards => Unit::Fen,
+            Self::GivenMoney | Self::LeviedMoney | Self::Awards | Self::Spent => Unit::Fen,
             Self::GivenLabour | Self::LeviedLabour => Unit::QuarterDays,
             _ => Unit::Count,
         }

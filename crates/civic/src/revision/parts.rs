@@ -78,6 +78,10 @@ impl Revisable for matter::Matter {
         vec![
             (single_line_field("title", matter::MATTER_TITLE_CHARS_MAX), self.title.as_mut()),
             (single_line_field("beneficiaries", doorstep::JOB_LINE_CHARS_MAX), self.beneficiaries.as_mut()),
+            (
+                single_line_field("result_name", crate::lifecycle::result::RESULT_NAME_CHARS_MAX),
+                self.result_name.as_mut(),
+            ),
         ]
     }
     fn photos(&self) -> Vec<Option<FileId>> {

@@ -72,6 +72,7 @@ entity_table! {
         is_small: mutable,
         ground: fixed as token,
         beneficiaries: mutable,
+        result_name: mutable,
         private_number: {
             private_number: mutable -> Option<String> = one.private_number.as_ref().map(ToString::to_string),
         } => private_number.map(|n| PublicNumber::parse(&n).map_err(|_| row.corrupt_error())).transpose()?,

@@ -80,7 +80,7 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     rules::ActivationRecord, "rule_activation" "id" fixed []: "reason";
     retirement::RetirementNotice, "retirement" "id" versioned []: "reason" "alternative";
     civic::revision::Revision, "revision" "id" fixed []: "before_text" "after_text" "reason";
-    civic::lifecycle::matter::Matter, "matter" "id" versioned []: "title" "beneficiaries";
+    civic::lifecycle::matter::Matter, "matter" "id" versioned []: "title" "beneficiaries" "result_name";
     civic::intake::need::Need, "need" "id" versioned []: "public_text" "referred_to" "reply" "reason";
     civic::intake::referral::ReferralStep, "referral" "id" fixed []: "reason";
     accounting::sharing::distribution::Distribution, "distribution" "id" versioned []: "charter" "reason";

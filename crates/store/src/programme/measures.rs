@@ -175,6 +175,13 @@ macro_rules! matters {
     };
 }
 
+macro_rules! results {
+    (adds $amount:literal, if $condition:literal) => {
+        figure!(from "matter r", at "r.place_id", on "r.ended_on", shows "COALESCE(r.result_name, r.title), r.id" number "r.number", adds $amount,
+            if concat!($condition, " AND r.outcome IS NOT NULL AND r.ended_on BETWEEN $3 AND $4"), own in_matter!("r.id"))
+    };
+}
+
 /// The judgements that an association is needed. `$exists` precedes the query for it.
 macro_rules! coverage {
     ($exists:literal) => {
@@ -232,6 +239,9 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
         F::MattersAnswered => matters!(matter_is!(answered)),
         F::MattersDecided => matters!(matter_is!(decided)),
         F::MattersDone => matters!(matter_is!(done)),
+        F::Results => results!(adds "1", if "r.outcome = 'done'"),
+        F::Failures => results!(adds "1", if "r.outcome = 'failed'"),
+        F::Spent => results!(adds "r.cost_fen", if "r.outcome = 'done' AND r.cost_fen > 0"),
         F::Talks => figure!(from "meeting r", at "r.place_id",
             on "r.held_on", shows "COALESCE(r.title, (SELECT MIN(m.title) FROM meeting_matter l JOIN matter m ON m.county_id = $1 AND m.id = l.matter_id
                WHERE l.county_id = $1 AND l.meeting_id = r.id), r.form_name, r.venue), r.id",

@@ -181,6 +181,8 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let checked = checked || literal.file == "moderation/tables.rs";
         // So do the lists of waits and the figures of the year's report.
         let checked = checked || literal.file == "wait/text.rs" || literal.file == "programme/measures.rs";
+        // And the results, with `store::lifecycle::result::list_generated_sql`.
+        let checked = checked || matches!(literal.file.as_str(), "lifecycle/result.rs" | "lifecycle/outcome.rs");
         // These pieces only join marked statements, and name no table.
         let checked =
             checked || (literal.file == "persons/summaries.rs" && literal.before.trim_end().ends_with("format!("));

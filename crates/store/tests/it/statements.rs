@@ -79,6 +79,11 @@ fn all() -> Vec<Statement> {
         text: text.to_owned(),
         method: "fetch_all".to_owned(),
     }));
+    statements.extend(store::lifecycle::result::list_generated_sql().map(|text| Statement {
+        place: "lifecycle/result.rs".to_owned(),
+        text: text.to_owned(),
+        method: "fetch_all".to_owned(),
+    }));
     for figure in store::programme::measures::list_figure_statements() {
         statements.extend(figure.iter().zip(["fetch_one", "execute", "fetch_all", "fetch_all"]).map(
             |(text, method)| Statement {
@@ -285,7 +290,7 @@ const WALKS: &[(&str, &str)] = &[
     (
         "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.kind, m.plan, m.build, m.manage, m.evaluate, m.share, m.merged_into, \
          m.created_on, m.lon, m.lat, m.before_photo_id, m.before_on, m.before_need_id, m.after_photo_id, m.after_on, m.version, m.programme_id, \
-         m.is_small, m.ground, m.beneficiaries, m.private_number, \
+         m.is_small, m.ground, m.beneficiaries, m.result_name, m.private_number, \
          m.moved_at, p.name \
          FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id\n                 WHERE m.county_id = $1 AND COALESCE(",
         "the newest matters with pictures, in the order of their index",
@@ -383,7 +388,14 @@ fn statements_over_years_of_history_read_one_range_of_an_index_on_sqlite() {
     conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
     let statements = all();
     for (mark, range) in [
-        ("AS BIGINT) FROM matter r ", "matter_created (county_id=? AND created_on>?"),
+        (
+            "AND r.merged_into IS NULL AND r.created_on BETWEEN $3 AND $4 AND TRUE GROUP",
+            "matter_created (county_id=? AND created_on>?",
+        ),
+        (
+            "AND r.outcome IS NOT NULL AND r.ended_on BETWEEN $3 AND $4 GROUP",
+            "matter_ended (county_id=? AND ended_on>?",
+        ),
         ("AS BIGINT) FROM contribution r JOIN matter", "contribution_given (county_id=? AND given_on>?"),
         ("SUBSTR(r.noted_on, 1, 7)", "inspection_noted (county_id=? AND noted_on>?"),
         ("n.state IN ($3, ", "need_township (county_id=? AND township_id=? AND state=?"),

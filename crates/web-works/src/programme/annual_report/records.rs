@@ -45,6 +45,9 @@ pub(super) fn format_record_url(figure: Measure, FigureRecord { page, number, ..
         F::Activities => format!("/activities/{page}/details"),
         F::Programmes | F::TasksDone | F::DroppedTasks | F::OpenTasks => format!("/programmes/{page}"),
         F::Matters
+        | F::Results
+        | F::Failures
+        | F::Spent
         | F::MattersAnswered
         | F::MattersDecided
         | F::MattersDone
