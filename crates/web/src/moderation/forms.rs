@@ -234,7 +234,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/promises/{id}/done /promises/{id}/later /promises/{id}/give-up /promises/{id}/hand-back",
         pages: "decide/promise/",
-        public: "note why reason beneficiaries",
+        public: "note why reason beneficiaries result_name",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec { routes: "/objections/{id}", pages: "decide/objection/answer", public: "answer", ..EMPTY_MODERATION_SPEC },
@@ -268,7 +268,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         routes: "/talks/{id}/doorstep /doorstep/{id}/done /doorstep/{id}/look /doorstep/{id}/drop
             /doorstep/{id}/free /m/{number}/job /projects/{id}/done",
         pages: "build/doorstep/ build/job/ cash/job_check",
-        public: "title spot note opinion reason beneficiaries",
+        public: "title spot note opinion reason beneficiaries result_name",
         signed: "doer members payee witness",
         private: "amount person receipt",
         ..EMPTY_MODERATION_SPEC

@@ -1,4 +1,4 @@
-//! The part of every form "done" that concerns the matter: who keeps the result, and who benefits.
+//! The part of every form "done" that concerns the matter: what now exists, who keeps it, and who benefits.
 
 use crate::{FormState, RequestContext};
 use app::build::job_result::JobResult;
@@ -6,6 +6,7 @@ use app::{Locale, Result};
 use civic::build::doorstep::JOB_LINE_CHARS_MAX;
 use civic::id::MatterId;
 use civic::lifecycle::matter::Matter;
+use civic::lifecycle::result::RESULT_NAME_CHARS_MAX;
 use civic::money::Fen;
 use civic::stage::MatterKind;
 
@@ -13,6 +14,7 @@ use civic::stage::MatterKind;
 #[derive(Clone)]
 pub struct JobResultFields {
     pub matter: MatterId,
+    pub asks_name: bool,
     pub asks_keeper: bool,
     pub asks_beneficiaries: bool,
 }
@@ -24,6 +26,7 @@ impl JobResultFields {
 
         Ok(Self {
             matter: id,
+            asks_name: matter.result_name.is_none(),
             asks_keeper: facilities.is_empty() && matter.kind != MatterKind::Rule,
             asks_beneficiaries: matter.beneficiaries.is_none(),
         })
@@ -33,11 +36,13 @@ impl JobResultFields {
     pub fn parse(self, ctx: &RequestContext, form: &mut FormState, title: &str) -> JobResult {
         let w = ctx.locale();
         super::organisation::check_doer_is_offered(ctx, form, "keeper");
+        let name = form.parse_optional_single_line_text("result_name", RESULT_NAME_CHARS_MAX, &w).flatten();
         let mut parse_line = |field| form.parse_optional_single_line_text(field, JOB_LINE_CHARS_MAX, &w).flatten();
 
         JobResult {
             matter: self.matter,
             title: civic::text::truncate(title, civic::manage::facility::FACILITY_NAME_CHARS_MAX - 1),
+            name: name.filter(|_| self.asks_name),
             keeper: parse_line("keeper").filter(|_| self.asks_keeper),
             beneficiaries: parse_line("beneficiaries").filter(|_| self.asks_beneficiaries),
         }

@@ -103,3 +103,5 @@ job-free = The village paid nothing for this
 job-free-effect = Its cost is published as 0 yuan, and it takes no bill afterwards.
 job-free-send = Enter 0 yuan
 refusal-doorstep-not-owed = No bill is owed for this job
+job-result-name = What now exists
+job-result-name-hint = Name the thing, such as "six solar lamps". It is public.

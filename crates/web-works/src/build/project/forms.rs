@@ -194,7 +194,7 @@ pub(super) fn default_form_state(ctx: &RequestContext, about: &NewProjectContext
             .with_value("what", &last.text)
             .with_value("lead", &last.who_acts);
     }
-    form.with_value("title", about.matter.title.clone().unwrap_or_default())
+    form
 }
 
 pub(super) async fn create_project(
