@@ -22,17 +22,23 @@ pub fn fingerprint_asset(name: &str, bytes: Option<Vec<u8>>) -> Option<Asset> {
 
 pub fn style_asset() -> Option<&'static Asset> {
     static STYLE: OnceLock<Option<Asset>> = OnceLock::new();
-    STYLE.get_or_init(|| fingerprint_asset("wugong.css", bundle_stylesheets().map(String::into_bytes))).as_ref()
+    STYLE.get_or_init(|| bundle_stylesheets("wugong.css", &["wugong.css", "shell.css"])).as_ref()
 }
 
-/// Joins the style sheets without their comments. No string in them holds a comment mark.
-fn bundle_stylesheets() -> Option<String> {
+/// The style of the pages that are built from patterns.
+pub fn office_style_asset() -> Option<&'static Asset> {
+    static STYLE: OnceLock<Option<Asset>> = OnceLock::new();
+    STYLE.get_or_init(|| bundle_stylesheets("office.css", &["office.css"])).as_ref()
+}
+
+/// Joins style sheets without their comments. No string in them holds a comment mark.
+fn bundle_stylesheets(name: &str, sheets: &[&str]) -> Option<Asset> {
     let mut css = String::new();
-    for name in ["wugong.css", "shell.css"] {
-        let file = EmbeddedAssets::get(name)?;
+    for sheet in sheets {
+        let file = EmbeddedAssets::get(sheet)?;
         css.extend(String::from_utf8_lossy(&file.data).split("*/").filter_map(|part| part.split("/*").next()));
     }
-    Some(css)
+    fingerprint_asset(name, Some(css.into_bytes()))
 }
 
 /// The text of the style sheet, for pages that are viewed without access to this site.

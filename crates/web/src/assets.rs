@@ -2,7 +2,7 @@
 //! them for a year.
 
 use super::request_context::RequestContext;
-use app::stylesheet::{Asset, EmbeddedAssets, fingerprint_asset, style_asset};
+use app::stylesheet::{Asset, EmbeddedAssets, fingerprint_asset, office_style_asset, style_asset};
 use app::{Error, Result};
 use axum::extract::Path;
 use axum::http::{HeaderValue, header};
@@ -77,6 +77,10 @@ pub fn style_path() -> String {
     style_asset().map(|a| format!("/assets/{}", a.name)).unwrap_or_default()
 }
 
+pub fn office_style_path() -> String {
+    office_style_asset().map(|a| format!("/assets/{}", a.name)).unwrap_or_default()
+}
+
 /// The script that requests passkeys from the browser, for pages that accept a passkey.
 fn passkey_script_asset() -> Option<&'static Asset> {
     static PASSKEY: OnceLock<Option<Asset>> = OnceLock::new();
@@ -142,6 +146,7 @@ pub(super) async fn serve_asset(ctx: RequestContext, Path(name): Path<String>) -
     let script_type = "text/javascript; charset=utf-8";
     let all = [
         (style_asset(), "text/css; charset=utf-8"),
+        (office_style_asset(), "text/css; charset=utf-8"),
         (offline_outbox_script_asset(), script_type),
         (photo_script_asset(), script_type),
         (main_script_asset(), script_type),

@@ -53,6 +53,7 @@ pub struct PageLayout {
     /// What the page's "who does it" fields suggest.
     pub register_names: Option<Vec<String>>,
     pub inlines_style: bool,
+    pub links_office_style: bool,
     pub tour: Option<crate::demo_tour::TourStrip>,
     /// The CSRF token of forms.
     pub csrf: String,
@@ -144,6 +145,7 @@ impl PageLayout {
             offers_taken_back: ctx.signed.as_ref().is_some_and(|signed| !signed.standings.is_empty()),
             register_names: ctx.register_names.clone(),
             inlines_style: ctx.inlines_style(),
+            links_office_style: false,
             tour: crate::demo_tour::TourStrip::for_request(ctx),
             organisation: ctx.acting_organisation().map(|own| own.name.clone()),
             csrf: ctx.csrf_token(),
@@ -201,6 +203,15 @@ impl PageLayout {
     pub fn with_compact_table_style(mut self) -> Self {
         if !self.elder {
             self.class = format!("dense {}", self.class).trim().to_owned();
+        }
+        self
+    }
+    /// Links the style of `pattern`, which is compact for staff.
+    #[must_use]
+    pub fn with_office_style(mut self) -> Self {
+        self.links_office_style = true;
+        if self.staff {
+            self.class = format!("office {}", self.class).trim().to_owned();
         }
         self
     }

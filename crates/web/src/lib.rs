@@ -50,6 +50,7 @@ mod own_origin;
 mod own_phone;
 mod page_cache;
 pub mod parts;
+pub mod pattern;
 pub mod pdf_pages;
 mod pdf_response;
 pub mod pending_task;
@@ -73,8 +74,8 @@ pub mod way_back;
 
 pub use access_log::{ALWAYS_LOGGED_ROUTES, UNLOGGED_ROUTES};
 pub use assets::{
-    icon_path, kit_path, offline_kit_worker_script, outbox_path, passkey_script_path, recount_script_path, script_path,
-    style_path,
+    icon_path, kit_path, office_style_path, offline_kit_worker_script, outbox_path, passkey_script_path,
+    recount_script_path, script_path, style_path,
 };
 pub use basic_routes::routes;
 pub use cache_layer::{CACHE_HIT_LOG_EVENT, CacheLayer};

@@ -42,6 +42,7 @@ pub mod resident_search;
 pub mod resolution;
 pub mod responsibility;
 pub(crate) mod restore_notice;
+pub mod result;
 pub mod retirement;
 pub mod revision;
 pub mod roster;

@@ -66,6 +66,14 @@ impl PhotoPair {
         self.after.as_ref().or(self.before.as_ref()).map(|one| one.src.as_str())
     }
 
+    pub fn before_src(&self) -> Option<&str> {
+        self.before.as_ref().map(|photo| photo.src.as_str())
+    }
+
+    pub fn after_src(&self) -> Option<&str> {
+        self.after.as_ref().map(|photo| photo.src.as_str())
+    }
+
     /// Selects the two photos. "Before" is the matter's own picture, or else the first in its construction diary.
     /// "After" is the newest of all others.
     fn select(matter: &Matter, notes: &[WorksDiaryNote], promises: &[picture::PicturedPromise]) -> Option<Self> {

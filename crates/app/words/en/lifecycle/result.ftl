@@ -1,0 +1,11 @@
+result-outcome-done = Done
+result-outcome-failed = Not done
+result-disputed = Disputed
+result-place-gap = { ", " }
+result-done-in = done in { $month }
+result-failed-in = stopped in { $month }
+result-households = { $n } households benefit
+result-cost = cost { $money }
+result-first-put = As it was first put
+gallery-before = Before
+gallery-after = Now

@@ -1,0 +1,11 @@
+result-outcome-done = 办成了
+result-outcome-failed = 没办成
+result-disputed = 还有异议
+result-place-gap = { "" }
+result-done-in = { $month }办成
+result-failed-in = { $month }停办
+result-households = { $n }户受益
+result-cost = 花费{ $money }
+result-first-put = 当初要办的事
+gallery-before = 原来
+gallery-after = 现在

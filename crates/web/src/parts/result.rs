@@ -1,0 +1,117 @@
+//! The results of finished matters, and the brands that rest on them, as cards of a gallery.
+
+use super::photo_pair::{PhotoPair, load_photo_pairs};
+use crate::pattern::{Card, CardFace, Tag, TagKind};
+use app::{Locale, Result};
+use civic::lifecycle::matter::Matter;
+use civic::lifecycle::result::{MatterResult, Outcome};
+use civic::text::truncate;
+use civic::time::Day;
+use store::Tx;
+use store::evaluate::survey::Brand;
+
+/// Two lines of a card on a phone.
+const CARD_LINE_CHARS_MAX: usize = 44;
+
+/// The township and the village, as one name.
+pub fn name_place(result: &MatterResult, w: &Locale) -> String {
+    result.place.list_names().join(&w.t("result-place-gap"))
+}
+
+/// Says that the matter failed, or that a no stands.
+pub fn build_tag(result: &MatterResult, w: &Locale) -> Option<Tag> {
+    match result.outcome {
+        Outcome::Failed => Some(Tag { text: w.enum_label(Outcome::Failed), kind: TagKind::Idle }),
+        Outcome::Done => result.standing_no.map(|_| Tag { text: w.t("result-disputed"), kind: TagKind::Late }),
+    }
+}
+
+/// Such as 11月办成, with the year unless it is this one.
+pub fn describe_ending(result: &MatterResult, w: &Locale, today: Day) -> String {
+    let day = result.ended_on;
+    let month = if day.year() == today.year() {
+        w.t1("place-month", "n", i64::from(day.month()))
+    } else {
+        w.format_month_range(&day, &day)
+    };
+    w.t1(if result.outcome == Outcome::Done { "result-done-in" } else { "result-failed-in" }, "month", month)
+}
+
+pub fn shorten_line(text: &str) -> String {
+    truncate(text.lines().next().unwrap_or_default(), CARD_LINE_CHARS_MAX)
+}
+
+fn describe_result(result: &MatterResult, w: &Locale) -> Option<String> {
+    if result.outcome == Outcome::Failed {
+        return result.account.as_deref().map(shorten_line);
+    }
+
+    let households = result.households.map(|n| w.t1("result-households", "n", n)).unwrap_or_default();
+    let cost = result.cost.map(|cost| w.t1("result-cost", "money", w.format_money(&cost))).unwrap_or_default();
+    let figures = Some(w.join_list(&[&households, &cost])).filter(|text| !text.is_empty());
+
+    let told = result.case.as_ref().map(|case| shorten_line(&case.result));
+    told.or(figures).or_else(|| result.account.as_deref().map(shorten_line))
+}
+
+/// A picture of the problem alone would pass for the result, so such a card shows the title instead.
+pub fn build_face(title: &str, photos: Option<&PhotoPair>, is_unmade: bool, w: &Locale) -> CardFace {
+    match photos.and_then(PhotoPair::after_src).filter(|_| !is_unmade) {
+        Some(src) => {
+            CardFace::Photo { src: src.to_owned(), before: photos.and_then(PhotoPair::before_src).map(str::to_owned) }
+        }
+        None => CardFace::Words { quote: title.to_owned(), caption: w.t("result-first-put"), is_unmade },
+    }
+}
+
+pub fn build_card(result: &MatterResult, photos: Option<&PhotoPair>, w: &Locale, today: Day) -> Card {
+    let (href, title) = match &result.case {
+        Some(case) => (format!("/cases/{}", case.id), case.title.clone()),
+        None => (format!("/m/{}", result.number()), result.name().to_owned()),
+    };
+
+    Card {
+        href,
+        title,
+        face: build_face(result.title(), photos, result.outcome == Outcome::Failed, w),
+        tag: build_tag(result, w),
+        line: describe_result(result, w),
+        facts: vec![name_place(result, w), describe_ending(result, w, today)],
+    }
+}
+
+pub fn load_cards(tx: &mut Tx<'_>, results: &[MatterResult], w: &Locale, today: Day) -> Result<Vec<Card>> {
+    let matters: Vec<Matter> = results.iter().map(|result| result.matter.clone()).collect();
+    let pairs = load_photo_pairs(tx, &matters)?;
+
+    let find_photos = |result: &MatterResult| pairs.iter().find(|pair| pair.matter == result.matter.id);
+    Ok(results.iter().map(|result| build_card(result, find_photos(result), w, today)).collect())
+}
+
+/// A brand's picture is a public photo of its first matter.
+pub fn load_brand_cards(tx: &mut Tx<'_>, brands: &[Brand], w: &Locale) -> Result<Vec<Card>> {
+    let ids: Vec<_> = brands.iter().filter_map(|brand| brand.evidence.first().copied()).collect();
+    let matters = store::lifecycle::matter::list_by_ids(tx, &ids)?;
+    let pairs = load_photo_pairs(tx, &matters)?;
+
+    let build = |brand: &Brand| {
+        let kind = w.t(if brand.is_village { "brands-villages" } else { "brands-townships" });
+        let photo =
+            pairs.iter().find(|pair| brand.evidence.first() == Some(&pair.matter)).and_then(PhotoPair::after_src);
+
+        Card {
+            href: format!("/surveys/{}?entry={}", brand.survey, brand.place_code),
+            title: brand.name.clone(),
+            face: match photo {
+                Some(src) => CardFace::Photo { src: src.to_owned(), before: None },
+                None => {
+                    CardFace::Words { quote: brand.name.clone(), caption: brand.place_name.clone(), is_unmade: false }
+                }
+            },
+            tag: None,
+            line: None,
+            facts: vec![brand.place_name.clone(), kind],
+        }
+    };
+    Ok(brands.iter().map(build).collect())
+}
