@@ -143,6 +143,7 @@ pub fn generate_demo_county(
     summary.matters += field_survey::generate_field_surveys(db, summary.county, seed, &Timeline::new(now)?)?;
     judging::generate_judging(db, files, summary.county, seed, &Timeline::new(now)?)?;
     summary.matters += sharing::generate_distribution(db, files, summary.county, seed, &Timeline::new(now)?)?;
+    store::lifecycle::outcome::rebuild_outcomes(db, summary.county)?;
     summary.matters += county_year::generate_county_year(db, summary.county, seed, &Timeline::new(now)?)?;
     small_jobs::derive_all_stages(db, summary.county, seed, &Timeline::new(now)?)?;
     if size.history > 0 {

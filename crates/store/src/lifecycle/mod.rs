@@ -4,7 +4,7 @@ pub mod consultation;
 pub mod matter;
 mod matter_few;
 pub mod matter_parts;
-pub(crate) mod outcome;
+pub mod outcome;
 pub mod picture;
 pub mod privacy;
 pub mod result;

@@ -127,7 +127,8 @@ pub(crate) fn verify_outcomes(db: &Db, county: CountyId, problems: &mut Vec<Veri
     })
 }
 
-pub(crate) fn rebuild_outcomes(db: &Db, county: CountyId) -> Result<()> {
+/// For an upgrade, and for generated data, whose steps do not each derive the outcomes.
+pub fn rebuild_outcomes(db: &Db, county: CountyId) -> Result<()> {
     scan(db, county, |stale| {
         db.write_blocking(county, move |tx| {
             stale.iter().try_for_each(|id| store_outcome(tx, *id))?;

@@ -93,7 +93,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("only the keepers of a meeting read it", "point.withheld_text point.withheld_by"),
     ("the program writes it: a token, a day, a code, a list of ids",
      "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame
-      *stage *pack resolution.ground project.ground levy.ground distribution.ground matter.ground resolution.ruling
+      *stage *pack resolution.ground project.ground levy.ground distribution.ground matter.ground matter.outcome resolution.ruling
       activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there settlement.scheme settlement.there contribution.sort
       option_note.verdict idea.desk idea.fault point.advice resource.side resource.trade resource.introductions annual_report.figures *figure
       contribution.tenure convocation.convener convocation.petition_by entry entry_salt attic_entry file honour.consent inspection.finding
