@@ -603,3 +603,4 @@ survey-jump-end = The end
 survey-keep-question = It asks nothing about a person. Keep it; a second person reads it first
 survey-finding-disabled = Left out: the row is disabled.
 survey-type-one = Type one sheet
+brands-total = { $n } in all

@@ -600,3 +600,4 @@ survey-jump-end = 结束问卷
 survey-keep-question = 这道题不问个人情况，保留。开始以前另请一人审核
 survey-finding-disabled = 未导入：这一行标了 disabled。
 survey-type-one = 逐份录入
+brands-total = 共{ $n }个

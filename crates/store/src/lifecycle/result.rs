@@ -31,11 +31,13 @@ pub struct ResultFilter {
     pub category: Option<Category>,
     /// A part of the title or of the thing's name.
     pub words: String,
+    /// Only matters with a published case.
+    pub has_case: bool,
 }
 
 impl ResultFilter {
     pub const fn new(within: PlaceListScope) -> Self {
-        Self { within, period: None, outcome: None, category: None, words: String::new() }
+        Self { within, period: None, outcome: None, category: None, words: String::new(), has_case: false }
     }
 }
 
@@ -47,7 +49,8 @@ macro_rules! filtered {
             " FROM matter m WHERE m.county_id = $1 AND m.outcome IS NOT NULL AND m.ended_on BETWEEN $2 AND $3
                 AND (CAST($4 AS TEXT) IS NULL OR m.outcome = $4)
                 AND (CAST($5 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $5 || ',%', FALSE))
-                AND (CAST($6 AS TEXT) IS NULL OR COALESCE(m.title || ' ' || COALESCE(m.result_name, '') LIKE $6 ESCAPE '!', FALSE)) AND ",
+                AND (CAST($6 AS TEXT) IS NULL OR COALESCE(m.title || ' ' || COALESCE(m.result_name, '') LIKE $6 ESCAPE '!', FALSE))
+                AND (NOT $10 OR m.id IN (SELECT c.matter_id FROM matter_case c WHERE c.county_id = $1 AND c.state = 'published')) AND ",
             $scope,
             $end
         )
@@ -88,12 +91,13 @@ fn fetch_filtered<T: FromRow>(
     let mut values =
         args![from, until, filter.outcome.map(StrEnum::as_str), filter.category.map(StrEnum::as_str), pattern].to_vec();
     values.extend(scope);
+    values.push(filter.has_case.into());
     values.extend_from_slice(page);
     tx.fetch_all(text, &values)
 }
 
 const COUNT_SQL: ScopedStatement = scoped!("SELECT COUNT(*)", " LIMIT 1");
-const IDS_SQL: ScopedStatement = scoped!("SELECT m.id", " ORDER BY m.ended_on DESC, m.id DESC LIMIT $10 OFFSET $11");
+const IDS_SQL: ScopedStatement = scoped!("SELECT m.id", " ORDER BY m.ended_on DESC, m.id DESC LIMIT $11 OFFSET $12");
 
 /// For the tests that check every statement.
 #[doc(hidden)]
@@ -183,7 +187,11 @@ macro_rules! facts {
 }
 
 const FACTS_SQL: &str = concat!(
-    facts!("'project_' || r.state, r.id, r.title, COALESCE(r.stopped_because, r.scale), CAST(0 AS BIGINT), CAST(0 AS BIGINT)", "project r", "r.published_on IS NOT NULL"),
+    facts!(
+        "'project_' || r.state, r.id, r.title, COALESCE(r.stopped_because, r.scale), CAST(0 AS BIGINT), CAST(0 AS BIGINT)",
+        "project r",
+        "r.published_on IS NOT NULL"
+    ),
     " UNION ALL ",
     facts!("'facility', r.id, r.name, '', 0, 0", "facility r", "r.state <> 'removed'"),
     " UNION ALL ",

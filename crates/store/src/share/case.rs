@@ -72,6 +72,22 @@ impl FromRow for ListedCaseStudy {
     }
 }
 
+#[derive(Clone, Debug)]
+pub struct FoundCaseStudies {
+    pub rows: Vec<ListedCaseStudy>,
+    /// On all pages together. Zero on a page after the last.
+    pub total: i64,
+}
+
+struct FoundRow(ListedCaseStudy, i64);
+
+impl FromRow for FoundRow {
+    const TABLE: &'static str = "matter_case";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self(ListedCaseStudy::from_row(row)?, row.get()?))
+    }
+}
+
 /// Searches the published cases, newest first, with ids below `before`. Filters by place (with its descendants),
 /// category, and words in the title or texts.
 pub fn search_published_case_studies(
@@ -80,8 +96,9 @@ pub fn search_published_case_studies(
     category: Option<&str>,
     words: &str,
     before: Option<CaseId>,
+    offset: u32,
     rows_max: u32,
-) -> Result<Vec<ListedCaseStudy>> {
+) -> Result<FoundCaseStudies> {
     let place = match within {
         PlaceListScope::County => None,
         PlaceListScope::Township(place) | PlaceListScope::Village(place) | PlaceListScope::Near(place, _) => {
@@ -89,10 +106,10 @@ pub fn search_published_case_studies(
         }
     };
     // Categories are stored comma-separated. No category is a substring of another, so LIKE is exact.
-    tx.fetch_all(
+    let found: Vec<FoundRow> = tx.fetch_all(
         sql!(
             CaseStudy,
-            "SELECT {c}, m.number, p.name FROM matter_case c
+            "SELECT {c}, m.number, p.name, COUNT(*) OVER () FROM matter_case c
              JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE c.county_id = $1 AND c.state = 'published' AND c.id < $2 AND m.number IS NOT NULL
@@ -100,7 +117,7 @@ pub fn search_published_case_studies(
                  AND m.categories LIKE $5 ESCAPE '!'
                  AND (c.title LIKE $6 ESCAPE '!' OR c.problem LIKE $6 ESCAPE '!' OR c.result LIKE $6 ESCAPE '!'
                      OR c.failed LIKE $6 ESCAPE '!')
-             ORDER BY c.id DESC LIMIT $7"
+             ORDER BY c.id DESC LIMIT $7 OFFSET $8"
         ),
         args![
             before.map_or_else(Uuid::max, |id| id.uuid()),
@@ -108,7 +125,13 @@ pub fn search_published_case_studies(
             place.map_or_else(Uuid::nil, |id| id.uuid()),
             crate::people::household::build_contains_like_pattern(category.unwrap_or_default()),
             crate::people::household::build_contains_like_pattern(words),
-            rows_max
+            rows_max,
+            offset
         ],
-    )
+    )?;
+
+    Ok(FoundCaseStudies {
+        total: found.first().map_or(0, |row| row.1),
+        rows: found.into_iter().map(|row| row.0).collect(),
+    })
 }

@@ -3,10 +3,10 @@
 use app::evaluate::MatterWithPlace;
 use app::programme::report;
 use app::{Locale, Result};
-use civic::build::final_account::FinalAccountState;
 use civic::decide::meeting::MeetingState;
 use civic::id::MatterId;
 use civic::intake::need::Need;
+use civic::lifecycle::result::MatterResult;
 use civic::programme::measure::{CountedFigure, Measure};
 use civic::time::Day;
 use store::Tx;
@@ -14,12 +14,16 @@ use store::build::project;
 use store::decide::meeting;
 use store::intake::need;
 use store::manage::facility;
-use store::share::benefit;
-use surveys::survey::SurveyTemplate;
 use web::{FormState, RequestContext};
 
 /// What the works cost, and who paid.
-fn tell_money(tx: &mut Tx<'_>, matter: MatterId, today: Day, w: &Locale) -> Result<Vec<String>> {
+fn tell_money(
+    tx: &mut Tx<'_>,
+    matter: MatterId,
+    result: Option<&MatterResult>,
+    today: Day,
+    w: &Locale,
+) -> Result<Vec<String>> {
     const SOURCES: [Measure; 6] = [
         Measure::GivenMoney,
         Measure::GivenLabour,
@@ -29,14 +33,14 @@ fn tell_money(tx: &mut Tx<'_>, matter: MatterId, today: Day, w: &Locale) -> Resu
         Measure::Awards,
     ];
 
-    let mut lines = Vec::new();
-    for one in project::list_by_matter(tx, matter)?.iter().filter(|one| one.is_public()) {
-        let account = store::build::final_account::list_by_project(tx, one.id)?
-            .into_iter()
-            .rfind(|it| it.state == FinalAccountState::Checked);
-        let (key, money) = account
-            .map_or(("case-draft-budget", one.budget.total_money()), |it| ("case-draft-spent", it.total_spent()));
-        lines.push(w.t2(key, "title", &one.plan.title, "money", w.format_money(&money)));
+    let tell = |key, title: &str, money| w.t2(key, "title", title, "money", w.format_money(&money));
+    let mut lines =
+        Vec::from_iter(result.and_then(|result| Some(tell("case-draft-spent", result.name(), result.cost?))));
+    if lines.is_empty() {
+        let projects = project::list_by_matter(tx, matter)?;
+        let public = projects.iter().filter(|project| project.is_public());
+        lines
+            .extend(public.map(|project| tell("case-draft-budget", &project.plan.title, project.budget.total_money())));
     }
 
     // A gift can be older than the matter's own record.
@@ -56,7 +60,10 @@ fn tell_money(tx: &mut Tx<'_>, matter: MatterId, today: Day, w: &Locale) -> Resu
 }
 
 pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWithPlace) -> Result<FormState> {
-    let (id, w, form) = (about.matter.id, ctx.locale(), FormState::empty(&ctx.app).with_value("title", about.title()));
+    let id = about.matter.id;
+    let title = about.title();
+    let form = FormState::empty(&ctx.app);
+    let w = ctx.locale();
     let today = ctx.today;
 
     ctx.read_transaction(move |tx| {
@@ -68,24 +75,25 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
                 .iter()
                 .map(|one| w.t1("case-draft-resolved", "text", &one.text)),
         );
-        let money = tell_money(tx, id, today, &w)?;
-        let mut result: Vec<_> = facility::list_by_matter(tx, id)?
+
+        let result = store::lifecycle::result::load_by_ids(tx, &[id])?.pop();
+        let money = tell_money(tx, id, result.as_ref(), today, &w)?;
+
+        let facilities = facility::list_by_matter(tx, id)?;
+        let keepers = facilities
             .iter()
-            .map(|one| w.t2("case-draft-facility", "name", &one.sheet.name, "who", &one.sheet.manager))
-            .collect();
-        result.extend(
-            benefit::list_by_matter(tx, id)?.last().map(|one| w.t1("case-draft-households", "n", one.households)),
-        );
-        let surveys = store::evaluate::survey::list_by_matter(tx, id)?;
-        result.extend(surveys.iter().filter(|one| one.template == SurveyTemplate::Satisfaction).filter_map(|one| {
-            Some(report::tell_satisfaction(&one.public_outcome()?.items, &w)? + &w.t("annual-full-stop"))
-        }));
+            .map(|facility| w.t2("case-draft-facility", "name", &facility.sheet.name, "who", &facility.sheet.manager));
+        let households =
+            result.as_ref().and_then(|result| Some(w.t1("case-draft-households", "n", result.households?)));
+        let effects: Vec<String> = keepers.chain(households).collect();
+
         Ok(form
             .clone()
+            .with_value("title", result.as_ref().map_or(title.as_str(), MatterResult::name))
             .with_value("problem", problem.unwrap_or_default())
             .with_value("process", process.join("\n"))
             .with_value("money", money.join("\n"))
-            .with_value("result", result.join("\n")))
+            .with_value("result", effects.join("\n")))
     })
     .await
 }

@@ -56,7 +56,7 @@ impl MenuEntry {
             Self::Programmes => ("/programmes", Action::ReadPublic),
             Self::AnnualReports => ("/annual-reports?at={code}", Action::ReadPublic),
             Self::Offers => ("/offers?at={code}", Action::ReadPublic),
-            Self::Cases => ("/cases", Action::ReadPublic),
+            Self::Cases => ("/p/{code}/results", Action::ReadPublic),
             Self::Matters => ("/p/{code}/matters", Action::ReadPublic),
             Self::Needs => ("/needs", Action::ReadNeeds),
             Self::Complaints => ("/complaints", Action::HandleComplaints),
@@ -92,7 +92,8 @@ impl MenuEntry {
 
     /// Whether `route` is a page that the menu opens for this entry. Such a page shows the section's other entries.
     pub(super) fn is_first_page(self, route: &str) -> bool {
-        self.target().0.split('?').next() == Some(route) || matches!(route, "/cashbooks/{id}" | "/heard" | "/ideas")
+        self.target().0.split('?').next() == Some(route)
+            || matches!(route, "/cashbooks/{id}" | "/heard" | "/ideas" | "/cases" | "/brands")
     }
 
     /// At most three further pages for each reader, that the entry's first page links to.
@@ -115,7 +116,6 @@ impl MenuEntry {
             ],
             Self::Organisations => &[("/organisations/import", "organisation-import", Action::KeepOrganisation)],
             Self::Consultations => &[("/surveys/new", "survey-begin", Action::HostSurvey)],
-            Self::Cases => &[("/brands", "brands-title", Action::ReadPublic)],
             Self::Record => {
                 &[("/open", "nav-open", Action::ReadPublic), ("/taken-back", "taken-back-title", Action::ReadWork)]
             }

@@ -1,10 +1,11 @@
 //! The results of finished matters, and the brands that rest on them, as cards of a gallery.
 
 use super::photo_pair::{PhotoPair, load_photo_pairs};
-use crate::pattern::{Card, CardFace, Tag, TagKind};
+use crate::pattern::{Card, CardFace, Diptych, Figure, Tag, TagKind};
 use app::{Locale, Result};
+use civic::build::workday::Workdays;
 use civic::lifecycle::matter::Matter;
-use civic::lifecycle::result::{MatterResult, Outcome};
+use civic::lifecycle::result::{MatterResult, Outcome, StandingNo, Verdict};
 use civic::text::truncate;
 use civic::time::Day;
 use store::Tx;
@@ -62,6 +63,55 @@ pub fn build_face(title: &str, photos: Option<&PhotoPair>, is_unmade: bool, w: &
         }
         None => CardFace::Words { quote: title.to_owned(), caption: w.t("result-first-put"), is_unmade },
     }
+}
+
+pub fn build_diptych(photos: &PhotoPair, subject: &str, w: &Locale) -> Diptych {
+    Diptych {
+        before: photos.before_src().map(str::to_owned),
+        after: photos.after_src().map(str::to_owned),
+        subject: subject.to_owned(),
+        before_label: w.t("gallery-before"),
+        after_label: w.t("gallery-after"),
+    }
+}
+
+/// Households, cost and labour, as far as the records hold them.
+pub fn list_key_figures(result: &MatterResult, w: &Locale) -> Vec<Figure> {
+    let labour = Some(result.funding.labour).filter(|days| *days != Workdays::default());
+    let figures = [
+        ("households", result.households.map(|n| n.to_string())),
+        ("cost", result.cost.map(|cost| cost.to_string())),
+        ("labour", labour.map(|days| days.to_string())),
+    ];
+
+    let build = |(name, value): (&str, Option<String>)| {
+        Some(Figure {
+            label: w.t(&format!("result-figure-{name}")),
+            value: value?,
+            unit: w.t(&format!("result-unit-{name}")),
+            ..Figure::default()
+        })
+    };
+    figures.into_iter().filter_map(build).collect()
+}
+
+/// What residents said of the result, and then any no that stands.
+pub fn list_verdict_sentences(result: &MatterResult, w: &Locale) -> Vec<String> {
+    let verdict = match result.verdict {
+        Verdict::Unjudged => None,
+        Verdict::Confirmed => Some(w.t("result-confirmed")),
+        Verdict::Surveyed { satisfied, answers } => Some(w.t2("result-surveyed", "all", answers, "n", satisfied)),
+    };
+    let standing_no = result.standing_no.map(|kind| {
+        w.t(match kind {
+            StandingNo::Resident => "result-no-resident",
+            StandingNo::Supervision => "result-no-supervision",
+            StandingNo::Rectification => "result-no-rectification",
+            StandingNo::Objection => "result-no-objection",
+        })
+    });
+
+    verdict.into_iter().chain(standing_no).collect()
 }
 
 pub fn build_card(result: &MatterResult, photos: Option<&PhotoPair>, w: &Locale, today: Day) -> Card {

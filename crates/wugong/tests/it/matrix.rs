@@ -705,6 +705,7 @@ const TABLE: &[Row] = &[
     also(404, post("/mine/honours/allow", Who::SignedIn)),
     also(404, post("/mine/honours/{id}/agree", Who::SignedIn)),
     also(404, post("/mine/honours/{id}/remove", Who::SignedIn)),
+    get("/p/{code}/results", Who::Anybody),
     get("/cases", Who::Anybody),
     get("/cases/{id}", Who::Anybody),
     // Promises. The scene's is that of a point, on which a facilitator reports too.

@@ -1,5 +1,7 @@
 //! Small matters go from a need to their end, by what desks and pages offer. The three roads count their forms.
 
+mod result;
+
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::{photo, sweep};
 use crate::town::{Town, on_both};

@@ -212,6 +212,8 @@ struct MatterPage {
     omitted_stages: String,
     /// The public projects of an omitted stage, so that their cost stays one tap away.
     omitted_projects: Vec<Project>,
+    /// What now exists.
+    result_name: Option<String>,
     merged_note: Option<String>,
     kind: String,
     lead: String,
@@ -326,6 +328,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         sums: load_sums(&ctx, &loaded).await?,
         summary: summarise_stages(&ctx, &loaded),
         is_whole,
+        result_name: loaded.matter.result_name.clone(),
         omitted_projects: loaded
             .built
             .projects

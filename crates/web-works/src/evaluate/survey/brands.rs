@@ -1,7 +1,9 @@
 //! 一镇一品牌、一村一特色 on the pages of places. They stand in code order or take turns, so that no page ranks them (limit AF7).
 
-use super::begin::ChoicePage;
-use app::{Locale, Result};
+use crate::share::gallery_page::{
+    CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips,
+};
+use app::{Error, Locale, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::lifecycle::matter::Matter;
@@ -14,6 +16,8 @@ use store::evaluate::survey::Brand;
 use surveys::survey::SurveyTemplate;
 use web::parts::photo_pair::PhotoPair;
 use web::parts::place::read_at_requested_place;
+use web::parts::result::load_brand_cards;
+use web::pattern::{Gallery, GallerySize, Head};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
 /// How many brands and how many features a place's page shows.
@@ -83,12 +87,31 @@ pub fn load_place_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -
 
 pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (w, (ancestors, all)) =
-        (ctx.locale(), read_at_requested_place(&ctx, &asked, |tx, own, _| Ok(survey::list_brands(tx, own.id)?)).await?);
-    let (note, links) = (
-        w.t(if all.is_empty() { "brands-none" } else { "brands-order" }),
-        all.iter().map(|one| build_link(one, &w)).collect(),
-    );
-    Page(ChoicePage { layout: PageLayout::for_place(&ctx, &ancestors), title: w.t("brands-title"), note, links })
-        .render_ok()
+    let query = GalleryQuery::parse(&asked);
+    let offset = usize::try_from(query.offset()).unwrap_or(usize::MAX);
+    let w = ctx.locale();
+
+    let reader = w.clone();
+    let (ancestors, (total, cards)) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+        let brands = survey::list_brands(tx, own.id)?;
+        let total = i64::try_from(brands.len()).unwrap_or(i64::MAX);
+        let shown: Vec<Brand> = brands.into_iter().skip(offset).take(CARDS_PER_PAGE as usize).collect();
+        Ok((total, load_brand_cards(tx, &shown, &reader)?))
+    })
+    .await?;
+    let own = ancestors.first().ok_or(Error::NotFound)?;
+    let here = GalleryAddress::new("/brands").with("at", &own.code.to_string());
+
+    Page(GalleryPage {
+        layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),
+        head: Head { is_display: true, facts: vec![w.t("brands-order")], ..Head::new(w.t("brands-title")) },
+        feature: None,
+        search: None,
+        chips: list_view_chips(own, None, Some(GalleryView::Brands), &w),
+        filters: Vec::new(),
+        gallery: Gallery::new(cards, GallerySize::Small, &w),
+        empty_text: w.t("brands-none"),
+        pager: query.build_pager(&here, total, w.t1("brands-total", "n", total), &w),
+    })
+    .render_ok()
 }

@@ -1,0 +1,131 @@
+//! The gallery of published cases, and its export.
+
+use super::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
+use app::{Error, Locale, Result};
+use axum::response::Response;
+use civic::id::{CaseId, MatterId};
+use civic::people::place::{Place, PlaceCode};
+use civic::people::standing::Visibility;
+use civic::time::Day;
+use civic::token::StrEnum;
+use store::Tx;
+use store::lifecycle::matter::{self, PlaceListScope};
+use store::lifecycle::result;
+use store::people::place;
+use store::share::case::{self, ListedCaseStudy};
+use web::parts::photo_pair::load_photo_pairs;
+use web::parts::result::{build_card, build_face, shorten_line};
+use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link};
+use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+
+const EXPORT_HEADINGS: [&str; 6] =
+    ["list-number", "list-title", "list-place", "heading-case-result", "heading-case-failed", "heading-case-contact"];
+
+fn load_case_cards(tx: &mut Tx<'_>, rows: &[ListedCaseStudy], w: &Locale, today: Day) -> Result<Vec<Card>> {
+    let ids: Vec<MatterId> = rows.iter().map(|row| row.case.matter).collect();
+    let results = result::load_by_ids(tx, &ids)?;
+    let matters = matter::list_by_ids(tx, &ids)?;
+    let pairs = load_photo_pairs(tx, &matters)?;
+
+    let build = |row: &ListedCaseStudy| {
+        let id = row.case.matter;
+        let story = &row.case.story;
+        let photos = pairs.iter().find(|pair| pair.matter == id);
+        let title = matters.iter().find(|matter| matter.id == id).and_then(|matter| matter.title.as_deref());
+
+        // A matter can be open again after its case was written.
+        let own = Card {
+            href: format!("/cases/{}", row.case.id),
+            title: story.title.clone(),
+            face: build_face(title.unwrap_or(&story.title), photos, false, w),
+            tag: None,
+            line: Some(shorten_line(&story.result)),
+            facts: vec![row.place_name.clone()],
+        };
+        results.iter().find(|result| result.matter.id == id).map_or(own, |result| build_card(result, photos, w, today))
+    };
+    Ok(rows.iter().map(build).collect())
+}
+
+fn find_scope(ancestors: &[Place]) -> PlaceListScope {
+    match PlaceListScope::from_ancestors(ancestors) {
+        PlaceListScope::Near(hamlet, _) => PlaceListScope::Village(hamlet),
+        within => within,
+    }
+}
+
+pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let query = GalleryQuery::parse(&asked);
+    let code = PlaceCode::parse(asked.value("at"));
+    let before = CaseId::parse(asked.value("before"));
+    let file = ExportFormat::from_query(&asked);
+
+    let today = ctx.today;
+    let w = ctx.locale();
+    let (ancestors, found, cards) = {
+        let w = w.clone();
+        let query = query.clone();
+        ctx.read_transaction(move |tx| {
+            let ancestors = match code {
+                Some(code) => place::get_with_ancestors_by_code(tx, code, today)?,
+                None => vec![place::get_root(tx)?],
+            };
+            let category = query.category.map(StrEnum::as_str);
+            let (offset, rows_max) = if file.is_some() {
+                (0, query_row_limit(file, CARDS_PER_PAGE))
+            } else {
+                (query.offset(), CARDS_PER_PAGE)
+            };
+
+            let found = case::search_published_case_studies(
+                tx,
+                find_scope(&ancestors),
+                category,
+                &query.words,
+                before,
+                offset,
+                rows_max,
+            )?;
+            let cards = if file.is_some() { Vec::new() } else { load_case_cards(tx, &found.rows, &w, today)? };
+            Ok((ancestors, found, cards))
+        })
+        .await?
+    };
+
+    if let Some(file) = file {
+        let rows = found.rows.into_iter().map(|row| {
+            let story = row.case.story;
+            [row.number, story.title, row.place_name, story.result, story.failed, story.contact]
+        });
+        return export_list(&w, file, "cases", EXPORT_HEADINGS, rows).await;
+    }
+
+    let own = ancestors.first().ok_or(Error::NotFound)?;
+    let here = query.add_to(&GalleryAddress::new("/cases").with("at", &own.code.to_string()));
+    let total = found.total;
+    let exports = [("xlsx", "list-xlsx"), ("csv", "list-csv")]
+        .map(|(kind, key)| Link::new(here.with("as", kind).href(), w.t(key)));
+    let link_to = |place: &Place| Link::new(here.with("at", &place.code.to_string()).href(), &place.name);
+    let paged = here.with("before", &before.map(|id| id.to_string()).unwrap_or_default());
+
+    Page(GalleryPage {
+        layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),
+        head: Head {
+            is_display: true,
+            crumbs: ancestors.iter().skip(1).rev().map(link_to).collect(),
+            location: Some(own.name.clone()),
+            facts: vec![w.t("cases-intro")],
+            folds: Vec::from_iter((total > 0).then(|| Fold { label: w.t("list-files"), links: exports.to_vec() })),
+            ..Head::new(w.t("cases-title"))
+        },
+        feature: None,
+        chips: list_view_chips(own, None, Some(GalleryView::Cases), &w),
+        filters: vec![query.build_category_fold(&here, &w)],
+        gallery: Gallery::new(cards, GallerySize::Large, &w),
+        empty_text: w.t("cases-none"),
+        pager: query.build_pager(&paged, total, w.t1("cases-total", "n", total), &w),
+        search: Some(here),
+    })
+    .render_ok()
+}
