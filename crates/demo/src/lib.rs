@@ -150,6 +150,7 @@ pub fn generate_demo_county(
         summary.matters += with_writer_thread(db, |write| {
             history::generate_history(db, (world, &scans), (seed, size.history), progress, write)
         })?;
+        store::lifecycle::outcome::rebuild_outcomes(db, summary.county)?;
         progress("sealing the record of ten years");
     } else {
         progress(&format!("sealing about {} entries of the record", summary.entries));
