@@ -291,7 +291,7 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         let who = committee(town);
         let case = written(town, &who, &passed.number);
         let matter = format!("/m/{}", passed.number);
-        town.visitor().get(&case).ok().says("不足之处").says("头一批沟盖板太薄");
+        town.visitor().get(&case).ok().says("不足和提醒").says("头一批沟盖板太薄");
         town.visitor().get(&matter).ok().says("写成了案例：西巷不淹了");
         town.visitor().get(&format!("{matter}/stages/share")).ok().says("已完成");
         town.visitor().get("/cases?q=%E6%B2%9F%E7%9B%96%E6%9D%BF").ok().says("西巷不淹了");
