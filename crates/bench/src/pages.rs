@@ -102,13 +102,14 @@ impl BenchPages {
             ("postings of the county", format!("/postings?at={county}")),
             ("meetings of the county", format!("/meetings?at={county}")),
         ];
-        let matters = list_matter_paths(address, county, "share")?;
+        let matters = list_matter_paths(address, county, "matters?state=finished")?;
         Ok(Self { all, wide, matters, village, county: county.to_owned() })
     }
 }
 
-pub fn list_matter_paths(address: SocketAddr, county: &str, stage: &str) -> Result<Vec<String>> {
-    let list = fetch_page(address, &format!("/p/{county}/stages/{stage}"))?;
+/// `list` is the end of the address of one of the county's lists.
+pub fn list_matter_paths(address: SocketAddr, county: &str, list: &str) -> Result<Vec<String>> {
+    let list = fetch_page(address, &format!("/p/{county}/{list}"))?;
     Ok(extract_link_segments(&list, "/m/")
         .into_iter()
         .take(MEASURED_MATTERS_MAX)

@@ -70,8 +70,8 @@ pub(super) fn compare_cpu_time(
     // A page's cost depends on the stages that it shows. Builds that always show all of them ignore the query.
     let whole = matters.iter().map(|path| format!("{path}?all=1")).collect();
     for (name, paths) in [
-        ("a matter in its first stage, uncached", list_matter_paths(ours.address, &county, "decide")?),
-        ("a matter being built, uncached", list_matter_paths(ours.address, &county, "build")?),
+        ("a matter in its first stage, uncached", list_matter_paths(ours.address, &county, "stages/decide")?),
+        ("a matter being built, uncached", list_matter_paths(ours.address, &county, "stages/build")?),
         ("a matter in its last stage, uncached", matters),
         ("the same with its whole history", whole),
     ] {

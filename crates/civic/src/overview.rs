@@ -1,128 +1,137 @@
-//! The metrics of the county overview, by township and village. They count places and matters, never persons.
+//! The periods of a place's board, and the measures whose monthly totals are stored.
 //!
 //! Each place is compared with its own past and listed by division code, never ranked by result (limit AF7). The
 //! overview is not a report to higher levels of government: such a report would need a rule stating what is sent, to
 //! whom, how often and on what basis (AF8), and no such rule exists.
 
+use crate::programme::annual_report::{first_day_of_month, first_day_of_year};
 use crate::programme::measure::Measure;
-use crate::str_enum;
 use crate::time::Day;
+use crate::token::StrEnum;
 
-str_enum! {
-    /// A metric of a place, including its descendants.
-    pub enum OverviewMetric = "counted" {
-        /// Public matters, whatever their state.
-        Matters = "matters",
-        /// Matters under discussion.
-        Deciding = "deciding",
-        /// Matters in the "build" stage: the work is being carried out.
-        Building = "building",
-        /// Matters in the "manage" stage: the result is being maintained.
-        Managing = "managing",
-        /// Matters in the "evaluate" stage: residents rate the result.
-        Evaluating = "evaluating",
-        /// Matters in the final "share" stage: the benefits are recorded.
-        Sharing = "sharing",
-        /// Pending tasks of committees and offices.
-        Waiting = "waiting",
-        /// Pending tasks (`Waiting`) that are overdue.
-        Late = "late",
-        /// Non-public needs that a committee has not yet triaged. Small counts are suppressed.
-        Unsorted = "unsorted",
-        /// Untriaged needs (`Unsorted`) that are overdue.
-        UnsortedLate = "unsorted_late",
-        /// Facilities in the register.
-        Facilities = "facilities",
-        /// Facilities reported broken and not yet repaired.
-        Broken = "broken",
-        /// Matters that became public.
-        Raised = "raised",
-        /// Money contributed to projects, in fen.
-        Money = "money",
-        /// Labour contributed to projects, in quarter days.
-        Labour = "labour",
-        /// Goods contributed to projects.
-        Things = "things",
-        /// Surveys that were counted and had enough answers to be shown.
-        Surveys = "surveys",
-        /// Responses to the surveys that the `Surveys` metric counts.
-        Answered = "answered",
-        /// People invited to the surveys that the `Surveys` metric counts.
-        Invited = "invited",
-        /// Conditions for opening a matter's next stage that were waived.
-        Waivers = "waivers",
-        /// Fault reports.
-        Reports = "reports",
-        /// Fault reports that led to a repair.
-        Mended = "mended",
-        /// Matters whose work is done.
-        Finished = "finished",
-        LeviedMoney = "levied_money",
-        Awards = "awards",
-        Activities = "activities",
-        Organisations = "organisations",
+/// The columns of the export, each with the name under which its totals are stored and its heading is translated.
+/// Names and order are released, and stored month ends cannot be counted again: only append.
+pub const EXPORTED_MEASURES: [(Measure, &str); 30] = [
+    (Measure::PublicMatters, "matters"),
+    (Measure::Deciding, "deciding"),
+    (Measure::Building, "building"),
+    (Measure::Managing, "managing"),
+    (Measure::Evaluating, "evaluating"),
+    (Measure::Sharing, "sharing"),
+    (Measure::Duties, "waiting"),
+    (Measure::LateDuties, "late"),
+    (Measure::PrivateDuties, "unsorted"),
+    (Measure::LatePrivateDuties, "unsorted_late"),
+    (Measure::StandingFacilities, "facilities"),
+    (Measure::BrokenFacilities, "broken"),
+    (Measure::Matters, "raised"),
+    (Measure::GivenMoney, "money"),
+    (Measure::GivenLabour, "labour"),
+    (Measure::GivenThings, "things"),
+    (Measure::Satisfaction, "surveys"),
+    (Measure::SatisfactionAnswers, "answered"),
+    (Measure::SatisfactionAsked, "invited"),
+    (Measure::Waivers, "waivers"),
+    (Measure::Faults, "reports"),
+    (Measure::FaultsMended, "mended"),
+    (Measure::FinishedMatters, "finished"),
+    (Measure::LeviedMoney, "levied_money"),
+    (Measure::Awards, "awards"),
+    (Measure::Activities, "activities"),
+    (Measure::Organisations, "organisations"),
+    (Measure::Talks, "talks"),
+    (Measure::Results, "results"),
+    (Measure::Spent, "spent"),
+];
+
+/// The four figures at the head of a place's board.
+pub const HEAD_MEASURES: [Measure; 4] = [Measure::Matters, Measure::Talks, Measure::GivenLabour, Measure::Results];
+/// The events that the table by place counts.
+pub const TABLE_MEASURES: [Measure; 6] =
+    [Measure::Matters, Measure::Talks, Measure::GivenMoney, Measure::GivenLabour, Measure::Results, Measure::Spent];
+/// The kinds into which a board sorts the duties that wait. No duty is of two kinds.
+pub const DELAY_MEASURES: [Measure; 5] = [
+    Measure::WaitingClaims,
+    Measure::OverduePromises,
+    Measure::OverdueAnswers,
+    Measure::OverdueSteps,
+    Measure::LatePrivateDuties,
+];
+
+impl Measure {
+    /// Its name in the table `overview`.
+    pub fn stored_name(self) -> &'static str {
+        EXPORTED_MEASURES.iter().find(|(measure, _)| *measure == self).map_or(self.as_str(), |(_, name)| name)
+    }
+
+    /// Whether a month stores how things stood at its end. The other totals count events, and add up over months.
+    pub fn is_month_end_snapshot(self) -> bool {
+        self.is_state_of_today() || self == Self::Organisations
     }
 }
 
-impl OverviewMetric {
-    /// The measure that defines it. The others are today's states, which no report counts.
-    pub const fn measure(self) -> Option<Measure> {
-        Some(match self {
-            Self::Raised => Measure::Matters,
-            Self::Money => Measure::GivenMoney,
-            Self::Labour => Measure::GivenLabour,
-            Self::Things => Measure::GivenThings,
-            Self::Surveys => Measure::Satisfaction,
-            Self::Answered => Measure::SatisfactionAnswers,
-            Self::Invited => Measure::SatisfactionAsked,
-            Self::Waivers => Measure::Waivers,
-            Self::Reports => Measure::Faults,
-            Self::Mended => Measure::FaultsMended,
-            Self::LeviedMoney => Measure::LeviedMoney,
-            Self::Awards => Measure::Awards,
-            Self::Activities => Measure::Activities,
-            Self::Organisations => Measure::Organisations,
-            _ => return None,
-        })
+/// Both days count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Period {
+    pub from: Day,
+    pub until: Day,
+}
+
+impl Period {
+    /// A calendar year, as far as it has run. `None` if it has not begun.
+    pub fn of_year(year: i16, today: Day) -> Option<Self> {
+        let period = Self { from: Day::new(year, 1, 1)?, until: Day::new(year, 12, 31)?.min(today) };
+        (period.from <= today).then_some(period)
     }
 
-    /// Whether the metric is a month-end snapshot. The other metrics count events within a month and can be summed over
-    /// months.
-    pub const fn is_month_end_snapshot(self) -> bool {
-        matches!(
-            self,
-            Self::Matters
-                | Self::Deciding
-                | Self::Finished
-                | Self::Building
-                | Self::Managing
-                | Self::Evaluating
-                | Self::Sharing
-                | Self::Waiting
-                | Self::Late
-                | Self::Unsorted
-                | Self::UnsortedLate
-                | Self::Facilities
-                | Self::Broken
-                | Self::Organisations
-        )
+    pub fn of_running_year(today: Day) -> Self {
+        Self { from: first_day_of_year(today), until: today }
+    }
+
+    /// The running month and the eleven before it.
+    pub fn of_recent_months(today: Day) -> Self {
+        Self { from: first_day_of_month(today).plus_years(-1).plus_months(1), until: today }
+    }
+
+    #[must_use]
+    pub fn year_before(self) -> Self {
+        Self { from: self.from.plus_years(-1), until: self.until.plus_years(-1) }
+    }
+
+    #[must_use]
+    pub fn widen_to_whole_months(self) -> Self {
+        Self { from: first_day_of_month(self.from), until: first_day_of_month(self.until).plus_months(1).plus_days(-1) }
     }
 }
 
-/// Returns the key (like `2026-04`) of the month that lies `before` months before `day`.
-pub fn format_month_key(day: Day, before: u16) -> String {
-    let months = i32::from(day.year()) * 12 + i32::from(day.month()) - 1 - i32::from(before);
-    format!("{:04}-{:02}", months.div_euclid(12), months.rem_euclid(12) + 1)
+/// Returns the key of a day's month, like `2026-04`.
+pub fn format_month_key(day: Day) -> String {
+    format!("{:04}-{:02}", day.year(), day.month())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::collections::BTreeSet;
+
+    fn period(from: &str, until: &str) -> Period {
+        Period { from: Day::parse(from).unwrap(), until: Day::parse(until).unwrap() }
+    }
 
     #[test]
-    fn months_go_back_over_the_turn_of_the_year() {
-        let day = Day::parse("2026-02-28").unwrap();
-        let months = [0, 1, 2, 12, 14].map(|before| format_month_key(day, before));
-        assert_eq!(months, ["2026-02", "2026-01", "2025-12", "2025-02", "2024-12"]);
+    fn no_period_reaches_past_today() {
+        let today = Day::parse("2026-02-27").unwrap();
+        assert_eq!(Period::of_recent_months(today), period("2025-03-01", "2026-02-27"));
+        assert_eq!(Period::of_year(2026, today), Some(period("2026-01-01", "2026-02-27")));
+        assert_eq!(Period::of_year(2025, today), Some(period("2025-01-01", "2025-12-31")));
+        assert_eq!(Period::of_year(2027, today), None);
+    }
+
+    #[test]
+    fn no_two_stored_measures_share_a_name() {
+        let stored: BTreeSet<_> = EXPORTED_MEASURES.iter().map(|(measure, _)| *measure).chain(DELAY_MEASURES).collect();
+        let names: BTreeSet<_> = stored.iter().map(|measure| measure.stored_name()).collect();
+        assert_eq!(names.len(), stored.len());
+        assert!(TABLE_MEASURES.iter().chain(&HEAD_MEASURES).all(|measure| stored.contains(measure)));
     }
 }

@@ -156,8 +156,9 @@ impl ReportFile {
             let mut own = file.figures.iter().filter(|one| one.figure == *measure);
             own.next().is_some_and(|one| one.n >= 0 || *measure == Measure::Awards) && own.next().is_none()
         };
-        let unsound =
-            Measure::ALL.iter().filter(|one| !is_first_layout || one.is_in_first_layout()).find(|one| !is_sound(one));
+        let unsound = Measure::list_reported()
+            .filter(|one| !is_first_layout || one.is_in_first_layout())
+            .find(|one| !is_sound(one));
         unsound.map_or(Ok(file), |measure| Err(damaged(measure.as_str())))
     }
 
@@ -196,7 +197,7 @@ pub fn add_up(files: &[ReportFile]) -> Result<Vec<CountedFigure>, ReportFault> {
     };
 
     let mut sums = Vec::new();
-    for measure in Measure::ALL.iter().copied() {
+    for measure in Measure::list_reported() {
         let parts: Option<Vec<_>> =
             files.iter().map(|file| file.figures.iter().find(|one| one.figure == measure)).collect();
         if let Some(parts) = parts {
@@ -207,7 +208,7 @@ pub fn add_up(files: &[ReportFile]) -> Result<Vec<CountedFigure>, ReportFault> {
     }
 
     // An older report has no kinds, so theirs would be partial.
-    if sums.len() < Measure::ALL.len() {
+    if sums.len() < Measure::list_reported().count() {
         sums.iter_mut().for_each(|sum| sum.kinds.clear());
     }
     Ok(sums)

@@ -177,6 +177,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     480 "0480_send_failures"
     482 "0482_restore_aftermath"
     483 "0483_results"
+    484 "0484_board"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -1,176 +1,285 @@
-//! Overview totals by place and month, computed by the background worker and read by pages.
+//! Totals by place and month. The worker stores them, so that a board's cost does not grow with the county's matters.
+//!
+//! A figure must equal its list, which is read live. So the totals carry the day and the length of the record at which they
+//! were counted, and a board counts its own figures anew until the worker has caught up.
 
-use crate::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
+use crate::lifecycle::matter::{PlaceListScope, ProgressFilter};
+use crate::lifecycle::matter_counts::{self, MatterCounts};
 use crate::people::place;
+use crate::programme::measures;
 use crate::{Db, FromRow, Result, RowReader, Tx, UnauditedWriteReason, args, sql, wait};
 use civic::id::{CountyId, PlaceId};
-use civic::overview::{OverviewMetric, format_month_key};
-use civic::people::place::{Place, PlaceLevel};
+use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, Period, format_month_key};
+use civic::programme::annual_report::first_day_of_year;
+use civic::programme::measure::Measure;
 use civic::stage::Stage;
 use civic::time::Day;
 use civic::token::StrEnum;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Number of months recomputed on each refresh: two years, so that a year can be compared with the previous one.
-pub const MONTHS_RECOMPUTED_PER_REFRESH: u16 = 24;
-/// Number of places loaded per query.
-const PLACES_PER_READ: u32 = 500;
+/// Number of child places that are counted.
+const CHILD_PLACES_MAX: u32 = 500;
 /// Number of rows written per transaction.
 const ROWS_PER_WRITE: usize = 500;
-/// Row limit of one aggregate query (places times months).
-const AGGREGATE_ROWS_MAX: i64 = 200_000;
+/// The names of two rows of the county's running month, which say when its totals were counted.
+const COUNTED_DAY: &str = "counted_day";
+const COUNTED_ENTRIES: &str = "counted_entries";
 
-/// Totals by place, month and metric.
-type MetricTotals = BTreeMap<(PlaceId, String, OverviewMetric), i64>;
+/// The worker counts two whole years again, so that the past year can be compared with the one before.
+fn first_recomputed_day(today: Day) -> Day {
+    first_day_of_year(today).plus_years(-2)
+}
 
-/// Adds `n` to the totals of a place and its ancestors.
-fn add_to_place_and_ancestors(
-    sums: &mut MetricTotals,
-    above: [Option<PlaceId>; 3],
-    month: &str,
-    what: OverviewMetric,
-    n: i64,
-) {
-    for place in above.into_iter().flatten() {
-        *sums.entry((place, month.to_owned(), what)).or_default() += n;
+/// The totals of one place, by month and stored name.
+#[derive(Clone, Debug, Default)]
+pub struct MonthlyTotals(BTreeMap<(String, String), i64>);
+
+pub type TotalsByPlace = BTreeMap<PlaceId, MonthlyTotals>;
+
+fn name_late_matters(stage: Stage) -> String {
+    format!("late_matters.{}", stage.as_str())
+}
+
+fn name_first_due(measure: Measure) -> String {
+    format!("{}.first_due", measure.stored_name())
+}
+
+/// A day as a number that sorts like it, such as 20260412.
+fn encode_day(day: Day) -> i64 {
+    i64::from(day.year()) * 10_000 + i64::from(day.month()) * 100 + i64::from(day.day())
+}
+
+fn decode_day(n: i64) -> Option<Day> {
+    Day::new((n / 10_000).try_into().ok()?, (n / 100 % 100).try_into().ok()?, (n % 100).try_into().ok()?)
+}
+
+impl MonthlyTotals {
+    fn find(&self, month: Day, name: &str) -> Option<i64> {
+        self.0.get(&(format_month_key(month), name.to_owned())).copied()
+    }
+
+    /// The total of the month in which `day` lies.
+    pub fn count_in_month(&self, day: Day, measure: Measure) -> i64 {
+        self.find(day, measure.stored_name()).unwrap_or_default()
+    }
+
+    /// Returns how things stood at the end of a day's month, or `None` if the place was not counted in that month.
+    pub fn month_end_snapshot(&self, day: Day, measure: Measure) -> Option<i64> {
+        self.find(day, Measure::PublicMatters.stored_name()).map(|_| self.count_in_month(day, measure))
+    }
+
+    /// Sums a measure over the months that the period touches.
+    pub fn sum_in(&self, period: Period, measure: Measure) -> i64 {
+        let months = format_month_key(period.from)..=format_month_key(period.until);
+        let own_name = measure.stored_name();
+        self.0.iter().filter(|((month, name), _)| name == own_name && months.contains(month)).map(|(_, n)| n).sum()
+    }
+
+    pub fn count_late_matters(&self, today: Day, stage: Stage) -> i64 {
+        self.find(today, &name_late_matters(stage)).unwrap_or_default()
+    }
+
+    /// The earliest deadline among the delays of one kind.
+    pub fn find_first_due(&self, today: Day, measure: Measure) -> Option<Day> {
+        self.find(today, &name_first_due(measure)).and_then(decode_day)
     }
 }
 
-/// Adds the monthly totals of the measures since `from`.
-fn add_measures(tx: &mut Tx<'_>, root: PlaceId, from: &str, today: Day, sums: &mut MetricTotals) -> Result<()> {
-    for what in OverviewMetric::ALL.iter().copied() {
-        let Some(statements) = what.measure().and_then(crate::programme::measures::find_statements) else { continue };
+/// Counts at the place `within` and below it.
+struct Tally {
+    within: PlaceId,
+    today: Day,
+    totals: TotalsByPlace,
+}
 
-        for (village, township, month, n) in
-            tx.fetch_whole::<(_, _, String, i64)>(statements.monthly, args![root, from, today, uuid::Uuid::nil()])?
-        {
-            let month = if what.is_month_end_snapshot() { format_month_key(today, 0) } else { month };
-            add_to_place_and_ancestors(sums, [village, township, Some(root)], &month, what, n);
+/// The village and the township of something that is counted.
+type Area = [Option<PlaceId>; 2];
+
+impl Tally {
+    fn merge(&mut self, area: Area, month: &str, name: &str, n: i64, combine: fn(i64, i64) -> i64) {
+        for place in area.into_iter().flatten().chain([self.within]).collect::<BTreeSet<_>>() {
+            let total = self.totals.entry(place).or_default().0.entry((month.to_owned(), name.to_owned()));
+            total.and_modify(|total| *total = combine(*total, n)).or_insert(n);
         }
     }
-    Ok(())
+
+    fn add_today(&mut self, area: Area, name: &str, n: i64) {
+        self.merge(area, &format_month_key(self.today), name, n, i64::saturating_add);
+    }
+
+    /// `statement` gives the monthly totals of one or more measures.
+    fn add_measures(&mut self, tx: &mut Tx<'_>, statement: &'static str, period: Period) -> Result<()> {
+        let rows: Vec<(_, _, String, i64, String)> =
+            tx.fetch_whole(statement, args![self.within, period.from, period.until, uuid::Uuid::nil()])?;
+        for (village, township, month, n, token) in rows {
+            let Some(measure) = Measure::parse(&token) else { continue };
+            let month = if measure.is_month_end_snapshot() { format_month_key(self.today) } else { month };
+            self.merge([village, township], &month, measure.stored_name(), n, i64::saturating_add);
+        }
+        Ok(())
+    }
+
+    fn add_delays(&mut self, tx: &mut Tx<'_>) -> Result<()> {
+        for count in wait::count_delays(tx, self.within, self.today)? {
+            let area = [count.village, count.township];
+            self.add_today(area, count.measure.stored_name(), count.n);
+            if let Some(due) = count.first_due {
+                self.merge(
+                    area,
+                    &format_month_key(self.today),
+                    &name_first_due(count.measure),
+                    encode_day(due),
+                    i64::min,
+                );
+            }
+        }
+
+        for matter in wait::list_late_matters(tx, self.within, self.today)? {
+            if let Some(stage) = matter.position.open_stage() {
+                self.add_today([matter.village, matter.township], &name_late_matters(stage), 1);
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the pending tasks of committees and offices, counted the same way as in their own task lists.
+    fn add_duties(&mut self, tx: &mut Tx<'_>) -> Result<()> {
+        for owed in wait::count_pending_staff_tasks(tx, self.today)? {
+            let area = [owed.village, owed.township];
+            if owed.unsorted {
+                self.add_today(area, Measure::PrivateDuties.stored_name(), owed.all);
+            } else {
+                self.add_today(area, Measure::Duties.stored_name(), owed.all);
+                self.add_today(area, Measure::LateDuties.stored_name(), owed.late);
+            }
+        }
+        Ok(())
+    }
+
+    fn put_matter_counts(&mut self, place: PlaceId, counts: &MatterCounts) {
+        for (measure, name) in EXPORTED_MEASURES {
+            if let Some(filter) = ProgressFilter::of_measure(measure) {
+                let key = (format_month_key(self.today), name.to_owned());
+                self.totals.entry(place).or_default().0.insert(key, counts.count_matching(filter));
+            }
+        }
+    }
+
+    /// Records today's matter counts of the places directly below `parent`, and returns those places.
+    fn put_matter_counts_below(&mut self, tx: &mut Tx<'_>, parent: PlaceId) -> Result<Vec<PlaceId>> {
+        let mut counts = matter_counts::count_by_child(tx, parent)?;
+        let children = place::list_children(tx, parent, self.today, "", CHILD_PLACES_MAX)?;
+        for child in &children {
+            self.put_matter_counts(child.id, &counts.remove(&child.id).unwrap_or_default());
+        }
+        Ok(children.iter().map(|child| child.id).collect())
+    }
 }
 
-/// Adds the pending tasks of committees and offices to the totals, counted the same way as in their own task lists.
-fn add_pending_tasks(tx: &mut Tx<'_>, root: PlaceId, today: Day, now: &str, sums: &mut MetricTotals) -> Result<()> {
-    for owed in wait::count_pending_staff_tasks(tx, today)? {
-        let (waits, over) = if owed.unsorted {
-            (OverviewMetric::Unsorted, OverviewMetric::UnsortedLate)
-        } else {
-            (OverviewMetric::Waiting, OverviewMetric::Late)
-        };
-        let above = [owed.village, owed.township, Some(root)];
-        add_to_place_and_ancestors(sums, above, now, waits, owed.all);
-        add_to_place_and_ancestors(sums, above, now, over, owed.late);
-    }
-    Ok(())
+/// How far the record had come when the totals were last counted, and how far it is now.
+struct CountedMark {
+    day_of_month: Option<i64>,
+    entries_then: Option<i64>,
+    entries_now: i64,
 }
 
-/// Records today's matter counts of one place.
-fn add_matter_counts(tx: &mut Tx<'_>, own: &Place, now: &str, sums: &mut MetricTotals) -> Result<()> {
-    let within = match own.kind.level() {
-        PlaceLevel::County => PlaceListScope::County,
-        PlaceLevel::Township => PlaceListScope::Township(own.id),
-        PlaceLevel::Village | PlaceLevel::Hamlet => PlaceListScope::Village(own.id),
-    };
-    let counts = matter::count_by_state(tx, within)?;
-    let mut put = |what, n: i64| {
-        sums.insert((own.id, now.to_owned(), what), n);
-    };
-    put(OverviewMetric::Matters, counts.count_matching(ProgressFilter::Anywhere));
-    put(OverviewMetric::Deciding, counts.count_matching(ProgressFilter::Discussed));
-    put(OverviewMetric::Finished, counts.count_matching(ProgressFilter::Finished));
-    for (what, stage) in [
-        (OverviewMetric::Building, Stage::Build),
-        (OverviewMetric::Managing, Stage::Manage),
-        (OverviewMetric::Evaluating, Stage::Evaluate),
-        (OverviewMetric::Sharing, Stage::Share),
-    ] {
-        put(what, counts.count_with_stage_open(stage));
-    }
-    Ok(())
+/// A rebuild of the derived rows makes no entry, so a mark from before its end must not fit afterwards.
+fn load_mark(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<CountedMark> {
+    let (day_of_month, entries_then, entries_now) = tx.fetch_one(
+        sql!(
+            "SELECT MAX(CASE WHEN o.what = $4 THEN o.n END), MAX(CASE WHEN o.what = $5 THEN o.n END),
+                 CASE WHEN EXISTS (SELECT 1 FROM wait_unfilled WHERE county_id = $1) THEN -1
+                     ELSE COALESCE((SELECT seq FROM entry_head WHERE county_id = $1), 0)
+                         + (SELECT COUNT(*) FROM entry WHERE county_id = $1 AND seq IS NULL) END
+             FROM overview o WHERE o.county_id = $1 AND o.place_id = $2 AND o.month = $3 AND o.what IN ($4, $5)"
+        ),
+        args![root, format_month_key(today), COUNTED_DAY, COUNTED_ENTRIES],
+    )?;
+    Ok(CountedMark { day_of_month, entries_then, entries_now })
 }
 
 /// Computes all totals of a county.
-fn compute_totals(tx: &mut Tx<'_>, today: Day) -> Result<MetricTotals> {
-    let mut sums = MetricTotals::new();
-    let now = format_month_key(today, 0);
-    let root = place::get_root(tx)?;
-    add_measures(
+fn compute_totals(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<TotalsByPlace> {
+    let mut tally = Tally { within: root, today, totals: TotalsByPlace::new() };
+    tally.add_measures(
         tx,
-        root.id,
-        &format!("{}-01", format_month_key(today, MONTHS_RECOMPUTED_PER_REFRESH - 1)),
-        today,
-        &mut sums,
+        measures::MONTHLY_OF_EXPORT.as_str(),
+        Period { from: first_recomputed_day(today), until: today },
     )?;
-    add_pending_tasks(tx, root.id, today, &now, &mut sums)?;
-    let facilities: Vec<(Option<PlaceId>, Option<PlaceId>, i64, i64)> = tx.fetch_all(
-        sql!(
-            "SELECT p.village_id, p.township_id, COUNT(*), COUNT(CASE WHEN f.state = 'faulty' THEN 1 END)
-             FROM facility f JOIN place p ON p.county_id = f.county_id AND p.id = f.place_id
-             WHERE f.county_id = $1 AND f.state <> 'removed' GROUP BY p.village_id, p.township_id LIMIT $2"
-        ),
-        args![AGGREGATE_ROWS_MAX],
-    )?;
-    for (village, township, all, broken) in facilities {
-        let above = [village, township, Some(root.id)];
-        add_to_place_and_ancestors(&mut sums, above, &now, OverviewMetric::Facilities, all);
-        add_to_place_and_ancestors(&mut sums, above, &now, OverviewMetric::Broken, broken);
+    tally.add_duties(tx)?;
+    tally.add_delays(tx)?;
+
+    tally.put_matter_counts(root, &matter_counts::count_by_state(tx, PlaceListScope::County)?);
+    for township in tally.put_matter_counts_below(tx, root)? {
+        tally.put_matter_counts_below(tx, township)?;
     }
-    add_matter_counts(tx, &root, &now, &mut sums)?;
-    for township in place::list_children(tx, root.id, today, "", PLACES_PER_READ)? {
-        add_matter_counts(tx, &township, &now, &mut sums)?;
-    }
-    let mut after = String::new();
-    loop {
-        let villages = place::list_villages(tx, root.id, today, &after, PLACES_PER_READ)?;
-        let Some(last) = villages.last() else { break };
-        after = last.code.to_string();
-        for village in &villages {
-            add_matter_counts(tx, village, &now, &mut sums)?;
-        }
-    }
-    // Zero totals need no row, except `Matters`, whose row shows that the place was counted.
-    sums.retain(|(_, _, what), n| *n != 0 || *what == OverviewMetric::Matters);
-    Ok(sums)
+    Ok(tally.totals)
 }
 
-struct OverviewRow(PlaceId, String, OverviewMetric, i64);
+#[derive(Clone)]
+struct OverviewRow {
+    place: PlaceId,
+    month: String,
+    name: String,
+    n: i64,
+}
+
 impl FromRow for OverviewRow {
     const TABLE: &'static str = "overview";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self(row.get()?, row.get()?, row.get_enum()?, row.get()?))
+        Ok(Self { place: row.get()?, month: row.get()?, name: row.get()?, n: row.get()? })
     }
 }
 
-/// Updates a county's overview totals and returns how many changed. The month-end snapshots of past months are not
-/// recomputed.
-pub fn refresh_totals(db: &Db, county: CountyId, today: Day) -> Result<usize> {
-    let changed = db.read_blocking(county, move |tx| {
-        let mut sums = compute_totals(tx, today)?;
-        let (first, now) = (format_month_key(today, MONTHS_RECOMPUTED_PER_REFRESH - 1), format_month_key(today, 0));
-        let there: Vec<OverviewRow> = tx.fetch_all(
-            sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND month >= $2 LIMIT 1000000"),
-            args![first.as_str()],
-        )?;
-        for OverviewRow(place, month, what, n) in there {
-            if what.is_month_end_snapshot() && month != now {
-                continue;
-            }
-            let key = (place, month, what);
-            let _ = match sums.get(&key) {
-                Some(known) if *known == n => sums.remove(&key),
-                Some(_) => None,
-                None => sums.insert(key, 0),
-            };
+/// A zero needs no row, except that of `PublicMatters`, which shows that the place was counted.
+fn needs_row(name: &str, n: i64) -> bool {
+    n != 0 || name == Measure::PublicMatters.stored_name()
+}
+
+/// Lists the rows to write, the mark last, so that it never vouches for totals that are half written.
+fn list_changed_rows(tx: &mut Tx<'_>, today: Day) -> Result<Vec<OverviewRow>> {
+    let root = place::get_root(tx)?.id;
+    let running_month = format_month_key(today);
+
+    let mut totals = BTreeMap::new();
+    for (place, own) in compute_totals(tx, root, today)? {
+        totals.extend(own.0.into_iter().map(|((month, name), n)| ((place, month, name), n)));
+    }
+    let entries = load_mark(tx, root, today)?.entries_now;
+    for (name, n) in [(COUNTED_DAY, today.day().into()), (COUNTED_ENTRIES, entries)] {
+        totals.insert((root, running_month.clone(), name.to_owned()), n);
+    }
+    totals.retain(|(_, _, name), n| needs_row(name, *n));
+
+    let stored: Vec<OverviewRow> = tx.fetch_whole(
+        sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND month >= $2 LIMIT 2000000"),
+        args![format_month_key(first_recomputed_day(today))],
+    )?;
+    let counts_events =
+        |name: &str| EXPORTED_MEASURES.iter().any(|(measure, own)| *own == name && !measure.is_month_end_snapshot());
+    for row in stored.into_iter().filter(|row| row.month == running_month || counts_events(&row.name)) {
+        let key = (row.place, row.month, row.name);
+        if *totals.entry(key.clone()).or_insert(0) == row.n {
+            totals.remove(&key);
         }
-        Ok::<_, crate::Error>(sums.into_iter().collect::<Vec<_>>())
-    })?;
-    for rows in changed.chunks(ROWS_PER_WRITE) {
+    }
+
+    let mut rows: Vec<_> =
+        totals.into_iter().map(|((place, month, name), n)| OverviewRow { place, month, name, n }).collect();
+    rows.sort_by_key(|row| [COUNTED_DAY, COUNTED_ENTRIES].contains(&row.name.as_str()));
+    Ok(rows)
+}
+
+/// Updates a county's totals and returns how many rows changed. The snapshots of past months are not recomputed.
+pub fn refresh_totals(db: &Db, county: CountyId, today: Day) -> Result<usize> {
+    let changed = db.read_blocking(county, move |tx| list_changed_rows(tx, today))?;
+
+    // Counted from the end, so that both rows of the mark share the last transaction.
+    for rows in changed.rchunks(ROWS_PER_WRITE).rev() {
         let rows = rows.to_vec();
         db.write_blocking(county, move |tx| {
-            for ((place, month, what), n) in &rows {
-                upsert_total(tx, *place, month, *what, *n)?;
+            for row in &rows {
+                upsert_total(tx, row)?;
             }
             Ok::<_, crate::Error>(tx.commit_unaudited(UnauditedWriteReason::Summary, ()))
         })?;
@@ -178,70 +287,126 @@ pub fn refresh_totals(db: &Db, county: CountyId, today: Day) -> Result<usize> {
     Ok(changed.len())
 }
 
-fn upsert_total(tx: &mut Tx<'_>, place: PlaceId, month: &str, what: OverviewMetric, n: i64) -> Result<()> {
-    if n == 0 && what != OverviewMetric::Matters {
+fn upsert_total(tx: &mut Tx<'_>, row: &OverviewRow) -> Result<()> {
+    if needs_row(&row.name, row.n) {
+        tx.execute(
+            sql!(
+                "INSERT INTO overview (county_id, place_id, month, what, n) VALUES ($1, $2, $3, $4, $5)
+                 ON CONFLICT (county_id, place_id, month, what) DO UPDATE SET n = excluded.n"
+            ),
+            args![row.place, &row.month, &row.name, row.n],
+        )?;
+    } else {
         tx.execute(
             sql!("DELETE FROM overview WHERE county_id = $1 AND place_id = $2 AND month = $3 AND what = $4"),
-            args![place, month, what.as_str()],
+            args![row.place, &row.month, &row.name],
         )?;
-        return Ok(());
     }
-    tx.execute(
-        sql!(
-            "INSERT INTO overview (county_id, place_id, month, what, n) VALUES ($1, $2, $3, $4, $5)
-             ON CONFLICT (county_id, place_id, month, what) DO UPDATE SET n = excluded.n"
-        ),
-        args![place, month, what.as_str(), n],
-    )?;
     Ok(())
 }
 
-/// The totals of one place, by month and metric.
-#[derive(Clone, Debug, Default)]
-pub struct MonthlyTotals(BTreeMap<(String, OverviewMetric), i64>);
-
-impl MonthlyTotals {
-    /// Returns the month-end snapshot, or `None` if the place was not counted in that month.
-    pub fn month_end_snapshot(&self, month: &str, what: OverviewMetric) -> Option<i64> {
-        self.0.get(&(month.to_owned(), OverviewMetric::Matters))?;
-        Some(self.0.get(&(month.to_owned(), what)).copied().unwrap_or_default())
+fn group_by_place(rows: Vec<OverviewRow>) -> TotalsByPlace {
+    let mut all = TotalsByPlace::new();
+    for row in rows {
+        all.entry(row.place).or_default().0.insert((row.month, row.name), row.n);
     }
-    /// Sums a metric over an inclusive range of months.
-    pub fn sum_between_months(&self, from: &str, until: &str, what: OverviewMetric) -> i64 {
-        let within = |month: &str| month >= from && month <= until;
-        self.0.iter().filter(|((month, of), _)| *of == what && within(month)).map(|(_, n)| n).sum()
-    }
+    all
 }
 
-/// Loads the totals of a place and its children from the month `from` on. With `deep`, a county's villages are included
-/// as well.
-pub fn load_totals_by_place(
-    tx: &mut Tx<'_>,
-    own: PlaceId,
-    deep: bool,
-    from: &str,
-) -> Result<BTreeMap<PlaceId, MonthlyTotals>> {
+/// Loads the stored totals of a place and its children. With `deep`, a county's villages are included as well.
+pub fn load_totals_by_place(tx: &mut Tx<'_>, own: PlaceId, deep: bool, period: Period) -> Result<TotalsByPlace> {
     // CROSS JOIN makes SQLite begin with the places. Otherwise it reads the sums of every place and year.
-    let rows: Vec<OverviewRow> = tx.fetch_all(
+    let rows = tx.fetch_whole(
         sql!(
             "SELECT o.place_id, o.month, o.what, o.n FROM place p CROSS JOIN overview o
              WHERE p.county_id = $1 AND (p.id = $2 OR p.parent_id = $2 OR ($3 AND (p.township_id = $2 OR p.root_id = $2)))
-                 AND o.county_id = $1 AND o.place_id = p.id AND o.month >= $4 LIMIT 1000000"
+                 AND o.county_id = $1 AND o.place_id = p.id AND o.month >= $4 AND o.month <= $5 LIMIT 1000000"
         ),
-        args![own, deep, from],
+        args![own, deep, format_month_key(period.from), format_month_key(period.until)],
     )?;
-    let mut all: BTreeMap<PlaceId, MonthlyTotals> = BTreeMap::new();
-    for OverviewRow(place, month, what, n) in rows {
-        all.entry(place).or_default().0.insert((month, what), n);
-    }
-    Ok(all)
+    Ok(group_by_place(rows))
 }
 
-/// Loads one place's totals from the month `from` on.
-pub fn load_place_totals(tx: &mut Tx<'_>, place: PlaceId, from: &str) -> Result<MonthlyTotals> {
-    let rows: Vec<OverviewRow> = tx.fetch_all(
-        sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3 LIMIT 100000"),
-        args![place, from],
+/// What a board or its table by place shows.
+#[derive(Clone, Copy, Debug)]
+pub struct BoardQuery {
+    pub root: PlaceId,
+    pub place: PlaceId,
+    /// Begins on a month's first day, and ends on a month's last day or today.
+    pub period: Period,
+    pub today: Day,
+}
+
+impl BoardQuery {
+    fn start_tally(self) -> Tally {
+        Tally { within: self.place, today: self.today, totals: TotalsByPlace::new() }
+    }
+
+    fn is_current(self, mark: &CountedMark) -> bool {
+        mark.day_of_month == Some(self.today.day().into()) && mark.entries_then.unwrap_or(0) == mark.entries_now
+    }
+}
+
+/// Loads the exact totals of `HEAD_MEASURES` in the period and today's delays. The year before may lag, since it opens no list.
+pub fn load_board_totals(tx: &mut Tx<'_>, query: BoardQuery) -> Result<MonthlyTotals> {
+    let BoardQuery { place, period, today, .. } = query;
+    let compared_from = period.year_before().from;
+    let mark = load_mark(tx, query.root, today)?;
+
+    let mut totals = MonthlyTotals::default();
+    let is_stored = mark.day_of_month.is_some() && compared_from >= first_recomputed_day(today);
+    if is_stored {
+        let [first, second, third, fourth] = HEAD_MEASURES.map(Measure::stored_name);
+        let rows = tx.fetch_whole(
+            sql!(
+                "SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3
+                     AND (month = $4 OR what IN ($5, $6, $7, $8)) LIMIT 10000"
+            ),
+            args![place, format_month_key(compared_from), format_month_key(today), first, second, third, fourth],
+        )?;
+        totals = group_by_place(rows).remove(&place).unwrap_or_default();
+        if query.is_current(&mark) {
+            return Ok(totals);
+        }
+    }
+
+    let from = if is_stored { period.from } else { compared_from };
+    let mut tally = query.start_tally();
+    tally.add_measures(tx, measures::MONTHLY_OF_HEAD.as_str(), Period { from, until: period.until })?;
+    tally.add_delays(tx)?;
+
+    let first_counted_month = format_month_key(from);
+    totals.0.retain(|(month, _), _| *month < first_counted_month);
+    totals.0.extend(tally.totals.remove(&place).unwrap_or_default().0);
+    Ok(totals)
+}
+
+/// Loads the exact totals of `TABLE_MEASURES` in the period, for the place and its children.
+pub fn load_table_totals(tx: &mut Tx<'_>, query: BoardQuery) -> Result<TotalsByPlace> {
+    let mark = load_mark(tx, query.root, query.today)?;
+    if query.is_current(&mark) && query.period.from >= first_recomputed_day(query.today) {
+        return load_totals_by_place(tx, query.place, false, query.period);
+    }
+
+    let mut tally = query.start_tally();
+    tally.add_measures(tx, measures::MONTHLY_OF_TABLE.as_str(), query.period)?;
+    Ok(tally.totals)
+}
+
+/// Lists the code and name of each place directly below `parent` that had an overdue duty at the last count, by code.
+pub fn list_late_children(tx: &mut Tx<'_>, parent: PlaceId, today: Day) -> Result<Vec<(String, String)>> {
+    let rows = tx.fetch_all(
+        sql!(
+            "SELECT p.code, p.name FROM place p WHERE p.county_id = $1 AND p.parent_id = $2 AND EXISTS (SELECT 1 FROM overview o
+                 WHERE o.county_id = $1 AND o.place_id = p.id AND o.month = $3 AND o.what IN ($4, $5)) ORDER BY p.code LIMIT $6"
+        ),
+        args![
+            parent,
+            format_month_key(today),
+            Measure::LateDuties.stored_name(),
+            Measure::LatePrivateDuties.stored_name(),
+            CHILD_PLACES_MAX
+        ],
     )?;
-    Ok(MonthlyTotals(rows.into_iter().map(|OverviewRow(_, month, what, n)| ((month, what), n)).collect()))
+    Ok(place::shorten_names(rows, |(_, name): &mut (String, String)| name))
 }

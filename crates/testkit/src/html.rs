@@ -51,7 +51,7 @@ pub enum Token {
 }
 
 /// Splits a page into tags and text. Supports only the HTML that our templates write.
-fn tokenize(html: &str) -> Vec<Token> {
+pub fn tokenize(html: &str) -> Vec<Token> {
     let mut out = Vec::new();
     let mut rest = html;
     while let Some(at) = rest.find('<') {

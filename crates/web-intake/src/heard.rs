@@ -104,19 +104,14 @@ async fn list_subjects(ctx: &RequestContext, within: PlaceId, year: i16) -> Resu
     let counts = ctx.read_transaction(move |tx| Ok(heard::count_subjects(tx, within.uuid(), from, until)?)).await?;
 
     let mut counts: Vec<_> =
-        counts.into_iter().filter(|(_, n)| small_counts::publishable_group_size(*n).is_some()).collect();
-    counts.sort_by_key(|(_, n)| std::cmp::Reverse(*n));
+        counts.into_iter().filter(|(_, count)| small_counts::publishable_group_size(count.raised).is_some()).collect();
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(count.raised));
 
     let mut lines = BTreeMap::<_, Vec<_>>::new();
-    for (subject, n) in counts {
+    for (subject, count) in counts {
         let category = subject.and_then(Subject::category).unwrap_or(Category::Other);
-        lines.entry(w.enum_label(category)).or_default().push(w.t2(
-            "heard-row",
-            "what",
-            w.name_subject(subject),
-            "n",
-            n,
-        ));
+        let line = w.t3("heard-subject-row", "what", w.name_subject(subject), "n", count.raised, "done", count.done);
+        lines.entry(w.enum_label(category)).or_default().push(line);
     }
 
     // A private answer has no title, so its category is all that is known of its subject.

@@ -3,7 +3,7 @@
 
 use crate::lifecycle::matter::{DECIDED_STATES, MatterRowView, build_matter_rows};
 use crate::own_need::load_own_need;
-use crate::place_charts::PlaceCharts;
+use crate::township_map::{TownshipOutline, load_township_outlines};
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -97,6 +97,7 @@ struct HomeData {
     featured: Option<(ListedMatter, Option<PhotoPair>)>,
     news: Vec<ListedAnnouncement>,
     places: Vec<Place>,
+    outlines: Vec<TownshipOutline>,
     /// The HTML of the brands and features.
     brands: String,
 }
@@ -125,8 +126,19 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
     let is_her_home = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().first() == Some(&id));
     let own_need = if is_her_home { load_own_need(tx, ctx)? } else { None };
+    let outlines = load_township_outlines(tx, &ancestors, &places)?;
 
-    Ok(HomeData { counts, waits, own_need, featured: featured.map(|one| (one, pair)), news, places, brands, ancestors })
+    Ok(HomeData {
+        counts,
+        waits,
+        own_need,
+        featured: featured.map(|one| (one, pair)),
+        news,
+        places,
+        outlines,
+        brands,
+        ancestors,
+    })
 }
 
 /// Lists matters that have a picture, whose work has begun, or that are decided.
@@ -154,6 +166,7 @@ struct ChildPlaceLink {
 /// One of the five stages, with its number of matters in progress.
 struct StageView {
     key: &'static str,
+    count: i64,
     /// In thousandths of the fullest stage.
     bar_width: i64,
     name: String,
@@ -163,20 +176,14 @@ struct StageView {
     href: String,
 }
 
-fn count_matters_in_stage(stage: Stage, counts: &MatterCounts) -> i64 {
-    match stage {
-        Stage::Decide => counts.count_matching(ProgressFilter::Discussed),
-        Stage::Evaluate | Stage::Share => counts.count_matching(ProgressFilter::In(stage)),
-        _ => counts.count_with_stage_open(stage),
-    }
-}
-
 fn build_stage_view(stage: Stage, own: &Place, counts: &MatterCounts, w: &Locale) -> StageView {
-    let n = count_matters_in_stage(stage, counts);
-    let largest = Stage::ALL.iter().map(|stage| count_matters_in_stage(*stage, counts)).fold(1, i64::max);
+    let count_in = |stage| counts.count_matching(ProgressFilter::OpenIn(stage));
+    let n = count_in(stage);
+    let largest = Stage::ALL.iter().copied().map(count_in).fold(1, i64::max);
     let reached = n > 0 || stage == Stage::Decide;
     StageView {
         key: stage.as_str(),
+        count: n,
         bar_width: n * 1000 / largest,
         name: w.enum_label(stage),
         text: w.t1("stage-n", "n", n),
@@ -210,7 +217,7 @@ struct HomePage {
     stages: Vec<StageView>,
     places: Vec<ChildPlaceLink>,
     places_title: String,
-    charts: PlaceCharts,
+    outlines: Vec<TownshipOutline>,
     /// The HTML of the brands and features.
     brands: String,
 }
@@ -255,8 +262,6 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
     let (featured, pair) = loaded.featured.unzip();
     let own_page = format!("/p/{}", own.code);
     let layout = PageLayout::for_place(ctx, &loaded.ancestors);
-    let charts =
-        if near { PlaceCharts::default() } else { PlaceCharts::load(ctx, &loaded.ancestors, &loaded.places).await? };
     let day = ctx.today;
     Page(HomePage {
         brands: loaded.brands,
@@ -295,7 +300,7 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
             PlaceLevel::Township => "place-villages",
             _ => "place-hamlets",
         }),
-        charts,
+        outlines: loaded.outlines,
         layout,
     })
     .render_ok()

@@ -14,13 +14,13 @@ mod operator;
 mod overview;
 mod own_need;
 mod pile;
-mod place_charts;
 mod record;
 mod retirement;
 mod revision;
 mod search;
 mod share_card;
 mod stage;
+mod township_map;
 mod week;
 
 pub use record::witness::list_witness_routes;

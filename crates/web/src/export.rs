@@ -10,11 +10,6 @@ use axum::response::Response;
 use civic::people::table::marked;
 use paper::sheet::{self, SheetCell, SheetGrid};
 
-/// Converts a displayed count into a cell: a number, or text if the count is too small to publish.
-pub fn count_to_cell(shown: String) -> SheetCell {
-    shown.parse().map_or(SheetCell::Text(shown), |n| SheetCell::Number(n, 0))
-}
-
 const WORKBOOK_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 /// Maximum number of rows in one file; a page has far fewer. A longer list is exported place by place.

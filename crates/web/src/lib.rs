@@ -81,9 +81,7 @@ pub use basic_routes::routes;
 pub use cache_layer::{CACHE_HIT_LOG_EVENT, CacheLayer};
 pub use cookie::find_cookie;
 pub use errand::{DelegatedTaskContinuesMarker, end_single_task_consents};
-pub use export::{
-    ExportFormat, count_to_cell, export_list, export_sheets_with_formulas, export_whole_table, query_row_limit,
-};
+pub use export::{ExportFormat, export_list, export_sheets_with_formulas, export_whole_table, query_row_limit};
 pub use form_control::{control, error_summary, hidden_key_fields};
 pub use form_state::{FileUploadRouteMarker, FormState, UploadedFile};
 pub use handler::{ErrorResponse, PageHandler, ResponseFuture};

@@ -46,7 +46,8 @@ fn compose_body(reports: &[ReportFile], sums: &[CountedFigure], w: &Locale) -> V
         "n",
         names.len(),
     ))];
-    parts.extend((sums.len() < Measure::ALL.len()).then(|| DocumentPart::paragraph(w.t("city-left-out"))));
+    parts
+        .extend((sums.len() < Measure::list_reported().count()).then(|| DocumentPart::paragraph(w.t("city-left-out"))));
     parts.push(DocumentPart::Heading { text: w.t("annual-work-done") });
 
     for section in AnnualReportSection::ALL.iter().copied() {

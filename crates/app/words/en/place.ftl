@@ -110,12 +110,6 @@ place-intro = Here the village decides and acts together. You can read and speak
 place-late = { $n } overdue
 place-all-matters = See all matters
 place-signed-in = Hello, { $name }
-place-trend-totals = { $earlier ->
-        [0] { $n } in 12 months
-       *[other] { $n } in 12 months, { $earlier } in the 12 before
-    }
-place-trends = Against its own past
-place-trends-hint = One figure a month; dashed: the year before
 place-stages = Where the open matters stand
 noun-hand_over = Hand-over
 succession-merger = merger

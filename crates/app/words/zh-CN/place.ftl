@@ -91,12 +91,6 @@ place-intro = 村里的事，大家商量着办。不登录也能看，也能说
 place-late = { $n }件超期
 place-all-matters = 查看全部事项
 place-signed-in = { $name }，您好
-place-trend-totals = { $earlier ->
-        [0] 近12个月{ $n }件
-       *[other] 12个月{ $n }件，再往前12个月{ $earlier }件
-    }
-place-trends = 历年对比
-place-trends-hint = 一月一个数，虚线是前一年
 place-stages = 在办事项的进度
 noun-hand_over = 移交
 succession-merger = 合并

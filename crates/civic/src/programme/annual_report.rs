@@ -7,7 +7,6 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::share::case::CaseStudyState;
 use crate::time::Day;
-use crate::token::StrEnum;
 use crate::wait::never_waits;
 use crate::{refusals, text};
 use uuid::Uuid;
@@ -129,11 +128,9 @@ impl AnnualReport {
 
     /// Every measure that it counted, zeros too.
     pub fn list_all_figures(&self) -> Vec<CountedFigure> {
-        let counted = Measure::ALL.iter().filter(|one| self.paragraphs.is_some() || one.is_in_first_layout());
+        let counted = Measure::list_reported().filter(|one| self.paragraphs.is_some() || one.is_in_first_layout());
         counted
-            .map(|own| {
-                self.figures.iter().find(|one| one.figure == *own).cloned().unwrap_or(CountedFigure::new(*own, 0))
-            })
+            .map(|own| self.figures.iter().find(|one| one.figure == own).cloned().unwrap_or(CountedFigure::new(own, 0)))
             .collect()
     }
 

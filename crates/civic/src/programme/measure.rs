@@ -1,5 +1,6 @@
-//! The one list of what overview, report and case count. It counts matters, money and organisations, never persons.
+//! The one list of what board, report and case count. It counts matters, money and organisations, never persons.
 
+use crate::stage::Stage;
 use crate::str_enum;
 use crate::time::Day;
 use crate::token::StrEnum;
@@ -86,6 +87,26 @@ str_enum! {
         Results = "results",
         Failures = "failures",
         Spent = "spent",
+        /// This and the following say how things stand today. No report counts them.
+        PublicMatters = "public_matters",
+        OpenMatters = "open_matters",
+        Deciding = "deciding",
+        Building = "building",
+        Managing = "managing",
+        Evaluating = "evaluating",
+        Sharing = "sharing",
+        FinishedMatters = "finished_matters",
+        LateMatters = "late_matters",
+        Duties = "duties",
+        LateDuties = "late_duties",
+        PrivateDuties = "private_duties",
+        LatePrivateDuties = "late_private_duties",
+        WaitingClaims = "waiting_claims",
+        OverduePromises = "overdue_promises",
+        OverdueAnswers = "overdue_answers",
+        OverdueSteps = "overdue_steps",
+        StandingFacilities = "standing_facilities",
+        BrokenFacilities = "broken_facilities",
     }
 }
 
@@ -166,6 +187,36 @@ impl Measure {
             Self::GivenLabour | Self::LeviedLabour => Unit::QuarterDays,
             _ => Unit::Count,
         }
+    }
+
+    /// Whether it says how things stand today, whatever the period.
+    pub fn is_state_of_today(self) -> bool {
+        self >= Self::PublicMatters
+    }
+
+    /// The measures that a report counts.
+    pub fn list_reported() -> impl Iterator<Item = Self> {
+        Self::ALL.iter().copied().filter(|measure| !measure.is_state_of_today())
+    }
+
+    /// Whether it counts needs that are not public. Such a figure follows the rule for small numbers.
+    pub const fn is_private(self) -> bool {
+        matches!(self, Self::UnsortedNeeds | Self::PrivateDuties | Self::LatePrivateDuties)
+    }
+
+    /// The measure of the open matters that count in a stage.
+    pub const fn of_open_stage(stage: Stage) -> Self {
+        match stage {
+            Stage::Decide => Self::Deciding,
+            Stage::Build => Self::Building,
+            Stage::Manage => Self::Managing,
+            Stage::Evaluate => Self::Evaluating,
+            Stage::Share => Self::Sharing,
+        }
+    }
+
+    pub fn counted_stage(self) -> Option<Stage> {
+        Stage::ALL.iter().copied().find(|stage| Self::of_open_stage(*stage) == self)
     }
 
     /// The N of "n of N". Such a part is told even if it is zero.
@@ -272,8 +323,8 @@ mod tests {
     fn each_measure_is_told_once_and_a_part_follows_its_whole() {
         let sentences: Vec<_> = AnnualReportSection::ALL.iter().flat_map(|one| one.sentences()).collect();
 
-        for measure in Measure::ALL {
-            let own: Vec<_> = sentences.iter().filter(|one| one.contains(measure)).collect();
+        for measure in Measure::list_reported() {
+            let own: Vec<_> = sentences.iter().filter(|one| one.contains(&measure)).collect();
             assert_eq!(own.len(), 1, "{measure:?}");
             assert!(measure.whole().is_none_or(|whole| own[0].contains(&whole)), "{measure:?}");
         }

@@ -6,6 +6,7 @@
 
 mod derivation;
 mod kind;
+mod position;
 mod progress;
 
 use crate::id::{MatterId, WaiverId};
@@ -22,6 +23,7 @@ use crate::{refusals, str_enum, text};
 use uuid::Uuid;
 
 pub use kind::{ChangeKindRefusal, MatterKind};
+pub use position::MatterPosition;
 pub use progress::MatterProgress;
 
 /// Maximum length of the name on a waiver, in characters.

@@ -48,9 +48,21 @@ pub fn count_needs_in_year(tx: &mut Tx<'_>, place: PlaceId, year: i16) -> Result
 
 const TITLES_PER_READ: u32 = 2000;
 
+#[derive(Clone, Copy, Debug, Default)]
+pub struct SubjectCount {
+    pub raised: i64,
+    /// How many of those are done by today.
+    pub done: i64,
+}
+
 /// Counts the public matters of a period by subject. It reads only their titles, which staff wrote and can correct.
 /// `within` is a place, or a report that has counted its matters.
-pub fn count_subjects(tx: &mut Tx<'_>, within: Uuid, from: Day, until: Day) -> Result<BTreeMap<Option<Subject>, i64>> {
+pub fn count_subjects(
+    tx: &mut Tx<'_>,
+    within: Uuid,
+    from: Day,
+    until: Day,
+) -> Result<BTreeMap<Option<Subject>, SubjectCount>> {
     tx.scan_without_caching(|tx| scan_subjects(tx, within, from, until))
 }
 
@@ -60,14 +72,14 @@ pub(crate) fn scan_subjects(
     within: Uuid,
     from: Day,
     until: Day,
-) -> Result<BTreeMap<Option<Subject>, i64>> {
-    let mut counts = BTreeMap::new();
+) -> Result<BTreeMap<Option<Subject>, SubjectCount>> {
+    let mut counts = BTreeMap::<_, SubjectCount>::new();
     let mut after = (from, Uuid::nil());
 
     loop {
-        let rows: Vec<(Day, Uuid, String, String)> = tx.fetch_all(
+        let rows: Vec<(Day, Uuid, String, String, bool)> = tx.fetch_all(
             sql!(
-                "SELECT m.created_on, m.id, COALESCE(m.title, ''), m.categories FROM matter m CROSS JOIN place p
+                "SELECT m.created_on, m.id, COALESCE(m.title, ''), m.categories, COALESCE(m.outcome = 'done', FALSE) FROM matter m CROSS JOIN place p
                  WHERE m.county_id = $1 AND m.created_on BETWEEN $3 AND $5 AND (m.created_on > $3 OR m.id > $4)
                      AND m.number IS NOT NULL AND m.merged_into IS NULL AND p.county_id = $1 AND p.id = m.place_id
                      AND ($2 IN (p.village_id, p.township_id, p.root_id) OR EXISTS (SELECT 1 FROM annual_report_row r
@@ -80,9 +92,11 @@ pub(crate) fn scan_subjects(
             return Ok(counts);
         }
 
-        for (day, id, title, categories) in rows {
+        for (day, id, title, categories, is_done) in rows {
             let chosen = civic::token::parse_values::<Category>(&categories).unwrap_or_default();
-            *counts.entry(Subject::find(&title, &chosen)).or_default() += 1;
+            let count = counts.entry(Subject::find(&title, &chosen)).or_default();
+            count.raised += 1;
+            count.done += i64::from(is_done);
             after = (day, id);
         }
     }

@@ -12,11 +12,14 @@ use civic::lifecycle::picture::Picture;
 use civic::people::place::shorten_place_name;
 use civic::people::place::{Place, PlaceLevel, find_village};
 use civic::point::GeoPoint;
+use civic::programme::measure::Measure;
 use civic::record::AuditVerb;
 use civic::stage::{MatterKind, Stage, StageState, StageStates};
 use civic::time::Timestamp;
 use civic::token::{self, StrEnum};
 use uuid::Uuid;
+
+pub use super::matter_counts::{MatterCounts, count_by_state};
 
 pub(crate) fn read_stages(row: &mut RowReader<'_>) -> Result<StageStates> {
     Ok(StageStates {
@@ -247,14 +250,26 @@ pub enum ProgressFilter<'a> {
     Discussed,
     /// Matters whose work is done.
     Finished,
-    /// Matters in which any stage after the first is open.
-    AtWork,
+    /// Matters that are under way.
+    Open,
+    /// Matters that are under way, and count in this stage (`MatterPosition::open_stage`).
+    OpenIn(Stage),
 }
 
 impl ProgressFilter<'_> {
+    /// The matters that a measure counts, if it counts them by where they stand today.
+    pub fn of_measure(measure: Measure) -> Option<Self> {
+        match measure {
+            Measure::PublicMatters => Some(Self::Anywhere),
+            Measure::OpenMatters => Some(Self::Open),
+            Measure::FinishedMatters => Some(Self::Finished),
+            _ => measure.counted_stage().map(Self::OpenIn),
+        }
+    }
+
     /// The accepted states as one comma-delimited string, so that one SQL statement serves every filter. A lone comma
     /// means no filter.
-    pub(super) fn to_sql_param(self) -> String {
+    pub(super) fn to_sql_param(self, counts: &MatterCounts) -> String {
         let at = |stage: &Stage, states: &[StageState]| -> String {
             states.iter().map(|state| format!("{}.{},", stage.as_str(), state.as_str())).collect()
         };
@@ -264,9 +279,7 @@ impl ProgressFilter<'_> {
             Self::Discussed => DISCUSSION_STATES.iter().map(|plan| format!("{}.ahead,", plan.as_str())).collect(),
             Self::Finished => at(&Stage::Build, &[StageState::Done]),
             Self::In(stage) => at(&stage, &[StageState::Open, StageState::Done]),
-            Self::AtWork => {
-                Stage::STAGES_WITH_ENTRY_CONDITIONS.iter().map(|stage| at(stage, &[StageState::Open])).collect()
-            }
+            Self::Open | Self::OpenIn(_) => counts.spell_matching(self),
         };
         format!(",{words}")
     }
@@ -289,17 +302,17 @@ pub fn list_public(
         None => (i64::MAX, Uuid::max()),
     };
     // Cap the limit at the number of matching matters, so that the scan stops at the last match.
-    let rows_max = match far {
-        ProgressFilter::Anywhere => rows_max,
-        _ => u32::try_from(count_by_state(tx, within)?.count_matching(far)).map_or(rows_max, |n| rows_max.min(n)),
-    };
+    let counts = (far != ProgressFilter::Anywhere).then(|| count_by_state(tx, within)).transpose()?;
+    let matching = counts.as_ref().and_then(|counts| u32::try_from(counts.count_matching(far)).ok());
+    let rows_max = matching.map_or(rows_max, |n| rows_max.min(n));
     if rows_max == 0 {
         return Ok(Vec::new());
     }
-    let states = far.to_sql_param();
+    let states = far.to_sql_param(&counts.unwrap_or_default());
     let any = states == ",";
     let category = category.map(StrEnum::as_str);
-    if let Some(rows) = super::matter_few::list_by_partial_index(tx, within, far, category, (at, id), rows_max)? {
+    let page = super::matter_few::MatterPage { states: &states, category, after_moved_at: at, after_id: id, rows_max };
+    if let Some(rows) = super::matter_few::list_by_partial_index(tx, within, far, page)? {
         return Ok(rows);
     }
     // PostgreSQL expects almost no row to pass a bare `LIKE`, and would sort all matters. It expects half to pass a `COALESCE`.
@@ -398,57 +411,6 @@ pub fn touch_last_activity(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Res
         args![id, now],
     )?;
     if in_attic { crate::attic::unarchive_matter(tx, id) } else { Ok(()) }
-}
-
-/// The number of public matters for each combination of first-stage and later-stage states.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct MatterCounts(Vec<(DecisionStageState, StageStates, i64)>);
-
-impl MatterCounts {
-    pub fn count_matching(&self, far: ProgressFilter<'_>) -> i64 {
-        let fits = |(plan, stages, _): &&(DecisionStageState, StageStates, i64)| match far {
-            ProgressFilter::Anywhere | ProgressFilter::In(Stage::Decide) => true,
-            ProgressFilter::Plans(plans) => plans.contains(plan),
-            ProgressFilter::Discussed => DISCUSSION_STATES.contains(plan) && stages.build == StageState::Ahead,
-            ProgressFilter::Finished => stages.build == StageState::Done,
-            ProgressFilter::In(stage) => matches!(stages.get(stage), StageState::Open | StageState::Done),
-            ProgressFilter::AtWork => {
-                Stage::STAGES_WITH_ENTRY_CONDITIONS.iter().any(|stage| stages.get(*stage) == StageState::Open)
-            }
-        };
-        self.0.iter().filter(fits).map(|(.., n)| n).sum()
-    }
-
-    /// How many matters have this later stage open.
-    pub fn count_with_stage_open(&self, stage: Stage) -> i64 {
-        self.0.iter().filter(|(_, stages, _)| stages.get(stage) == StageState::Open).map(|(.., n)| n).sum()
-    }
-}
-
-/// Counts the public matters in a scope by state. The counts are precomputed, so a county with twenty thousand matters
-/// is as fast as a village.
-pub fn count_by_state(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<MatterCounts> {
-    struct Row(DecisionStageState, StageStates, i64);
-    impl FromRow for Row {
-        const TABLE: &'static str = "matter_count";
-        fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-            Ok(Self(row.get_enum()?, read_stages(row)?, row.get()?))
-        }
-    }
-    let (whole, one, other) = match within {
-        PlaceListScope::County => (true, tx.county().uuid(), tx.county().uuid()),
-        PlaceListScope::Township(place) | PlaceListScope::Village(place) => (true, place.uuid(), place.uuid()),
-        PlaceListScope::Near(hamlet, village) => (false, hamlet.uuid(), village.uuid()),
-    };
-    let rows: Vec<Row> = tx.fetch_all(
-        sql!(
-            "SELECT plan, build, manage, evaluate, share, CAST(SUM(n) AS BIGINT) FROM matter_count
-             WHERE county_id = $1 AND within_id IN ($2, $3) AND whole = $4 AND n > 0
-             GROUP BY plan, build, manage, evaluate, share ORDER BY plan, build, manage, evaluate, share LIMIT 1000"
-        ),
-        args![one, other, whole],
-    )?;
-    Ok(MatterCounts(rows.into_iter().map(|row| (row.0, row.1, row.2)).collect()))
 }
 
 /// The combination of states under which a matter appears in the precomputed counts; `None` if no list shows it.

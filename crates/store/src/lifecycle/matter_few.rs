@@ -12,30 +12,39 @@ use civic::stage::Stage;
 use civic::token::StrEnum;
 use uuid::Uuid;
 
-/// Like `matter::list_public`, with `after` as the cursor. Returns `None` if another index suits the list better.
+/// One page of a list.
+#[derive(Clone, Copy)]
+pub(super) struct MatterPage<'a> {
+    /// The accepted states, each between commas.
+    pub(super) states: &'a str,
+    pub(super) category: Option<&'a str>,
+    pub(super) after_moved_at: i64,
+    pub(super) after_id: Uuid,
+    pub(super) rows_max: u32,
+}
+
+/// Like `matter::list_public`. Returns `None` if another index suits the list better.
 pub(super) fn list_by_partial_index(
     tx: &mut Tx<'_>,
     within: PlaceListScope,
     far: ProgressFilter<'_>,
-    category: Option<&str>,
-    after: (i64, Uuid),
-    rows_max: u32,
+    page: MatterPage<'_>,
 ) -> Result<Option<Vec<ListedMatter>>> {
     let current = match far {
         ProgressFilter::Plans(plans) => {
             !plans.contains(&DecisionStageState::Raised) && !plans.contains(&DecisionStageState::Closed)
         }
-        _ => matches!(far, ProgressFilter::AtWork | ProgressFilter::Discussed),
+        _ => matches!(far, ProgressFilter::Open | ProgressFilter::OpenIn(_) | ProgressFilter::Discussed),
     };
     let township = match within {
         PlaceListScope::County => None,
         PlaceListScope::Township(place) => Some(place),
         PlaceListScope::Village(_) | PlaceListScope::Near(..) if !current => return Ok(None),
         PlaceListScope::Village(village) => {
-            return list_current_in_village(tx, (village, None), far, category, after, rows_max).map(Some);
+            return list_current_in_village(tx, village, None, page).map(Some);
         }
         PlaceListScope::Near(hamlet, village) => {
-            return list_current_in_village(tx, (village, Some(hamlet)), far, category, after, rows_max).map(Some);
+            return list_current_in_village(tx, village, Some(hamlet), page).map(Some);
         }
     };
     match far {
@@ -43,56 +52,61 @@ pub(super) fn list_by_partial_index(
         // The county-wide list for a single state has its own index.
         ProgressFilter::Plans([_]) if township.is_none() => Ok(None),
         ProgressFilter::Plans(_) if !current => Ok(None),
-        ProgressFilter::Plans(_) | ProgressFilter::Discussed => {
-            list_unclosed(tx, township, &far.to_sql_param(), category, after, rows_max).map(Some)
+        ProgressFilter::Plans(_) | ProgressFilter::Discussed | ProgressFilter::OpenIn(Stage::Decide) => {
+            list_unclosed(tx, township, page).map(Some)
         }
-        ProgressFilter::In(stage) => list_in_stage(tx, township, stage, category, after, rows_max).map(Some),
-        ProgressFilter::AtWork => list_in_progress(tx, township, category, after, rows_max).map(Some),
+        ProgressFilter::In(stage) => list_in_stage(tx, township, stage, page).map(Some),
+        ProgressFilter::OpenIn(_) => list_in_progress(tx, township, page).map(Some),
+        ProgressFilter::Open => list_open(tx, township, page).map(Some),
     }
+}
+
+/// Above the village no index holds all open matters, so this merges the pages of two.
+fn list_open(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
+    let mut rows = list_unclosed(tx, township, page)?;
+    rows.extend(list_in_progress(tx, township, page)?);
+
+    rows.sort_by_key(|row| std::cmp::Reverse((row.moved_at, row.matter.id)));
+    rows.dedup_by_key(|row| row.matter.id);
+    Ok(rows.into_iter().take(usize::try_from(page.rows_max).unwrap_or(usize::MAX)).collect())
 }
 
 /// Lists a village's matters through the index `matter_current`. Given a hamlet, lists only its own matters and the
 /// village-wide ones.
 fn list_current_in_village(
     tx: &mut Tx<'_>,
-    (village, hamlet): (PlaceId, Option<PlaceId>),
-    far: ProgressFilter<'_>,
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
+    village: PlaceId,
+    hamlet: Option<PlaceId>,
+    page: MatterPage<'_>,
 ) -> Result<Vec<ListedMatter>> {
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.village_id = $4 AND (m.moved_at, m.id) < ($2, $3)
                AND (m.plan NOT IN ('raised', 'closed') OR 'open' IN (m.build, m.manage, m.evaluate, m.share))
-               AND (COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%', FALSE)
-                   OR ($9 AND 'open' IN (m.build, m.manage, m.evaluate, m.share)))
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%'
+                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
+                       || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
                AND (m.place_id = m.village_id OR m.place_id = COALESCE($5, m.place_id)) AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
-        args![at, id, village, hamlet, rows_max, category, far.to_sql_param(), far == ProgressFilter::AtWork],
+        args![page.after_moved_at, page.after_id, village, hamlet, page.rows_max, page.category, page.states],
     )
 }
 
-/// Lists unclosed matters through the index `matter_unclosed`. `plans` has a comma before and after each state.
-fn list_unclosed(
-    tx: &mut Tx<'_>,
-    township: Option<PlaceId>,
-    plans: &str,
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
-) -> Result<Vec<ListedMatter>> {
+/// Lists unclosed matters through the index `matter_unclosed`.
+fn list_unclosed(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.plan NOT IN ('raised', 'closed') AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%', FALSE)
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%'
+                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
+                       || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
                    AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
-        args![at, id, township.is_none(), township, rows_max, category, plans],
+        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states],
     )
 }
 
@@ -101,9 +115,7 @@ fn list_in_stage(
     tx: &mut Tx<'_>,
     township: Option<PlaceId>,
     stage: Stage,
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
+    page: MatterPage<'_>,
 ) -> Result<Vec<ListedMatter>> {
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
@@ -115,25 +127,21 @@ fn list_in_stage(
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
-        args![at, id, township.is_none(), township, rows_max, category, stage.as_str()],
+        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, stage.as_str()],
     )
 }
 
-/// Lists the matters with an open stage after the first, through the index `matter_at_work`.
-fn list_in_progress(
-    tx: &mut Tx<'_>,
-    township: Option<PlaceId>,
-    category: Option<&str>,
-    (at, id): (i64, Uuid),
-    rows_max: u32,
-) -> Result<Vec<ListedMatter>> {
+/// Lists matters with an open stage after the first, through the index `matter_at_work`.
+fn list_in_progress(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND (m.build = 'open' OR m.manage = 'open' OR m.evaluate = 'open' OR m.share = 'open')
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
+                   || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
                AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
-        args![at, id, township.is_none(), township, rows_max, category],
+        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states],
     )
 }

@@ -2,6 +2,7 @@
 
 pub mod consultation;
 pub mod matter;
+pub mod matter_counts;
 mod matter_few;
 pub mod matter_parts;
 pub mod outcome;

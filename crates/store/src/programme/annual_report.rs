@@ -195,7 +195,7 @@ fn count_kinds(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure) -> Result<Ve
     match figure {
         Measure::Matters => {
             let counts = crate::intake::heard::scan_subjects(tx, of.id.uuid(), figure.first_day(of.until), of.until)?;
-            Ok(counts.into_iter().filter_map(|(subject, n)| Some((subject?.key().to_owned(), n))).collect())
+            Ok(counts.into_iter().filter_map(|(subject, count)| Some((subject?.key().to_owned(), count.raised))).collect())
         }
         Measure::Talks => tx.fetch_whole(
             sql!("SELECT g.form, COUNT(*) FROM annual_report_row r CROSS JOIN meeting g
@@ -252,7 +252,7 @@ fn count_figures(tx: &mut Tx<'_>, one: &AnnualReport) -> Result<Vec<CountedFigur
         super::stage_households::sum_highest_counts(tx, one.subject_id(), first_day_of_year(one.until), one.until)?;
 
     let mut figures = Vec::new();
-    for figure in Measure::ALL.iter().copied() {
+    for figure in Measure::list_reported() {
         figures.push(match find_statements(figure) {
             Some(statements) => freeze_figure(tx, one, figure, statements.freeze)?,
             None if figure == Measure::UnsortedNeeds => CountedFigure::new(figure, count_unsorted_needs(tx, one)?),

@@ -3,8 +3,10 @@
 //! `r` is the record and `p` its place. `$2` is the place, organisation or matter, `$3` to `$4` the period,
 //! and `$5` the report or nil.
 
+use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, TABLE_MEASURES};
 use civic::programme::annual_report::Measure;
 use civic::token::StrEnum;
+use std::sync::LazyLock;
 
 pub(crate) struct FigureStatements {
     pub count: &'static str,
@@ -14,6 +16,10 @@ pub(crate) struct FigureStatements {
     pub freeze: &'static str,
     /// Lists at most `$8` of those after the id `$7`, and says whether each would still be counted.
     pub list: &'static str,
+    /// The number of records and their total, as they are today.
+    pub size: &'static str,
+    /// Lists the first `$6` of those records, the latest first.
+    pub records: &'static str,
 }
 
 /// The column names the organisation or one of its branches.
@@ -64,6 +70,12 @@ macro_rules! figure {
                     WHERE v.county_id = $1 AND v.id = p.village_id AND a.place_id <> v.id AND a.decide_text IS NOT NULL), p.name), ",
                 "COALESCE(", within!($own, $condition), ", FALSE), k.amount FROM ", kept!(), " CROSS JOIN ", $from,
                 " JOIN place p ON p.county_id = $1 AND p.id = ", $place, " WHERE r.county_id = $1 AND r.id = k.record_id ORDER BY r.id LIMIT $8"
+            ),
+            concat!(
+                "SELECT r.id, ", $day, ", ", $shows, ", COALESCE(", $($number, ", ",)? "'', ''), COALESCE(", $($detail, ", ",)? "'', ''), ",
+                village_name!(), ", TRUE, CAST(COALESCE(", $($amount, ", ",)? "1, 1) AS BIGINT) FROM ", $from,
+                " JOIN place p ON p.county_id = $1 AND p.id = ", $place, " WHERE r.county_id = $1 AND ", within!($own, $condition),
+                " ORDER BY 2 DESC, 1 DESC LIMIT $6"
             )
         )
     };
@@ -80,6 +92,14 @@ macro_rules! sum_by_matter {
              AND m.id <> $2, k.amount FROM ", kept!(),
                 " CROSS JOIN matter m JOIN matter s ON s.county_id = $1 AND s.id = COALESCE(m.merged_into, m.id)
                  JOIN place p ON p.county_id = $1 AND p.id = m.place_id WHERE m.county_id = $1 AND m.id = k.record_id ORDER BY m.id LIMIT $8"
+            ),
+            concat!(
+                "SELECT m.id, CAST(NULL AS TEXT), s.title, s.id, COALESCE(s.number, ''), '', ", village_name!(), ", TRUE, k.amount
+                 FROM (SELECT m.id AS id, CAST(SUM(", $amount, ") AS BIGINT) AS amount FROM ", $from,
+                " JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id JOIN place p ON p.county_id = $1 AND p.id = m.place_id
+                     WHERE r.county_id = $1 AND ", within!(in_matter!("m.id"), concat!($condition, " AND ", $day, " BETWEEN $3 AND $4")), " GROUP BY m.id) k
+                 CROSS JOIN matter m JOIN matter s ON s.county_id = $1 AND s.id = COALESCE(m.merged_into, m.id)
+                 JOIN place p ON p.county_id = $1 AND p.id = m.place_id WHERE m.county_id = $1 AND m.id = k.id ORDER BY m.id DESC LIMIT $6"
             )
         )
     };
@@ -97,6 +117,13 @@ macro_rules! within {
     };
 }
 
+/// Outside its village, a hamlet's name says nothing.
+macro_rules! village_name {
+    () => {
+        "COALESCE((SELECT v.name FROM place v WHERE v.county_id = $1 AND v.id = p.village_id AND v.id <> $2), p.name)"
+    };
+}
+
 macro_rules! kept {
     () => {
         "(SELECT record_id, amount FROM annual_report_row
@@ -105,7 +132,7 @@ macro_rules! kept {
 }
 
 macro_rules! statements {
-    ($from:expr, $condition:expr, $record:literal, $day:literal, $amount:expr, $list:expr) => {
+    ($from:expr, $condition:expr, $record:literal, $day:literal, $amount:expr, $list:expr, $records:expr) => {
         FigureStatements {
             count: concat!(
                 "SELECT COALESCE(CAST(SUM(",
@@ -118,9 +145,9 @@ macro_rules! statements {
             monthly: concat!(
                 "SELECT p.village_id, p.township_id, SUBSTR(",
                 $day,
-                ", 1, 7), CAST(SUM(",
+                ", 1, 7) AS in_month, CAST(SUM(",
                 $amount,
-                ") AS BIGINT)",
+                ") AS BIGINT) AS n",
                 $from,
                 " WHERE r.county_id = $1 AND ",
                 $condition,
@@ -140,14 +167,37 @@ macro_rules! statements {
                 $record
             ),
             list: $list,
+            size: concat!(
+                "SELECT COUNT(DISTINCT ",
+                $record,
+                "), COALESCE(CAST(SUM(",
+                $amount,
+                ") AS BIGINT), 0)",
+                $from,
+                " WHERE r.county_id = $1 AND ",
+                $condition
+            ),
+            records: $records,
         }
+    };
+}
+
+/// Only a report looks up what stood at the period's end. Without one, organisations and bases count as they stand today.
+macro_rules! in_report {
+    () => {
+        "EXISTS (SELECT 1 FROM annual_report WHERE county_id = $1 AND id = $5)"
     };
 }
 
 /// The organisations that existed at the period's end. A report counts them first.
 macro_rules! existing {
     () => {
-        "(SELECT record_id FROM annual_report_row WHERE county_id = $1 AND report_id = $5 AND figure = 'organisations')"
+        concat!(
+            "(SELECT record_id FROM annual_report_row WHERE county_id = $1 AND report_id = $5 AND figure = 'organisations'
+              UNION ALL SELECT id FROM organisation WHERE county_id = $1 AND kind <> 'office' AND state IN ('established', 'running') AND NOT ",
+            in_report!(),
+            ")"
+        )
     };
 }
 
@@ -160,9 +210,7 @@ macro_rules! matter_is {
         "EXISTS (SELECT 1 FROM resolution d WHERE d.county_id = $1 AND d.matter_id = r.id AND d.ground = 'holds' AND d.resolved_on || '' <= $4)"
     };
     (done) => {
-        "(EXISTS (SELECT 1 FROM project j WHERE j.county_id = $1 AND j.matter_id = r.id AND j.state || '' = 'accepted' AND j.ended_on <= $4)
-          OR (SELECT MAX(COALESCE(d.ended_on, '9999')) FROM promise d WHERE d.county_id = $1 AND d.matter_id = r.id AND d.made_on <= $4
-              AND d.source NOT IN ('point', 'difference') AND d.state NOT IN ('void', 'given_up')) <= $4)"
+        "COALESCE(r.outcome = 'done' AND r.ended_on <= $4, FALSE)"
     };
 }
 
@@ -211,12 +259,21 @@ macro_rules! faults {
     };
 }
 
-/// `None` for the measures without a list. Where a state changed after the period, `annual_report` asks the audit log.
+macro_rules! facilities {
+    ($condition:literal) => {
+        figure!(from "facility r", at "r.place_id", on "r.entered_on", shows "r.name, r.id" number "r.number", if $condition,
+            own in_matter!("r.matter_id"))
+    };
+}
+
+/// `None` for the measures without a list, and for those that count matters by their stage or duties.
+/// Where a state changed after the period, `annual_report` asks the audit log.
 pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements> {
     use Measure as F;
     Some(match figure {
         F::Organisations => figure!(from "organisation r", at "r.place_id",
-            on "r.since", shows "r.name, r.id", if "r.kind <> 'office' AND (r.state IN ('established', 'running') OR r.since > $4)",
+            on "r.since", shows "r.name, r.id",
+            if concat!("r.kind <> 'office' AND (r.state IN ('established', 'running') OR (r.since > $4 AND ", in_report!(), "))"),
             own own!("r.id")),
         F::Branches => figure!(from "organisation r", at "r.place_id",
             on "r.since", shows "r.name, r.id", if concat!("r.branch AND r.id <> $2 AND r.id IN ", existing!()),
@@ -225,7 +282,7 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             on "r.from_on", shows "r.name, r.id", if "r.from_on <= $4 AND COALESCE(r.closed_on, r.until_on) >= $3",
             own concat!("r.id IN (SELECT programme_id FROM task WHERE county_id = $1 AND ", own!("owner_id"), ")")),
         F::Bases => figure!(from "practice_base r", at "r.place_id",
-            on "r.since", shows "r.name, r.id", if "(r.state = 'running' OR r.since > $4)",
+            on "r.since", shows "r.name, r.id", if concat!("(r.state = 'running' OR (r.since > $4 AND ", in_report!(), "))"),
             own own!("r.host_id")),
         F::Activities => figure!(from "activity r", at "r.place_id",
             on "r.held_on", shows "r.purpose, r.id", if "r.state = 'held' AND r.held_on BETWEEN $3 AND $4",
@@ -403,7 +460,26 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             on "r.due_on", shows "r.goal, g.id", if "g.from_on <= $4 AND COALESCE(r.ended_on, g.closed_on, '9999') > $4",
             own in_task!())
         }
-        F::UnsortedNeeds
+        F::StandingFacilities => facilities!("r.state <> 'removed'"),
+        F::BrokenFacilities => facilities!("r.state = 'faulty'"),
+        F::PublicMatters
+        | F::OpenMatters
+        | F::Deciding
+        | F::Building
+        | F::Managing
+        | F::Evaluating
+        | F::Sharing
+        | F::FinishedMatters
+        | F::LateMatters
+        | F::Duties
+        | F::LateDuties
+        | F::PrivateDuties
+        | F::LatePrivateDuties
+        | F::WaitingClaims
+        | F::OverduePromises
+        | F::OverdueAnswers
+        | F::OverdueSteps
+        | F::UnsortedNeeds
         | F::DecideHouseholds
         | F::BuildHouseholds
         | F::ManageHouseholds
@@ -414,13 +490,37 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
     })
 }
 
+/// One statement for the monthly totals of several measures. Each row ends with its measure's token.
+fn join_monthly(measures: impl IntoIterator<Item = Measure>) -> String {
+    let select = |measure: Measure| {
+        let monthly = find_statements(measure)?.monthly;
+        Some(format!(
+            "SELECT t.village_id, t.township_id, t.in_month, t.n, CAST('{}' AS TEXT) FROM ({monthly}) t",
+            measure.as_str()
+        ))
+    };
+    measures.into_iter().filter_map(select).collect::<Vec<_>>().join(" UNION ALL ") + " LIMIT 1000000"
+}
+
+pub(crate) static MONTHLY_OF_HEAD: LazyLock<String> =
+    LazyLock::new(|| join_monthly(HEAD_MEASURES.into_iter().chain([Measure::BrokenFacilities])));
+pub(crate) static MONTHLY_OF_TABLE: LazyLock<String> = LazyLock::new(|| join_monthly(TABLE_MEASURES));
+pub(crate) static MONTHLY_OF_EXPORT: LazyLock<String> =
+    LazyLock::new(|| join_monthly(EXPORTED_MEASURES.map(|(measure, _)| measure)));
+
 /// For the tests that check every statement.
 #[doc(hidden)]
-pub fn list_figure_statements() -> Vec<[&'static str; 4]> {
+pub fn list_joined_statements() -> [&'static str; 3] {
+    [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str(), MONTHLY_OF_EXPORT.as_str()]
+}
+
+/// For the tests that check every statement.
+#[doc(hidden)]
+pub fn list_figure_statements() -> Vec<[&'static str; 6]> {
     Measure::ALL
         .iter()
         .copied()
         .filter_map(find_statements)
-        .map(|one| [one.count, one.freeze, one.list, one.monthly])
+        .map(|one| [one.count, one.freeze, one.list, one.monthly, one.size, one.records])
         .collect()
 }

@@ -4,6 +4,7 @@ pub mod announcement;
 pub mod annual_report;
 pub mod disclosure;
 pub mod evidence;
+pub mod figure_list;
 pub mod involvement;
 pub mod measures;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]

@@ -2,6 +2,7 @@
 //! matter pages, work lists and the worker.
 
 mod check;
+mod delay;
 mod derive;
 pub mod digest;
 mod known;
@@ -10,6 +11,8 @@ pub(crate) mod text;
 
 pub use check::rebuild_pending_tasks;
 pub(crate) use check::{list_counties_to_rebuild, list_inconsistent_ids, refresh_tasks_of_place};
+pub(crate) use delay::count_delays;
+pub use delay::{LateMatter, list_delays, list_late_matters};
 pub(crate) use derive::{
     insert_pending_tasks, refresh_child_pending_tasks, refresh_pending_tasks, replace_pending_tasks,
 };

@@ -299,6 +299,73 @@ pub(super) const PENDING_TASK_COUNTS_SQL: &str = concat!(
     WHERE", current!(), "AND w.post IS NOT NULL AND w.audience IN ('public', 'staff') AND w.kind <> 'step_in' GROUP BY 1, 2, 3 LIMIT 100000"
 );
 
+/// The FROM and WHERE clauses for today's duties in the county, township or village `$3`. `m` is the duty's matter, and `v` the
+/// one into which that was merged.
+macro_rules! duties_within {
+    () => {
+        concat!(
+            " FROM wait w LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into
+            WHERE", current!(), "AND w.post IS NOT NULL AND w.audience IN ('public', 'staff') AND w.kind <> 'step_in'
+                AND ($3 IN (w.village_id, w.township_id) OR EXISTS (SELECT 1 FROM place c WHERE c.county_id = $1 AND c.id = $3 AND c.parent_id IS NULL)) "
+        )
+    };
+}
+
+/// SQL condition: the duty `w` is to decide on a claim. The board shows it before it is late.
+macro_rules! decides_claim {
+    () => {
+        " w.kind IN ('claim_decide', 'claim_review', 'claim_approve') "
+    };
+}
+
+/// The token of the measure that counts the duty `w` as a delay, or NULL. A late duty without a matter, such as a disclosure, is left
+/// out: its list would be a list of places.
+macro_rules! delay_measure {
+    () => {
+        concat!(
+            " CASE WHEN", decides_claim!(), "AND w.audience = 'public' THEN 'waiting_claims'
+                WHEN w.due_on >= $2 OR NOT", staffed!(), "THEN NULL
+                WHEN w.noun IN ('need', 'answer') AND COALESCE(v.number, m.number) IS NULL THEN 'late_private_duties'
+                WHEN w.audience <> 'public' OR (w.matter_id IS NOT NULL AND COALESCE(v.number, m.number) IS NULL) THEN NULL
+                WHEN w.kind = 'promise_keep' THEN 'overdue_promises' WHEN w.kind = 'need_answer' THEN 'overdue_answers'
+                WHEN w.matter_id IS NOT NULL THEN 'overdue_steps' END "
+        )
+    };
+}
+
+/// The FROM and WHERE clauses for the duties that may be delays. The index alone decides this part.
+macro_rules! delays {
+    () => {
+        concat!(duties_within!(), "AND (w.due_on < $2 OR", decides_claim!(), ") AND", delay_measure!())
+    };
+}
+
+pub(super) const DELAY_COUNTS_SQL: &str = concat!(
+    "SELECT w.village_id, w.township_id, ",
+    delay_measure!(),
+    ", COUNT(*), MIN(NULLIF(w.due_on, '9999-12-31'))",
+    delays!(),
+    "IS NOT NULL GROUP BY 1, 2, 3 LIMIT 100000"
+);
+
+/// Selects the delays of the measure `$4`.
+pub(super) const DELAYS_SQL: &str = listed!(
+    "FALSE",
+    concat!("SELECT w.*", delays!(), "= CAST($4 AS TEXT)"),
+    "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100000"
+);
+
+/// Selects the public matters with a duty that may be shown as overdue.
+pub(super) const LATE_MATTERS_SQL: &str = concat!(
+    "SELECT t.village_id, t.township_id, t.plan, t.build, t.manage, t.evaluate, t.share, COALESCE(t.outcome = 'failed', FALSE),
+        t.number, t.title, l.name, k.due_on
+    FROM (SELECT COALESCE(v.id, m.id) AS id, MIN(w.due_on) AS due_on", duties_within!(), "AND w.audience = 'public' AND w.due_on < $2 AND", staffed!(),
+        "GROUP BY 1) k CROSS JOIN matter t CROSS JOIN place l
+    WHERE t.county_id = $1 AND t.id = k.id AND t.number IS NOT NULL AND l.county_id = $1 AND l.id = t.place_id
+        AND $3 IN (l.village_id, l.township_id, l.root_id)
+    ORDER BY k.due_on, t.number LIMIT 100000"
+);
+
 /// Every statement of this file, for the tests that prepare and explain them.
 #[doc(hidden)]
 pub fn list_all_sql_statements() -> Vec<&'static str> {
@@ -307,7 +374,10 @@ pub fn list_all_sql_statements() -> Vec<&'static str> {
         .flat_map(|place| [place.all, place.without_needs])
         .chain([URGENT_TASK_LIST_SQL, OFFICE_TASK_LIST_SQL])
         .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
-    lists.chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL]).collect()
+    lists
+        .chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL])
+        .chain([DELAY_COUNTS_SQL, DELAYS_SQL, LATE_MATTERS_SQL])
+        .collect()
 }
 
 #[cfg(test)]

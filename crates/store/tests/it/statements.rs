@@ -85,14 +85,21 @@ fn all() -> Vec<Statement> {
         method: "fetch_all".to_owned(),
     }));
     for figure in store::programme::measures::list_figure_statements() {
-        statements.extend(figure.iter().zip(["fetch_one", "execute", "fetch_all", "fetch_all"]).map(
-            |(text, method)| Statement {
-                place: FIGURES.to_owned(),
-                text: (*text).to_owned(),
-                method: method.to_owned(),
-            },
-        ));
+        statements.extend(
+            figure.iter().zip(["fetch_one", "execute", "fetch_all", "fetch_all", "fetch_one", "fetch_all"]).map(
+                |(text, method)| Statement {
+                    place: FIGURES.to_owned(),
+                    text: (*text).to_owned(),
+                    method: method.to_owned(),
+                },
+            ),
+        );
     }
+    statements.extend(store::programme::measures::list_joined_statements().map(|text| Statement {
+        place: FIGURES.to_owned(),
+        text: text.to_owned(),
+        method: "fetch_all".to_owned(),
+    }));
     assert!(statements.len() > 30, "only {} statements were found", statements.len());
     statements
 }
@@ -273,7 +280,10 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT p.name FROM place p WHERE p.county_id = $1 AND p.kind IN",
         "after an upload of outlines, for the places that lack one",
     ),
-    ("SELECT p.village_id, p.township_id, COUNT(*), ", "the worker counts the standing facilities for the overview"),
+    ("SELECT MAX(CASE WHEN o.what ", "two tables have one row a county, and an index holds the unsealed entries alone"),
+    ("SELECT plan, build, manage, evaluate, share, FALSE, n ", "an index holds the failed matters alone"),
+    ("SELECT c.plan, c.build, ", "the same"),
+    ("SELECT t.village_id, t.township_id, t.plan, ", "it scans its own result: the matters of one range of duties"),
     ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
@@ -407,7 +417,10 @@ fn statements_over_years_of_history_read_one_range_of_an_index_on_sqlite() {
             "need_ended_township (county_id=? AND township_id=? AND state=? AND id<?",
         ),
         ("m.plan NOT IN ('raised', 'closed') AND (m.moved_at", "matter_unclosed (county_id=? AND (moved_at,id)<"),
-        ("OR ($9 AND 'open' IN", "matter_current (county_id=? AND village_id=? AND (moved_at,id)<"),
+        (
+            "AND (m.plan NOT IN ('raised', 'closed') OR 'open' IN",
+            "matter_current (county_id=? AND village_id=? AND (moved_at,id)<",
+        ),
         ("AND n.id >= $3 AND o.county_id", "need_resident (county_id=? AND resident_id=? AND id>?"),
         ("WHEN 'build' THEN m.build", "matter_staged (county_id=? AND (moved_at,id)<"),
         ("CROSS JOIN overview o", "overview_1 (county_id=? AND place_id=? AND month>?"),

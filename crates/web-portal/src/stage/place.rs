@@ -80,7 +80,7 @@ async fn show_place_stage(
             let rows = matter::list_public(
                 tx,
                 PlaceListScope::from_ancestors(&ancestors),
-                if stage == Stage::Decide { ProgressFilter::Discussed } else { ProgressFilter::In(stage) },
+                ProgressFilter::OpenIn(stage),
                 None,
                 after,
                 query_row_limit(file, MATTERS_PER_PAGE),
@@ -249,6 +249,7 @@ fn build_action_links(
         Stage::Share => {
             ways.push(way(layout.opinion.clone(), "stage-way-say"));
             ways.push(way("/mine/honours".to_owned(), "mine-honours"));
+            ways.push(way(format!("/p/{code}/results"), "stage-way-results"));
             ways.push(way(format!("/cases?at={code}"), "cases-title"));
             ways.push(way(format!("/p/{code}/honours"), "honours-title"));
         }

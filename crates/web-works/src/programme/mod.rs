@@ -8,6 +8,8 @@ pub mod programme;
 
 use web::Route;
 
+pub use annual_report::records::{format_record_title, format_record_url};
+
 pub fn routes() -> Vec<Route> {
     let mut routes = announcement::routes();
     routes.extend(disclosure::routes());

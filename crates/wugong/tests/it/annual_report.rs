@@ -142,7 +142,7 @@ fn one_sum_of_money_stands_in_report_overview_and_the_citys_file() {
             .says("钱都上了墙");
         page.click("自愿出资500.25元").says("500.25元");
         store::overview::refresh_totals(&town.db, town.county, town.today()).unwrap();
-        town.visitor().get("/p/429990000000/overview").says("500.25元");
+        town.visitor().get("/p/429990000000/overview?view=places").click("500.25").says("合计500.25元");
 
         let get = |path: String| town.visitor().get(&path).ok();
         let workbook = page.click("下载数据表").ok().bytes;

@@ -86,6 +86,11 @@ pub fn shared_on_every_engine() -> impl Iterator<Item = &'static Town> {
     on_every_engine().map(|made| &made.town)
 }
 
+/// A demo county for a test that writes to it.
+pub fn serve_own(town: Town) -> Town {
+    Made::served(town).town
+}
+
 pub fn shared() -> (&'static Town, CountyId) {
     (&on_sqlite().town, on_sqlite().summary.county)
 }

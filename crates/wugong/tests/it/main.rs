@@ -143,6 +143,7 @@ mod organisations_act;
 mod outbox;
 mod overlay;
 mod overview;
+mod overview_figures;
 mod own_files;
 mod own_phone;
 mod own_words;

@@ -121,6 +121,7 @@ const TABLE: &[Row] = &[
     get("/messages", Who::SignedIn),
     post("/messages", Who::SignedIn),
     get("/p/{code}/overview", Who::Anybody),
+    get("/p/{code}/figures/{measure}", Who::Anybody),
     // The menu's own lists, and the manual
     get("/p/{code}/public", Who::Anybody),
     get("/surveys", Who::Anybody),
@@ -1735,6 +1736,7 @@ impl Scene {
             }
             (path, false) if path.starts_with("/partners/{id}") => path.replace("{id}", &self.partner.0),
             ("/p/{code}", false) => "/p/429990101201-H01".to_owned(),
+            ("/p/{code}/figures/{measure}", false) => "/p/429990101201/figures/matters".to_owned(),
             ("/p/{code}/stages/{stage}", false) => "/p/429990101201/stages/build".to_owned(),
             ("/p/{code}/matters", false) => "/p/429990101201/matters".to_owned(),
             ("/p/{code}/loud", false) => "/p/429990101201/loud".to_owned(),

@@ -176,7 +176,11 @@ fn the_county_and_a_township_list_by_state_and_stage_what_their_only_busy_villag
             (ProgressFilter::In(Stage::Build), None, 2),
             (ProgressFilter::In(Stage::Build), Some(Category::Road), 1),
             (ProgressFilter::In(Stage::Manage), None, 1),
-            (ProgressFilter::AtWork, None, 2),
+            (ProgressFilter::Open, None, 4),
+            (ProgressFilter::Open, Some(Category::Water), 2),
+            (ProgressFilter::OpenIn(Stage::Decide), None, 2),
+            (ProgressFilter::OpenIn(Stage::Build), None, 1),
+            (ProgressFilter::OpenIn(Stage::Manage), None, 1),
         ] {
             let list = |within, after| town.read(move |tx| matter::list_public(tx, within, far, category, after, 10));
             assert_eq!(

@@ -217,7 +217,7 @@ const ALONE: &[(&str, &[&str])] = &[
         "a levy's sums are in the record, and its sources in the project's budget",
         &["/m/{number}/levies", "/levies/{id}", "/levies/{id}/sheet", "/levies/{id}/answers"],
     ),
-    ("sums of what the lists have, as a file too", &["/p/{code}/overview", "/coverage"]),
+    ("sums of what the lists have, as a file too", &["/p/{code}/overview", "/p/{code}/figures/{measure}", "/coverage"]),
     ("thanks by name, which whoever was thanked takes off the board with one press", &["/p/{code}/honours"]),
     ("rules are files that come with the program", &["/rules", "/rules/{pack}"]),
 ];

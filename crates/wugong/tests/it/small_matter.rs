@@ -172,8 +172,7 @@ impl<'t> Road<'t> {
 
         self.public(MATTER).says("办好了").says("有村民说“是好了”").says("受益的是塘边12户").hides("未开始");
         self.public(HOME).click("办好了1件").ok().says("塘边要修");
-        wugong::work::Worker::new(self.town.app.clone()).recompute_overview_totals().unwrap();
-        self.public("/p/429990101201/overview").says("办好了1件");
+        self.public("/p/429990101201/overview").says("全部1件");
         self.public(&format!("{HOME}/week")).says("办好了");
         self.public(&format!("{HOME}/stages/decide")).hides("塘边要修");
         assert_eq!(self.town.verify().problems, []);

@@ -3,8 +3,9 @@
 use crate::need::{code_of, filled};
 use crate::page::Page;
 use crate::town::{HOST, Town, on_both};
-use civic::overview::OverviewMetric;
+use civic::overview::Period;
 use civic::people::standing::StaffRole;
+use civic::programme::measure::Measure;
 use wugong::work::Worker;
 
 const VILLAGE: &str = "429990101201";
@@ -49,11 +50,13 @@ fn a_village_shows_its_own_number_on_its_pages_and_papers() {
 /// The late duties of 竹溪村 in the public overview.
 fn late(town: &Town) -> i64 {
     Worker::new(town.app.clone()).recompute_overview_totals().unwrap();
-    let (township, today) = (town.township, town.today().to_string());
-    let all = town.read(move |tx| store::overview::load_totals_by_place(tx, township, false, "2026-01"));
-    [OverviewMetric::Late, OverviewMetric::UnsortedLate]
+    let township = town.township;
+    let today = town.today();
+    let all =
+        town.read(move |tx| store::overview::load_totals_by_place(tx, township, false, Period::of_running_year(today)));
+    [Measure::LateDuties, Measure::LatePrivateDuties]
         .into_iter()
-        .filter_map(|what| all.get(&town.village)?.month_end_snapshot(&today[..7], what))
+        .filter_map(|what| all.get(&town.village)?.month_end_snapshot(today, what))
         .sum()
 }
 

@@ -35,6 +35,7 @@ heard-lead = Counts under { $least } are not shown, so that nobody can be recogn
 heard-none = No kind has reached { $least } in this year.
 heard-ideas = Ideas
 heard-row = { $what }: { $n }
+heard-subject-row = { $what }: { $n }, with { $done } done
 heard-rest = Places not listed, together: { $n }
 heard-subjects = By subject
 heard-subjects-lead = Sorted by the titles of public matters, from { $least } on. To move a matter, correct its title.

@@ -35,6 +35,7 @@ heard-lead = 不到{ $least }件的不单独列出，以免看出反映人是谁
 heard-none = 这一年，哪一类都不到{ $least }件。
 heard-ideas = 主意
 heard-row = { $what }：{ $n }件
+heard-subject-row = { $what }：{ $n }件，办成{ $done }件
 heard-rest = 没单列的地方合起来：{ $n }件
 heard-subjects = 按话题看
 heard-subjects-lead = 按公开事项的题目归的，不到{ $least }件的不列。归错了，改那件事的题目就行。

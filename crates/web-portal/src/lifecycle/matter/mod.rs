@@ -8,5 +8,5 @@ pub(crate) mod stage_tabs;
 pub mod summary;
 pub mod timeline;
 
-pub(crate) use pages::DECIDED_STATES;
+pub(crate) use pages::{DECIDED_STATES, find_state_filter_of_measure};
 pub use pages::{MatterRowView, build_matter_rows, export_matter_list, routes};

@@ -17,9 +17,10 @@ use civic::id::MatterId;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, DISCUSSION_STATES, DecisionStageState, Matter};
-use civic::people::place::{PlaceCode, format_full_place_name};
+use civic::people::place::{Place, PlaceCode, PlaceLevel, format_full_place_name};
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
+use civic::programme::measure::Measure;
 use civic::programme::programme::Programme;
 use civic::revision::RevisablePageKind;
 use civic::stage::{MatterKind, Stage, StageState};
@@ -30,6 +31,7 @@ use store::people::place;
 use web::parts::photo_pair::load_photo_pairs;
 use web::parts::place::build_place_header;
 use web::parts::revision::{self, HistoryLink};
+use web::pattern::Link;
 use web::{
     ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit,
     redirect_see_other,
@@ -110,8 +112,49 @@ struct MatterListPage {
     categories: Vec<(String, String)>,
     raise: String,
     lines: Vec<MatterRowView>,
+    /// The late matters among the open ones, with their number.
+    late: Option<(Link, usize)>,
     after: Option<String>,
     first: Option<String>,
+}
+
+/// The open matters, together and by stage. Their tokens are values of the `state` filter.
+const OPEN_MEASURES: [Measure; 6] = [
+    Measure::OpenMatters,
+    Measure::Deciding,
+    Measure::Building,
+    Measure::Managing,
+    Measure::Evaluating,
+    Measure::Sharing,
+];
+
+/// The value of the `state` filter that lists the matters of a measure.
+pub(crate) fn find_state_filter_of_measure(measure: Measure) -> Option<&'static str> {
+    match measure {
+        Measure::PublicMatters => Some(""),
+        Measure::FinishedMatters => Some("finished"),
+        _ => OPEN_MEASURES.contains(&measure).then(|| measure.as_str()),
+    }
+}
+
+fn parse_open_measure(word: &str) -> Option<Measure> {
+    Measure::parse(word).filter(|measure| OPEN_MEASURES.contains(measure))
+}
+
+/// The link to the late matters among those of an open measure. A hamlet has no such count.
+async fn link_late_matters(ctx: &RequestContext, own: &Place, measure: Measure) -> Result<Option<(Link, usize)>> {
+    if own.kind.level() == PlaceLevel::Hamlet {
+        return Ok(None);
+    }
+
+    let within = own.id;
+    let today = ctx.today;
+    let stage = measure.counted_stage();
+    let late = ctx.read_transaction(move |tx| Ok(store::wait::list_late_matters(tx, within, today)?)).await?;
+    let count = late.iter().filter(|matter| stage.is_none() || matter.position.open_stage() == stage).count();
+
+    let href = format!("/p/{}/figures/late_matters?stage={}", own.code, stage.map(StrEnum::as_str).unwrap_or_default());
+    Ok((count > 0).then(|| (Link::new(href, ctx.locale().t1("place-late", "n", count)), count)))
 }
 
 pub(crate) const DECIDED_STATES: [DecisionStageState; 3] =
@@ -127,6 +170,9 @@ fn parse_state_filter(word: &str) -> (String, Vec<DecisionStageState>) {
     if let Some((word, states)) = STATE_FILTER_GROUPS.iter().find(|(half, _)| *half == word) {
         return ((*word).to_owned(), states.to_vec());
     }
+    if parse_open_measure(word).is_some() {
+        return (word.to_owned(), Vec::new());
+    }
     let one = DecisionStageState::parse(word).filter(|state| *state != DecisionStageState::Raised);
     (one.map(StrEnum::as_str).unwrap_or_default().to_owned(), one.into_iter().collect())
 }
@@ -135,7 +181,9 @@ fn build_progress_filter<'a>(word: &str, plans: &'a [DecisionStageState]) -> Pro
     match word {
         "talking" => ProgressFilter::Discussed,
         "finished" => ProgressFilter::Finished,
-        _ if plans.is_empty() => ProgressFilter::Anywhere,
+        _ if plans.is_empty() => {
+            parse_open_measure(word).and_then(ProgressFilter::of_measure).unwrap_or(ProgressFilter::Anywhere)
+        }
         _ => ProgressFilter::Plans(plans),
     }
 }
@@ -182,9 +230,15 @@ async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: For
         .map(|last| format!("{here}&after={}.{}", last.moved_at.millis(), last.matter.id.public_alias()));
     let halves = STATE_FILTER_GROUPS.iter().map(|(half, _)| ((*half).to_owned(), w.t(&format!("place-{half}"))));
     let single = DecisionStageState::ALL.iter().filter(|s| **s != DecisionStageState::Raised);
-    let states = halves.chain(single.map(|s| (s.as_str().to_owned(), w.enum_label(*s)))).collect();
+    let open = w.enum_select_options(&OPEN_MEASURES).into_iter();
+    let states = open.chain(halves).chain(single.map(|s| (s.as_str().to_owned(), w.enum_label(*s)))).collect();
+    let late = match parse_open_measure(&state).filter(|_| category.is_empty()).zip(ancestors.first()) {
+        Some((measure, own)) => link_late_matters(&ctx, own, measure).await?,
+        None => None,
+    };
     let page = MatterListPage {
         lines: build_matter_rows(&rows, &ctx),
+        late,
         first: after.map(|_| here.clone()),
         here,
         after: next,

@@ -7,7 +7,7 @@ use askama::Template;
 use axum::response::Response;
 use civic::health::Finding;
 use civic::id::MeetingId;
-use civic::people::place::Place;
+use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -53,6 +53,8 @@ struct DeskPage {
     later_count: String,
     meetings: Vec<ListItemLinkView>,
     similar: Vec<ListItemLinkView>,
+    /// For a township or the county: the code and name of each place below that has overdue work.
+    late_places: Vec<(String, String)>,
     is_desk_only: bool,
     /// On a phone that stayed signed in: the kinds of task that it does not show, with their numbers.
     behind_password: Vec<ListItemLinkView>,
@@ -285,7 +287,15 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         faults.retain(Finding::is_duty);
     }
 
+    let mut late_places = Vec::new();
+    if place.kind.level() <= PlaceLevel::Township && !is_desk_only {
+        let parent = place.id;
+        let day = ctx.today;
+        late_places = ctx.read_transaction(move |tx| Ok(store::overview::list_late_children(tx, parent, day)?)).await?;
+    }
+
     Page(DeskPage {
+        late_places,
         faults,
         dangers: dangers.render_html(&w)?,
         lacks_clocks: crate::record::needs_deadline_setup(ctx).await?,

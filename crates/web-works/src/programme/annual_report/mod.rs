@@ -5,7 +5,7 @@ mod document;
 mod first_layout;
 mod forms;
 mod pages;
-mod records;
+pub(super) mod records;
 mod sections;
 
 use app::{Error, Result};

@@ -190,8 +190,11 @@ pub(super) async fn list_figure_records(
     asked: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let ((loaded, _), figure, w) =
-        (load_report(&ctx, &id).await?, Measure::parse(&figure).ok_or(Error::NotFound)?, ctx.locale());
+    let ((loaded, _), figure, w) = (
+        load_report(&ctx, &id).await?,
+        Measure::parse(&figure).filter(|measure| !measure.is_state_of_today()).ok_or(Error::NotFound)?,
+        ctx.locale(),
+    );
     let (one, after) = (loaded.noun.clone(), Uuid::try_parse(asked.value("after")).unwrap_or_default());
     let mut records = ctx
         .read_transaction(move |tx| Ok(annual_report::list_records(tx, &one, figure, after, RECORDS_PER_PAGE + 1)?))

@@ -16,7 +16,7 @@ pub(super) fn quote(title: &str, w: &Locale) -> String {
     w.t1("annual-quote", "text", civic::text::truncate(&title.replace('“', "‘").replace('”', "’"), EXAMPLE_CHARS_MAX))
 }
 
-pub(super) fn format_record_title(figure: Measure, record: &FigureRecord, w: &Locale) -> String {
+pub fn format_record_title(figure: Measure, record: &FigureRecord, w: &Locale) -> String {
     let title = record.title.as_deref().and_then(|title| match figure {
         F::Offers | F::Wants => {
             // The trade, the units, and an offering organisation's name.
@@ -38,7 +38,7 @@ pub(super) fn format_record_title(figure: Measure, record: &FigureRecord, w: &Lo
     title.unwrap_or_else(|| w.enum_label(figure))
 }
 
-pub(super) fn format_record_url(figure: Measure, FigureRecord { page, number, .. }: &FigureRecord) -> String {
+pub fn format_record_url(figure: Measure, FigureRecord { page, number, .. }: &FigureRecord) -> String {
     match figure {
         F::Branches | F::ActiveBranches | F::Organisations => format!("/organisations/{page}"),
         F::Bases => format!("/bases/{page}"),
@@ -67,7 +67,12 @@ pub(super) fn format_record_url(figure: Measure, FigureRecord { page, number, ..
         F::Projects | F::ProjectsAccepted | F::StoppedProjects => format!("/projects/{page}"),
         F::Offers | F::Wants | F::Agreements => format!("/offers/{page}"),
         F::Deliveries => format!("/projects/{page}/book"),
-        F::Facilities | F::Faults | F::FaultsMended | F::UnmendedFaults => format!("/f/{number}"),
+        F::Facilities
+        | F::StandingFacilities
+        | F::BrokenFacilities
+        | F::Faults
+        | F::FaultsMended
+        | F::UnmendedFaults => format!("/f/{number}"),
         F::Surveys
         | F::SurveySheets
         | F::SurveyThemes
@@ -79,11 +84,7 @@ pub(super) fn format_record_url(figure: Measure, FigureRecord { page, number, ..
         F::LatePromises | F::AbandonedPromises => format!("/promises/{page}"),
         F::SplitConversations => format!("/conversations/{page}"),
         F::CoverageNeeded | F::CoverageMet | F::CoverageGaps => format!("/coverage?at={number}"),
-        F::UnsortedNeeds
-        | F::DecideHouseholds
-        | F::BuildHouseholds
-        | F::ManageHouseholds
-        | F::EvaluateHouseholds
-        | F::ShareHouseholds => String::new(),
+        // The other measures have no records.
+        _ => String::new(),
     }
 }

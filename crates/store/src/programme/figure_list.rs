@@ -1,0 +1,36 @@
+//! The records that a measure counts today, for any place or organisation and period.
+
+use super::annual_report::FigureRecord;
+use super::measures::find_statements;
+use crate::{Result, Tx, args};
+use civic::overview::Period;
+use civic::programme::measure::Measure;
+use uuid::Uuid;
+
+#[derive(Clone, Copy, Debug)]
+pub struct FigureQuery {
+    pub measure: Measure,
+    /// A place or an organisation.
+    pub subject: Uuid,
+    pub period: Period,
+    pub rows_max: u32,
+}
+
+#[derive(Clone, Debug)]
+pub struct FigureList {
+    /// The first `rows_max` records.
+    pub records: Vec<FigureRecord>,
+    pub record_count: i64,
+    /// The figure, which the amounts of all records add up to.
+    pub total: i64,
+}
+
+/// `None` for a measure without a list.
+pub fn load(tx: &mut Tx<'_>, query: FigureQuery) -> Result<Option<FigureList>> {
+    let Some(statements) = find_statements(query.measure) else { return Ok(None) };
+    let Period { from, until } = query.period;
+
+    let (record_count, total) = tx.fetch_one(statements.size, args![query.subject, from, until, Uuid::nil()])?;
+    let records = tx.fetch_all(statements.records, args![query.subject, from, until, Uuid::nil(), query.rows_max])?;
+    Ok(Some(FigureList { records, record_count, total }))
+}

@@ -1,0 +1,76 @@
+//! The duties that a board shows as delays, and the open matters that have one. `within` is a county, township or village.
+
+use super::{ListedPendingTask, text};
+use crate::lifecycle::matter_counts::read_position;
+use crate::people::place::read_short_name;
+use crate::{FromRow, Result, RowReader, Tx, args};
+use civic::id::PlaceId;
+use civic::programme::measure::Measure;
+use civic::stage::MatterPosition;
+use civic::time::Day;
+use civic::token::StrEnum;
+
+/// The delays of one kind in one village, or directly in a township or the county.
+pub(crate) struct DelayCount {
+    pub(crate) village: Option<PlaceId>,
+    pub(crate) township: Option<PlaceId>,
+    pub(crate) measure: Measure,
+    pub(crate) n: i64,
+    pub(crate) first_due: Option<Day>,
+}
+
+impl FromRow for DelayCount {
+    const TABLE: &'static str = "wait";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self {
+            village: row.get()?,
+            township: row.get()?,
+            measure: row.get_enum()?,
+            n: row.get()?,
+            first_due: row.get()?,
+        })
+    }
+}
+
+pub(crate) fn count_delays(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<DelayCount>> {
+    tx.fetch_whole(text::DELAY_COUNTS_SQL, args![today, within])
+}
+
+/// Lists the delays of one of `DELAY_MEASURES`, the earliest deadline first.
+pub fn list_delays(tx: &mut Tx<'_>, within: PlaceId, measure: Measure, today: Day) -> Result<Vec<ListedPendingTask>> {
+    tx.fetch_whole(text::DELAYS_SQL, args![today, within, measure.as_str()])
+}
+
+/// A public matter with an overdue public duty.
+#[derive(Clone, Debug)]
+pub struct LateMatter {
+    pub village: Option<PlaceId>,
+    pub township: Option<PlaceId>,
+    pub position: MatterPosition,
+    pub number: String,
+    pub title: Option<String>,
+    pub place_name: String,
+    pub first_due: Day,
+}
+
+impl FromRow for LateMatter {
+    const TABLE: &'static str = "matter";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self {
+            village: row.get()?,
+            township: row.get()?,
+            position: read_position(row)?,
+            number: row.get()?,
+            title: row.get()?,
+            place_name: read_short_name(row)?,
+            first_due: row.get()?,
+        })
+    }
+}
+
+/// Lists the open matters that are late, the earliest deadline first.
+pub fn list_late_matters(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<LateMatter>> {
+    let mut matters: Vec<LateMatter> = tx.fetch_whole(text::LATE_MATTERS_SQL, args![today, within])?;
+    matters.retain(|matter| matter.position.open_stage().is_some());
+    Ok(matters)
+}
