@@ -72,10 +72,8 @@ pub(crate) async fn cases(ctx: RequestContext, asked: FormState) -> Result<Respo
             category,
             &words,
             after,
-            0,
             PAGE_ITEMS_MAX + 1,
-        )?
-        .rows)
+        )?)
     })
     .await?;
     let mark = |last: &case::ListedCaseStudy| last.case.id.to_string();

@@ -9,6 +9,7 @@ use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, PromiseState};
 use civic::evaluate::survey::{count_satisfied, parse_rating_counts};
 use civic::id::{CaseId, MatterId};
+use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, Matter};
 use civic::lifecycle::result::{
     Funding, MatterResult, NamedGiver, NamedOrganisation, Outcome, PublishedCase, ResultPlace, StandingNo, Verdict,
@@ -21,6 +22,9 @@ use civic::small_counts::publishable_ratio;
 use civic::time::Day;
 use civic::token::StrEnum;
 use uuid::Uuid;
+
+/// It sorts after every stored day.
+const LAST_DAY: &str = "9999";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResultFilter {
@@ -83,9 +87,10 @@ fn fetch_filtered<T: FromRow>(
         }
         PlaceScopeSqlParams::Wide(is_whole, township) => (statement.wide, args![township, is_whole, township].to_vec()),
     };
-    let (from, until) = filter
-        .period
-        .map_or_else(|| ("0000".to_owned(), "9999".to_owned()), |(from, until)| (from.to_string(), until.to_string()));
+    let (from, until) = filter.period.map_or_else(
+        || ("0000".to_owned(), LAST_DAY.to_owned()),
+        |(from, until)| (from.to_string(), until.to_string()),
+    );
     let pattern = (!filter.words.is_empty()).then(|| build_contains_like_pattern(&filter.words));
 
     let mut values =
@@ -97,7 +102,10 @@ fn fetch_filtered<T: FromRow>(
 }
 
 const COUNT_SQL: ScopedStatement = scoped!("SELECT COUNT(*)", " LIMIT 1");
-const IDS_SQL: ScopedStatement = scoped!("SELECT m.id", " ORDER BY m.ended_on DESC, m.id DESC LIMIT $11 OFFSET $12");
+const IDS_SQL: ScopedStatement = scoped!(
+    "SELECT m.id",
+    " AND m.ended_on <= $11 AND (m.ended_on, m.number) < ($11, $12) ORDER BY m.ended_on DESC, m.number DESC LIMIT $13"
+);
 
 /// For the tests that check every statement.
 #[doc(hidden)]
@@ -118,14 +126,30 @@ pub fn count(tx: &mut Tx<'_>, filter: &ResultFilter) -> Result<i64> {
     Ok(rows.first().map_or(0, |(count,)| *count))
 }
 
+/// The last row of a page. It holds the public number, because a matter's id is not public.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ResultKey {
+    pub ended_on: Day,
+    pub number: PublicNumber,
+}
+
 /// The last ended first.
-pub fn list_ids(tx: &mut Tx<'_>, filter: &ResultFilter, offset: u32, rows_max: u32) -> Result<Vec<MatterId>> {
-    let rows: Vec<(MatterId,)> = fetch_filtered(tx, &IDS_SQL, filter, args![rows_max, offset])?;
+pub fn list_ids(
+    tx: &mut Tx<'_>,
+    filter: &ResultFilter,
+    after: Option<&ResultKey>,
+    rows_max: u32,
+) -> Result<Vec<MatterId>> {
+    let day = after.map_or_else(|| LAST_DAY.to_owned(), |key| key.ended_on.to_string());
+    let number = after.map(|key| key.number.to_string()).unwrap_or_default();
+
+    let rows: Vec<(MatterId,)> = fetch_filtered(tx, &IDS_SQL, filter, args![day, number, rows_max])?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
 }
 
-pub fn list(tx: &mut Tx<'_>, filter: &ResultFilter, offset: u32, rows_max: u32) -> Result<Vec<MatterResult>> {
-    let ids = list_ids(tx, filter, offset, rows_max)?;
+/// The latest results.
+pub fn list(tx: &mut Tx<'_>, filter: &ResultFilter, rows_max: u32) -> Result<Vec<MatterResult>> {
+    let ids = list_ids(tx, filter, None, rows_max)?;
     load_by_ids(tx, &ids)
 }
 

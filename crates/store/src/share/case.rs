@@ -2,8 +2,9 @@
 
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter::PlaceListScope;
+use crate::people::household::build_contains_like_pattern;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::id::{CaseId, MatterId};
+use civic::id::{CaseId, MatterId, PlaceId};
 use civic::people::place::shorten_place_name;
 use civic::share::case::{CaseStudy, CaseStudyContent};
 use uuid::Uuid;
@@ -72,20 +73,39 @@ impl FromRow for ListedCaseStudy {
     }
 }
 
-#[derive(Clone, Debug)]
-pub struct FoundCaseStudies {
-    pub rows: Vec<ListedCaseStudy>,
-    /// On all pages together. Zero on a page after the last.
-    pub total: i64,
+const fn find_scope_place(within: PlaceListScope) -> Option<PlaceId> {
+    match within {
+        PlaceListScope::County => None,
+        PlaceListScope::Township(place) | PlaceListScope::Village(place) | PlaceListScope::Near(place, _) => {
+            Some(place)
+        }
+    }
 }
 
-struct FoundRow(ListedCaseStudy, i64);
-
-impl FromRow for FoundRow {
-    const TABLE: &'static str = "matter_case";
-    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self(ListedCaseStudy::from_row(row)?, row.get()?))
-    }
+/// What `search_published_case_studies` finds on all its pages.
+pub fn count_published_case_studies(
+    tx: &mut Tx<'_>,
+    within: PlaceListScope,
+    category: Option<&str>,
+    words: &str,
+) -> Result<i64> {
+    let place = find_scope_place(within);
+    tx.fetch_number(
+        sql!(
+            "SELECT COUNT(*) FROM matter_case c
+             JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
+             JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+             WHERE c.county_id = $1 AND c.state = 'published' AND m.number IS NOT NULL
+                 AND ($2 OR $3 IN (p.id, p.village_id, p.township_id, p.root_id)) AND m.categories LIKE $4 ESCAPE '!'
+                 AND (c.title LIKE $5 ESCAPE '!' OR c.problem LIKE $5 ESCAPE '!' OR c.result LIKE $5 ESCAPE '!' OR c.failed LIKE $5 ESCAPE '!')"
+        ),
+        args![
+            place.is_none(),
+            place.map_or_else(Uuid::nil, |id| id.uuid()),
+            build_contains_like_pattern(category.unwrap_or_default()),
+            build_contains_like_pattern(words)
+        ],
+    )
 }
 
 /// Searches the published cases, newest first, with ids below `before`. Filters by place (with its descendants),
@@ -96,20 +116,14 @@ pub fn search_published_case_studies(
     category: Option<&str>,
     words: &str,
     before: Option<CaseId>,
-    offset: u32,
     rows_max: u32,
-) -> Result<FoundCaseStudies> {
-    let place = match within {
-        PlaceListScope::County => None,
-        PlaceListScope::Township(place) | PlaceListScope::Village(place) | PlaceListScope::Near(place, _) => {
-            Some(place)
-        }
-    };
+) -> Result<Vec<ListedCaseStudy>> {
+    let place = find_scope_place(within);
     // Categories are stored comma-separated. No category is a substring of another, so LIKE is exact.
-    let found: Vec<FoundRow> = tx.fetch_all(
+    tx.fetch_all(
         sql!(
             CaseStudy,
-            "SELECT {c}, m.number, p.name, COUNT(*) OVER () FROM matter_case c
+            "SELECT {c}, m.number, p.name FROM matter_case c
              JOIN matter m ON m.county_id = c.county_id AND m.id = c.matter_id
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE c.county_id = $1 AND c.state = 'published' AND c.id < $2 AND m.number IS NOT NULL
@@ -117,21 +131,15 @@ pub fn search_published_case_studies(
                  AND m.categories LIKE $5 ESCAPE '!'
                  AND (c.title LIKE $6 ESCAPE '!' OR c.problem LIKE $6 ESCAPE '!' OR c.result LIKE $6 ESCAPE '!'
                      OR c.failed LIKE $6 ESCAPE '!')
-             ORDER BY c.id DESC LIMIT $7 OFFSET $8"
+             ORDER BY c.id DESC LIMIT $7"
         ),
         args![
             before.map_or_else(Uuid::max, |id| id.uuid()),
             place.is_none(),
             place.map_or_else(Uuid::nil, |id| id.uuid()),
-            crate::people::household::build_contains_like_pattern(category.unwrap_or_default()),
-            crate::people::household::build_contains_like_pattern(words),
-            rows_max,
-            offset
+            build_contains_like_pattern(category.unwrap_or_default()),
+            build_contains_like_pattern(words),
+            rows_max
         ],
-    )?;
-
-    Ok(FoundCaseStudies {
-        total: found.first().map_or(0, |row| row.1),
-        rows: found.into_iter().map(|row| row.0).collect(),
-    })
+    )
 }

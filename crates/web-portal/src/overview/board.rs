@@ -78,7 +78,7 @@ fn load_board_data(
         outcome: Some(Outcome::Done),
         ..ResultFilter::new(within)
     };
-    let results = result::list(tx, &filter, 0, CARD_CANDIDATES_MAX)?;
+    let results = result::list(tx, &filter, CARD_CANDIDATES_MAX)?;
     let mut cards = load_cards(tx, &results, w, today)?;
     cards.sort_by_key(|card| !matches!(card.face, CardFace::Photo { .. }));
 

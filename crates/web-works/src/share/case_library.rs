@@ -1,6 +1,7 @@
 //! The gallery of published cases, and its export.
 
 use super::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
+use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::id::{CaseId, MatterId};
@@ -15,11 +16,18 @@ use store::people::place;
 use store::share::case::{self, ListedCaseStudy};
 use web::parts::photo_pair::load_photo_pairs;
 use web::parts::result::{build_card, build_face, shorten_line};
-use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link};
+use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link, Pager};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
 const EXPORT_HEADINGS: [&str; 6] =
     ["list-number", "list-title", "list-place", "heading-case-result", "heading-case-failed", "heading-case-contact"];
+
+struct LoadedCases {
+    ancestors: Vec<Place>,
+    total: i64,
+    rows: Vec<ListedCaseStudy>,
+    cards: Vec<Card>,
+}
 
 fn load_case_cards(tx: &mut Tx<'_>, rows: &[ListedCaseStudy], w: &Locale, today: Day) -> Result<Vec<Card>> {
     let ids: Vec<MatterId> = rows.iter().map(|row| row.case.matter).collect();
@@ -63,7 +71,7 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
 
     let today = ctx.today;
     let w = ctx.locale();
-    let (ancestors, found, cards) = {
+    let LoadedCases { ancestors, total, mut rows, cards } = {
         let w = w.clone();
         let query = query.clone();
         ctx.read_transaction(move |tx| {
@@ -72,29 +80,20 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
                 None => vec![place::get_root(tx)?],
             };
             let category = query.category.map(StrEnum::as_str);
-            let (offset, rows_max) = if file.is_some() {
-                (0, query_row_limit(file, CARDS_PER_PAGE))
-            } else {
-                (query.offset(), CARDS_PER_PAGE)
-            };
+            let within = find_scope(&ancestors);
+            let total = case::count_published_case_studies(tx, within, category, &query.words)?;
 
-            let found = case::search_published_case_studies(
-                tx,
-                find_scope(&ancestors),
-                category,
-                &query.words,
-                before,
-                offset,
-                rows_max,
-            )?;
-            let cards = if file.is_some() { Vec::new() } else { load_case_cards(tx, &found.rows, &w, today)? };
-            Ok((ancestors, found, cards))
+            let rows_max = query_row_limit(file, CARDS_PER_PAGE);
+            let rows = case::search_published_case_studies(tx, within, category, &query.words, before, rows_max)?;
+            let shown = rows.chunks(CARDS_PER_PAGE as usize).next().filter(|_| file.is_none()).unwrap_or_default();
+            let cards = load_case_cards(tx, shown, &w, today)?;
+            Ok(LoadedCases { ancestors, total, rows, cards })
         })
         .await?
     };
 
     if let Some(file) = file {
-        let rows = found.rows.into_iter().map(|row| {
+        let rows = rows.into_iter().map(|row| {
             let story = row.case.story;
             [row.number, story.title, row.place_name, story.result, story.failed, story.contact]
         });
@@ -103,11 +102,12 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
 
     let own = ancestors.first().ok_or(Error::NotFound)?;
     let here = query.add_to(&GalleryAddress::new("/cases").with("at", &own.code.to_string()));
-    let total = found.total;
     let exports = [("xlsx", "list-xlsx"), ("csv", "list-csv")]
         .map(|(kind, key)| Link::new(here.with("as", kind).href(), w.t(key)));
     let link_to = |place: &Place| Link::new(here.with("at", &place.code.to_string()).href(), &place.name);
-    let paged = here.with("before", &before.map(|id| id.to_string()).unwrap_or_default());
+
+    let has_more = truncate_to_page(&mut rows, CARDS_PER_PAGE);
+    let next = rows.last().filter(|_| has_more).map(|last| here.with("before", &last.case.id.to_string()).href());
 
     Page(GalleryPage {
         layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),
@@ -124,7 +124,7 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
         filters: vec![query.build_category_fold(&here, &w)],
         gallery: Gallery::new(cards, GallerySize::Large, &w),
         empty_text: w.t("cases-none"),
-        pager: query.build_pager(&paged, total, w.t1("cases-total", "n", total), &w),
+        pager: Pager::by_key(before.map(|_| here.href()), next, w.t1("cases-total", "n", total), &w),
         search: Some(here),
     })
     .render_ok()

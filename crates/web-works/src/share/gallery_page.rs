@@ -52,7 +52,6 @@ impl GalleryAddress {
 pub struct GalleryQuery {
     pub words: String,
     pub category: Option<Category>,
-    pub page: u32,
 }
 
 impl GalleryQuery {
@@ -60,12 +59,7 @@ impl GalleryQuery {
         Self {
             words: asked.value("q").trim().chars().filter(|c| !c.is_control()).take(SEARCH_TEXT_CHARS_MAX).collect(),
             category: Category::parse(asked.value("category")),
-            page: Pager::parse_page(asked.value("page")),
         }
-    }
-
-    pub const fn offset(&self) -> u32 {
-        (self.page - 1) * CARDS_PER_PAGE
     }
 
     pub fn add_to(&self, address: &GalleryAddress) -> GalleryAddress {
@@ -83,11 +77,6 @@ impl GalleryQuery {
             label: self.category.map_or_else(|| w.t("cases-category"), |category| w.enum_label(category)),
             links: any.into_iter().chain(each).collect(),
         }
-    }
-
-    pub fn build_pager(&self, here: &GalleryAddress, total: i64, total_text: String, w: &Locale) -> Pager {
-        let page_count = u32::try_from(total).unwrap_or(u32::MAX).div_ceil(CARDS_PER_PAGE);
-        Pager::new(&here.href(), self.page, page_count, total_text, w)
     }
 }
 

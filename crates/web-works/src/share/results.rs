@@ -3,22 +3,24 @@
 use super::gallery_page::{
     CARDS_PER_PAGE, Feature, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips,
 };
+use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result};
 use axum::extract::Path;
 use axum::response::Response;
+use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
-use civic::lifecycle::result::Outcome;
+use civic::lifecycle::result::{MatterResult, Outcome};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
 use store::lifecycle::matter::PlaceListScope;
-use store::lifecycle::result::{self, ResultFilter};
+use store::lifecycle::result::{self, ResultFilter, ResultKey};
 use store::people::place;
 use web::parts::photo_pair::load_photo_pairs;
 use web::parts::result::{build_diptych, list_key_figures, load_cards, name_place, shorten_line};
-use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link};
+use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link, Pager};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 const CHILD_PLACES_MAX: u32 = 200;
@@ -34,18 +36,14 @@ struct LoadedResults {
     done: i64,
     failed: i64,
     cards: Vec<Card>,
+    next_key: Option<String>,
     feature: Option<Feature>,
 }
 
 /// The latest cases with both pictures take turns by day, so that no village is singled out (limit AF7).
 fn load_feature(tx: &mut Tx<'_>, filter: &ResultFilter, w: &Locale, today: Day) -> Result<Option<Feature>> {
-    let ids = result::list_ids(
-        tx,
-        &ResultFilter { outcome: Some(Outcome::Done), has_case: true, ..filter.clone() },
-        0,
-        CARDS_PER_PAGE,
-    )?;
-    let results = result::load_by_ids(tx, &ids)?;
+    let with_case = ResultFilter { outcome: Some(Outcome::Done), has_case: true, ..filter.clone() };
+    let results = result::list(tx, &with_case, CARDS_PER_PAGE)?;
     let matters: Vec<Matter> = results.iter().map(|result| result.matter.clone()).collect();
     let pairs = load_photo_pairs(tx, &matters)?;
 
@@ -72,6 +70,15 @@ fn load_feature(tx: &mut Tx<'_>, filter: &ResultFilter, w: &Locale, today: Day) 
     Ok(turn.and_then(|turn| features.into_iter().nth(turn)))
 }
 
+fn format_key(last: &MatterResult) -> String {
+    format!("{}_{}", last.ended_on, last.number())
+}
+
+fn parse_key(text: &str) -> Option<ResultKey> {
+    let (day, number) = text.split_once('_')?;
+    Some(ResultKey { ended_on: Day::parse(day)?, number: PublicNumber::parse(number).ok()? })
+}
+
 fn describe_period(period: Option<(Day, Day)>, w: &Locale) -> Option<String> {
     let (from, until) = period?;
     let is_whole_year = Day::new(from.year(), 1, 1) == Some(from) && Day::new(from.year(), 12, 31) == Some(until);
@@ -89,8 +96,10 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
     let period =
         Day::parse(asked.value("from")).zip(Day::parse(asked.value("until"))).filter(|(from, until)| from <= until);
     let outcome = Outcome::parse(asked.value("outcome"));
+    let after = parse_key(asked.value("after"));
+    let is_first_page = after.is_none();
     let is_first_view =
-        query.page == 1 && query.words.is_empty() && query.category.is_none() && outcome != Some(Outcome::Failed);
+        is_first_page && query.words.is_empty() && query.category.is_none() && outcome != Some(Outcome::Failed);
 
     let today = ctx.today;
     let w = ctx.locale();
@@ -107,7 +116,10 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
                 ..ResultFilter::new(PlaceListScope::from_ancestors(&ancestors))
             };
             let with_outcome = |outcome| ResultFilter { outcome, ..filter.clone() };
-            let results = result::list(tx, &with_outcome(outcome), query.offset(), CARDS_PER_PAGE)?;
+
+            let mut ids = result::list_ids(tx, &with_outcome(outcome), after.as_ref(), CARDS_PER_PAGE + 1)?;
+            let has_more = truncate_to_page(&mut ids, CARDS_PER_PAGE);
+            let results = result::load_by_ids(tx, &ids)?;
 
             Ok(LoadedResults {
                 children: if has_children {
@@ -117,6 +129,7 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
                 },
                 done: result::count(tx, &with_outcome(Some(Outcome::Done)))?,
                 failed: result::count(tx, &with_outcome(Some(Outcome::Failed)))?,
+                next_key: results.last().filter(|_| has_more).map(format_key),
                 cards: load_cards(tx, &results, &w, today)?,
                 feature: if is_first_view && !results.is_empty() {
                     load_feature(tx, &filter, &w, today)?
@@ -149,6 +162,7 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
         label: w.t(if own.kind.level() == PlaceLevel::County { "results-townships" } else { "results-villages" }),
         links: loaded.children.iter().map(link_to).collect(),
     };
+    let next = loaded.next_key.map(|key| here.with("after", &key).href());
     let is_filtered = period.is_some() || !is_first_view;
 
     Page(GalleryPage {
@@ -165,7 +179,7 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
         filters: vec![query.build_category_fold(&here, &w), places],
         gallery: Gallery::new(loaded.cards, GallerySize::Large, &w),
         empty_text: w.t(if is_filtered { "cases-none" } else { "results-none" }),
-        pager: query.build_pager(&here, total, w.t1("results-total", "n", total), &w),
+        pager: Pager::by_key((!is_first_page).then(|| here.href()), next, w.t1("results-total", "n", total), &w),
         search: Some(here),
     })
     .render_ok()

@@ -1,8 +1,6 @@
 //! 一镇一品牌、一村一特色 on the pages of places. They stand in code order or take turns, so that no page ranks them (limit AF7).
 
-use crate::share::gallery_page::{
-    CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips,
-};
+use crate::share::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryView, list_view_chips};
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::response::Response;
@@ -17,7 +15,7 @@ use surveys::survey::SurveyTemplate;
 use web::parts::photo_pair::PhotoPair;
 use web::parts::place::read_at_requested_place;
 use web::parts::result::load_brand_cards;
-use web::pattern::{Gallery, GallerySize, Head};
+use web::pattern::{Gallery, GallerySize, Head, Pager};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
 /// How many brands and how many features a place's page shows.
@@ -87,16 +85,15 @@ pub fn load_place_brands(tx: &mut Tx<'_>, own: &Place, w: &Locale, today: Day) -
 
 pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let query = GalleryQuery::parse(&asked);
-    let offset = usize::try_from(query.offset()).unwrap_or(usize::MAX);
+    let page = Pager::parse_page(asked.value("page"));
     let w = ctx.locale();
 
     let reader = w.clone();
     let (ancestors, (total, cards)) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         let brands = survey::list_brands(tx, own.id)?;
-        let total = i64::try_from(brands.len()).unwrap_or(i64::MAX);
-        let shown: Vec<Brand> = brands.into_iter().skip(offset).take(CARDS_PER_PAGE as usize).collect();
-        Ok((total, load_brand_cards(tx, &shown, &reader)?))
+        let shown = brands.chunks(CARDS_PER_PAGE as usize).nth(page as usize - 1).unwrap_or_default();
+        let total = u32::try_from(brands.len()).unwrap_or(u32::MAX);
+        Ok((total, load_brand_cards(tx, shown, &reader)?))
     })
     .await?;
     let own = ancestors.first().ok_or(Error::NotFound)?;
@@ -111,7 +108,13 @@ pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result
         filters: Vec::new(),
         gallery: Gallery::new(cards, GallerySize::Small, &w),
         empty_text: w.t("brands-none"),
-        pager: query.build_pager(&here, total, w.t1("brands-total", "n", total), &w),
+        pager: Pager::new(
+            &here.href(),
+            page,
+            total.div_ceil(CARDS_PER_PAGE),
+            w.t1("brands-total", "n", i64::from(total)),
+            &w,
+        ),
     })
     .render_ok()
 }

@@ -11,7 +11,7 @@ use store::lifecycle::result::{self, ResultFilter};
 const GALLERY: &str = "/p/429990000000/results";
 
 fn list_results(town: &Town) -> Vec<MatterResult> {
-    town.read(|tx| result::list(tx, &ResultFilter::new(PlaceListScope::County), 0, 12))
+    town.read(|tx| result::list(tx, &ResultFilter::new(PlaceListScope::County), 12))
 }
 
 fn report_lamps(road: &Road<'_>) {
@@ -55,13 +55,19 @@ fn the_gallery_of_results_is_narrowed_by_place_period_and_words() {
         let road = Road::begin(town, "do");
         report_lamps(&road);
 
-        for query in ["", "?from=2026-01-01&until=2026-12-31&outcome=done", "?q=%E8%B7%AF%E7%81%AF", "?from=x&page=-1"]
+        for query in ["", "?from=2026-01-01&until=2026-12-31&outcome=done", "?q=%E8%B7%AF%E7%81%AF", "?from=x&after=-1"]
         {
             for code in ["429990000000", "429990101000", "429990101201", "429990101201-H01"] {
                 road.public(&format!("/p/{code}/results{query}")).says("六盏<b>路灯").says("共1件");
             }
         }
-        for query in ["from=2025-01-01&until=2025-12-31", "outcome=failed", "q=%25", "category=care", "page=2"] {
+        for query in [
+            "from=2025-01-01&until=2025-12-31",
+            "outcome=failed",
+            "q=%25",
+            "category=care",
+            "after=2026-01-01_ZX-2026-001",
+        ] {
             road.public(&format!("{GALLERY}?{query}")).hides("六盏").says("没有找到");
         }
     });
