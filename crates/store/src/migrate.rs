@@ -178,6 +178,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     482 "0482_restore_aftermath"
     483 "0483_results"
     484 "0484_board"
+    485 "0485_task_stage"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

@@ -210,6 +210,7 @@ fn resolve_evidence_links(known: &[ResolvedEvidence], wanted: &[EvidenceLink]) -
                 EvidenceLink::Activity(id) => format!("/activities/{id}/details"),
                 EvidenceLink::Base(id) => api_url("bases", id),
                 EvidenceLink::Case(id) => api_url("cases", id),
+                EvidenceLink::Deed(..) => one.deed.as_ref().map(app::people::deed::format_href).unwrap_or_default(),
                 EvidenceLink::Listed(..) => {
                     one.hit.as_ref().map(web::parts::search_hit::build_href).unwrap_or_default()
                 }

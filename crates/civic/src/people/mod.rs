@@ -6,6 +6,7 @@ pub mod card;
 pub mod consent;
 pub mod county;
 pub mod credential;
+pub mod deed;
 pub mod departure;
 pub mod doer;
 pub mod errand;

@@ -140,6 +140,8 @@ refusals! {
         DayToCome => Invalid("refusal-organisation-day-to-come").field("since"),
         /// The date is before the last state change.
         TooEarly { from: Day } => Invalid("refusal-organisation-too-early").field("since").values(from),
+        /// Open work must end or pass to a successor first.
+        WorkIsOpen => Conflict("refusal-organisation-work-is-open").field("state"),
     } wraps {
         Text(TextFieldError),
     }
@@ -215,8 +217,12 @@ impl Organisation {
         name.chars().count() > 1 && self.name.contains(name)
     }
 
-    /// The same office keeps both, and no organisation may end up below itself.
+    /// Its parent always can. Otherwise the same office keeps both, and no organisation may end up below itself.
     pub fn can_succeed(&self, old: &Self) -> bool {
+        if old.parent == Some(self.id) {
+            return self.state != OrganisationState::Dissolved;
+        }
+
         self.id != old.id
             && self.is_at_work()
             && self.place == old.place

@@ -4,7 +4,8 @@
 //! A missing association is shown as information, not as a failure. Only organisations and places are measured, never
 //! people.
 
-use super::organisation::{OrganisationKind, OrganisationState};
+use super::deed::{Deed, WorkDone};
+use super::organisation::{Organisation, OrganisationKind, OrganisationState};
 use crate::id::{MatterId, PlaceId, ShouldBuildId};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -100,10 +101,34 @@ pub struct AssociationSnapshot {
     pub state: OrganisationState,
     /// Whether the association has contact details.
     pub contact: bool,
-    /// Number of activities held in the look-back period before the snapshot day.
+    /// What it did in the look-back period before the snapshot day, as `WorkDone` counts it.
     pub activities: u32,
     /// How many of `activities` handled a public matter that has been answered.
     pub handled: u32,
+}
+
+/// The first day of the period that coverage looks back on from `day`.
+pub fn first_day_counted(day: Day, conditions: Option<ActiveAssociationCriteria>) -> Day {
+    const DAYS_PER_MONTH: i32 = 30;
+    let months = conditions.map_or(0, |conditions| conditions.months);
+
+    day.plus_days(i32::from(months).saturating_mul(DAYS_PER_MONTH).saturating_neg())
+}
+
+impl AssociationSnapshot {
+    /// The association in its present state, with its share of `deeds` from `from` to `until`.
+    pub fn new(association: &Organisation, deeds: &[Deed], from: Day, until: Day) -> Self {
+        let WorkDone { activities, handled } = WorkDone::tally(deeds, association.id, from, until);
+
+        Self {
+            place: association.place,
+            kind: association.kind,
+            state: association.state,
+            contact: association.contact.is_some(),
+            activities,
+            handled,
+        }
+    }
 }
 
 /// A ratio of organisations or places, as numerator and denominator.

@@ -2,6 +2,7 @@
 //! separate report, since those pages show the work (limits AF2, AF3).
 
 use crate::id::{ActivityId, BaseId, CaseId, Id, MatterId, MeetingId, PlaceId, PostingId, ProgrammeId};
+use crate::people::deed::DeedKind;
 use crate::people::doer::Doer;
 use crate::programme::programme::Programme;
 use crate::programme::work_plan::TaskRefusal;
@@ -24,20 +25,32 @@ pub enum EvidenceLink {
     Case(CaseId),
     /// Any other record that the search knows.
     Listed(SearchListingKind, Uuid),
+    /// A deed that the search does not know, such as a report.
+    Deed(DeedKind, Uuid),
 }
 
 impl EvidenceLink {
+    fn split(self) -> (&'static str, Uuid) {
+        match self {
+            Self::Matter(id) => ("matter", id.uuid()),
+            Self::Meeting(id) => ("meeting", id.uuid()),
+            Self::Posting(id) => ("posting", id.uuid()),
+            Self::Activity(id) => ("activity", id.uuid()),
+            Self::Base(id) => ("base", id.uuid()),
+            Self::Case(id) => ("case", id.uuid()),
+            Self::Listed(kind, id) => (kind.as_str(), id),
+            Self::Deed(kind, id) => (kind.as_str(), id),
+        }
+    }
+
+    pub fn record_id(self) -> Uuid {
+        self.split().1
+    }
+
     /// Serialises the link for database columns and the audit log, such as `matter:` followed by the id.
     pub fn to_storage_string(self) -> String {
-        match self {
-            Self::Matter(id) => format!("matter:{id}"),
-            Self::Meeting(id) => format!("meeting:{id}"),
-            Self::Posting(id) => format!("posting:{id}"),
-            Self::Activity(id) => format!("activity:{id}"),
-            Self::Base(id) => format!("base:{id}"),
-            Self::Case(id) => format!("case:{id}"),
-            Self::Listed(kind, id) => format!("{}:{id}", kind.as_str()),
-        }
+        let (kind, id) = self.split();
+        format!("{kind}:{id}")
     }
 
     /// Inverse of `to_storage_string`.
@@ -52,7 +65,11 @@ impl EvidenceLink {
             "case" => Id::parse(id).map(Self::Case),
             // A plan is no evidence of itself.
             "programme" | "local_brand" | "task" | "retirement" => None,
-            _ => Some(Self::Listed(SearchListingKind::parse(kind)?, Uuid::try_parse(id).ok()?)),
+            _ => {
+                let id = Uuid::try_parse(id).ok()?;
+                let listed = SearchListingKind::parse(kind).map(|kind| Self::Listed(kind, id));
+                listed.or_else(|| DeedKind::parse(kind).map(|kind| Self::from_deed(kind, id)))
+            }
         }
     }
 
@@ -107,8 +124,10 @@ pub struct RecordedWork {
     pub path: Vec<PlaceId>,
     /// The programmes that its matters belong to.
     pub programmes: Vec<ProgrammeId>,
-    /// `None` for what has no single day, such as a matter.
+    /// The day on which it was done. A matter that is still open has none.
     pub day: Option<Day>,
+    /// Whether it goes on after that day, as a base does.
+    pub is_lasting: bool,
     pub is_pending: bool,
 }
 
@@ -118,7 +137,7 @@ pub struct TaskCircle {
     pub programme: Programme,
     /// Owner, helpers, their branches, and the programme's lead and office.
     pub doers: Vec<Doer>,
-    /// The places that an owner or helper runs. All work there counts.
+    /// The places that an owner or helper runs, and those that joined the programme. All work there counts.
     pub places: Vec<PlaceId>,
 }
 
@@ -132,7 +151,7 @@ impl TaskCircle {
             Err(TaskRefusal::Unrelated)
         } else if work.is_pending {
             Err(TaskRefusal::Unfinished)
-        } else if work.day.is_some_and(|day| day < self.programme.from) {
+        } else if !work.is_lasting && work.day.is_some_and(|day| day < self.programme.from) {
             Err(TaskRefusal::NotDuringProgramme)
         } else {
             Ok(())
@@ -140,40 +159,35 @@ impl TaskCircle {
     }
 }
 
-/// The words by which a work plan asks for a kind of record.
-const KIND_WORDS: [(SearchListingKind, &str); 10] = [
-    (SearchListingKind::Survey, "调研 调查 问卷 评选 评议"),
-    (SearchListingKind::Meeting, "屋场会 夜话 议事 说事 恳谈 商量"),
-    (SearchListingKind::Activity, "培训 动员 部署 联谊 学习 帮办"),
-    (SearchListingKind::Organisation, "分会 商会 联谊会 成立 组建"),
-    (SearchListingKind::PracticeBase, "基地"),
-    (SearchListingKind::Case, "案例"),
-    (SearchListingKind::Claim, "奖补 以奖代补"),
-    (SearchListingKind::FinalAccount, "账目 决算 的账"),
-    (SearchListingKind::Announcement, "账目 的账 公开 通知 宣传"),
-    (SearchListingKind::Matter, "小事 实事"),
+/// The day on which a task was done, from the days of its evidence: the last of them, however late somebody linked it.
+pub fn find_day_done(days: &[Option<Day>], programme: &Programme, today: Day) -> Day {
+    let last = days.iter().map(|day| day.unwrap_or(today)).max();
+    last.unwrap_or(today).max(programme.from).min(today)
+}
+
+/// The words by which a work plan asks for a kind of record. They only order the suggestions.
+const KIND_WORDS: [(&str, &str); 13] = [
+    ("survey", "调研 调查 问卷 评选 评议"),
+    ("meeting", "屋场会 夜话 议事 说事 恳谈 商量"),
+    ("activity", "培训 动员 部署 联谊 学习 帮办"),
+    ("organisation", "分会 商会 联谊会 成立 组建"),
+    ("base", "基地"),
+    ("case", "案例"),
+    ("claim", "奖补 以奖代补"),
+    ("final_account", "账目 决算 的账"),
+    ("announcement", "账目 的账 公开 通知 宣传"),
+    ("matter", "小事 实事"),
+    ("match", "牵线 搭桥 对接 结对"),
+    ("report", "总结 报告 年报"),
+    ("promise", "承诺 兑现"),
 ];
 
 /// How well a record with this text shows a task: 0 if not at all, 1 by its kind alone, and more by shared words.
 pub fn measure_fit(goal: &str, link: EvidenceLink, text: &str) -> usize {
-    let kind = match link {
-        EvidenceLink::Matter(_) => SearchListingKind::Matter,
-        EvidenceLink::Meeting(_) => SearchListingKind::Meeting,
-        EvidenceLink::Posting(_) => SearchListingKind::Posting,
-        EvidenceLink::Activity(_) => SearchListingKind::Activity,
-        EvidenceLink::Base(_) => SearchListingKind::PracticeBase,
-        EvidenceLink::Case(_) => SearchListingKind::Case,
-        EvidenceLink::Listed(kind, _) => kind,
-    };
+    let (kind, _) = link.split();
     let named = KIND_WORDS.iter().filter(|(_, words)| words.split(' ').any(|word| goal.contains(word)));
     let wanted: Vec<_> = named.map(|(kind, _)| *kind).collect();
-    let can_be_anything = matches!(
-        kind,
-        SearchListingKind::Activity
-            | SearchListingKind::Survey
-            | SearchListingKind::Announcement
-            | SearchListingKind::Organisation
-    );
+    let can_be_anything = matches!(kind, "activity" | "survey" | "announcement" | "organisation");
 
     match crate::synonyms::count_shared_terms(goal, text) {
         _ if !wanted.is_empty() && !wanted.contains(&kind) => 0,
@@ -214,6 +228,8 @@ mod tests {
             ("开好动员会", "organisation", "监督委员会", false),
             ("修好路灯", "matter", "巷子里该装照明了", true),
             ("修好路灯", "matter", "鼓坏了两面", false),
+            ("牵线搭桥", "match", "挖掘机", true),
+            ("牵线搭桥", "organisation", "官桥镇新联会分会", false),
         ] {
             let link = EvidenceLink::parse(&format!("{kind}:0197a0b0-0000-7000-8000-000000000001")).unwrap();
             assert_eq!(measure_fit(goal, link, text) > 0, fits, "{goal} {text}");

@@ -141,6 +141,11 @@ pub fn create_programme(
 }
 
 impl Programme {
+    /// Its planned last day, or the day on which it was closed early.
+    pub fn last_day(&self) -> Day {
+        self.closed.map_or(self.until, |closed| closed.min(self.until))
+    }
+
     pub fn check_open(&self) -> Result<(), ProgrammeRefusal> {
         match self.closed {
             Some(on) => Err(ProgrammeRefusal::Closed { on }),

@@ -10,6 +10,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::stage::Stage;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
@@ -118,6 +119,8 @@ pub struct Task {
     pub ended: Option<Day>,
     /// Why the task was dropped.
     pub reason: Option<String>,
+    /// The stage that it serves, if the plan names one.
+    pub stage: Option<Stage>,
     pub version: i64,
 }
 
@@ -162,6 +165,20 @@ pub struct TaskForm {
     pub document: String,
     /// The paying office, or empty if none is required.
     pub funding: String,
+}
+
+/// Plans are often ordered by the five stages, so a goal that names exactly one of them gets its seal without a form.
+fn find_named_stage(goal: &str) -> Option<Stage> {
+    let names = [
+        ("共谋", Stage::Decide),
+        ("共建", Stage::Build),
+        ("共管", Stage::Manage),
+        ("共评", Stage::Evaluate),
+        ("共享", Stage::Share),
+    ];
+    let mut named = names.into_iter().filter(|(name, _)| goal.contains(name)).map(|(_, stage)| stage);
+
+    named.next().filter(|_| named.next().is_none())
 }
 
 pub fn create_work_plan_task(id: TaskId, programme: &Programme, form: &TaskForm) -> Result<Task, Vec<TaskRefusal>> {
@@ -211,6 +228,7 @@ pub fn create_work_plan_task(id: TaskId, programme: &Programme, form: &TaskForm)
             state: TaskState::Open,
             ended: None,
             reason: None,
+            stage: find_named_stage(&form.goal),
             version: 1,
         })
     })();
@@ -222,8 +240,8 @@ impl Task {
         if self.state == TaskState::Open { Ok(()) } else { Err(TaskRefusal::OutOfOrder { from: self.state }) }
     }
 
-    /// Records evidence of progress. With `done`, also completes the task.
-    pub fn record_evidence(&self, evidence: &[EvidenceLink], done: bool, today: Day) -> Result<Self, TaskRefusal> {
+    /// Records evidence of progress. With `done`, also completes the task as of `day_done`.
+    pub fn record_evidence(&self, evidence: &[EvidenceLink], done: bool, day_done: Day) -> Result<Self, TaskRefusal> {
         self.check_open()?;
         if evidence.len() > evidence::EVIDENCE_LINKS_MAX {
             return Err(TaskRefusal::TooMuchEvidence { max: evidence::EVIDENCE_LINKS_MAX });
@@ -233,7 +251,7 @@ impl Task {
         if evidence.is_empty() {
             return Err(TaskRefusal::NoEvidence);
         }
-        let (state, ended) = if done { (TaskState::Done, Some(today)) } else { (TaskState::Open, None) };
+        let (state, ended) = if done { (TaskState::Done, Some(day_done)) } else { (TaskState::Open, None) };
         Ok(Self { evidence, state, ended, ..self.clone() })
     }
 
@@ -331,6 +349,9 @@ impl Auditable for Task {
         sheet.write_enum("state", self.state);
         sheet.write_optional_day("ended", self.ended);
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
+        if let Some(stage) = self.stage {
+            sheet.write_enum("stage", stage);
+        }
     }
 }
 

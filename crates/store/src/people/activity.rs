@@ -2,7 +2,7 @@
 
 use crate::entity::{Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::id::{ActivityId, OrganisationId, PlaceId};
+use civic::id::{ActivityId, OrganisationId};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::activity::{Activity, ActivityDetails, ActivityState};
 use civic::people::place::shorten_place_name;
@@ -94,39 +94,5 @@ pub fn list_by_organisation(
              ORDER BY a.held_on DESC, a.id DESC LIMIT $5"
         ),
         args![organisation, day, id, rows_max],
-    )
-}
-
-/// An association's activity counts for a period.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ActivityCounts {
-    pub organisation: OrganisationId,
-    /// How many activities were held.
-    pub activities: u32,
-    /// How many of `activities` handled a public matter that has been answered.
-    pub handled: u32,
-}
-
-impl FromRow for ActivityCounts {
-    const TABLE: &'static str = "activity";
-    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { organisation: row.get()?, activities: row.get_int()?, handled: row.get_int()? })
-    }
-}
-
-/// Counts the activities of each association at a place and its descendants, from `from` to `until` inclusive.
-pub fn count_by_association(tx: &mut Tx<'_>, place: PlaceId, from: Day, until: Day) -> Result<Vec<ActivityCounts>> {
-    tx.fetch_all(
-        sql!(
-            "SELECT a.organisation_id, COUNT(*), COUNT(CASE WHEN a.kind = 'matter_handled' AND m.plan NOT IN ('raised', 'sorted') THEN 1 END)
-             FROM activity a JOIN organisation o ON o.county_id = a.county_id AND o.id = a.organisation_id
-                 JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
-                 LEFT JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
-             WHERE a.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
-                 AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
-                 AND a.state = 'held' AND a.held_on >= $3 AND a.held_on <= $4
-             GROUP BY a.organisation_id ORDER BY a.organisation_id LIMIT 5000"
-        ),
-        args![place, from, until],
     )
 }

@@ -7,6 +7,7 @@ pub mod consent;
 pub mod county;
 pub mod county_setting;
 pub mod credential;
+pub mod deed;
 pub mod departure;
 pub mod erasure;
 pub mod factor_rule;

@@ -8,6 +8,7 @@ use civic::decide::meeting::InformalMeetingFormat;
 use civic::ground::Ground;
 use civic::id::PostingId;
 use civic::lifecycle::matter::DecisionStageState;
+use civic::people::deed::Deed;
 use civic::programme::evidence::EvidenceLink;
 use civic::public::SearchListingKind;
 use civic::stage::StageStates;
@@ -27,10 +28,12 @@ pub struct ResolvedEvidence {
     pub title: String,
     /// For a matter: its public number and progress.
     pub matter: Option<(String, DecisionStageState, StageStates, Ground)>,
-    /// The day of a meeting or a public notice.
+    /// The day of the record, or that on which a matter ended.
     pub day: Option<Day>,
     /// Set for `EvidenceLink::Listed`.
     pub hit: Option<SearchHit>,
+    /// Set for `EvidenceLink::Deed`.
+    pub deed: Option<Deed>,
     /// The translation key of a talk's form or a survey's template.
     pub kind_key: Option<String>,
 }
@@ -44,8 +47,9 @@ impl FromRow for MatterEvidenceRow {
             to,
             title,
             matter: Some((row.get()?, row.get_enum()?, read_stages(row)?, row.get_enum()?)),
-            day: None,
+            day: row.get()?,
             hit: None,
+            deed: None,
             kind_key: None,
         }))
     }
@@ -58,6 +62,7 @@ pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<Reso
     let (mut matters, mut meetings, mut postings) = (Vec::new(), Vec::new(), Vec::new());
     let mut others = Vec::new();
     let mut listed = Vec::new();
+    let mut deeds = Vec::new();
     for link in links {
         match link {
             EvidenceLink::Matter(id) => matters.push(id.uuid()),
@@ -67,12 +72,13 @@ pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<Reso
             EvidenceLink::Base(id) => others.push(id.uuid()),
             EvidenceLink::Case(id) => others.push(id.uuid()),
             EvidenceLink::Listed(_, id) => listed.push(*id),
+            EvidenceLink::Deed(_, id) => deeds.push(*id),
         }
     }
     for ids in split_into_padded_batches(&mut matters) {
         let rows: Vec<MatterEvidenceRow> = tx.fetch_all(
             sql!(
-                "SELECT m.id, s.title, s.number, s.plan, s.build, s.manage, s.evaluate, s.share, s.ground
+                "SELECT m.id, s.title, s.number, s.plan, s.build, s.manage, s.evaluate, s.share, s.ground, s.ended_on
                  FROM matter m JOIN matter s ON s.county_id = m.county_id AND s.id = COALESCE(m.merged_into, m.id)
                  WHERE m.county_id = $1 AND s.number IS NOT NULL AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10,
                      $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35,
@@ -133,7 +139,18 @@ pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<Reso
     }
 
     found.extend(resolve_listed(tx, listed)?);
+    found.extend(resolve_deeds(tx, &deeds)?);
     Ok(found)
+}
+
+/// Finds these records among the deeds.
+pub fn resolve_deeds(tx: &mut Tx<'_>, ids: &[Uuid]) -> Result<Vec<ResolvedEvidence>> {
+    let resolve = |deed: Deed| {
+        let dated = build_dated_evidence(deed.to_evidence(), Some(deed.title.clone()), Some(deed.day));
+        ResolvedEvidence { deed: Some(deed), ..dated }
+    };
+
+    Ok(crate::people::deed::list_by_records(tx, ids)?.into_iter().map(resolve).collect())
 }
 
 /// Finds these records in the search index.
@@ -141,7 +158,8 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
     let mut hits = Vec::new();
     for batch in split_into_padded_batches(&mut ids) {
         hits.extend(tx.fetch_all::<RowWithExtraColumn<SearchHit, Option<String>>>(sql!(
-                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage, t.on_day, t.title, t.text, p.name, p.code, t.parent_id,
+                "SELECT t.kind, t.row_id, t.seat, t.number, t.stage,
+                 COALESCE((SELECT s.closed_on FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id), t.on_day), t.title, t.text, p.name, p.code, t.parent_id,
                  (SELECT s.template FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id)
                  FROM listing l CROSS JOIN search_text t CROSS JOIN place p
                  WHERE l.county_id = $1 AND t.county_id = $1 AND t.kind = l.kind AND t.row_id = l.noun_id AND p.county_id = $1 AND p.id = t.place_id
@@ -157,6 +175,7 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
             matter: None,
             day: Some(hit.day),
             hit: Some(hit),
+            deed: None,
             kind_key: template.as_deref().and_then(SurveyTemplate::parse).map(StrEnum::key),
         })
     };
@@ -164,7 +183,7 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
 }
 
 fn build_dated_evidence(to: EvidenceLink, title: Option<String>, day: Option<Day>) -> ResolvedEvidence {
-    ResolvedEvidence { to, title: title.unwrap_or_default(), matter: None, day, hit: None, kind_key: None }
+    ResolvedEvidence { to, title: title.unwrap_or_default(), matter: None, day, hit: None, deed: None, kind_key: None }
 }
 
 /// Splits the distinct ids into batches padded to equal length.

@@ -1,27 +1,35 @@
 //! Loads who acts in a task and who did what a record shows, and suggests records as evidence.
 
 use crate::UnitOfWork;
-use crate::people::place;
+use crate::people::{deed, place};
 use crate::{Result, Tx, args, sql};
+use civic::build::resource::{Introduction, Resource};
 use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, PromiseState};
-use civic::id::{AnnouncementId, MatterId, OrganisationId, PlaceId, SurveyId};
+use civic::id::{MatterId, OrganisationId, PlaceId, ResourceId, SurveyId};
 use civic::people::activity::Activity;
+use civic::people::deed::DeedKind;
 use civic::people::doer::Doer;
 use civic::people::organisation::Organisation;
 use civic::people::practice_base::PracticeBaseState;
 use civic::people::responsibility::ResponsibilityRole;
-use civic::people::standing::role_representing_place_level;
-use civic::programme::evidence::{EvidenceLink, RecordedWork, TaskCircle};
+use civic::programme::evidence::{EvidenceLink, RecordedWork, TaskCircle, find_day_done};
 use civic::programme::work_plan::Task;
 use civic::public::SearchListingKind;
 use civic::record::AuditVerb;
+use civic::time::Day;
 use civic::token::StrEnum;
 use uuid::Uuid;
 
-const SUGGESTIONS_PER_KIND: u16 = 20;
-
 pub fn load_circle(tx: &mut Tx<'_>, task: &Task) -> Result<TaskCircle> {
+    let mut circle = load_own_circle(tx, task)?;
+
+    circle.places.extend(super::programme::list_brands(tx, task.programme)?.iter().map(|joined| joined.brand.place));
+    Ok(circle)
+}
+
+/// The circle without the places that joined the programme.
+fn load_own_circle(tx: &mut Tx<'_>, task: &Task) -> Result<TaskCircle> {
     let programme = tx.get(task.programme)?;
     let organisations: Vec<Organisation> = tx.fetch_whole(
         sql!(Organisation,
@@ -45,60 +53,21 @@ pub fn load_circle(tx: &mut Tx<'_>, task: &Task) -> Result<TaskCircle> {
 
 /// Lists the latest records of each kind that count for the task.
 pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink>> {
-    let TaskCircle { programme, places, .. } = load_circle(tx, task)?;
-    let office = role_representing_place_level(tx.get(programme.place)?.kind.level());
+    let TaskCircle { programme, places, .. } = load_own_circle(tx, task)?;
+    deed::list_for_task(tx, task, &programme, places.first().copied())
+}
 
-    let rows: Vec<(String, Uuid)> = tx.fetch_all(
-        sql!(
-            "WITH own AS (SELECT organisation_id AS id FROM task_organisation WHERE county_id = $1 AND task_id = $2
-                 UNION SELECT o.id FROM task_organisation l CROSS JOIN organisation o
-                     WHERE l.county_id = $1 AND l.task_id = $2 AND o.county_id = $1 AND o.parent_id = l.organisation_id
-                 UNION SELECT organisation_id FROM responsibility WHERE county_id = $1 AND about_id = $3 AND role = 'lead'),
-             area AS (SELECT id FROM place WHERE county_id = $1 AND $7 IN (id, village_id, township_id, root_id)),
-             served AS (SELECT id FROM matter WHERE county_id = $1 AND programme_id = $3
-                 UNION SELECT matter_id FROM responsibility WHERE county_id = $1 AND organisation_id IN (SELECT id FROM own) AND matter_id IS NOT NULL
-                 UNION SELECT id FROM matter WHERE county_id = $1 AND created_on >= $4 AND created_on < '9999' AND number IS NOT NULL
-                     AND merged_into IS NULL AND place_id IN (SELECT id FROM area)),
-             found AS (SELECT 'activity' AS kind, id FROM activity WHERE county_id = $1 AND state = 'held' AND held_on >= $4
-                     AND (organisation_id IN (SELECT id FROM own) OR place_id IN (SELECT id FROM area))
-                 UNION SELECT 'meeting', id FROM meeting WHERE county_id = $1 AND state = 'closed' AND held_on >= $4
-                     AND (organisation_id IN (SELECT id FROM own) OR place_id IN (SELECT id FROM area))
-                 UNION SELECT 'survey', id FROM survey WHERE county_id = $1 AND closed_on >= $4
-                     AND (organisation_id IN (SELECT id FROM own) OR place_id IN (SELECT id FROM area) OR (place_id = $5 AND host = $6))
-                 UNION SELECT 'announcement', id FROM announcement WHERE county_id = $1 AND published_on >= $4
-                     AND (organisation_id IN (SELECT id FROM own) OR place_id IN (SELECT id FROM area) OR (place_id = $5 AND organisation_id IS NULL))
-                 UNION SELECT 'organisation', id FROM organisation WHERE county_id = $1 AND state IN ('established', 'running') AND since >= $4
-                     AND (id IN (SELECT id FROM own) OR place_id IN (SELECT id FROM area))
-                 UNION SELECT 'base', id FROM practice_base WHERE county_id = $1 AND state = 'running' AND (place_id IN (SELECT id FROM area)
-                     OR id IN (SELECT base_id FROM practice_base_organisation WHERE county_id = $1 AND organisation_id IN (SELECT id FROM own)))
-                 UNION SELECT 'case', id FROM matter_case WHERE county_id = $1 AND state = 'published' AND published_on >= $4
-                     AND matter_id IN (SELECT id FROM served)
-                 UNION SELECT kind, row_id FROM search_text WHERE county_id = $1 AND kind IN ('claim', 'final_account') AND on_day >= $4
-                     AND matter_id IN (SELECT id FROM served)
-                 UNION SELECT 'matter', id FROM served)
-             SELECT n.kind, n.id FROM (SELECT kind, id, ROW_NUMBER() OVER (PARTITION BY kind ORDER BY
-                 (SELECT COUNT(*) FROM matter m WHERE m.county_id = $1 AND m.id = found.id AND m.build = 'done') DESC, id DESC) AS nth FROM found) n
-             WHERE n.nth <= $8 ORDER BY n.kind DESC, n.nth LIMIT 1000"
-        ),
-        args![task.id, programme.id, programme.from, programme.place, office.map(StrEnum::as_str), places.first().copied(), i64::from(SUGGESTIONS_PER_KIND)],
-    )?;
-    Ok(rows.iter().filter_map(|(kind, id)| EvidenceLink::parse(&format!("{kind}:{id}"))).collect())
+/// The day as of which a task with this evidence is done.
+pub fn load_day_done(tx: &mut Tx<'_>, task: &Task, evidence: &[EvidenceLink], today: Day) -> Result<Day> {
+    let days: Vec<_> = super::evidence::resolve_links(tx, evidence)?.into_iter().map(|found| found.day).collect();
+
+    Ok(find_day_done(&days, &tx.get(task.programme)?, today))
 }
 
 fn add_matter(tx: &mut Tx<'_>, work: &mut RecordedWork, id: MatterId) -> Result<()> {
     let one = tx.get(id)?;
-    let organisations: Vec<(Option<OrganisationId>,)> = tx.fetch_whole(
-        sql!(
-            "SELECT organisation_id FROM responsibility WHERE county_id = $1 AND matter_id = $2
-             UNION SELECT organisation_id FROM activity WHERE county_id = $1 AND matter_id = $2 AND state = 'held'
-             UNION SELECT organisation_id FROM promise WHERE county_id = $1 AND matter_id = $2
-             UNION SELECT id FROM organisation WHERE county_id = $1 AND name IN (
-                 SELECT giver_name FROM contribution WHERE county_id = $1 AND matter_id = $2 AND state = 'confirmed' AND named) LIMIT 10000"
-        ),
-        args![id],
-    )?;
 
-    work.doers.extend(organisations.into_iter().filter_map(|(id,)| id.map(Doer::Organisation)));
+    work.doers.extend(deed::list_organisations_in_matter(tx, id)?.into_iter().map(Doer::Organisation));
     work.programmes.extend(one.programme);
     work.path.extend(place::ancestor_ids(tx, one.place)?);
     Ok(())
@@ -123,12 +92,24 @@ fn add_listed(tx: &mut Tx<'_>, work: &mut RecordedWork, kind: SearchListingKind,
             work.doers.push(Doer::Organisation(id.into()));
             work.is_pending = !tx.get(OrganisationId::from(id))?.is_at_work();
         }
-        SearchListingKind::Announcement => {
-            work.doers.push(Doer::new(tx.get(AnnouncementId::from(id))?.organisation, at))
-        }
         _ => {}
     }
     matter.map_or(Ok(()), |id| add_matter(tx, work, id))
+}
+
+/// A match has two pages. That of the want also shows the work of those who agreed to meet it.
+fn list_offerers(tx: &mut Tx<'_>, want: ResourceId) -> Result<Vec<Doer>> {
+    let posted = tx.get(want)?.posted;
+    let offers: Vec<Resource> = tx.fetch_whole(
+        sql!(
+            Resource,
+            "SELECT {} FROM resource WHERE county_id = $1 AND until_on >= $3 AND introductions LIKE $2 LIMIT 10000"
+        ),
+        args![format!("%{want}%"), posted.plus_days(-1)],
+    )?;
+
+    let agreed = offers.iter().filter(|offer| offer.find_introduction(want).is_some_and(Introduction::is_agreed));
+    Ok(agreed.filter_map(|offer| offer.organisation).map(Doer::Organisation).collect())
 }
 
 pub fn load_work(tx: &mut Tx<'_>, link: EvidenceLink) -> Result<RecordedWork> {
@@ -136,7 +117,19 @@ pub fn load_work(tx: &mut Tx<'_>, link: EvidenceLink) -> Result<RecordedWork> {
     let mut work =
         RecordedWork { is_pending: found.is_none(), day: found.and_then(|one| one.day), ..RecordedWork::default() };
 
+    let deeds = deed::list_by_records(tx, &[link.record_id()])?;
+    work.doers.extend(deeds.iter().map(|deed| deed.doer));
+
     let matters = match link {
+        EvidenceLink::Deed(kind, id) => {
+            if kind == DeedKind::Match {
+                work.doers.extend(list_offerers(tx, id.into())?);
+            }
+            for deed in &deeds {
+                work.path.extend(place::ancestor_ids(tx, deed.place)?);
+            }
+            deeds.iter().filter_map(|deed| Some(deed.matter.as_ref()?.id)).collect()
+        }
         EvidenceLink::Activity(id) => {
             let one = tx.get(id)?;
             work.doers.extend(one.details.invited.into_iter().chain([one.organisation]).map(Doer::Organisation));
@@ -148,7 +141,7 @@ pub fn load_work(tx: &mut Tx<'_>, link: EvidenceLink) -> Result<RecordedWork> {
             work.doers.extend(one.partners.into_iter().chain([one.host]).map(Doer::Organisation));
             work.path = place::ancestor_ids(tx, one.place)?;
             work.is_pending = one.state != PracticeBaseState::Running;
-            work.day = None;
+            work.is_lasting = true;
             Vec::new()
         }
         EvidenceLink::Meeting(id) => {

@@ -1,9 +1,11 @@
 //! Storage of programmes, and of the places that take part in them with their own themes (local brands).
 
 use crate::entity::{Entity, entity_table};
+use crate::people::place::read_short_name;
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
+use civic::decide::meeting::Meeting;
 use civic::id::{LocalBrandId, MatterId, ProgrammeId};
-use civic::lifecycle::matter::Matter;
+use civic::lifecycle::result::Outcome;
 use civic::people::place::shorten_place_name;
 use civic::programme::programme::{ParticipatingPlace, Programme};
 use civic::programme::work_plan::Task;
@@ -137,13 +139,67 @@ pub fn list_brands(tx: &mut Tx<'_>, programme: ProgrammeId) -> Result<Vec<Listed
     )
 }
 
-/// Lists the public matters that belong to a programme, newest first.
-pub fn list_matters(tx: &mut Tx<'_>, id: ProgrammeId, before: Option<MatterId>, rows_max: u32) -> Result<Vec<Matter>> {
+/// A public matter of a programme.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ProgrammeMatter {
+    pub id: MatterId,
+    /// How and when it ended.
+    pub outcome: Option<Outcome>,
+    pub ended: Option<Day>,
+}
+
+impl FromRow for ProgrammeMatter {
+    const TABLE: &'static str = "matter";
+
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { id: row.get()?, outcome: row.get_enum_or_none()?, ended: row.get()? })
+    }
+}
+
+/// Lists a programme's matters, newest first: those that somebody added, and those that began or ended in a joined place while it ran.
+pub fn list_matters(tx: &mut Tx<'_>, of: &Programme) -> Result<Vec<ProgrammeMatter>> {
+    tx.fetch_whole(
+        sql!(
+            "WITH joined AS (SELECT place_id FROM local_brand WHERE county_id = $1 AND programme_id = $2)
+             SELECT id, outcome, ended_on FROM matter WHERE county_id = $1 AND programme_id = $2 AND number IS NOT NULL AND merged_into IS NULL
+             UNION SELECT m.id, m.outcome, m.ended_on FROM place p CROSS JOIN matter m
+             WHERE p.county_id = $1 AND (p.id IN (SELECT place_id FROM joined) OR p.village_id IN (SELECT place_id FROM joined)
+                     OR p.township_id IN (SELECT place_id FROM joined))
+                 AND m.county_id = $1 AND m.place_id = p.id AND m.number IS NOT NULL AND m.merged_into IS NULL AND m.programme_id IS NULL
+                 AND (m.created_on || '' BETWEEN $3 AND $4 OR m.ended_on || '' BETWEEN $3 AND $4)
+             ORDER BY id DESC LIMIT 1000000"
+        ),
+        args![of.id, of.from, of.last_day()],
+    )
+}
+
+/// A talk that an association called.
+#[derive(Clone, Debug)]
+pub struct ListedTalk {
+    pub talk: Meeting,
+    pub place_name: String,
+    pub host_name: String,
+}
+
+impl FromRow for ListedTalk {
+    const TABLE: &'static str = "meeting";
+
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { talk: Meeting::from_row(row)?, place_name: read_short_name(row)?, host_name: row.get()? })
+    }
+}
+
+/// Lists the talks that associations in the programme's place have called from `today` on, the next one first.
+pub fn list_coming_talks(tx: &mut Tx<'_>, of: &Programme, today: Day, rows_max: u32) -> Result<Vec<ListedTalk>> {
     tx.fetch_all(
         sql!(
-            Matter,
-            "SELECT {} FROM matter WHERE county_id = $1 AND programme_id = $2 AND id < $3 ORDER BY id DESC LIMIT $4"
+            Meeting,
+            "SELECT {g}, p.name, o.name FROM meeting g CROSS JOIN organisation o CROSS JOIN place p
+             WHERE g.county_id = $1 AND g.state IN ('convened', 'open') AND g.form IS NOT NULL AND g.held_on BETWEEN $3 AND $4
+                 AND o.county_id = $1 AND o.id = g.organisation_id AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
+                 AND p.county_id = $1 AND p.id = g.place_id AND $2 IN (p.id, p.township_id, p.root_id)
+             ORDER BY g.held_on, g.id LIMIT $5"
         ),
-        args![id, before.map_or(uuid::Uuid::max(), MatterId::uuid), rows_max],
+        args![of.place, today.max(of.from), of.last_day(), rows_max],
     )
 }

@@ -37,6 +37,7 @@ entity_table! {
         ended: mutable "ended_on",
         reason: mutable,
         version: fixed,
+        stage: mutable as token_or_none,
     }
 }
 
@@ -109,11 +110,14 @@ impl TaskNames {
     pub fn load(tx: &mut Tx<'_>, tasks: &[Task]) -> Result<Self> {
         let ids: Vec<_> =
             tasks.iter().flat_map(|one| one.helpers.iter().copied().chain(one.owner.doer.organisation())).collect();
-        let offices = tx.fetch_whole(
+        let has_offices = tasks.iter().any(|task| task.owner.doer.office().is_some());
+        let offices = crate::lifecycle::matter_parts::load_if(has_offices, || {
+            tx.fetch_whole(
             sql!(Place, "SELECT DISTINCT {p} FROM task t CROSS JOIN place p
                  WHERE t.county_id = $1 AND t.id BETWEEN $2 AND $3 AND p.county_id = $1 AND p.id = t.office_id LIMIT 10000"),
             args![tasks.iter().map(|one| one.id).min(), tasks.iter().map(|one| one.id).max()],
-        )?;
+        )
+        })?;
 
         Ok(Self { organisations: crate::people::organisation::list_names(tx, &ids)?, offices })
     }

@@ -179,10 +179,11 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         let checked = literal.file == "entity/text.rs";
         // The list of public columns does the same, with `store::moderation::statements`.
         let checked = checked || literal.file == "moderation/tables.rs";
-        // So do the lists of waits and the figures of the year's report.
+        // So do the lists of waits, the figures of the year's report, and the deeds.
         let checked = checked || literal.file == "wait/text.rs" || literal.file == "programme/measures.rs";
         // And the results, with `store::lifecycle::result::list_generated_sql`.
         let checked = checked || matches!(literal.file.as_str(), "lifecycle/result.rs" | "lifecycle/outcome.rs");
+        let checked = checked || literal.file == "people/deed.rs";
         // These pieces only join marked statements, and name no table.
         let checked =
             checked || (literal.file == "persons/summaries.rs" && literal.before.trim_end().ends_with("format!("));

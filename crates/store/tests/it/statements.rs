@@ -84,6 +84,11 @@ fn all() -> Vec<Statement> {
         text: text.to_owned(),
         method: "fetch_all".to_owned(),
     }));
+    statements.extend(store::people::deed::STATEMENTS.map(|text| Statement {
+        place: "people/deed.rs".to_owned(),
+        text: text.to_owned(),
+        method: "fetch_all".to_owned(),
+    }));
     for figure in store::programme::measures::list_figure_statements() {
         statements.extend(
             figure.iter().zip(["fetch_one", "execute", "fetch_all", "fetch_all", "fetch_one", "fetch_all"]).map(
@@ -112,6 +117,30 @@ fn no_outer_join_starts_from_the_list_of_counties() {
         let mut rest = words.windows(2).skip_while(|two| *two != ["FROM", "county"]);
         assert!(!rest.any(|two| two == ["LEFT", "JOIN"]), "{}: {}", literal.file, literal.text);
     }
+}
+
+/// Tables that name an organisation and yet show nothing that it did, each with the reason.
+const NO_DEEDS: &[(&str, &str)] = &[
+    ("standing term talk_host remit partner", "they give access or route work"),
+    (
+        "need referral danger alert inbound_request outbound_request",
+        "they can be private; the promise and the result that follow count",
+    ),
+    ("task task_organisation", "a plan is no evidence of itself"),
+];
+
+#[test]
+fn every_table_that_names_an_organisation_counts_among_its_deeds_or_says_why_not() {
+    let ground = ground::on_sqlite();
+    let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
+    let mut asked =
+        conn.prepare("SELECT t.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' AND c.name = 'organisation_id'").unwrap();
+    let tables: Vec<String> = asked.query_map([], |row| row.get(0)).unwrap().map(Result::unwrap).collect();
+
+    let read = tokens(store::people::deed::STATEMENTS[0]);
+    let is_excused = |table: &str| NO_DEEDS.iter().any(|(names, _)| names.split(' ').any(|name| name == table));
+    let forgotten: Vec<_> = tables.iter().filter(|table| !read.contains(table) && !is_excused(table)).collect();
+    assert!(tables.len() > 15 && forgotten.is_empty(), "{forgotten:?}");
 }
 
 #[test]
@@ -173,7 +202,10 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT h.id, p.id, p.village_id, p.township_id FROM place p ", "the same"),
     ("SELECT b.id,\n", "it walks the places, and reads the books of those that fit"),
     ("SELECT DISTINCT x.area, ", "it walks the places, to find a collector's areas"),
-    ("SELECT organisation_id FROM responsibility ", "some hundred rows a year, when a task gets evidence"),
+    ("WITH doer AS ", "it walks the register and the small tables of deeds, and scans its own lists"),
+    ("WITH act (", "it scans its own list of the deeds of some records"),
+    ("WITH deed_matter AS ", "some hundred rows a year, when a task gets evidence"),
+    ("WITH joined AS ", "it walks the places, and reads the matters of those that joined"),
     ("SELECT v.figure, ", "it walks the places, once for a report"),
     ("SELECT p.id FROM place p WHERE p.county_id = $1 AND p.id = p.village_id", "once a night"),
     (

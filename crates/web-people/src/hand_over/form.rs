@@ -209,9 +209,8 @@ async fn build_organisation_page(
 
     let (lines, successors) = ctx
         .read_transaction(move |tx| {
-            let register = store::people::responsibility::list_register_at(tx, one.place)?;
             let successors =
-                register.into_iter().filter(|to| to.can_succeed(&one)).map(|to| (to.id.to_string(), to.name));
+                passing::organisation::list_successors(tx, &one)?.into_iter().map(|to| (to.id.to_string(), to.name));
             Ok((passing::organisation::list_what_is_open(tx, one.id, today, &w)?, successors.collect()))
         })
         .await?;
@@ -231,7 +230,9 @@ async fn build_organisation_page(
 
 pub(super) async fn show_for_organisation(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_kept_organisation(&ctx, &id).await?;
-    build_organisation_page(&ctx, &loaded, FormState::empty(&ctx.app)).await?.render_ok()
+    let parent = loaded.noun.parent.map(|id| id.to_string()).unwrap_or_default();
+
+    build_organisation_page(&ctx, &loaded, FormState::empty(&ctx.app).with_value("became", parent)).await?.render_ok()
 }
 
 pub(super) async fn submit_for_organisation(

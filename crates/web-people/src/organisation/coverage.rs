@@ -7,10 +7,11 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
+use civic::people::deed::Deed;
 use civic::people::organisation::{OrganisationKind, OrganisationState};
 use civic::people::should_build::{
     self as law, AssociationCoverage, AssociationSnapshot, CoverageRatio, compute_association_coverage,
-    is_active_association, is_existing_association,
+    first_day_counted, is_active_association, is_existing_association,
 };
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
@@ -20,44 +21,46 @@ use civic::token::StrEnum;
 use std::collections::BTreeMap;
 use store::Tx;
 use store::people::organisation::{self, ListedOrganisation, OrganisationStateChange};
-use store::people::{activity, should_build};
+use store::people::{deed, should_build};
 use web::parts::place::{build_place_header, read_at_requested_place};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, idempotent_write};
 
 /// The past dates that a place is compared with, in days before today.
 const COVERAGE_COMPARISON_DAYS_AGO: [i32; 2] = [90, 365];
-/// Approximate days per month, for converting the period in which activities are counted from months to days.
-const DAYS_PER_MONTH: i32 = 30;
 
 /// The data from which a place's coverage is computed.
 struct AssociationCoverageData {
     judgements: Vec<should_build::ListedShouldBuildJudgement>,
     associations: Vec<ListedOrganisation>,
     lives: Vec<OrganisationStateChange>,
-    /// For each compared day, the associations' activity counts in the period before it.
-    done: Vec<(Day, Vec<activity::ActivityCounts>)>,
+    /// What the associations did in the periods before all compared days.
+    deeds: Vec<Deed>,
+    conditions: Option<ActiveAssociationCriteria>,
 }
 
 fn load_coverage_data(
     tx: &mut Tx<'_>,
     place: PlaceId,
     days: &[Day],
-    months: u16,
+    conditions: Option<ActiveAssociationCriteria>,
 ) -> store::Result<AssociationCoverageData> {
     let mut found = organisation::list(tx, place, None, None, None, 20_000)?;
     // One that is dissolved now still counts on earlier days.
     found.extend(organisation::list(tx, place, None, Some(OrganisationState::Dissolved), None, 20_000)?);
     found.retain(|one| one.organisation.kind.is_association());
-    let mut done = Vec::new();
-    for day in days {
-        let from = day.plus_days(i32::from(months).saturating_mul(DAYS_PER_MONTH).saturating_neg());
-        done.push((*day, activity::count_by_association(tx, place, from, *day)?));
-    }
+
+    let deeds = match (days.iter().min(), days.iter().max(), conditions) {
+        (Some(first), Some(last), Some(_)) => {
+            deed::list(tx, place.uuid(), first_day_counted(*first, conditions), *last)?
+        }
+        _ => Vec::new(),
+    };
     Ok(AssociationCoverageData {
         judgements: should_build::list_within(tx, place)?,
         associations: found,
         lives: organisation::list_state_history(tx, place)?,
-        done,
+        deeds,
+        conditions,
     })
 }
 
@@ -79,18 +82,11 @@ impl AssociationCoverageData {
     }
 
     fn association_snapshots_on_day(&self, day: Day) -> Vec<(OrganisationId, AssociationSnapshot)> {
-        let done = self.done.iter().find(|(on, _)| *on == day).map(|(_, done)| done.as_slice()).unwrap_or_default();
+        let from = first_day_counted(day, self.conditions);
         let seen = self.associations.iter().filter_map(|line| {
             let one = &line.organisation;
-            let did = done.iter().find(|did| did.organisation == one.id);
-            let seen = AssociationSnapshot {
-                place: one.place,
-                kind: one.kind,
-                state: self.association_state_on_day(one.id, day)?,
-                contact: one.contact.is_some(),
-                activities: did.map_or(0, |did| did.activities),
-                handled: did.map_or(0, |did| did.handled),
-            };
+            let state = self.association_state_on_day(one.id, day)?;
+            let seen = AssociationSnapshot { state, ..AssociationSnapshot::new(one, &self.deeds, from, day) };
             Some((one.id, seen))
         });
         seen.collect()
@@ -156,11 +152,11 @@ pub(super) async fn show_association_coverage(ctx: RequestContext, asked: FormSt
         let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
         let rule: Option<ValueWithRuleRef<ActiveAssociationCriteria>> =
             in_force.rules_in_force_at(&path, today).active_association_criteria();
-        let months = rule.as_ref().map_or(12, |rule| rule.value.months);
-        let own = load_coverage_data(tx, id, &wanted, months)?;
+        let conditions = rule.as_ref().map(|rule| rule.value);
+        let own = load_coverage_data(tx, id, &wanted, conditions)?;
         let whole = match path.last() {
             Some(root) if *root != id => {
-                Some(load_coverage_data(tx, *root, wanted.get(..1).unwrap_or_default(), months)?)
+                Some(load_coverage_data(tx, *root, wanted.get(..1).unwrap_or_default(), conditions)?)
             }
             _ => None,
         };

@@ -1,12 +1,15 @@
 //! Forms for creating and editing an organisation and changing its state.
 
 use super::pages::{OrganisationWithPlace, load_organisation, parse_organisation_id};
+use app::people::hand_over::organisation::has_open_work;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
-use civic::people::organisation::{self as law, Organisation, OrganisationForm, OrganisationKind, OrganisationState};
+use civic::people::organisation::{
+    self as law, Organisation, OrganisationForm, OrganisationKind, OrganisationRefusal, OrganisationState,
+};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
@@ -158,19 +161,25 @@ struct ManageOrganisationPage {
     now: String,
     id: String,
     states: Vec<(String, String)>,
+    has_open_work: bool,
 }
 
-fn build_manage_page(
+async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &OrganisationWithPlace,
     form: FormState,
     g: FormState,
-) -> Page<ManageOrganisationPage> {
+) -> Result<Page<ManageOrganisationPage>> {
+    let id = loaded.noun.id;
+    let has_open_work = ctx.read_transaction(move |tx| has_open_work(tx, id)).await?;
+
     let w = ctx.locale();
     let one = &loaded.noun;
     let next = OrganisationState::ALL.iter().filter(|to| one.transition_to(**to, ctx.today, ctx.today).is_ok());
     let next = next.filter(|to| one.mark_active().is_none_or(|active| active.state != **to));
-    Page(ManageOrganisationPage {
+    let next = next.filter(|to| **to != OrganisationState::Dissolved || !has_open_work);
+    Ok(Page(ManageOrganisationPage {
+        has_open_work,
         name: one.name.clone(),
         now: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &ctx.today)),
         id: one.id.to_string(),
@@ -178,7 +187,7 @@ fn build_manage_page(
         form,
         g,
         layout: loaded.page_layout(ctx),
-    })
+    }))
 }
 
 fn default_edit_form(ctx: &RequestContext, loaded: &OrganisationWithPlace) -> FormState {
@@ -217,7 +226,7 @@ pub(crate) async fn load_kept_organisation(
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_kept_organisation(&ctx, &id).await?;
     let (form, g) = (default_edit_form(&ctx, &loaded), default_state_change_form(&ctx));
-    build_manage_page(&ctx, &loaded, form, g).render_ok()
+    build_manage_page(&ctx, &loaded, form, g).await?.render_ok()
 }
 
 /// Updates the name and contact details.
@@ -243,7 +252,7 @@ pub(super) async fn update_organisation(
         return Ok(done);
     }
     let g = default_state_change_form(&ctx);
-    build_manage_page(&ctx, &loaded, form, g).render_unprocessable()
+    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
 }
 
 pub(super) async fn change_organisation_state(
@@ -261,6 +270,10 @@ pub(super) async fn change_organisation_state(
         let id = loaded.noun.id;
         let written = idempotent_write(&ctx, role, &g, move |uow| {
             let new = uow.get(id)?.transition_to(to, since, uow.today).refuse()?;
+            if to == OrganisationState::Dissolved && has_open_work(uow.tx, id)? {
+                return Err(OrganisationRefusal::WorkIsOpen).refuse();
+            }
+
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/organisations/{id}"))
         })
@@ -270,5 +283,5 @@ pub(super) async fn change_organisation_state(
         }
     }
     let form = default_edit_form(&ctx, &loaded);
-    build_manage_page(&ctx, &loaded, form, g).render_unprocessable()
+    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
 }

@@ -58,7 +58,10 @@ fn find_public_target(tx: &mut Tx<'_>, named: &ParsedLink) -> store::Result<Opti
             other => other.map(|one| EvidenceLink::Meeting(one.id)),
         },
         ParsedLink::Other(link) => return Ok(evidence::resolve_links(tx, &[*link])?.pop().map(|found| found.to)),
-        ParsedLink::Listed(id) => return Ok(evidence::resolve_listed(tx, vec![*id])?.pop().map(|found| found.to)),
+        ParsedLink::Listed(id) => match evidence::resolve_listed(tx, vec![*id])?.pop() {
+            Some(found) => Ok(found.to),
+            None => return Ok(evidence::resolve_deeds(tx, &[*id])?.pop().map(|found| found.to)),
+        },
         ParsedLink::Facility(number) => evidence::get_facility_link(tx, number),
         ParsedLink::Posting(id) => tx.get(*id).map(|one| EvidenceLink::Posting(one.id)),
     };
@@ -168,12 +171,18 @@ fn build_link_view(one: &ResolvedEvidence, w: &Locale, today: Day) -> EvidenceLi
             w.join_list(&[&w.t(one.kind_key.as_ref().unwrap_or(&kind.key())), &when]),
             false,
         ),
+        (EvidenceLink::Deed(kind, _), _) => (
+            one.deed.as_ref().map(app::people::deed::format_href).unwrap_or_default(),
+            w.join_list(&[&w.enum_label(kind), one.deed.as_ref().map_or("", |deed| &deed.doer_name), &when]),
+            false,
+        ),
         (EvidenceLink::Posting(id), _) => {
             (format!("/postings/{id}"), w.join_list(&[&w.t("link-posting"), &when]), false)
         }
     };
     let is_unfinished_matter = one.matter.as_ref().is_some_and(|(_, _, stages, _)| stages.build != StageState::Done);
-    EvidenceLinkView { to: one.to, is_unfinished_matter, href, title: one.title.clone(), text, met }
+    let title = one.deed.as_ref().map_or_else(|| one.title.clone(), |deed| app::people::deed::format_title(deed, w));
+    EvidenceLinkView { to: one.to, is_unfinished_matter, href, title, text, met }
 }
 
 /// Formats links as a form field's value, one per line.

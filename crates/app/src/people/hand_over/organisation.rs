@@ -6,7 +6,7 @@ use civic::decide::promise::Promise;
 use civic::id::OrganisationId;
 use civic::people::doer::Doer;
 use civic::people::organisation::{Organisation, OrganisationState};
-use civic::people::practice_base::PracticeBase;
+use civic::people::practice_base::{PracticeBase, PracticeBaseState};
 use civic::programme::work_plan::{Task, TaskOwner, TaskState};
 use civic::record::AuditVerb;
 use civic::time::Day;
@@ -17,11 +17,36 @@ fn list_own_bases(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<PracticeBas
     Ok(rows::list_bases(tx, id)?.into_iter().filter(|one| one.host == id).collect())
 }
 
+/// A task that its closed programme left unfinished is nobody's work any more.
 fn list_own_tasks(tx: &mut Tx<'_>, id: OrganisationId) -> Result<Vec<Task>> {
-    Ok(rows::list_tasks(tx, id)?
+    let mut open = Vec::new();
+    for task in rows::list_tasks(tx, id)? {
+        if task.owner.doer == Doer::Organisation(id)
+            && task.state == TaskState::Open
+            && tx.get(task.programme)?.closed.is_none()
+        {
+            open.push(task);
+        }
+    }
+    Ok(open)
+}
+
+/// Whether it has work that nobody could carry on if it were dissolved without a successor. Its other duties fall back to the offices.
+pub fn has_open_work(tx: &mut Tx<'_>, id: OrganisationId) -> Result<bool> {
+    Ok(list_own_bases(tx, id)?.iter().any(|base| base.state != PracticeBaseState::Ended)
+        || !list_own_tasks(tx, id)?.is_empty()
+        || !rows::list_open_promises(tx, id)?.is_empty()
+        || !rows::list_branches(tx, id)?.is_empty())
+}
+
+/// Lists those that can take over, its parent first.
+pub fn list_successors(tx: &mut Tx<'_>, of: &Organisation) -> Result<Vec<Organisation>> {
+    let parent = of.parent.map(|id| tx.get(id)).transpose()?;
+    let others = store::people::responsibility::list_register_at(tx, of.place)?
         .into_iter()
-        .filter(|one| one.owner.doer == Doer::Organisation(id) && one.state == TaskState::Open)
-        .collect())
+        .filter(|other| Some(other.id) != of.parent);
+
+    Ok(parent.into_iter().chain(others).filter(|to| to.can_succeed(of)).collect())
 }
 
 pub fn list_what_is_open(tx: &mut Tx<'_>, id: OrganisationId, today: Day, w: &Locale) -> Result<Vec<String>> {

@@ -139,3 +139,6 @@ task-fitting-records = Records that seem to fit
 task-evidence-doubtful = These records are unfinished, or their names do not suggest this task. Look again, and tick if they are right.
 task-evidence-fits = These records are the work of this task
 task-evidence-unfinished = One of these is not finished, or not running.
+programme-matters-lead = A matter that begins or ends in a joined place while the programme runs belongs to it by itself.
+task-stage = Stage that it serves
+task-stage-none = No single stage

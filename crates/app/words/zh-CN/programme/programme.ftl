@@ -139,3 +139,6 @@ task-fitting-records = 可能相关的记录
 task-evidence-doubtful = 这些记录还没办成，或者从名称上看不出和任务有关。请再看一遍，没错就勾上。
 task-evidence-fits = 这些记录办的就是这项任务
 task-evidence-unfinished = 里面有的还没办完，或者没在运转，不能当依据。
+programme-matters-lead = 参加的地方在活动期间提出或办结的事项，自动算在内，不用纳入。
+task-stage = 属于哪个环节
+task-stage-none = 不区分

@@ -231,9 +231,13 @@ pub(super) fn update_source_from_promise(uow: &mut UnitOfWork<'_, '_>, one: &Pro
     let written = match one.source {
         PromiseSource::Point(id) => law::sync_point_with_promise(&uow.get(id)?, one)
             .map(|after| uow.update(&after, AuditVerb::Change).map(drop)),
-        PromiseSource::Task(id) => {
-            law::sync_task_with_promise(&uow.get(id)?, one).map(|after| uow.update(&after, AuditVerb::Change).map(drop))
-        }
+        PromiseSource::Task(id) => law::sync_task_with_promise(&uow.get(id)?, one).map(|mut after| {
+            if let Some(reported) = after.ended {
+                after.ended =
+                    Some(crate::programme::involvement::load_day_done(uow.tx, &after, &after.evidence, reported)?);
+            }
+            uow.update(&after, AuditVerb::Change).map(drop)
+        }),
         // Complete stages only after a staff report, not after a resident's verdict, because feeds would publish the
         // verdict's timestamp.
         PromiseSource::Resolution(_) if !matches!(one.state, PromiseState::Open | PromiseState::Confirmed) => {

@@ -51,6 +51,7 @@ pub struct Brand {
     pub is_village: bool,
     pub name: String,
     pub evidence: Vec<MatterId>,
+    pub description: String,
 }
 
 impl FromRow for Brand {
@@ -64,6 +65,7 @@ impl FromRow for Brand {
             is_village: row.get()?,
             name: row.get()?,
             evidence: codec::matter_ids::read(row)?,
+            description: row.get()?,
         })
     }
 }
@@ -71,9 +73,12 @@ impl FromRow for Brand {
 /// Lists the brands at and below a place in code order (limit AF7).
 pub fn list_brands(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<Brand>> {
     let mut all: Vec<Brand> = tx.fetch_all(
-        sql!("SELECT b.survey_id, p.id, p.name, p.code, p.village_id IS NOT NULL, b.name, b.evidence FROM survey_subject b CROSS JOIN place p
+        sql!(
+            "SELECT b.survey_id, p.id, p.name, p.code, p.village_id IS NOT NULL, b.name, b.evidence, b.description
+             FROM survey_subject b CROSS JOIN place p
              WHERE b.county_id = $1 AND b.state = 'brand' AND p.county_id = $1 AND p.id = b.place_id
-             AND $2 IN (p.id, p.township_id, p.root_id) ORDER BY p.code, b.survey_id DESC LIMIT 5000"),
+             AND $2 IN (p.id, p.township_id, p.root_id) ORDER BY p.code, b.survey_id DESC LIMIT 5000"
+        ),
         args![within],
     )?;
     all.dedup_by_key(|one| one.place);

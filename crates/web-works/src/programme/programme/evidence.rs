@@ -177,7 +177,9 @@ pub(super) async fn record_task_evidence(
         }
 
         let kept = if may_finish { &[] } else { before.evidence.as_slice() };
-        let after = before.record_evidence(&[kept, &links].concat(), is_done, uow.today).refuse()?;
+        let evidence = [kept, &links].concat();
+        let day_done = involvement::load_day_done(uow.tx, &before, &evidence, uow.today)?;
+        let after = before.record_evidence(&evidence, is_done, day_done).refuse()?;
         if is_doubtful {
             return Err(Error::invalid("task-evidence-doubtful", Some("fits")));
         }

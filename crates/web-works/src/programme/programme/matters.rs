@@ -30,7 +30,7 @@ struct ProgrammeMattersPage {
     items: Vec<ListItemLinkView>,
     next: Option<MatterId>,
     plans: bool,
-    /// The latest matters that could join, and those of this page.
+    /// The latest matters that could join, and those of this page that somebody added.
     choices: Vec<(String, String)>,
     joined: Vec<(String, String)>,
 }
@@ -42,11 +42,11 @@ async fn build_page(
     form: FormState,
 ) -> Result<Page<ProgrammeMattersPage>> {
     let (one, id, w) = (loaded.noun.clone(), loaded.noun.id, ctx.locale());
-    let mut matters = ctx
-        .read_transaction(move |tx| {
-            Ok(store::programme::programme::list_matters(tx, id, before, MATTERS_PER_PAGE + 1)?)
-        })
-        .await?;
+    let own = one.clone();
+    let belonging = ctx.read_transaction(move |tx| Ok(store::programme::programme::list_matters(tx, &own)?)).await?;
+    let older = belonging.iter().map(|matter| matter.id).filter(|id| before.is_none_or(|before| *id < before));
+    let shown: Vec<_> = older.take(MATTERS_PER_PAGE as usize + 1).collect();
+    let mut matters = ctx.read_transaction(move |tx| Ok(matter::list_by_ids(tx, &shown)?)).await?;
     let more = truncate_to_page(&mut matters, MATTERS_PER_PAGE);
     let next = matters.last().filter(|_| more).map(|last| last.id);
     let to_item = |one: Matter| {
@@ -73,10 +73,14 @@ async fn build_page(
     Ok(Page(ProgrammeMattersPage {
         choices: latest
             .iter()
-            .filter(|one| one.matter.programme != Some(id))
+            .filter(|listed| belonging.iter().all(|matter| matter.id != listed.matter.id))
             .filter_map(|one| to_option(&one.matter, &one.place_name))
             .collect(),
-        joined: matters.iter().filter_map(|one| to_option(one, "")).collect(),
+        joined: matters
+            .iter()
+            .filter(|matter| matter.programme == Some(id))
+            .filter_map(|one| to_option(one, ""))
+            .collect(),
         layout: loaded.page_layout(ctx),
         form,
         one,

@@ -11,7 +11,9 @@ use civic::people::doer::Doer;
 use civic::people::place::{Place, PlaceLevel};
 use civic::programme::work_plan::{self as work_plan_law, Deadline, NamedOwner, TaskForm, TaskOwner};
 use civic::record::AuditVerb;
+use civic::stage::Stage;
 use civic::time::Day;
+use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
 use store::Tx;
 use store::people::{organisation, place};
@@ -84,6 +86,7 @@ struct NewTaskPage {
     back: String,
     owners: Vec<(String, String)>,
     organisations: Vec<(String, String)>,
+    stages: Vec<(String, String)>,
 }
 
 async fn build_task_page(
@@ -104,6 +107,11 @@ async fn build_task_page(
             .chain(owners.iter().map(to_option))
             .collect(),
         organisations: owners.iter().filter(|one| one.as_helper().is_some()).map(to_option).collect(),
+        stages: [
+            vec![(String::new(), ctx.locale().t("task-stage-none"))],
+            ctx.locale().enum_select_options(Stage::ALL),
+        ]
+        .concat(),
         form,
         layout: loaded.page_layout(ctx),
     }))
@@ -133,7 +141,8 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
     } else {
         form.parse_day("due", &w).map(Deadline::On)
     };
-    let (Some(owner), Some(helpers), Some(due)) = (owner, helpers, due) else {
+    let stage = if form.value("stage").is_empty() { None } else { form.parse_enum::<Stage>("stage", &w) };
+    let (Some(owner), Some(helpers), Some(due), true) = (owner, helpers, due, form.is_valid()) else {
         return build_task_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
 
@@ -148,7 +157,8 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
             document: typed.value("document").to_owned(),
             funding: typed.value("funding").to_owned(),
         };
-        let made = work_plan_law::create_work_plan_task(uow.new_id(), &uow.get(id)?, &task)?;
+        let mut made = work_plan_law::create_work_plan_task(uow.new_id(), &uow.get(id)?, &task)?;
+        made.stage = stage.or(made.stage);
 
         uow.insert(&made, AuditVerb::Create)?;
         Ok(format!("/programmes/{id}"))
