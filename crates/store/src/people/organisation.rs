@@ -135,6 +135,36 @@ pub fn list(
     )
 }
 
+#[derive(Clone, Debug)]
+pub struct PlacedAssociation {
+    pub listed: ListedOrganisation,
+    /// The child of the asked place in which it is seated. `None` at that place itself.
+    pub below: Option<PlaceId>,
+}
+
+impl FromRow for PlacedAssociation {
+    const TABLE: &'static str = "organisation";
+
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { listed: ListedOrganisation::from_row(row)?, below: row.get()? })
+    }
+}
+
+/// Lists the undissolved associations and branches of a county or a township, in the order of their places' codes.
+pub fn list_associations(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<PlacedAssociation>> {
+    tx.fetch_whole(
+        sql!(
+            Organisation,
+            "SELECT {o}, p.name, p.code, CASE WHEN p.township_id = $2 THEN p.village_id ELSE p.township_id END
+             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
+             WHERE o.county_id = $1 AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies') AND o.state <> 'dissolved'
+                 AND $2 IN (p.id, p.township_id, p.root_id)
+             ORDER BY p.code, o.name, o.id LIMIT 20000"
+        ),
+        args![within],
+    )
+}
+
 /// The number of organisations of one kind at a place or one of its children.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OrganisationCount {

@@ -62,7 +62,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
                         if tx.get(held)?.sort.deciding_body().is_some() { "meetings" } else { "talks" }
                     ))
                 }
-                PromiseSource::Task(id) => Some(format!("/programmes/{}", tx.get(id)?.programme)),
+                PromiseSource::Task(id) => Some(format!("/programmes/{}?list=tasks#task-{id}", tx.get(id)?.programme)),
             };
             let about = one.matter.map(|id| matter::get_following_merge(tx, id)).transpose()?;
             Ok((

@@ -152,7 +152,7 @@ pub(super) async fn new(ctx: RequestContext, Path(id): Path<String>, mut f: Form
                 details.files.push(file.insert_row(uow.tx, FileKind::Scan, uow.now, uow.chance)?);
             }
             uow.insert(&Activity { details, ..made }, AuditVerb::Create)?;
-            Ok(format!("/organisations/{id}"))
+            Ok(super::activity_list::format_href(id))
         })
         .await;
         if let Some(done) = f.catch_refusal_as_field_error(written, "purpose", &ctx)? {
@@ -241,7 +241,7 @@ pub(super) async fn record_turnout(
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let new = uow.get(id)?.mark_held(came, uow.today).refuse()?;
             uow.update(&new, AuditVerb::Change)?;
-            Ok(format!("/organisations/{back}"))
+            Ok(super::activity_list::format_href(back))
         })
         .await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "people", &ctx)? {
@@ -259,7 +259,7 @@ pub(super) async fn cancel_activity(ctx: RequestContext, Path(id): Path<String>,
         let old = uow.get(id)?;
         uow.update(&old.cancel(&reason).refuse()?, AuditVerb::Cancel)?;
         old.details.files.iter().try_for_each(|file| store::files::delete(uow.tx, *file))?;
-        Ok(format!("/organisations/{back}"))
+        Ok(super::activity_list::format_href(back))
     })
     .await;
     if let Some(done) = g.catch_refusal_as_field_error(written, "reason", &ctx)? {

@@ -2,6 +2,8 @@
 //! associations. Nothing is stored about members (requirement E1).
 
 mod activities;
+mod activity_list;
+mod board;
 mod coverage;
 mod forms;
 mod import;
@@ -24,7 +26,7 @@ pub fn routes() -> Vec<Route> {
             .with_page_caching(),
         Route::get("/organisations/new", Action::KeepOrganisation, MenuEntry::Organisations, forms::show_create_form),
         Route::post("/organisations/new", Action::KeepOrganisation, forms::new),
-        Route::get("/organisations/{id}", Action::ReadPublic, MenuEntry::Organisations, pages::show_organisation)
+        Route::get("/organisations/{id}", Action::ReadPublic, MenuEntry::Organisations, board::show_organisation)
             .with_page_caching(),
         Route::get(
             "/organisations/{id}/keep",

@@ -1,18 +1,33 @@
-//! An organisation's own talks, promises and purse, for its page.
+//! What an organisation has in hand: branches, coming events, open promises, bases, tasks and its purse.
 
-use app::Locale;
-use app::Result;
+use super::board::BRANCHES_LIST;
+use super::register::build_organisation_list_item;
 use app::cash::names::{cashbook_href, fund_display_name};
+use app::decide::promise::format_status_line;
 use app::decide::talk::timeline::format_talk_form;
-use civic::id::PlaceId;
-use civic::people::organisation::{Organisation, OrganisationKind};
+use app::{Locale, Result};
+use civic::decide::meeting::MeetingState;
+use civic::id::{OrganisationId, PlaceId};
+use civic::people::activity::ActivityState;
+use civic::people::doer::Doer;
+use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
 use civic::time::Day;
 use store::Tx;
 use store::cash::{balance, cashbook, purse};
+use store::people::{activity, organisation, practice_base};
+use web::parts::deed::build_base_leaflet;
+use web::pattern::{Leaflet, LeafletFace};
 use web::{ListItemLinkView, RequestContext};
 
-/// The key of each heading, with its lines.
-pub(super) type AffairSections = Vec<(&'static str, Vec<ListItemLinkView>)>;
+/// The newest activities, among which the planned ones are.
+const ACTIVITIES_READ_MAX: u32 = 100;
+
+pub(super) struct AffairSection {
+    /// Its name among the lists behind the board.
+    pub list: &'static str,
+    pub title_key: &'static str,
+    pub rows: Vec<Leaflet>,
+}
 
 /// A council has no book. Its purse is what the village's books keep for the projects and facilities of its place.
 fn list_place_funds(tx: &mut Tx<'_>, place: PlaceId, w: &Locale) -> Result<Vec<ListItemLinkView>> {
@@ -38,28 +53,129 @@ fn list_place_funds(tx: &mut Tx<'_>, place: PlaceId, w: &Locale) -> Result<Vec<L
     Ok(lines)
 }
 
-pub(super) async fn load_own_affairs(ctx: &RequestContext, one: &Organisation) -> Result<AffairSections> {
-    let (one, w, today) = (one.clone(), ctx.locale(), ctx.today);
-    ctx.read_transaction(move |tx| {
-        let format_day = |day: Option<Day>| day.map(|day| w.format_day(&day, &today)).unwrap_or_default();
-        let talks = store::decide::talk::list_by_organisation(tx, one.id)?.into_iter().map(|talk| ListItemLinkView {
-            href: format!("/talks/{}", talk.id),
-            name: talk.title.clone().unwrap_or_else(|| format_talk_form(&talk, &w)),
-            text: w.join_list(&[&format_day(talk.held_on), &w.enum_label(talk.state)]),
-        });
-        let promises =
-            store::decide::promise::list_by_organisation(tx, one.id)?.into_iter().map(|own| ListItemLinkView {
-                href: format!("/promises/{}", own.id),
-                name: own.title(),
-                text: app::decide::promise::format_status_line(&own, &w, |day| w.format_day(day, &today)),
-            });
-        let mut sections: AffairSections =
-            vec![("organisation-talks", talks.collect()), ("organisation-promises", promises.collect())];
-        if one.kind == OrganisationKind::VillagersCouncil {
-            sections.push(("organisation-purse", list_place_funds(tx, one.place, &w)?));
+/// Its planned activities and the talks that it has called, the next one first.
+fn list_coming(tx: &mut Tx<'_>, id: OrganisationId, w: &Locale) -> Result<Vec<Leaflet>> {
+    let mut coming = Vec::new();
+    for listed in activity::list_by_organisation(tx, id, None, ACTIVITIES_READ_MAX)? {
+        let planned = listed.activity;
+        if planned.state == ActivityState::Planned {
+            let leaflet = Leaflet::new(
+                format!("/activities/{}/details", planned.id),
+                planned.purpose,
+                LeafletFace::for_day(planned.held, w),
+            );
+            coming.push((
+                planned.held,
+                leaflet.with_line([w.enum_label(planned.kind), listed.place_name, w.enum_label(planned.open_to)]),
+            ));
         }
-        sections.retain(|(_, lines)| !lines.is_empty());
-        Ok(sections)
+    }
+
+    for talk in store::decide::talk::list_by_organisation(tx, id)? {
+        if let (Some(day), MeetingState::Convened | MeetingState::Open) = (talk.held_on, talk.state) {
+            let title = talk.title.clone().unwrap_or_else(|| format_talk_form(&talk, w));
+            coming.push((
+                day,
+                Leaflet::new(format!("/talks/{}", talk.id), title, LeafletFace::for_day(day, w)).with_line(talk.venue),
+            ));
+        }
+    }
+
+    coming.sort_by_key(|(day, _)| *day);
+    Ok(coming.into_iter().map(|(_, leaflet)| leaflet).collect())
+}
+
+/// The kept ones stand among its deeds.
+fn list_unkept_promises(tx: &mut Tx<'_>, id: OrganisationId, w: &Locale, today: Day) -> Result<Vec<ListItemLinkView>> {
+    let promises = store::decide::promise::list_by_organisation(tx, id)?;
+    let items = promises.iter().filter(|promise| !promise.is_fulfilled()).map(|promise| ListItemLinkView {
+        href: format!("/promises/{}", promise.id),
+        name: promise.title(),
+        text: format_status_line(promise, w, |day| w.format_day(day, &today)),
+    });
+
+    Ok(items.collect())
+}
+
+fn list_tasks(tx: &mut Tx<'_>, id: OrganisationId, w: &Locale, today: Day) -> Result<Vec<ListItemLinkView>> {
+    let mut tasks = store::programme::work_plan::list_by_organisation(tx, id)?;
+    tasks.sort_by_key(|task| task.ended.is_some());
+
+    let items = tasks.into_iter().map(|task| {
+        let role = w.t(if task.owner.doer == Doer::Organisation(id) {
+            "organisation-task-owner"
+        } else {
+            "organisation-task-helper"
+        });
+        ListItemLinkView {
+            href: format!("/programmes/{}?list=tasks#task-{}", task.programme, task.id),
+            text: w.join_list(&[
+                &role,
+                &w.enum_label(task.state),
+                &w.t1("task-due", "day", w.format_day(&task.due, &today)),
+            ]),
+            name: task.goal,
+        }
+    });
+    Ok(items.collect())
+}
+
+/// The categories of need that are routed to it.
+fn list_remits(tx: &mut Tx<'_>, of: &Organisation, w: &Locale) -> Result<Vec<ListItemLinkView>> {
+    if of.state == OrganisationState::Dissolved {
+        return Ok(Vec::new());
+    }
+
+    let remits = store::intake::remit::list_by_organisation(tx, of.id)?.into_iter();
+    Ok(remits
+        .map(|(category, text, code)| ListItemLinkView {
+            href: format!("/remits?at={code}"),
+            name: w.enum_label(category),
+            text,
+        })
+        .collect())
+}
+
+/// Gives every section, the empty ones too.
+pub(super) async fn load_own_affairs(ctx: &RequestContext, of: &Organisation) -> Result<Vec<AffairSection>> {
+    let own = of.clone();
+    let w = ctx.locale();
+    let today = ctx.today;
+
+    ctx.read_transaction(move |tx| {
+        let section = |list, title_key, items: Vec<ListItemLinkView>| AffairSection {
+            list,
+            title_key,
+            rows: items.into_iter().map(Leaflet::from).collect(),
+        };
+
+        let mut branches = organisation::list_by_parent(tx, own.id)?;
+        branches.retain(|listed| listed.organisation.state != OrganisationState::Dissolved);
+        branches.sort_by(|a, b| a.place_code.cmp(&b.place_code));
+        let bases = practice_base::list_by_organisation(tx, own.id)?;
+        let funds = if own.kind == OrganisationKind::VillagersCouncil {
+            list_place_funds(tx, own.place, &w)?
+        } else {
+            Vec::new()
+        };
+
+        Ok(vec![
+            section(
+                BRANCHES_LIST,
+                "organisation-branches",
+                branches.iter().map(|listed| build_organisation_list_item(listed, &w)).collect(),
+            ),
+            AffairSection { list: "coming", title_key: "organisation-coming", rows: list_coming(tx, own.id, &w)? },
+            section("promises", "organisation-promises", list_unkept_promises(tx, own.id, &w, today)?),
+            AffairSection {
+                list: "bases",
+                title_key: "bases-title",
+                rows: bases.iter().map(|listed| build_base_leaflet(listed, None, &w)).collect(),
+            },
+            section("tasks", "organisation-tasks", list_tasks(tx, own.id, &w, today)?),
+            section("purse", "organisation-purse", funds),
+            section("remits", "office-remits", list_remits(tx, &own, &w)?),
+        ])
     })
     .await
 }

@@ -50,7 +50,7 @@ pub(crate) async fn list_organisation_responsibilities(
     });
     let mut rows = read.await?;
     let more = truncate_to_page(&mut rows, RESPONSIBILITIES_PER_PAGE);
-    let next = rows.last().filter(|_| more).map(|last| format!("/organisations/{id}?before={}#answers", last.line.id));
+    let next = rows.last().filter(|_| more).map(|last| format!("/organisations/{id}?before={}", last.line.id));
     let items = rows.into_iter().map(|one| {
         let subject = one.line.subject;
         ListItemLinkView {

@@ -6,6 +6,7 @@ pub mod bill;
 pub mod cashbook;
 pub mod caster;
 pub mod danger;
+pub mod deed;
 pub mod doorstep;
 pub mod duty;
 pub mod evidence_link;

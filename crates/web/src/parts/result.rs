@@ -144,24 +144,22 @@ pub fn load_brand_cards(tx: &mut Tx<'_>, brands: &[Brand], w: &Locale) -> Result
     let matters = store::lifecycle::matter::list_by_ids(tx, &ids)?;
     let pairs = load_photo_pairs(tx, &matters)?;
 
-    let build = |brand: &Brand| {
-        let kind = w.t(if brand.is_village { "brands-villages" } else { "brands-townships" });
-        let photo =
-            pairs.iter().find(|pair| brand.evidence.first() == Some(&pair.matter)).and_then(PhotoPair::after_src);
+    Ok(brands.iter().map(|brand| build_brand_card(brand, &pairs, w)).collect())
+}
 
-        Card {
-            href: format!("/surveys/{}?entry={}", brand.survey, brand.place_code),
-            title: brand.name.clone(),
-            face: match photo {
-                Some(src) => CardFace::Photo { src: src.to_owned(), before: None },
-                None => {
-                    CardFace::Words { quote: brand.name.clone(), caption: brand.place_name.clone(), is_unmade: false }
-                }
-            },
-            tag: None,
-            line: None,
-            facts: vec![brand.place_name.clone(), kind],
-        }
-    };
-    Ok(brands.iter().map(build).collect())
+pub fn build_brand_card(brand: &Brand, pairs: &[PhotoPair], w: &Locale) -> Card {
+    let kind = w.t(if brand.is_village { "brands-villages" } else { "brands-townships" });
+    let photo = pairs.iter().find(|pair| brand.evidence.first() == Some(&pair.matter)).and_then(PhotoPair::after_src);
+
+    Card {
+        href: format!("/surveys/{}?entry={}", brand.survey, brand.place_code),
+        title: brand.name.clone(),
+        face: match photo {
+            Some(src) => CardFace::Photo { src: src.to_owned(), before: None },
+            None => CardFace::Words { quote: brand.name.clone(), caption: brand.place_name.clone(), is_unmade: false },
+        },
+        tag: None,
+        line: None,
+        facts: vec![brand.place_name.clone(), kind],
+    }
 }

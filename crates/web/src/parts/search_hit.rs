@@ -49,7 +49,7 @@ fn format_href(kind: SearchListingKind, id: Uuid, parent: Option<Uuid>, number: 
         SearchListingKind::Activity => format!("/organisations/{parent}"),
         SearchListingKind::PracticeBase => format!("/bases/{id}"),
         SearchListingKind::Programme => format!("/programmes/{id}"),
-        SearchListingKind::LocalBrand | SearchListingKind::Task => format!("/programmes/{parent}"),
+        SearchListingKind::LocalBrand | SearchListingKind::Task => format!("/programmes/{parent}?list=tasks"),
         SearchListingKind::Retirement => "/retirements".to_owned(),
     }
 }

@@ -35,6 +35,8 @@ pub struct Part {
     id: &'static str,
     title: String,
     note: Option<String>,
+    /// A note that leads to a list, with the number of its rows.
+    counted_note: Option<(Link, i64)>,
     link: Option<Link>,
     listed: Option<i64>,
     /// The word for it among the links under the band.
@@ -51,6 +53,11 @@ impl Part {
     #[must_use]
     pub fn with_note(self, note: impl Into<String>) -> Self {
         Self { note: Some(note.into()), ..self }
+    }
+
+    #[must_use]
+    pub fn with_counted_note(self, link: Link, listed: i64) -> Self {
+        Self { counted_note: Some((link, listed)), ..self }
     }
 
     #[must_use]

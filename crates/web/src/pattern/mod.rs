@@ -5,10 +5,12 @@
 mod board;
 mod gallery;
 mod head;
+mod leaflets;
 
 pub use board::{Board, BoardPage, Figure, Part, PartWidth};
 pub use gallery::{Card, CardFace, Diptych, Gallery, GallerySize, Pager};
 pub use head::{Fold, Head, Link, Tag, TagKind};
+pub use leaflets::{Leaflet, LeafletFace, Leaflets, WholeList, WholeListPage};
 
 /// Their templates escape every text that they are given.
 macro_rules! html_safe {

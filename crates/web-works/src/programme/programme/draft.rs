@@ -321,8 +321,16 @@ pub(super) async fn create_programme(ctx: RequestContext, mut form: FormState) -
         let made = Programme { id: uow.new_id(), ..draft.clone() };
         uow.insert(&made, AuditVerb::Create)?;
 
+        let earlier_tasks = follows
+            .map(|id| store::programme::work_plan::list_by_programme(uow.tx, id))
+            .transpose()?
+            .unwrap_or_default();
         for task in &tasks {
-            let task = work_plan_law::create_work_plan_task(uow.new_id(), &made, task)?;
+            let mut task = work_plan_law::create_work_plan_task(uow.new_id(), &made, task)?;
+            task.stage = earlier_tasks
+                .iter()
+                .find(|earlier| earlier.goal == task.goal)
+                .map_or(task.stage, |earlier| earlier.stage);
             uow.insert(&task, AuditVerb::Import)?;
         }
 

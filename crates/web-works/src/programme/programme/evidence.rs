@@ -185,7 +185,7 @@ pub(super) async fn record_task_evidence(
         }
 
         uow.update(&after, AuditVerb::Change)?;
-        Ok(format!("/programmes/{}", after.programme))
+        Ok(super::plan::format_href(after.programme))
     })
     .await;
     form.respond_or_redisplay_form(written, "evidence", &ctx, redisplay).await
@@ -203,7 +203,7 @@ pub(super) async fn cancel_programme_task(
     let written = idempotent_write(&ctx, loaded.role, &g, move |uow| {
         let dropped = uow.get(id)?.abandon(&reason, uow.today).refuse()?;
         uow.update(&dropped, AuditVerb::Cancel)?;
-        Ok(format!("/programmes/{}", dropped.programme))
+        Ok(super::plan::format_href(dropped.programme))
     })
     .await;
     g.respond_or_redisplay_form(written, "reason", &ctx, async |g| {

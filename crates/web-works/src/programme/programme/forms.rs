@@ -80,7 +80,7 @@ pub(super) async fn add_participating_place(
                     uow.get(id)?.add_participating_place(uow.new_id(), at, &text, &others, uow.today).refuse()?;
                 uow.insert(&joined, AuditVerb::Create)?;
             }
-            Ok(format!("/programmes/{id}"))
+            Ok(super::plan::format_href(id))
         })
         .await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "at", &ctx)? {

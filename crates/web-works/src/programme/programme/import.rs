@@ -108,7 +108,7 @@ pub(super) async fn import_tasks(ctx: RequestContext, Path(id): Path<String>, mu
             uow.insert(&made, AuditVerb::Import)?;
         }
         new.first()
-            .map(|_| format!("/programmes/{}", of.id))
+            .map(|_| super::plan::format_href(of.id))
             .ok_or_else(|| Error::invalid("setup-import-nothing-new", None))
     })
     .await;

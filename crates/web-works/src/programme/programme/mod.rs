@@ -1,13 +1,17 @@
 //! Programmes of the county or a township, with the participating places' local brands and the work plan's tasks and
 //! evidence.
 
+mod board;
 mod draft;
 mod evidence;
 mod forms;
 mod import;
 mod matters;
+mod network;
 mod pages;
+mod plan;
 mod task;
+mod task_bars;
 
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
@@ -20,7 +24,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/programmes/new", Action::KeepProgramme, draft::create_programme),
         Route::get("/programmes/import", Action::KeepProgramme, MenuEntry::Programmes, draft::show_import_form),
         Route::post("/programmes/import", Action::KeepProgramme, draft::read_file).with_table_upload(),
-        Route::get("/programmes/{id}", Action::ReadPublic, MenuEntry::Programmes, pages::show_programme)
+        Route::get("/programmes/{id}", Action::ReadPublic, MenuEntry::Programmes, board::show_programme)
             .with_page_caching(),
         Route::get("/programmes/{id}/keep", Action::KeepProgramme, MenuEntry::Programmes, forms::show_manage_page),
         Route::post("/programmes/{id}/join", Action::KeepProgramme, forms::add_participating_place),

@@ -161,7 +161,7 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
         made.stage = stage.or(made.stage);
 
         uow.insert(&made, AuditVerb::Create)?;
-        Ok(format!("/programmes/{id}"))
+        Ok(super::plan::format_href(id))
     })
     .await;
     form.respond_or_redisplay_form(written, "goal", &ctx, |form| build_task_page(&ctx, &loaded, form)).await
