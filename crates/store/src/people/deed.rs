@@ -94,6 +94,9 @@ macro_rules! deeds {
             $scope!("r.organisation_id", "r.place_id", "r.matter_id", "r.matter_id"),
             " UNION SELECT r.matter_id, r.organisation_id FROM doorstep r WHERE r.county_id = $1 AND r.state <> 'dropped' AND ",
             $scope!("r.organisation_id", "r.place_id", "r.matter_id", "r.matter_id"),
+            " UNION SELECT r.matter_id, r.organisation_id FROM milestone r JOIN project j ON j.county_id = $1 AND j.id = r.project_id
+                     WHERE r.county_id = $1 AND r.state = 'checked' AND ",
+            $scope!("r.organisation_id", "j.place_id", "r.matter_id", "r.matter_id"),
             " UNION SELECT r.matter_id, r.organisation_id FROM promise r
                      WHERE r.county_id = $1 AND r.organisation_id IS NOT NULL AND r.state = 'open' AND NOT r.is_private AND ",
             $scope!("r.organisation_id", "r.place_id", "r.matter_id", "r.matter_id"),

@@ -159,7 +159,8 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
     for batch in split_into_padded_batches(&mut ids) {
         hits.extend(tx.fetch_all::<RowWithExtraColumn<SearchHit, Option<String>>>(sql!(
                 "SELECT t.kind, t.row_id, t.seat, t.number, t.stage,
-                 COALESCE((SELECT s.closed_on FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id), t.on_day), t.title, t.text, p.name, p.code, t.parent_id,
+                 COALESCE((SELECT s.closed_on FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id), t.on_day),
+                 t.title, t.text, p.name, p.code, t.parent_id,
                  (SELECT s.template FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id)
                  FROM listing l CROSS JOIN search_text t CROSS JOIN place p
                  WHERE l.county_id = $1 AND t.county_id = $1 AND t.kind = l.kind AND t.row_id = l.noun_id AND p.county_id = $1 AND p.id = t.place_id

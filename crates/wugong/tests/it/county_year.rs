@@ -23,7 +23,8 @@ fn home(who: &Visitor) -> Page {
 }
 
 fn programmes(town: &Town) -> Page {
-    home(&town.staff(County, town.root)).menu(&["概况", "活动"])
+    let page = home(&town.staff(County, town.root)).menu(&["概况", "活动"]);
+    if page.status == 303 { page.follow() } else { page }.ok()
 }
 
 fn desk(town: &Town, of: OrganisationId) -> Page {
@@ -101,7 +102,7 @@ fn found_and_train(town: &Town, association: OrganisationId, group: Organisation
     show(&desk(town, association).click("举办骨干培训"), "/activities/", "whole");
 
     let branch = town.read(move |tx| store::people::organisation::list_by_parent(tx, association))[0].organisation.id;
-    hold(branch, "fellowship", "春季联谊").says("运行中");
+    hold(branch, "fellowship", "春季联谊").click("分会").says("运行中");
     branch
 }
 
@@ -209,20 +210,14 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         let number = town.public_matter(town.hamlet, "西巷的排水沟堵了");
         crate::topic::hold_talk(&town.staff(Committee, town.village), &number);
         show(&take_task(&town.staff(Township, town.township), "task_do"), "/meetings/", "part");
-        programmes(town)
-            .click("同心行动")
-            .click("纳入的事项")
-            .form_ending("/matters")
-            .tick("ticked", &number)
-            .send()
-            .is(303);
+        programmes(town).click("纳入的事项").form_ending("/matters").tick("ticked", &number).send().is(303);
 
         survey_three_villages(town, group, branch);
         select_a_feature(town, group, &number);
         assert_eq!(town.verify().problems, []);
 
         town.at("2027-01-10 9:00");
-        let old = programmes(town).click("同心行动");
+        let old = programmes(town).says("同心行动");
         let close = || old.click("添加参加单位、结束活动").form_ending("/close").set("outcome", "基地没建成").send();
         close().is(422).says("接着办下一期");
 
@@ -237,7 +232,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         }
 
         draft.send().is(303).follow().says("2027年11月").says("常开屋场会").says("领导小组").hides("开展大调研");
-        close().is(303).follow().says("到方案结束时没办完");
+        close().is(303).follow().click("工作方案").says("到方案结束时没办完");
         let tasks = std::collections::BTreeSet::from_iter(desk(town, association).links("建成实践基地"));
         assert_eq!(tasks.len(), 1, "{tasks:?}");
 

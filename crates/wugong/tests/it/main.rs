@@ -66,6 +66,7 @@ mod daily_digest;
 mod danger;
 mod danger_left_out;
 mod database_pool;
+mod deed;
 mod demo;
 mod demo_calendar;
 mod departure;

@@ -52,7 +52,7 @@ fn a_register_counts_by_kind_and_place_and_leads_down_to_each_one() {
         visitor.get("/organisations?state=preparing").ok().says("柳塆理事会").hides("知联会分会");
         let hamlet = visitor.get("/organisations?at=429990101201-H02").ok().says("没有这样的组织");
         hamlet.says("离这里最近的").says("竹溪村知联会分会").says("村部办公室");
-        visitor.get(&whole).ok().says("分会和下属的组织，1个").click("竹溪村知联会分会").ok().says("村部办公室");
+        visitor.get(&whole).ok().says("分会和下属组织").click("竹溪村知联会分会").ok().says("村部办公室");
         // One below does not keep what is above, and one beside not what is here.
         committee.get(&format!("{whole}/keep")).is(403);
         committee.get("/organisations/new?at=429990101000").is(403);
@@ -105,10 +105,17 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
             .is(422)
             .says("人数先空着");
         form.set("held", "2026-04-20").send().is(303);
-        let page = town.visitor().get(&branch).ok().says("未开始").says("学看图纸").says("来了14人，2个组织");
+        let page = town
+            .visitor()
+            .get(&branch)
+            .says("学看图纸")
+            .click("活动记录")
+            .says("未开始")
+            .says("学看图纸")
+            .says("来了14人，2个组织");
         page.click("柳塆巷子排水").ok().says(&number);
         page.hides("补记");
-        let keep = committee.get(&branch).ok().click("补记、作废").ok();
+        let keep = committee.get(&branch).click("活动记录").click("补记、作废").ok();
         keep.form_ending("/strike").send().is(422);
         town.at("2026-04-20 20:00");
         let path = keep.path.clone();

@@ -195,8 +195,14 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         import(&group, &path, &table("官桥镇商会", "2026-06-30")).ok().says("有1行已经有了");
         let close = county.get(&format!("{programme}/keep")).form_ending("/close").set("outcome", "办完了");
         close.send().is(422).says("还有没办结的任务");
-        let promise =
-            town.visitor().get(&programme).links("").into_iter().find(|href| href.starts_with("/promises/")).unwrap();
+        let promise = town
+            .visitor()
+            .get(&programme)
+            .click("工作方案")
+            .links("")
+            .into_iter()
+            .find(|href| href.starts_with("/promises/"))
+            .unwrap();
         chamber
             .get(&format!("{promise}/done"))
             .form_ending("/done")

@@ -25,8 +25,7 @@ pub fn task_form(county: &Visitor, programme: &str, owner: &str) -> Form {
 /// A task of the programme; the path of its page.
 pub fn task(county: &Visitor, programme: &str) -> String {
     let owner = enter(county, "429990000000", "office", "县共缔办");
-    task_form(county, programme, &owner).send().is(303);
-    county.get(programme).ok().links("添加佐证记录").remove(0)
+    task_form(county, programme, &owner).send().is(303).follow().links("添加佐证记录").remove(0)
 }
 
 #[test]
@@ -44,8 +43,8 @@ fn a_programme_has_days_and_places_with_a_text_of_their_own() {
         join().tick("at", "429990101201").forge("text", "一村一口井台，旧井边上说事").send().is(303);
         join().tick("at", "429990101201").send().is(422).says("已经参加了");
         join().tick("at", "429990101000").send().is(303);
-        let shown = town.visitor().get("/programmes").ok().click("共同缔造活动").ok().says("同心聚力，共同缔造");
-        shown.says("参加的地方，2处").says("旧井边上说事").says("嘉共缔〔方案〕1号");
+        let shown = town.visitor().get("/programmes").follow().ok().says("同心聚力，共同缔造");
+        shown.click("工作方案").says("参加的地方，2处").says("旧井边上说事").says("嘉共缔〔方案〕1号");
         for post in [StaffRole::Committee, StaffRole::Facilitator, StaffRole::Auditor] {
             town.staff(post, town.village).get("/programmes/new").is(403);
         }
@@ -74,13 +73,13 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         let helper = village.trim_start_matches("/organisations/").to_owned();
         let form = task_form(&county, &page, &office).set("goal", "修好十条巷子").set("due", "2026-04-20");
         form.tick("helpers", &helper).send().is(303);
-        let shown = town.visitor().get(&page).ok().says("路线图").says("2026年4月").says("2026年6月");
+        let shown = town.visitor().get(&page).click("工作方案").says("路线图").says("2026年4月").says("2026年6月");
         shown.click("县共缔办").ok().says("修好十条巷子").says("牵头");
         shown.hides("添加佐证记录");
 
         town.at("2026-04-25 9:00");
         town.visitor().get(&page).ok().says("已超5天");
-        let keep = county.get(&page).ok().click("添加佐证记录").ok().says("修好十条巷子");
+        let keep = county.get(&page).click("工作方案").click("添加佐证记录").ok().says("修好十条巷子");
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let show = keep.form_ending("/show");
         show.clone().set("way", "whole").send().is(422).says("至少写一处");
@@ -90,8 +89,8 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         assert_eq!(again.value("evidence"), Some(number.as_str()));
         again.set("way", "whole").send().is(422).says("还没办成").form_ending("/show").tick("fits", "1").send().is(303);
         let shown = town.visitor().get(&page).ok().says("已完成").hides("已超5天");
-        shown.click("柳塆巷子排水").ok().says(&number);
-        let other = county.get(&page).ok().click("添加佐证记录").ok().form_ending("/drop");
+        shown.click("修好十条巷子").click("柳塆巷子排水").ok().says(&number);
+        let other = county.get(&page).click("工作方案").click("添加佐证记录").ok().form_ending("/drop");
         other.clone().send().is(422);
         other.set("reason", "钱没有落实").send().is(303).follow().ok().says("已取消：钱没有落实");
         assert!(town.verify().problems.is_empty());

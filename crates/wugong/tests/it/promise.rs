@@ -370,6 +370,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
             .get(&page)
             .ok()
             .says("已完成")
+            .click("工作方案")
             .click("查看这项承诺")
             .ok()
             .form_ending("/verdict")

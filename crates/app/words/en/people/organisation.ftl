@@ -57,6 +57,7 @@ organisation-parent-none = no other one
 organisation-is-branch = It is a branch of that one
 organisation-is-branch-note = Only chambers of commerce and the associations have branches.
 organisation-branch = a branch
+organisation-stands = Now
 organisation-since = { $state } (since { $day })
 organisation-lead = Everybody sees what it does. How many came is a number and nothing else.
 organisation-branches = Branches and bodies under it

@@ -57,6 +57,7 @@ organisation-parent-none = 无
 organisation-is-branch = 是它的分会
 organisation-is-branch-note = 只有商会、知联会、新联会、乡贤会有分会。
 organisation-branch = 分会
+organisation-stands = 状态
 organisation-since = { $state }（{ $day }起）
 organisation-lead = 办了些什么，大家都看得到。来了几个人只记个数。
 organisation-branches = 分会和下属组织

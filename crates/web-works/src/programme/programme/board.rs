@@ -50,7 +50,7 @@ use web::{ExportFormat, FormState, Page, RequestContext};
 
 const LEAFLETS_SHOWN: u32 = 3;
 const BRANDS_SHOWN: usize = 8;
-const BRAND_LINE_CHARS_MAX: usize = 16;
+const BRAND_LINE_CHARS_MAX: usize = 10;
 const COLUMNS_READ_MAX: u32 = 200;
 const BASES_READ_MAX: u32 = 200;
 const BRANCHES_LIST: &str = "branches";
@@ -447,6 +447,11 @@ fn choose_brands(mut brands: Vec<Brand>, of: &Programme, today: Day) -> Vec<Bran
         .collect()
 }
 
+/// Its first clause, which fits beside the place's name on a small card.
+fn shorten_description(brand: &Brand) -> String {
+    truncate(brand.description.split(['，', '。', '；', '\n']).next().unwrap_or_default(), BRAND_LINE_CHARS_MAX)
+}
+
 /// The brands and the results, whose pictures are read together.
 async fn load_galleries(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work: &Work) -> Result<[Option<Part>; 2]> {
     let own = loaded.noun.clone();
@@ -469,7 +474,7 @@ async fn load_galleries(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work:
         None => None,
         Some(first) => {
             let build = |brand: &Brand| Card {
-                facts: vec![brand.place_name.clone(), truncate(&brand.description, BRAND_LINE_CHARS_MAX)],
+                facts: vec![brand.place_name.clone(), shorten_description(brand)],
                 ..build_brand_card(brand, &photos, &w)
             };
             let gallery = Gallery::new(brands.iter().map(build).collect(), GallerySize::Small, &w);

@@ -100,7 +100,8 @@ fn build_bar(task: &Task, of: &Programme, names: &TaskNames, w: &Locale, today: 
 
 /// Labels at most four months or years, and keeps clear of the label for today.
 fn list_ruler_labels(of: &Programme, today: Option<i32>, w: &Locale) -> Vec<RulerLabel> {
-    let months = (1..).take_while(|months| of.from.plus_months(*months) <= of.until).last().unwrap_or(0) + 1;
+    let months =
+        (1..).take_while(|months| of.from.plus_months(*months + 1) <= of.until.plus_days(1)).last().unwrap_or(0) + 1;
     let step = if months > 24 { 12 } else { months.div_ceil(4) };
     let label = |day: Day| RulerLabel {
         position: find_position(day, of),
