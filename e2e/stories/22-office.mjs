@@ -23,6 +23,7 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
     await committee.locator("[name=kind]").selectOption("villagers_council");
     await committee.locator("[name=name]").fill(council);
     await committee.locator("main form button.go").click();
+    await committee.locator(".banner .drop summary").click();
     await link(committee, "terms-title").click();
     await button(committee, "term-give").click();
     await seen(committee, "terms");

@@ -37,7 +37,7 @@ const GOALS = {
   ],
   county: [
     [["menu-section-overview"], /\/overview$/, "overview"],
-    [["menu-section-overview", "menu-entry-programmes", "programme-new"], /^\/programmes\/new$/],
+    [["menu-section-overview", "menu-entry-programmes"], /^\/programmes/],
     [["menu-section-settings"], /^\/standings$/],
     [["menu-section-public", "menu-entry-rules"], /^\/rules$/],
   ],

@@ -9,6 +9,7 @@ use app::people::deed::{format_href, format_title};
 use app::{Locale, Result};
 use civic::id::MatterId;
 use civic::people::deed::{Deed, DeedKind, count_records, group_by_record};
+use civic::people::practice_base::PracticeBaseState;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::people::practice_base::ListedPracticeBase;
@@ -66,10 +67,11 @@ pub fn build_base_leaflet(listed: &ListedPracticeBase, host_name: Option<&str>, 
     let base = &listed.base;
     let stamp = LeafletFace::Stamp(w.t(&format!("base-stamp-{}", base.theme.as_str())));
     let host = host_name.map(|name| w.t1("base-hosted-by", "name", name)).unwrap_or_default();
+    let state = if base.state == PracticeBaseState::Running { String::new() } else { w.enum_label(base.state) };
 
     Leaflet::new(format!("/bases/{}", base.id), base.name.clone(), stamp)
         .with_line([super::result::shorten_line(&base.services)])
-        .with_line([listed.place_name.clone(), host, w.enum_label(base.state)])
+        .with_line([listed.place_name.clone(), host, state])
 }
 
 /// The matters that ended in one way, the last first.
@@ -120,7 +122,7 @@ pub fn build_results_part(
             w,
         )
     } else {
-        let mut part = Part::new("results", w.t("board-results"), &gallery)?;
+        let mut part = Part::new("results", w.t("board-achieved"), &gallery)?;
         if failed > 0 {
             let link = Link::new(
                 WholeList::format_href(board, DeedKind::Failure.as_str()),

@@ -231,7 +231,15 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
             assert_eq!(read_back.value(name), draft.value(name), "{name}");
         }
 
-        draft.send().is(303).follow().says("2027年11月").says("常开屋场会").says("领导小组").hides("开展大调研");
+        draft
+            .send()
+            .is(303)
+            .follow()
+            .click("工作方案")
+            .says("2027年11月")
+            .says("常开屋场会")
+            .says("领导小组")
+            .hides("开展大调研");
         close().is(303).follow().click("工作方案").says("到方案结束时没办完");
         let tasks = std::collections::BTreeSet::from_iter(desk(town, association).links("建成实践基地"));
         assert_eq!(tasks.len(), 1, "{tasks:?}");

@@ -380,7 +380,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         assert_eq!(late_work(town, "每个乡镇办出一个样子"), [1, 1]);
         verifies(town);
         let county = town.staff(StaffRole::County, town.root);
-        let show = county.get(&page).ok().click("添加佐证记录").ok().form_ending("/show");
+        let show = county.get(&page).click("工作方案").click("添加佐证记录").ok().form_ending("/show");
         let asked =
             show.set("way", "whole").set("evidence", &town.public_matter(town.hamlet, "巷子排水")).send().is(422);
         asked.form_ending("/show").tick("fits", "1").send().is(303);

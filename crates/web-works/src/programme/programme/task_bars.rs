@@ -105,7 +105,11 @@ fn list_ruler_labels(of: &Programme, today: Option<i32>, w: &Locale) -> Vec<Rule
     let step = if months > 24 { 12 } else { months.div_ceil(4) };
     let label = |day: Day| RulerLabel {
         position: find_position(day, of),
-        text: if months > 24 { day.year().to_string() } else { w.t1("place-month", "n", i64::from(day.month())) },
+        text: if months > 24 || (months > 12 && day.month() == of.from.month()) {
+            day.year().to_string()
+        } else {
+            w.t1("place-month", "n", i64::from(day.month()))
+        },
     };
 
     let labels = (0..months).step_by(step.into()).map(|months| label(of.from.plus_months(months)));
