@@ -2,7 +2,9 @@
 //! accounts, organisations and active rules.
 
 use super::corpus;
-use super::corpus::body::{ASSOCIATION_BRANCHES, Association, VILLAGE_POSITIONS, VillageBody};
+use super::corpus::body::{
+    ASSOCIATION_BRANCHES, Association, LEADING_GROUP_NAME, TOWNSHIP_ASSOCIATIONS, VILLAGE_POSITIONS, VillageBody,
+};
 use super::corpus::name::{ELDERLY_GIVEN_NAMES, MIDDLE_AGED_GIVEN_NAMES, SURNAMES};
 use super::corpus::place::{COUNTY_CODE_AND_NAME, TOWNSHIPS};
 use super::people::ResidentRegisterCsvBuilder;
@@ -25,11 +27,12 @@ use civic::people::sign_in::CodeHashingKey;
 use civic::people::standing::{Appointment, StaffRole};
 use civic::people::{county, representative};
 use civic::record::{Actor, AuditVerb};
-use civic::rules::{ActivationRecord, PackActivation, Rules};
+use civic::rules::{ActivationRecord, Pack, PackActivation, Rules};
 use civic::time::{Day, Timestamp};
 use importers::places::parse_places;
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::sync::LazyLock;
 
 /// The login of the resident whom a demo visitor can play.
 pub(super) const RESIDENT_LOGIN: &str = "demo-resident";
@@ -110,6 +113,7 @@ pub(super) fn create_county(
         organisations: Vec::new(),
         voices: Vec::new(),
         pictures: Vec::new(),
+        programme_works: Vec::new(),
     };
     Ok((world, sites))
 }
@@ -250,7 +254,7 @@ fn activate_demo_rules(
     at: Timestamp,
     officer: &StaffMember,
 ) -> Result<Rules> {
-    let packs = installation::packs::load_embedded_rule_packs()?;
+    let packs = embedded_packs()?.to_vec();
     let demo = packs.iter().find(|pack| pack.name == "demo-county").context("the demo county's rules")?;
     let activation =
         PackActivation { pack: demo.name.clone(), version: demo.version, place: root.id, from: day, until: None };
@@ -678,11 +682,10 @@ fn create_home_owners(book: &mut WriteQueue, when: &Timeline, village: &mut Vill
     Ok(())
 }
 
-/// Creates the main town's committees, the two associations with their eighteen branches, and a few other
+/// Creates the leading group, the main town's committees, the two associations with their eighteen branches, and a few other
 /// organisations.
 pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -> Result<Vec<Organisation>> {
-    let day = world.when.days_ago(COUNTY_CREATED_DAYS_AGO.saturating_sub(3));
-    let at = world.when.timestamp_capped_at_now(day, 11, 0);
+    let first_day = world.when.year.from;
     let actor = world.officer.to_audit_actor();
     let mut all = Vec::new();
     let mut enter = |kind: OrganisationKind,
@@ -693,10 +696,19 @@ pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -
                      contact: &str,
                      state| {
         let form = OrganisationForm { kind, name, place, parent, branch, contact };
+        // The programme founds the second association's branches, one a day. Other associations are older than it.
+        let founded = match kind {
+            OrganisationKind::NewStrata if branch => first_day.plus_days(i32::try_from(all.len())?),
+            _ if kind.is_association() => first_day.plus_years(-1),
+            _ => first_day,
+        };
+        let day = founded.max(first_day);
+        let at = world.when.timestamp_capped_at_now(day, 8, 0);
+
         let id: OrganisationId = book.new_id(at);
-        // Associations are older than the installation, and bring their past activities along.
-        let founded = if kind.is_association() { day.plus_years(-1) } else { day };
-        let mut organisation = organisation::create_organisation(id, &form, founded).allowed("an organisation")?;
+        let document = if kind == OrganisationKind::LeadingGroup { "青办〔通知〕3号" } else { "" };
+        let created = organisation::create_organisation(id, &form, founded).allowed("an organisation")?;
+        let mut organisation = created.with_document(document).allowed("the document of an organisation")?;
         book.queue_insert(&organisation, AuditVerb::Create, actor, at);
         let steps: &[OrganisationState] = match state {
             OrganisationState::Preparing => &[],
@@ -718,7 +730,8 @@ pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -
         enter(OrganisationKind::Intellectuals, "青渡县知联会", root, None, false, "县知联会办公室", running)?;
     let strata = enter(OrganisationKind::NewStrata, "青渡县新联会", root, None, false, "县新联会办公室", running)?;
     let office = OrganisationKind::Office;
-    enter(office, "青渡县共同缔造办公室", root, None, false, "县政府一楼", running)?;
+    enter(OrganisationKind::LeadingGroup, LEADING_GROUP_NAME, root, None, false, "办公室设在县委统战部", running)?;
+    enter(office, "青渡县共同缔造办公室", root, None, false, "县委统战部", running)?;
     for town in &world.townships {
         enter(office, &format!("{}政府", town.place.name), town.place.id, None, false, "值班室", running)?;
     }
@@ -741,6 +754,11 @@ pub(super) fn create_organisations(book: &mut WriteQueue, world: &CountyModel) -
             _ => running,
         };
         enter(kind, branch.name, place, Some(parent), true, "分会办公室", state)?;
+    }
+    for (township, kind, state) in TOWNSHIP_ASSOCIATIONS {
+        let town = world.townships.iter().find(|town| town.place.name == township).context("a township")?;
+        let name = format!("{township}{}", if kind == OrganisationKind::Chamber { "商会" } else { "乡贤会" });
+        enter(kind, &name, town.place.id, None, false, "秘书处", state)?;
     }
     for village in world.townships.first().into_iter().flat_map(|town| &town.villages) {
         let (name, place) = (&village.place.name, village.place.id);
@@ -772,13 +790,19 @@ pub(super) fn pick_resident_with_phone(
     village.phones.get(place).cloned()
 }
 
+/// Many scenarios need the rules, so the packs are parsed only once.
+pub(super) fn embedded_packs() -> Result<&'static [Pack]> {
+    static PACKS: LazyLock<Result<Vec<Pack>>> = LazyLock::new(installation::packs::load_embedded_rule_packs);
+    PACKS.as_deref().map_err(|error| anyhow::anyhow!("the embedded rules: {error:#}"))
+}
+
 /// Loads the county's current rules, including the rule packs that were entered through forms.
 pub(super) fn rules(tx: &mut store::Tx<'_>) -> Result<Rules, app::Error> {
     let broken = |error: &dyn std::fmt::Display| app::Error::Internal(error.to_string());
-    let installed = installation::packs::load_embedded_rule_packs().map_err(|error| broken(&error))?;
+    let installed = embedded_packs().map_err(|error| broken(&error))?;
     let own = store::rules::overlay::list_all(tx)?;
     let packs =
-        civic::rules::overlay::merge_installed_and_local_packs(&installed, &own).map_err(|error| broken(&error))?;
+        civic::rules::overlay::merge_installed_and_local_packs(installed, &own).map_err(|error| broken(&error))?;
     Rules::new(packs, store::rules::list_activations(tx)?).map_err(|error| broken(&error))
 }
 

@@ -2,6 +2,7 @@
 //! states. Everything goes through the rules in `civic`, so an unfunded plan cannot advance to the next stage here
 //! either.
 
+use super::corpus::programme_works::Gift;
 use super::matter_run::MatterSimulation;
 use super::share;
 use super::works::{self, ProjectOutcome};
@@ -47,6 +48,9 @@ pub(super) enum ProjectProgress {
 
 /// Minimum cost for a matter to get a project.
 pub(super) const PROJECT_COST_YUAN_MIN: u32 = 1_000;
+
+/// The days on which the households work on the programme's works.
+const WORKS_SHIFTS: u32 = 4;
 
 /// Generated projects cycle through these states, so that every state occurs.
 const PROJECT_STATES_TO_GENERATE: [ProjectProgress; 18] = [
@@ -139,7 +143,7 @@ fn build_ordinary_project_budget(yuan: u32, promised: bool) -> Result<Budget> {
 }
 
 /// The budget of a project that runs to its end: 40% residents' cash, 40% an award, 20% from the collective.
-fn build_completed_project_budget(yuan: u32) -> Result<Budget> {
+fn build_completed_project_budget(yuan: u32, workdays: u32) -> Result<Budget> {
     let part = |percent: u32| (yuan / 100 * percent).max(1).to_string();
     let rest = |percent: u32| (yuan - (yuan / 100 * (100 - percent)).max(1)).to_string();
     let money = |name, amount| (name, "", BudgetResourceKind::Money, amount);
@@ -148,13 +152,13 @@ fn build_completed_project_budget(yuan: u32) -> Result<Budget> {
             money("材料", part(55)),
             money("人工", part(30)),
             money("运输和机械", rest(15)),
-            ("清场搬料", "", BudgetResourceKind::Labour, "6".to_owned()),
+            ("清场搬料", "", BudgetResourceKind::Labour, workdays.to_string()),
         ],
         &[
             (FundingSourceKind::ResidentCash, "各户自愿", part(40), ""),
             (FundingSourceKind::FiscalAward, "县奖补资金", part(40), "青农财〔2026〕15号奖补办法第六条"),
             (FundingSourceKind::Collective, "村集体", rest(20), ""),
-            (FundingSourceKind::ResidentLabour, "", "6".to_owned(), ""),
+            (FundingSourceKind::ResidentLabour, "", workdays.to_string(), ""),
         ],
     )
 }
@@ -225,7 +229,7 @@ fn generate_project_up_to_state(
     let sought = matches!(far, ProjectProgress::Sought | ProjectProgress::Waived);
     let span = DaySpan::from_last_event_until_today(course);
     let plan = if matches!(far, ProjectProgress::Ended(_)) {
-        build_completed_project_budget(yuan)?
+        build_completed_project_budget(yuan, course.workdays())?
     } else {
         build_ordinary_project_budget(yuan, !sought)?
     };
@@ -238,7 +242,7 @@ fn generate_project_up_to_state(
         let (at, today) = course.advance_clock_to(span.day_at_percent(60), 16, 0);
         project = project.abandon("量了才知道要动三家的院墙，三家不肯，另想办法。", today).allowed("giving up")?;
         book.queue_update(&mut project, AuditVerb::End, course.committee_actor(), at);
-        course.update_last_activity_time(book, at);
+        course.name_result(book, &course.story.result_names.of_works);
         return Ok(());
     }
     if matches!(far, ProjectProgress::Sought | ProjectProgress::Planned) {
@@ -246,7 +250,9 @@ fn generate_project_up_to_state(
         return Ok(());
     }
     if let ProjectProgress::Ended(end) = far {
-        return generate_diary_acceptance_and_award(book, course, &mut project, resolution, (&span, end, yuan));
+        generate_diary_acceptance_and_award(book, course, &mut project, resolution, (&span, end, yuan))?;
+        course.name_result(book, &course.story.result_names.of_works);
+        return Ok(());
     }
     begin_construction(book, course, &mut project, resolution, span.day_at_percent(20))?;
     collect_cash_gifts(book, course, &project, &span, (22, 70), i64::from(yuan) / 100 * 40, 9)?;
@@ -266,9 +272,18 @@ fn generate_diary_acceptance_and_award(
     (span, end, yuan): (&DaySpan, ProjectOutcome, u32),
 ) -> Result<()> {
     begin_construction(book, course, project, resolution, span.day_at_percent(14))?;
-    let given = collect_cash_gifts(book, course, project, span, (15, 30), i64::from(yuan) / 100 * 40, 9)?;
+    let givers = course.story.works.map_or(9, |works| usize::from(works.households) * 2 / 3);
+    let given = collect_cash_gifts(book, course, project, span, (15, 30), i64::from(yuan) / 100 * 40, givers)?;
+    if let Some(works) = course.story.works {
+        enter_association_gift(book, course, project, &works.gift, span.day_at_percent(30))?;
+    }
+
     works::write_diary(book, course, project, &[31, 35, 39, 43].map(|part| span.day_at_percent(part)))?;
-    enter_labour_contributions(book, course, project, &[("清场搬料", "6", "6")], span, (44, 46))?;
+    let shifts = if course.story.works.is_some() { WORKS_SHIFTS } else { 1 };
+    let people = (course.workdays() / shifts).to_string();
+    let labour: Vec<_> = (0..shifts).map(|_| ("清场搬料", people.as_str(), people.as_str())).collect();
+    enter_labour_contributions(book, course, project, &labour, span, (44, 46))?;
+
     finish_construction(book, course, project, span.day_at_percent(48))?;
     let passed = works::generate_acceptance_inspection(
         book,
@@ -566,6 +581,25 @@ fn enter_contribution(
     }
     course.update_last_activity_time(book, at);
     Ok(())
+}
+
+fn enter_association_gift(
+    book: &mut WriteQueue,
+    course: &mut MatterSimulation<'_>,
+    project: &Project,
+    gift: &Gift,
+    on: Day,
+) -> Result<()> {
+    let (sort, tenure) = gift.trade.as_thing().context("a thing that can be given")?;
+    let form = ContributionForm {
+        kind: ContributionKind::Thing,
+        item: gift.item,
+        quantity: gift.quantity,
+        sort: Some(sort),
+        tenure: Some(tenure),
+        ..BLANK_CONTRIBUTION_FORM
+    };
+    enter_contribution(book, course, project, (Giver::Organisation(gift.giver.to_owned()), true), &form, on, true)
 }
 
 /// Households give random amounts until `yuan` is reached. Returns the total given.

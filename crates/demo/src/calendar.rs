@@ -34,7 +34,7 @@ pub(super) fn add_provisional_calendars(
     let at = when.timestamp_capped_at_now(from, 9, 0);
     let last_day = when.today.plus_days(i32::try_from(CLOCK_ADVANCE_DAYS_MAX)?).plus_days(DAYS_SCHEDULED_AHEAD_MAX);
     let (mut packs, mut activations) = (rules.packs().to_vec(), rules.activations().to_vec());
-    for year in when.days_ago(COUNTY_CREATED_DAYS_AGO).year()..=last_day.year() {
+    for year in when.days_ago(COUNTY_CREATED_DAYS_AGO).min(when.year.from).year()..=last_day.year() {
         if packs.iter().flat_map(|pack| &pack.calendars).any(|calendar| calendar.year == year) {
             continue;
         }

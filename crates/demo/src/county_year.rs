@@ -1,118 +1,45 @@
-//! The county's half: a leading group, a year of the branches' activities, a proposal, an introduction and the year's report.
+//! The county's half as it stands today: coming talks, a proposal, introductions, the running tasks and the year's report.
 
+use super::association::{Register, hosted_by, post_resource};
 use super::danger::load_main_village;
 use super::offices::{CHAMBER_LOGIN, SCHOOL_LOGIN, WATER_STATION_LOGIN};
 use super::poll::PLAYABLE_RESIDENT_NAME;
 use super::referral::get_office_by_login;
+use super::responsibility::assign_role;
 use super::rng::SeededRng;
-use super::timeline::{COUNTY_CREATED_DAYS_AGO, Timeline};
+use super::timeline::Timeline;
 use crate::corpus::network::{TaskEvidence, WORK_PLAN_TASKS, WorkPlanTaskOutcome};
+use crate::corpus::programme_works::PROGRAMME_WORKS;
 use app::build::resource::answer_introduction;
 use app::intake::proposal::{count_proposal_support, load_support_threshold, send_proposal};
 use app::locale::Translations;
 use app::{Error, Lang, Locale, OrRefuse, Result};
 use civic::build::resource::{Resource, ResourceSide, Trade};
+use civic::decide::meeting::{InformalMeetingFormat, announce_informal_meeting, draft_informal_meeting};
 use civic::decide::option::{AdviserNote, Feasibility};
 use civic::decide::topic::Topic;
 use civic::id::{CountyId, IdeaId, PlaceId};
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::need::ReplyDeadline;
 use civic::intake::proposal::{Proposal, ProposalKind};
-use civic::lifecycle::matter::Matter;
+use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::manage::convention;
-use civic::people::activity::{
-    Activity, ActivityAudience, ActivityDetails, ActivityForm, ActivityKind, ActivityTurnout, create_activity,
-};
 use civic::people::membership::MembershipKind;
-use civic::people::organisation::{
-    Organisation, OrganisationForm, OrganisationKind, OrganisationState, create_organisation,
-};
-use civic::people::responsibility::{
-    ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
-};
-use civic::programme::annual_report::{AnnualReport, choose_period_end, first_day_of_year};
+use civic::people::responsibility::{ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind};
+use civic::programme::annual_report::AnnualReport;
 use civic::programme::evidence::EvidenceLink;
-use civic::programme::programme::{Programme, ProgrammeState};
+use civic::programme::programme::Programme;
 use civic::record::{Actor, AuditVerb};
 use civic::rules::Rules;
 use store::intake::proposal;
-use store::people::{organisation, place};
+use store::lifecycle::matter::{PlaceListScope, ProgressFilter};
+use store::people::place;
 use store::programme::stage_households;
 use store::{Db, UnitOfWork};
 
-/// What each branch did before the county began to use the program, with the days before that.
-const EARLIER_ACTIVITIES: [(i32, ActivityKind, &str); 3] = [
-    (230, ActivityKind::Deployment, "商量今年联系哪几个塆子"),
-    (140, ActivityKind::Training, "学怎么主持屋场会"),
-    (40, ActivityKind::Fellowship, "到邻镇的分会看看，互相取经"),
-];
-
-fn assign(
-    uow: &mut UnitOfWork<'_, '_>,
-    subject: ResponsibilitySubject,
-    role: ResponsibilityRole,
-    to: &Organisation,
-) -> Result<()> {
-    let line = assign_role(uow.new_id(), subject, (role, Some(to)), uow.today, &[], uow.today).refuse()?;
-    Ok(uow.insert(&line, AuditVerb::Create)?)
-}
-
-fn enter_earlier_activities(uow: &mut UnitOfWork<'_, '_>, register: &[Organisation]) -> Result<()> {
-    let branches = register.iter().filter(|one| {
-        (one.branch || one.kind == OrganisationKind::Chamber)
-            && !matches!(one.state, OrganisationState::Preparing | OrganisationState::Established)
-    });
-    for (branch, n) in branches.zip(0_u8..) {
-        for (ago, kind, purpose) in EARLIER_ACTIVITIES {
-            let came = Some(ActivityTurnout { organisations: 2, people: u32::from(n) + 9 });
-            let form = ActivityForm {
-                kind,
-                held: uow.today.plus_days(-ago - i32::from(n)),
-                place: branch.place,
-                purpose: purpose.to_owned(),
-                open_to: ActivityAudience::Invited,
-                matter: None,
-                came,
-            };
-            let details = ActivityDetails {
-                minute: Some(14 * 60),
-                venue: Some("文化站".to_owned()),
-                invited: branch.parent.into_iter().collect(),
-                files: Vec::new(),
-            };
-            let made = create_activity(uow.new_id(), branch, &form, uow.today, uow.now)?;
-            uow.insert(&Activity { details, ..made }, AuditVerb::Create)?;
-        }
-    }
-    Ok(())
-}
-
-fn set_up_leading_group(uow: &mut UnitOfWork<'_, '_>, of: &Programme, register: &[Organisation]) -> Result<()> {
-    let form = OrganisationForm {
-        kind: OrganisationKind::LeadingGroup,
-        name: "青渡县共同缔造工作领导小组",
-        place: of.place,
-        parent: None,
-        branch: false,
-        contact: "",
-    };
-    let group = Organisation {
-        state: OrganisationState::Running,
-        ..create_organisation(uow.new_id(), &form, uow.today)?.with_document("青办〔通知〕3号").refuse()?
-    };
-    uow.insert(&group, AuditVerb::Create)?;
-    let subject = ResponsibilitySubject {
-        kind: ResponsibilitySubjectKind::Programme,
-        id: of.id.uuid(),
-        place: of.place,
-        matter: None,
-    };
-    assign(uow, subject, ResponsibilityRole::Lead, &group)?;
-    register
-        .iter()
-        .filter(|one| one.place == of.place && !one.branch)
-        .try_for_each(|member| assign(uow, subject, ResponsibilityRole::Do, member))
-}
+/// In how many days each of the branches' coming talks is held.
+const COMING_TALKS: [(i32, InformalMeetingFormat); 3] =
+    [(1, InformalMeetingFormat::Yard), (3, InformalMeetingFormat::Evening), (5, InformalMeetingFormat::Bench)];
 
 /// The school advises on the empty classroom, and the water station still can.
 fn advise_on_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic) -> Result<()> {
@@ -124,7 +51,7 @@ fn advise_on_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic) -> Result<()> 
     };
     let school = get_office_by_login(uow, SCHOOL_LOGIN)?;
     for adviser in [&school, &get_office_by_login(uow, WATER_STATION_LOGIN)?] {
-        assign(uow, subject, ResponsibilityRole::Advise, adviser)?;
+        assign_role(uow, subject, ResponsibilityRole::Advise, Some(adviser))?;
     }
     let option = store::decide::option::list_by_topic(uow.tx, topic.id)?.pop().ok_or(Error::NotFound)?;
     let note = AdviserNote {
@@ -163,18 +90,6 @@ fn propose_beside_options(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, rules: &R
     Ok(idea.id)
 }
 
-fn post_resource(
-    uow: &mut UnitOfWork<'_, '_>,
-    (side, at): (ResourceSide, PlaceId),
-    (trade, units): (Trade, i64),
-    finish: impl FnOnce(Resource) -> Resource,
-) -> Result<Resource> {
-    let made =
-        finish(Resource::new(uow.new_id(), side, at, (trade, units, uow.today.plus_days(90)), uow.today).refuse()?);
-    uow.insert(&made, AuditVerb::Create)?;
-    Ok(made)
-}
-
 /// The chamber has promised a truck, is asked for cement, and has an excavator that nobody asked for yet.
 fn introduce_resources(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, zh: &Locale) -> Result<()> {
     let (chamber, path) = (get_office_by_login(uow, CHAMBER_LOGIN)?, place::ancestor_ids(uow.tx, topic.place)?);
@@ -193,18 +108,21 @@ fn introduce_resources(uow: &mut UnitOfWork<'_, '_>, topic: &Topic, zh: &Locale)
 }
 
 /// Gives other villages something to copy from each case.
-fn adopt_conventions_for_cases(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
-    for listed in store::manage::facility::list_by_place(uow.tx, county, None, None, None, 100)? {
+fn adopt_conventions_for_cases(uow: &mut UnitOfWork<'_, '_>, county: PlaceId, when: &Timeline) -> Result<()> {
+    for listed in store::manage::facility::list_by_place(uow.tx, county, None, None, None, 300)? {
         let Some(matter) = listed.facility.matter else { continue };
         if store::share::case::list_by_matter(uow.tx, matter)?.is_empty()
             || !store::manage::convention::list_by_matter(uow.tx, matter)?.is_empty()
         {
             continue;
         }
+
+        let works = PROGRAMME_WORKS.iter().find(|works| works.thing == listed.facility.sheet.name);
+        when.set_write_day(uow, listed.facility.entered_on);
         let form = convention::UpkeepAgreementForm {
             parties: "用得着的各户",
             area: &listed.facility.sheet.name,
-            what: "各扫门前一段，坏了当天报",
+            what: works.map_or("各管门前一段，坏了当天报", |works| works.upkeep),
             how_often: "每周一次",
             money: "小修由村集体出",
             trouble: "先由理事会调解",
@@ -239,13 +157,12 @@ fn show_work_on_tasks(uow: &mut UnitOfWork<'_, '_>, of: &Programme) -> Result<()
         let mut links = Vec::new();
         for link in store::programme::involvement::list_own_records(uow.tx, &task)? {
             let fits = match (wanted, link) {
-                (TaskEvidence::Talks, EvidenceLink::Meeting(id)) => uow.get(id)?.sort.informal_format().is_some(),
                 (TaskEvidence::FinishedMatters, EvidenceLink::Matter(id)) => uow.get(id)?.is_work_done(),
                 (TaskEvidence::HandledMatters, EvidenceLink::Activity(id)) => uow.get(id)?.matter.is_some(),
                 (TaskEvidence::Bases, EvidenceLink::Base(_)) => true,
                 _ => false,
             };
-            links.extend((fits && links.len() < 3).then_some(link));
+            links.extend((fits && links.len() < 4).then_some(link));
         }
 
         if !links.is_empty() {
@@ -255,15 +172,51 @@ fn show_work_on_tasks(uow: &mut UnitOfWork<'_, '_>, of: &Programme) -> Result<()
     Ok(())
 }
 
-fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId) -> Result<()> {
+/// Three branches invite to talks about matters that people are still discussing.
+fn announce_branch_talks(uow: &mut UnitOfWork<'_, '_>, register: &Register) -> Result<()> {
+    let filter = ProgressFilter::Plans(&[DecisionStageState::Deliberated]);
+    let discussed = store::lifecycle::matter::list_public(uow.tx, PlaceListScope::County, filter, None, None, 100)?;
+    // The main town's matters are the visitor's to take further.
+    let mut townships: Vec<PlaceId> = load_main_village(uow)?.parent.into_iter().collect();
+    let mut dates = COMING_TALKS.into_iter();
+
+    for matter in discussed.into_iter().map(|listed| listed.matter) {
+        let Some(township) = place::ancestor_ids(uow.tx, matter.place)?.into_iter().nth_back(1) else { continue };
+        let branch = register.pick_branch(township, townships.len(), uow.today);
+        let Some(branch) = branch.filter(|_| !townships.contains(&township)) else { continue };
+        let Some((days_ahead, format)) = dates.next() else { break };
+        townships.push(township);
+
+        let draft =
+            hosted_by(draft_informal_meeting(uow.new_id(), matter.place, vec![matter.id], format, uow.now), branch);
+        let day = uow.today.plus_days(days_ahead);
+        let talk =
+            announce_informal_meeting(&draft, day, Some(19 * 60), Some("晒谷场".to_owned()), uow.today).refuse()?;
+        uow.insert(&draft, AuditVerb::Create)?;
+        uow.update(&talk, AuditVerb::Convene)?;
+    }
+    Ok(())
+}
+
+/// The report on a year that is over comes out in January.
+fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId, when: &Timeline) -> Result<()> {
+    let counted_on = when.year.until.plus_days(1).min(when.today);
+    let year = (when.timestamp_capped_at_now(when.year.from, 0, 0), when.timestamp_capped_at_now(counted_on, 0, 0));
+    for (village,) in stage_households::list_uncounted_villages(uow.tx, counted_on)? {
+        stage_households::count_village(uow.tx, village, counted_on, year)?;
+    }
+
     let texts = |field: &str| match field {
-        "opening" => "今年，两个联谊会的分会陆续下到塆组，帮乡亲把房前屋后的事议起来、办起来。现将有关情况总结如下。",
-        "decide_text" => "会开到塆里、开在晚上，来的人就多。",
-        "problems" => "山里几个乡镇办的多是小事，大事还没有议起来。",
-        "next_steps" => "先把到期的承诺办完，再开新的。",
+        "opening" => {
+            "一年来，我县以“同心聚力·共同缔造”活动为抓手，组织知联会、新联会分会下到村湾，同群众一起把房前屋后的事议起来、办起来。现将有关情况总结如下。"
+        }
+        "decide_text" => "坚持把会开到塆里、开在晚上，办什么、怎么办由群众商量决定。",
+        "problems" => "有的事答应在前、核实在后，最后没有办成。山区乡镇的分会人手少，活动还不经常。",
+        "next_steps" => "先把到期的承诺办完，再开新的。答应群众以前，先把用地、水源等条件问清楚。",
         _ => "",
     };
-    let report = AnnualReport::continue_or_begin(None, uow.new_id(), (county, None), choose_period_end(uow.today))
+    when.set_write_day(uow, when.year.until.plus_days(10).min(when.today));
+    let report = AnnualReport::continue_or_begin(None, uow.new_id(), (county, None), when.year.until)
         .with_texts(texts)?
         .publish()
         .refuse()?;
@@ -279,20 +232,11 @@ pub(super) fn generate_county_year(db: &Db, county: CountyId, seed: u64, when: &
         let (draw, moment) = (&mut SeededRng::new(seed ^ 0x0451), |ago: i32| {
             (when.timestamp_capped_at_now(when.days_ago(ago), 10, 0), when.days_ago(ago))
         });
-        let (now, day) = moment(COUNTY_CREATED_DAYS_AGO - 7);
+        let (now, day) = moment(2);
         let mut uow = UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, now, day, draw);
-        let programme = store::programme::programme::list(uow.tx, ProgrammeState::Open, None, 1)?
-            .pop()
-            .ok_or(Error::NotFound)?
-            .programme;
-        let register: Vec<_> = organisation::list(uow.tx, programme.place, None, None, None, 1000)?
-            .into_iter()
-            .map(|one| one.organisation)
-            .collect();
-        enter_earlier_activities(&mut uow, &register)?;
-        set_up_leading_group(&mut uow, &programme, &register)?;
+        let register = Register::load(uow.tx)?;
+        let programme = &register.programme;
 
-        (uow.now, uow.today) = moment(2);
         let village = load_main_village(&mut uow)?;
         let topic = store::intake::idea::list_open_topics(uow.tx, village.id)?
             .into_iter()
@@ -306,13 +250,10 @@ pub(super) fn generate_county_year(db: &Db, county: CountyId, seed: u64, when: &
 
         (uow.now, uow.today) = moment(0);
         count_proposal_support(&mut uow, &rules, proposed)?;
-        adopt_conventions_for_cases(&mut uow, programme.place)?;
-        show_work_on_tasks(&mut uow, &programme)?;
-        let year = (when.timestamp_capped_at_now(first_day_of_year(uow.today), 0, 0), uow.now);
-        for (village,) in stage_households::list_uncounted_villages(uow.tx, uow.today)? {
-            stage_households::count_village(uow.tx, village, uow.today, year)?;
-        }
-        publish_report(&mut uow, programme.place)?;
+        announce_branch_talks(&mut uow, &register)?;
+        show_work_on_tasks(&mut uow, programme)?;
+        adopt_conventions_for_cases(&mut uow, programme.place, &when)?;
+        publish_report(&mut uow, programme.place, &when)?;
         Ok::<_, Error>(uow.finish(1)?)
     });
     written.map_err(|error| anyhow::anyhow!("the county's year: {error:?}"))

@@ -1,5 +1,7 @@
-//! Two field surveys: the township's counted sample of a neighbouring village, and the chamber's running one in the main village.
+//! Three field surveys: the leading group's of the whole county (大调研), the township's counted sample of a neighbouring
+//! village, and the chamber's running one in the main village.
 
+use super::corpus::small_job::{SURVEY_THEMES, SurveyTheme, ThemeSequel};
 use super::danger::load_main_village;
 use super::offices::CHAMBER_LOGIN;
 use super::poll::PLAYABLE_RESIDENT_NAME;
@@ -11,9 +13,10 @@ use app::evaluate::survey::{
     record_online_answer, record_theme,
 };
 use app::{Error, OrRefuse, Result};
-use civic::id::{CountyId, SurveyId};
+use civic::id::{CountyId, MatterId, PlaceId, SurveyId};
 use civic::lifecycle::matter::Category;
 use civic::people::membership::MembershipKind;
+use civic::people::organisation::Organisation;
 use civic::people::standing::StaffRole;
 use civic::record::Actor;
 use civic::rules::Rules;
@@ -51,31 +54,57 @@ const REMARKS: [&str; 10] = [
     "广场缺几条凳子",
 ];
 
+/// It has the shape of `QUESTIONS`, so that the same lots fill its sheets.
+const COUNTY_QUESTIONS: &str = "
+1. 村里商量事，您家有人参加过吗？[单选题]
+A.参加过（跳至第3题） B.没有参加过
+2. 主要是什么原因？[单选题]
+A.不知道要开会 B.在外做工 C.觉得说了没用
+3. 眼下最想先办哪些事？【最多选择2项】[多选题]
+□修路 □排水 □路灯 □老人照料
+4. 这两样您满意吗？[矩阵量表题]
+不满意 一般 满意
+收垃圾
+自来水
+5. 还想说点什么？[填空题]";
+
+const COUNTY_SAMPLE_HOUSEHOLDS: u32 = 160;
+/// A group of fewer than five remarks shows no count.
+const REMARKS_PER_THEME: usize = 6;
+
 /// Opens a survey that runs for two weeks from the next day.
 fn open_field_survey(
     uow: &mut UnitOfWork<'_, '_>,
     host: &SurveyHost,
     title: &str,
+    questions: &str,
     size: Option<u32>,
 ) -> Result<SurveyId> {
     let (id, today) = (uow.new_id(), uow.today);
     let draft = Survey::new_draft(SurveyTemplate::Field, host, (id, uow.now, today))
-        .with_questions(&parse_pasted_text(&format!("{title}{QUESTIONS}")), "")
+        .with_questions(&parse_pasted_text(&format!("{title}{questions}")), "")
         .and_then(|it| it.with_days(today.plus_days(1), today.plus_days(14), today));
     open_questionnaire(uow, draft.refuse()?, size.map(|n| (n, "开始那天早上在村部当众掷六次骰子")), None).map(|()| id)
 }
 
 /// Lets so many of every ten asked households answer. The visitor's own household stays open.
-fn answer_by_phone(uow: &mut UnitOfWork<'_, '_>, id: SurveyId, tenths: usize) -> Result<()> {
-    let (one, mut asked, mut remarks) = (uow.get(id)?, Vec::new(), REMARKS.iter());
+fn answer_by_phone(uow: &mut UnitOfWork<'_, '_>, id: SurveyId, tenths: usize, remarks: &[&str]) -> Result<()> {
+    let one = uow.get(id)?;
     let people = membership::list_by_kind(uow.tx, one.place, MembershipKind::Villager, 5000)?;
     let own = people
         .iter()
         .find(|it| it.name.as_deref() == Some(PLAYABLE_RESIDENT_NAME))
         .and_then(|it| it.membership.household);
-    for (home, ..) in survey::list_roll(uow.tx, id)?.into_iter().filter(|(home, ..)| Some(*home) != own) {
-        asked.extend(Respondent::find(uow.tx, &one, home.uuid())?.filter(|it| it.is_asked));
+
+    let mut asked = Vec::new();
+    for area in 0..one.details.sampling.as_ref().map_or(0, |sampling| sampling.areas.len()) {
+        let first = (area.try_into().unwrap_or(u32::MAX), 0);
+        for (home, ..) in survey::list_open_households(uow.tx, id, one.place, first, 5000)? {
+            asked.extend(Respondent::find(uow.tx, &one, home.uuid())?.filter(|_| Some(home) != own));
+        }
     }
+
+    let mut remarks = remarks.iter();
     for (_, by) in asked.into_iter().enumerate().filter(|(n, _)| n % 10 < tenths) {
         let limits: [&[u8]; 5] = [&[140], &[130, 210], &[100, 180, 230], &[20, 70], &[70, 140]];
         let tick = |(limits, drawn): (&[u8], u8)| RawAnswer {
@@ -111,6 +140,53 @@ fn settle_two_groups(uow: &mut UnitOfWork<'_, '_>, id: SurveyId, rules: &Rules) 
     Ok(())
 }
 
+/// Asks a sample of the whole county, from the day after the unit of work's. The unit of work ends on the day of the count.
+pub(super) fn run_county_survey(
+    uow: &mut UnitOfWork<'_, '_>,
+    group: &Organisation,
+    when: &Timeline,
+) -> Result<SurveyId> {
+    let opened_on = uow.today;
+    let host = SurveyHost {
+        place: group.place,
+        role: StaffRole::Organisation,
+        organisation: Some(group.id),
+        name: group.name.clone(),
+    };
+    let id = open_field_survey(uow, &host, "群众急难愁盼大调研", COUNTY_QUESTIONS, Some(COUNTY_SAMPLE_HOUSEHOLDS))?;
+
+    when.set_write_day(uow, opened_on.plus_days(1));
+    draw_households(uow, id, "3 5 1 2 6 4")?;
+    let remarks: Vec<&str> =
+        SURVEY_THEMES.iter().flat_map(|theme| theme.remarks.into_iter().cycle().take(REMARKS_PER_THEME)).collect();
+    answer_by_phone(uow, id, 8, &remarks)?;
+
+    when.set_write_day(uow, opened_on.plus_days(15));
+    count_and_close_survey(uow, id)?;
+    Ok(id)
+}
+
+/// Records a group of remarks with its reason, or with a new need at `site`. Returns that need's matter.
+pub(super) fn settle_theme(
+    uow: &mut UnitOfWork<'_, '_>,
+    id: SurveyId,
+    texts: &SurveyTheme,
+    site: Option<PlaceId>,
+    rules: &Rules,
+) -> Result<Option<MatterId>> {
+    let mut group = survey::list_remarks(uow.tx, id, [true; 2], 100)?;
+    group.retain(|remark| texts.remarks.contains(&remark.words.as_str()));
+
+    let reason = match texts.sequel {
+        ThemeSequel::Job(..) => None,
+        ThemeSequel::Reason(reason) => Some(reason.to_owned()),
+    };
+    let theme = Theme { summary: texts.summary.to_owned(), category: texts.category, remarks: 0, matter: None, reason };
+    let matter = site.map(|site| raise_need_from_theme(uow, rules, site, &theme, &group)).transpose()?;
+    record_theme(uow, id, Theme { matter, ..theme }, &group)?;
+    Ok(matter)
+}
+
 /// Returns the number of new matters.
 pub(super) fn generate_field_surveys(db: &Db, county: CountyId, seed: u64, when: &Timeline) -> anyhow::Result<usize> {
     let (rules, when) = (super::base_data::load_rules(db, county)?, when.clone());
@@ -133,11 +209,12 @@ pub(super) fn generate_field_surveys(db: &Db, county: CountyId, seed: u64, when:
             &mut uow,
             &host,
             &format!("{}房前屋后小调查", other.name),
+            QUESTIONS,
             (all * 2 / 3).min(112).try_into().ok(),
         )?;
         when.set_write_day(&mut uow, when.days_ago(16));
         draw_households(&mut uow, counted, "4 1 6 6 2 5")?;
-        answer_by_phone(&mut uow, counted, 8)?;
+        answer_by_phone(&mut uow, counted, 8, &REMARKS)?;
 
         when.set_write_day(&mut uow, when.days_ago(2));
         count_and_close_survey(&mut uow, counted)?;
@@ -147,10 +224,10 @@ pub(super) fn generate_field_surveys(db: &Db, county: CountyId, seed: u64, when:
             organisation: Some(chamber.id),
             name: chamber.name,
         };
-        let running = open_field_survey(&mut uow, &host, "下一步先办什么", None)?;
+        let running = open_field_survey(&mut uow, &host, "下一步先办什么", QUESTIONS, None)?;
         when.set_write_day(&mut uow, when.days_ago(1));
         settle_two_groups(&mut uow, counted, &rules)?;
-        answer_by_phone(&mut uow, running, 3)?;
+        answer_by_phone(&mut uow, running, 3, &REMARKS)?;
         Ok::<_, Error>(uow.finish(1)?)
     });
     written.map_err(|error| anyhow::anyhow!("the field surveys: {error:?}"))

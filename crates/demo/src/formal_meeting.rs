@@ -689,7 +689,8 @@ impl MatterSimulation<'_> {
             sum: None,
             text: motion.text.clone(),
             who_acts: format!("{}，理事会", self.village.committee_name()),
-            deadline: Some(held.plus_days(60)),
+            // Only the showcase village is so ambitious that some of its resolutions run late.
+            deadline: Some(held.plus_days(if self.village.elder.is_some() { 60 } else { 90 })),
             effective_on: None,
         };
         let resolution = resolution::create_resolution_from_motion(

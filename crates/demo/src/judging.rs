@@ -1,43 +1,28 @@
-//! A drawn panel's marks on finished road works, and the selections of last year's brands and features.
+//! A drawn panel's marks on finished road works, and the selections of brands and features that end the programme's year.
 
-use super::picture::{attach_fitting_picture, find_fitting_picture};
+use super::corpus::programme_works::BrandTexts;
 use super::rng::SeededRng;
 use super::timeline::Timeline;
 use app::decide::panel::lottery::{CandidateLists, run_lottery};
 use app::{Error, OrRefuse, Result};
 use civic::decide::panel::{PanelForm, create_panel};
-use civic::id::{CountyId, PanelId};
+use civic::id::{CountyId, MatterId, PanelId, SurveyId};
 use civic::lifecycle::matter::Category;
 use civic::lifecycle::matter::Matter;
 use civic::people::membership::MembershipKind;
-use civic::people::place::Place;
 use civic::people::standing::StaffRole;
 use civic::record::{Actor, AuditVerb};
 use civic::stage::Stage;
 use civic::time::Day;
 use count::survey::scores::ScoreSheet;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use store::decide::panel;
-use store::files::FileStore;
-use store::lifecycle::matter::{self, ListedMatter, PlaceListScope, ProgressFilter};
+use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::{membership, place};
 use store::{Db, UnitOfWork};
 use surveys::jury::{JudgeIdentity, Jury, parse_criteria};
 use surveys::survey::{Subject, Survey, SurveyHost, SurveyTemplate};
 
-/// The name and the reason of each entry. The last one stays below the bar.
-const BRANDS: [(&str, &str); 5] = [
-    ("屋场夜话", "会开在晚饭后，白天做工的人也说得上话。"),
-    ("账上墙", "每一笔当天贴出来，谁都看得懂。"),
-    ("先议管，再动工", "开工以前就定好了以后谁来管。"),
-    ("以工换料", "没有钱的人家出工，一样算一份。"),
-    ("一月一清", "每个月大家一起扫一次。"),
-];
-const FEATURES: [(&str, &str); 3] = [
-    ("巷子自己量", "尺寸是住户自己量的，方案也是自己比的。"),
-    ("邻里搭把手", "小工程不等不靠，几户人家商量着就办了。"),
-    ("门前三包", "各家管好自己门前。"),
-];
 const JUDGES: [&str; 7] = [
     "县农业农村局评委",
     "县住建局评委",
@@ -129,101 +114,87 @@ fn judge_finished_road(uow: &mut UnitOfWork<'_, '_>, matters: &[Matter], when: &
     Ok(())
 }
 
-/// Runs a whole round, in which the first places with a picture enter.
-fn run_selection(
+/// A place's entry in a selection, with the matter that shows it.
+#[derive(Clone, Copy)]
+pub(super) struct BrandEntry {
+    pub(super) matter: MatterId,
+    pub(super) texts: &'static BrandTexts,
+}
+
+/// The days before the year's end on which the brands are confirmed.
+pub(super) const BRANDS_CONFIRMED_DAYS_BEFORE_END: i32 = 3;
+
+/// Runs a whole round among the townships or the villages, in the last weeks of the programme's year.
+pub(super) fn run_selection(
     uow: &mut UnitOfWork<'_, '_>,
-    county: &Place,
-    (matters, folder): (&[ListedMatter], &FileStore),
+    entries: &[BrandEntry],
     is_for_villages: bool,
     when: &Timeline,
-) -> Result<()> {
-    let (what, entries, depth) = if is_for_villages {
-        ("一村一特色", FEATURES.as_slice(), 2)
-    } else {
-        ("一镇一品牌", BRANDS.as_slice(), 1)
-    };
-    let mut places: BTreeMap<String, (Place, Vec<&ListedMatter>)> = BTreeMap::new();
-    for one in matters
-        .iter()
-        .filter(|one| one.matter.created < when.days_ago(28) && find_fitting_picture(&one.matter).is_some())
-    {
-        if let Some(own) = place::ancestors(uow.tx, one.matter.place)?
-            .into_iter()
-            .nth_back(depth)
-            .filter(|it| it.kind != civic::people::place::PlaceKind::Community)
-        {
-            places.entry(own.code.to_string()).or_insert((own, Vec::new())).1.push(one);
-        }
-    }
-    when.set_write_day(uow, when.days_ago(40));
-    let host = SurveyHost { place: county.id, role: StaffRole::County, organisation: None, name: county.name.clone() };
+) -> Result<SurveyId> {
+    let county = place::get_root(uow.tx)?;
+    let before_end = |days: i32| when.year.until.plus_days(-days);
+    let entries: Vec<&BrandEntry> =
+        entries.iter().filter(|entry| entry.texts.is_for_village == is_for_villages).collect();
+    let (what, depth) = if is_for_villages { ("一村一特色", 2) } else { ("一镇一品牌", 1) };
+
+    when.set_write_day(uow, before_end(40));
+    let host = SurveyHost { place: county.id, role: StaffRole::County, organisation: None, name: county.name };
     let criteria = parse_criteria("群众得了实惠 40\n是大家商量着办的 35\n别处学得会 25").refuse()?;
-    let jury = Jury { criteria, bar: 70, is_for_villages, entries_until: Some(when.days_ago(28)), ..Jury::default() };
-    let mut one = Survey::new_draft(SurveyTemplate::Selection, &host, (uow.new_id(), uow.now, uow.today))
-        .with_title(&format!("{}年度“{what}”评选", when.today.year() - 1))
-        .and_then(|it| it.with_days(uow.today, when.days_ago(21), uow.today))
+    let jury = Jury { criteria, bar: 70, is_for_villages, entries_until: Some(before_end(25)), ..Jury::default() };
+    let mut round = Survey::new_draft(SurveyTemplate::Selection, &host, (uow.new_id(), uow.now, uow.today))
+        .with_title(&format!("{}年度“{what}”评选", when.year.from.year()))
+        .and_then(|it| it.with_days(uow.today, before_end(21), uow.today))
         .and_then(|it| {
             it.open_with_jury(jury, &JUDGES.map(|name| (JudgeIdentity::Paper, name.to_owned())), "", uow.chance)
         })
         .refuse()?;
-    uow.insert(&one, AuditVerb::Create)?;
-    let mut used = Vec::new();
-    for (at, ((own, fitting), (name, _))) in places.into_values().zip(entries).enumerate() {
-        let last_use = |it: &&ListedMatter| used.iter().rposition(|old| *old == find_fitting_picture(&it.matter));
-        let Some(shown) = fitting.into_iter().min_by_key(last_use) else { continue };
-        used.push(find_fitting_picture(&shown.matter));
-        attach_fitting_picture(uow, folder, shown)?;
-        let evidence = vec![shown.matter.id];
-        let entry = Subject {
-            evidence,
-            description: "先在一个塆子试，大家说好，再推开。".to_owned(),
-            ..Subject::new(own.id, (*name).to_owned())
+    uow.insert(&round, AuditVerb::Create)?;
+
+    let seen_on = before_end(23);
+    for (at, BrandEntry { matter, texts }) in entries.iter().enumerate() {
+        let site = uow.get(*matter)?.place;
+        let entrant = place::ancestor_ids(uow.tx, site)?.into_iter().nth_back(depth).ok_or(Error::NotFound)?;
+        let subject = Subject {
+            evidence: vec![*matter],
+            description: texts.description.to_owned(),
+            ..Subject::new(entrant, texts.name.to_owned())
         };
-        let seen_on = when.days_ago(24);
-        one = one
-            .enter(entry, when.days_ago(28), uow.chance)
+        round = round
+            .enter(subject, before_end(25), uow.chance)
             .and_then(|it| it.record_site_visit(at, (seen_on, "看了现场，问了几户人家。".to_owned()), seen_on))
             .refuse()?;
+
         for judge in 0..JUDGES.len() {
-            one = one
-                .record_sheet((judge, at), draw_marks(uow, if at + 1 < entries.len() { 7 } else { 4 }), true, seen_on)
-                .refuse()?;
+            let marks = draw_marks(uow, if texts.praise.is_some() { 7 } else { 4 });
+            round = round.record_sheet((judge, at), marks, true, seen_on).refuse()?;
         }
     }
-    when.set_write_day(uow, when.days_ago(20));
-    one = one.count_sheets("", uow.today).refuse()?;
-    let reasons =
-        one.list_entries_to_post().into_iter().filter_map(|at| Some((at, entries.get(at)?.1.to_owned()))).collect();
-    let posted = one.post_chosen(&reasons, uow.today).refuse()?;
+
+    when.set_write_day(uow, before_end(20));
+    round = round.count_sheets("", uow.today).refuse()?;
+    let find_praise = |at: usize| Some((at, entries.get(at)?.texts.praise?.to_owned()));
+    let reasons = round.list_entries_to_post().into_iter().filter_map(find_praise).collect();
+    let posted = round.post_chosen(&reasons, uow.today).refuse()?;
     uow.update(&posted, AuditVerb::Post)?;
-    when.set_write_day(uow, when.days_ago(3));
+
+    when.set_write_day(uow, before_end(BRANDS_CONFIRMED_DAYS_BEFORE_END));
     let confirmed = uow.get(posted.id)?.confirm_brands(&[], &[], uow.today).refuse()?;
     uow.update(&confirmed, AuditVerb::Confirm)?;
-    Ok(())
+    Ok(posted.id)
 }
 
-pub(super) fn generate_judging(
-    db: &Db,
-    folder: &FileStore,
-    county: CountyId,
-    seed: u64,
-    when: &Timeline,
-) -> anyhow::Result<()> {
-    let (when, folder) = (when.clone(), folder.clone());
+pub(super) fn generate_judging(db: &Db, county: CountyId, seed: u64, when: &Timeline) -> anyhow::Result<()> {
+    let when = when.clone();
     let written = db.write_blocking(county, move |tx| {
-        let (root, draw) = (place::get_root(tx)?, &mut SeededRng::new(seed ^ 0x0457));
+        let draw = &mut SeededRng::new(seed ^ 0x0457);
         let listed =
             matter::list_public(tx, PlaceListScope::County, ProgressFilter::In(Stage::Build), None, None, 300)?;
-        let matters: Vec<Matter> = listed.into_iter().map(|one| one.matter).collect();
+        let matters: Vec<Matter> =
+            listed.into_iter().map(|one| one.matter).filter(|matter| matter.programme.is_none()).collect();
+
         let mut uow = UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, when.now, when.today, draw);
         judge_finished_road(&mut uow, &matters, &when)?;
-        let mut all =
-            matter::list_public(uow.tx, PlaceListScope::County, ProgressFilter::Anywhere, None, None, 30_000)?;
-        all.sort_by_key(|one| (matters.iter().all(|built| built.id != one.matter.id), one.matter.id));
-        for is_for_villages in [false, true] {
-            run_selection(&mut uow, &root, (&all, &folder), is_for_villages, &when)?;
-        }
         Ok::<_, Error>(uow.finish(())?)
     });
-    written.map_err(|error| anyhow::anyhow!("the judged road and the selections: {error:?}"))
+    written.map_err(|error| anyhow::anyhow!("the judged road: {error:?}"))
 }

@@ -1,6 +1,7 @@
 //! The construction diary of the demo tour's flooded lane. Its two pictures were drawn for this demo and show no real
 //! place.
 
+use super::corpus::picture;
 use super::matter_run::MatterSimulation;
 use super::rng::SeededRng;
 use super::sheet::StoredMedia;
@@ -15,12 +16,8 @@ use store::UnitOfWork;
 use store::files::{FileKind, FileStore};
 use store::revision::{self, RevisableItemContent, RevisedPageRef, RevisionChange};
 
-pub(super) static FLOODED_LANE_JPEG: &[u8] = include_bytes!("corpus/pictures/lane-before.jpg");
-
-static DIARY_NOTES: [(&str, &[u8]); 2] = [
-    ("动工前，巷子里还积着水", FLOODED_LANE_JPEG),
-    ("铺好了210米，天晴接着铺", include_bytes!("corpus/pictures/lane-now.jpg")),
-];
+static DIARY_NOTES: [(&str, &[u8]); 2] =
+    [("动工前，巷子里还积着水", picture::FLOODED_LANE), ("铺好了210米，天晴接着铺", picture::HALF_PAVED_LANE)];
 
 /// The corrected text of the last note, and the reason for the correction.
 const DIARY_NOTE_CORRECTION: (&str, &str) = ("铺好了120米，天晴接着铺", "数字写反了，巷子一共才180米");

@@ -23,6 +23,7 @@ use world::CountyModel;
 use write_queue::{WriteBatch, WriteQueue};
 
 mod after_school;
+mod association;
 mod base_data;
 mod bill;
 mod bridge;
@@ -56,6 +57,7 @@ mod picture;
 mod poll;
 mod procedure;
 mod programme;
+mod programme_year;
 mod promise;
 mod referral;
 mod responsibility;
@@ -115,37 +117,39 @@ pub fn generate_demo_county(
 ) -> Result<DemoSummary> {
     let (mut summary, world, scans) =
         with_writer_thread(db, |write| generate_write_batches(files, seed, now, size, progress, write))?;
-    picture::attach_before_and_after_pictures(db, files, &summary, seed, &Timeline::new(now)?)?;
-    promise::generate_promise_outcomes(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += referral::generate_referrals(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += hotline::generate_hotline(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += danger::generate_danger_reports(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += idea::generate_ideas(db, summary.county, seed, &Timeline::new(now)?)?;
-    map::generate_map(db, summary.county, seed, &Timeline::new(now)?)?;
-    let talk =
-        kit::generate_offline_informal_meeting(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    responsibility::generate_responsibility_matrices(
-        db,
-        summary.county,
-        &summary.tour.number,
-        seed,
-        &Timeline::new(now)?,
-    )?;
-    cash::generate_cash_book(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    summary.matters += levy::generate_levies(db, files, summary.county, seed, &Timeline::new(now)?)?;
-    upkeep::generate_milestones_and_upkeep(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    bridge::generate_bridge_financing(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    bill::generate_bills(db, files, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    procedure::generate_procurement_data(db, files, summary.county, talk, seed, &Timeline::new(now)?)?;
-    summary.matters += small_jobs::generate_small_jobs(db, files, &summary, seed, &Timeline::new(now)?)?;
-    month_end::close_first_cash_book_month(db, summary.county, &summary.tour.number, seed, &Timeline::new(now)?)?;
-    summary.entries += disclosure::generate_disclosures(db, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += field_survey::generate_field_surveys(db, summary.county, seed, &Timeline::new(now)?)?;
-    judging::generate_judging(db, files, summary.county, seed, &Timeline::new(now)?)?;
-    summary.matters += sharing::generate_distribution(db, files, summary.county, seed, &Timeline::new(now)?)?;
-    store::lifecycle::outcome::rebuild_outcomes(db, summary.county)?;
-    summary.matters += county_year::generate_county_year(db, summary.county, seed, &Timeline::new(now)?)?;
-    small_jobs::derive_all_stages(db, summary.county, seed, &Timeline::new(now)?)?;
+    let county = summary.county;
+    let lane = summary.tour.number.clone();
+    let when = &Timeline::new(now)?;
+
+    programme_year::bring_associations_to_works(db, files, &world, seed)?;
+    picture::attach_before_and_after_pictures(db, files, &summary, seed, when)?;
+    promise::generate_promise_outcomes(db, county, seed, when)?;
+    summary.matters += referral::generate_referrals(db, county, seed, when)?;
+    summary.matters += hotline::generate_hotline(db, county, seed, when)?;
+    summary.matters += danger::generate_danger_reports(db, county, seed, when)?;
+    summary.matters += idea::generate_ideas(db, county, seed, when)?;
+    map::generate_map(db, county, seed, when)?;
+    let talk = kit::generate_offline_informal_meeting(db, county, &lane, seed, when)?;
+    responsibility::generate_responsibility_matrices(db, county, &lane, seed, when)?;
+
+    cash::generate_cash_book(db, county, &lane, seed, when)?;
+    summary.matters += levy::generate_levies(db, files, county, seed, when)?;
+    upkeep::generate_milestones_and_upkeep(db, county, &lane, seed, when)?;
+    bridge::generate_bridge_financing(db, county, &lane, seed, when)?;
+    bill::generate_bills(db, files, county, &lane, seed, when)?;
+    procedure::generate_procurement_data(db, files, county, talk, seed, when)?;
+    summary.matters += small_jobs::generate_small_jobs(db, files, &summary, seed, when)?;
+    summary.matters += programme_year::generate_programme_year(db, files, &world, seed)?;
+    month_end::close_first_cash_book_month(db, county, &lane, seed, when)?;
+
+    summary.entries += disclosure::generate_disclosures(db, county, seed, when)?;
+    summary.matters += field_survey::generate_field_surveys(db, county, seed, when)?;
+    judging::generate_judging(db, county, seed, when)?;
+    summary.matters += sharing::generate_distribution(db, files, county, seed, when)?;
+    // The report counts results, which follow from the stages.
+    small_jobs::derive_all_stages(db, county, seed, when)?;
+    store::lifecycle::outcome::rebuild_outcomes(db, county)?;
+    summary.matters += county_year::generate_county_year(db, county, seed, when)?;
     if size.history > 0 {
         summary.matters += with_writer_thread(db, |write| {
             history::generate_history(db, (world, &scans), (seed, size.history), progress, write)
@@ -212,10 +216,10 @@ fn generate_write_batches(
     progress: &mut dyn FnMut(&str),
     write: WriteBatchCallback<'_>,
 ) -> Result<(DemoSummary, CountyModel, Vec<StoredMedia>)> {
-    let when = Timeline {
-        history_days: if size.history > 0 { history::HISTORY_DAYS } else { small_jobs::DAYS_BEFORE_SCENARIOS },
-        ..Timeline::new(now)?
-    };
+    let mut when = Timeline::new(now)?;
+    if size.history > 0 {
+        when.history_days = history::HISTORY_DAYS;
+    }
     let mut book = WriteQueue::new(seed);
     let (mut world, sites) = base_data::create_county(&mut book, when, size)?;
     world.voices = voice::generate_voice_notes(&mut book, files)?;
@@ -230,6 +234,7 @@ fn generate_write_batches(
         let mut village = base_data::populate_village(&mut book, &world, site)?;
         households += village.household_count();
         residents += village.resident_count();
+        matters::past::generate_programme_works(&mut book, &mut world, &village, &scans)?;
         teller.generate_village_matters(
             &mut book,
             &world,
@@ -267,7 +272,7 @@ fn generate_write_batches(
         villages: world.townships.iter().map(|town| town.villages.len()).sum(),
         households,
         residents,
-        matters: teller.made + complaints,
+        matters: teller.made + world.programme_works.len() + complaints,
         entries: book.audit_entry_count(),
         tour: teller.tour.context("the flooded lane")?,
     };

@@ -102,6 +102,8 @@ enum FacilityScenario {
     Removed,
     /// In use, with no further history.
     Plain,
+    /// A fault was reported this many days ago, and mended within a week.
+    Mended(i32),
 }
 
 const FACILITY_SCENARIOS_TO_GENERATE: [FacilityScenario; 11] = [
@@ -118,8 +120,9 @@ const FACILITY_SCENARIOS_TO_GENERATE: [FacilityScenario; 11] = [
     FacilityScenario::Plain,
 ];
 
-/// Every village has this many facilities, plus one for every `HOUSEHOLDS_PER_EXTRA_FACILITY` households.
-const FACILITIES_PER_VILLAGE: usize = 2;
+/// A village of the main town has this many facilities, and any other has one. Each has one more for every
+/// `HOUSEHOLDS_PER_EXTRA_FACILITY` households.
+const FACILITIES_PER_MAIN_VILLAGE: usize = 2;
 const HOUSEHOLDS_PER_EXTRA_FACILITY: usize = 70;
 
 /// Generates a village's facilities. `turn` is the village's 0-based index in the county.
@@ -130,7 +133,8 @@ pub(super) fn generate_facilities(
     turn: usize,
 ) -> Result<()> {
     let shown = village.elder.is_some();
-    for n in 0..FACILITIES_PER_VILLAGE + village.household_count() / HOUSEHOLDS_PER_EXTRA_FACILITY {
+    let least = if village.main { FACILITIES_PER_MAIN_VILLAGE } else { 1 };
+    for n in 0..least + village.household_count() / HOUSEHOLDS_PER_EXTRA_FACILITY {
         let Some(hamlet) = village.hamlets.get(n % village.hamlets.len().max(1)) else { continue };
         let turn = turn * 7 + n;
         // The showcase village's first facility is the road; the others cycle through the lists.
@@ -142,9 +146,19 @@ pub(super) fn generate_facilities(
             ),
         };
         let (fate, told) = fate.zip(told).context("a facility and its fate")?;
-        FacilityGenerator { world, village, hamlet, told }.generate_facility_with_history(book, *fate)?;
+        let fate = if village.main { *fate } else { pick_ordinary_scenario(book, world, turn) };
+        FacilityGenerator { world, village, hamlet, told }.generate_facility_with_history(book, fate)?;
     }
     Ok(())
+}
+
+/// The main town shows every state. Elsewhere upkeep works, as it mostly does.
+fn pick_ordinary_scenario(book: &mut WriteQueue, world: &CountyModel, turn: usize) -> FacilityScenario {
+    let oldest = world.when.year.from.days_until(world.when.today) - 10;
+    match turn % 5 {
+        0 => FacilityScenario::Well,
+        _ => FacilityScenario::Mended(book.draw.random_int_in_range(8..=oldest)),
+    }
 }
 
 /// A random point in a village or hamlet, formatted as a user would type it.
@@ -173,7 +187,11 @@ impl FacilityGenerator<'_> {
     }
 
     fn generate_facility_with_history(&self, book: &mut WriteQueue, fate: FacilityScenario) -> Result<()> {
-        let mut one = self.create_facility(book)?;
+        let entered_on = match fate {
+            FacilityScenario::Mended(_) => self.world.when.year.from.plus_days(5),
+            _ => self.days_ago(85),
+        };
+        let mut one = self.create_facility(book, entered_on)?;
         match fate {
             FacilityScenario::Shown => {
                 self.adopt_upkeep_agreement(book, &one, 40, Some(400), None)?;
@@ -239,6 +257,11 @@ impl FacilityGenerator<'_> {
                 self.save_facility_change(book, &mut one, gone, AuditVerb::End, at);
             }
             FacilityScenario::Plain => {}
+            FacilityScenario::Mended(ago) => {
+                let mut fault = self.report_inspection_finding(book, &mut one, ago, InspectionFinding::Defect)?;
+                let days = book.draw.random_int_in_range(1..=5);
+                self.mend_fault(book, &mut one, &mut fault, ago - days)?;
+            }
         }
         Ok(())
     }
@@ -255,8 +278,7 @@ impl FacilityGenerator<'_> {
         book.queue_update(one, verb, self.committee_actor(), at);
     }
 
-    fn create_facility(&self, book: &mut WriteQueue) -> Result<Facility> {
-        let day = self.days_ago(85);
+    fn create_facility(&self, book: &mut WriteQueue, day: Day) -> Result<Facility> {
         let at = self.world.when.timestamp_capped_at_now(day, 10, 0);
         let told = self.told;
         let owner = format!("{}集体", self.village.place.name);

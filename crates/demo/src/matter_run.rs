@@ -7,6 +7,7 @@ use super::corpus::narrative::MatterNarrative;
 use super::corpus::phrase::{
     CONFIDENTIAL_COMPLAINT_TEXTS, PRIVATE_DISPUTE_TEXTS, REASONS_FOR_DECLINING, REFERRAL_REPLY_TEXTS,
 };
+use super::rng::SeededRng;
 use super::sheet::StoredMedia;
 use super::world::{CountyModel, Hamlet, StaffMember, Township, Village};
 use super::write_queue::{ExpectAllowed, WriteQueue};
@@ -29,6 +30,9 @@ use civic::people::roll_import::RegisteredResident;
 use civic::record::{Actor, AuditVerb};
 use civic::stage::{MatterProgress, StageCondition};
 use civic::time::{Day, Timestamp};
+use store::UnitOfWork;
+
+const ORDINARY_WORKDAYS: u32 = 6;
 
 /// The state of one demo matter while its history is generated.
 pub(super) struct MatterSimulation<'w> {
@@ -702,6 +706,29 @@ impl<'w> MatterSimulation<'w> {
     pub(super) fn update_last_activity_time(&self, book: &mut WriteQueue, at: Timestamp) {
         let matter = self.matter.id;
         book.queue_unaudited_write(move |tx| store::lifecycle::matter::touch_last_activity(tx, matter, at));
+    }
+
+    /// Names what now exists, and lets the store derive the outcome. It changes the stored row only, so it must be the
+    /// matter's last step.
+    pub(super) fn name_result(&self, book: &mut WriteQueue, name: &str) {
+        let id = self.matter.id;
+        let name = name.to_owned();
+        let actor = self.committee_actor();
+        let at = self.last.plus_millis(1).min(self.world.when.now);
+        let today = self.world.when.zone.local_day_of(at);
+
+        book.queue_unaudited_write(move |tx| {
+            let draw = &mut SeededRng::new(id.uuid().as_u64_pair().1 ^ 0x0483);
+            let uow = &mut UnitOfWork::new(tx, actor, at, today, draw);
+            let named = Matter { result_name: Some(name.clone()), ..uow.get(id)? };
+            uow.update(&named, AuditVerb::Change)?;
+            uow.derive_stages()
+        });
+    }
+
+    /// The days of work that the households give to the matter's project.
+    pub(super) fn workdays(&self) -> u32 {
+        self.story.works.map_or(ORDINARY_WORKDAYS, |works| works.workdays)
     }
 
     /// The place for a meeting: the village if `whole_village` is set, otherwise the matter's hamlet.

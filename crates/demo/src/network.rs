@@ -18,6 +18,7 @@ use civic::people::organisation::{Organisation, OrganisationKind, OrganisationSt
 use civic::people::place::PlaceLevel;
 use civic::people::practice_base::{self, PracticeBaseForm, PracticeBaseState, PracticeBaseTheme};
 use civic::people::should_build;
+use civic::programme::annual_report::first_day_of_year;
 use civic::programme::evidence::EvidenceLink;
 use civic::programme::programme::{self, ParticipatingPlace, ProgrammeForm};
 use civic::programme::work_plan::{self, Deadline, TaskForm, TaskOwner};
@@ -189,8 +190,8 @@ fn generate_association_need_assessments(book: &mut WriteQueue, world: &CountyMo
             AssessedAssociationKind::Chamber => OrganisationKind::Chamber,
             AssessedAssociationKind::Worthies => OrganisationKind::Worthies,
         };
-        // Most assessments of whether a place needs an association are dated 92 days ago; every sixth is more recent.
-        let day = world.when.days_ago(if number % 6 == 5 { 21 } else { 92 });
+        // Most assessments of whether a place needs an association open the programme's year; every sixth is later.
+        let day = world.when.year.start_at(if number % 6 == 5 { 60 } else { 1 }, 0);
         let at = world.when.timestamp_capped_at_now(day, 16, 0);
         let made = should_build::create_association_judgement(book.new_id(at), place, kind, *should, reason, day, at)
             .allowed("a judgement")?;
@@ -291,7 +292,10 @@ fn generate_innovation_pilot_sites(book: &mut WriteQueue, world: &CountyModel) -
 
 fn generate_work_programme(book: &mut WriteQueue, world: &CountyModel) -> Result<()> {
     let actor = world.officer.to_audit_actor();
-    let day = world.when.days_ago(90);
+    let day = world.when.year.from;
+    // It runs to the end of the year in which its last task is due.
+    let last_due = WORK_PLAN_TASKS.iter().map(|task| task.due).max().unwrap_or_default();
+    let until = first_day_of_year(world.when.today.plus_days(last_due)).plus_years(1).plus_days(-1);
     let at = world.when.timestamp_capped_at_now(day, 9, 0);
     let form = ProgrammeForm {
         name: "同心聚力·共同缔造".to_owned(),
@@ -299,13 +303,13 @@ fn generate_work_programme(book: &mut WriteQueue, world: &CountyModel) -> Result
         goals: "房前屋后的事，乡亲自己提、自己定、自己管。\n县里和两个联谊会出主意、出手艺，不替乡亲做主。\n办成的、没办成的，都写出来。".to_owned(),
         plan: "青共缔〔方案〕1号".to_owned(),
         from: day,
-        until: day.plus_days(365),
+        until,
     };
     let programme = programme::create_programme(book.new_id(at), world.root.id, &form).allowed("a programme")?;
     book.queue_insert(&programme, AuditVerb::Create, actor, at);
     let mut brands: Vec<ParticipatingPlace> = Vec::new();
     for (number, (code, text)) in (0..).zip(PROGRAMME_SLOGANS_BY_PLACE) {
-        let day = world.when.days_ago(88_i32.saturating_sub(number));
+        let day = programme.from.plus_days(number / 4);
         let at = world.when.timestamp_capped_at_now(day, 10, 10);
         let joined = programme
             .add_participating_place(book.new_id(at), get_place_id(world, code)?, text, &brands, day)

@@ -1,5 +1,6 @@
-//! Organisations of the main town that have their own accounts. Later scenarios look them up by login.
+//! Organisations that have their own accounts. Later scenarios look them up by login.
 
+use super::corpus::body::LEADING_GROUP_NAME;
 use super::timeline::COUNTY_CREATED_DAYS_AGO;
 use super::world::CountyModel;
 use super::write_queue::{ExpectAllowed, WriteQueue};
@@ -12,6 +13,7 @@ use civic::record::AuditVerb;
 pub(super) const WATER_STATION_LOGIN: &str = "demo-office";
 /// A demo visitor can play the chamber too.
 pub(super) const CHAMBER_LOGIN: &str = "demo-association";
+const LEADING_GROUP_LOGIN: &str = "demo-leading-group";
 pub(super) const POWER_OFFICE_LOGIN: &str = "office-power";
 pub(super) const ROAD_OFFICE_LOGIN: &str = "office-road";
 pub(super) const SCHOOL_LOGIN: &str = "office-school";
@@ -20,7 +22,7 @@ pub(super) const VOLUNTEERS_LOGIN: &str = "office-volunteers";
 pub(super) const FIRM_LOGIN: &str = "office-firm";
 pub(super) const FIRM_NAME: &str = "官桥镇顺达工程队";
 
-const DEMO_OFFICES: [(&str, OrganisationKind, &str); 8] = [
+const DEMO_OFFICES: [(&str, OrganisationKind, &str); 10] = [
     (WATER_STATION_LOGIN, OrganisationKind::Utility, "官桥镇水管站"),
     (POWER_OFFICE_LOGIN, OrganisationKind::Utility, "官桥镇供电所"),
     (ROAD_OFFICE_LOGIN, OrganisationKind::Office, "官桥镇公路养护站"),
@@ -29,6 +31,8 @@ const DEMO_OFFICES: [(&str, OrganisationKind, &str); 8] = [
     (VOLUNTEERS_LOGIN, OrganisationKind::VolunteerTeam, "竹溪村帮一把小队"),
     (FIRM_LOGIN, OrganisationKind::Firm, FIRM_NAME),
     (CHAMBER_LOGIN, OrganisationKind::Chamber, "官桥镇商会"),
+    (LEADING_GROUP_LOGIN, OrganisationKind::LeadingGroup, LEADING_GROUP_NAME),
+    ("demo-branch", OrganisationKind::Intellectuals, "官桥镇知联会分会"),
 ];
 
 /// Creates the organisations that do not exist yet, and gives each an account with a term of office.

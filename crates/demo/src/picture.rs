@@ -1,9 +1,10 @@
 //! Adds before/after pictures to matters about ponds and drains. The pictures were drawn for this project and show no
 //! real place.
 
+use super::DemoSummary;
+use super::corpus::picture::{COVERED_DITCH, FLOODED_LANE, OPEN_POND, POND_WITH_RAILING};
 use super::rng::SeededRng;
 use super::timeline::Timeline;
-use super::{DemoSummary, lane};
 use anyhow::Result;
 use civic::id::FileId;
 use civic::intake::need::Need;
@@ -33,11 +34,9 @@ pub(super) fn attach_before_and_after_pictures(
     when: &Timeline,
 ) -> Result<()> {
     let keep = |bytes: &[u8]| -> Result<StoredFile> { Ok((folder.save(bytes)?, i64::try_from(bytes.len())?)) };
-    let pond =
-        (keep(include_bytes!("corpus/pictures/pond.jpg"))?, keep(include_bytes!("corpus/pictures/pond-steel.jpg"))?);
-    let drain = (keep(lane::FLOODED_LANE_JPEG)?, keep(include_bytes!("corpus/pictures/ditch.jpg"))?);
+    let pond = (keep(OPEN_POND)?, keep(POND_WITH_RAILING)?);
+    let drain = (keep(FLOODED_LANE)?, keep(COVERED_DITCH)?);
     let (tour, now, today) = (summary.tour.number.clone(), when.now, when.today);
-    let folder = folder.clone();
 
     db.write_blocking(summary.county, move |tx| {
         for line in matter::list_public(
@@ -48,6 +47,11 @@ pub(super) fn attach_before_and_after_pictures(
             None,
             MATTERS_WITH_PICTURES_MAX,
         )? {
+            // The programme's works bring their own pictures.
+            if line.matter.programme.is_some() {
+                continue;
+            }
+
             let draw = &mut SeededRng::new(!seed ^ line.matter.id.uuid().as_u64_pair().1);
             let uow = &mut UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, now, today, draw);
 
@@ -55,8 +59,6 @@ pub(super) fn attach_before_and_after_pictures(
             let drains = ["排水沟", "积水", "盖板"].into_iter().any(says) && line.matter.number.as_ref() != Some(&tour);
             if let Some(pair) = (says("塘") && says("栏")).then_some(pond).or(drains.then_some(drain)) {
                 set_matter_pictures(uow, &line, pair)?;
-            } else if line.matter.stages.share == StageState::Done {
-                attach_fitting_picture(uow, &folder, &line)?;
             }
         }
         Ok::<_, app::Error>(tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))
@@ -97,33 +99,4 @@ fn set_matter_pictures(
     let after = (old.stages.build == StageState::Done).then(|| insert_photo_file(uow, after)).transpose()?;
     let after = after.map(|file| Picture { file, on: CountyTimeZone::china().local_day_of(uow.now), need: None });
     picture::update_pictures(uow, old, &Matter { before, after, ..old.clone() })
-}
-
-/// The drawing that fits a matter's title, if one does.
-pub(super) fn find_fitting_picture(one: &Matter) -> Option<&'static [u8]> {
-    let drawings: [(&str, &[u8]); 3] = [
-        ("塘池", include_bytes!("corpus/pictures/pond.jpg")),
-        ("沟渠", include_bytes!("corpus/pictures/ditch.jpg")),
-        ("路巷", lane::FLOODED_LANE_JPEG),
-    ];
-    let title = one.title.as_ref()?;
-    drawings.into_iter().find(|(words, _)| title.contains(|c| words.contains(c))).map(|(_, bytes)| bytes)
-}
-
-/// Gives a matter its fitting drawing, without moving it in lists.
-pub(super) fn attach_fitting_picture(
-    uow: &mut UnitOfWork<'_, '_>,
-    folder: &FileStore,
-    line: &ListedMatter,
-) -> app::Result<()> {
-    let old = uow.get(line.matter.id)?;
-    let has_diary = !store::build::works::list_first_and_last_photo_notes(uow.tx, &[old.id])?.is_empty();
-    let Some(bytes) = find_fitting_picture(&old).filter(|_| old.before.is_none() && !has_diary) else { return Ok(()) };
-    uow.now = line.moved_at.plus_millis(1);
-    let file = insert_photo_file(uow, (folder.save(bytes)?, bytes.len().try_into().unwrap_or(0)))?;
-    Ok(picture::update_pictures(
-        uow,
-        &old,
-        &Matter { before: Some(Picture { file, on: old.created, need: None }), ..old.clone() },
-    )?)
 }

@@ -6,6 +6,7 @@ use super::danger::load_main_village;
 use super::referral::find_staff_actor;
 use super::rng::SeededRng;
 use super::timeline::Timeline;
+use crate::corpus::picture;
 use anyhow::{Result, anyhow};
 use app::{Error, OrRefuse};
 use civic::build::doorstep::{self, NewHouseholdWorksForm, WorksCompletionForm};
@@ -206,16 +207,13 @@ pub(super) fn generate_procurement_data(
     when: &Timeline,
 ) -> Result<()> {
     let keep = |bytes: &[u8]| -> Result<StoredPicture> { Ok((folder.save(bytes)?, i64::try_from(bytes.len())?)) };
-    let pond =
-        [keep(include_bytes!("corpus/pictures/pond.jpg"))?, keep(include_bytes!("corpus/pictures/pond-steel.jpg"))?];
-    let (rules, when) = (Rules::new(installation::packs::load_embedded_rule_packs()?, Vec::new())?, when.clone());
+    let pond = [keep(picture::OPEN_POND)?, keep(picture::POND_WITH_RAILING)?];
+    let (rules, when) = (Rules::new(super::base_data::embedded_packs()?.to_vec(), Vec::new())?, when.clone());
     let folder = folder.clone();
     let written = db.write_blocking(county, move |tx| {
         let (draw, root) = (&mut SeededRng::new(seed ^ 0x0385), place::get_root(tx)?);
         let uow = &mut UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, when.now, when.today, draw);
-        // The rule packs begin with 2026.
-        let days_ago =
-            (1..=super::small_jobs::OLDEST_JOB_DAYS_AGO).rfind(|days| when.days_ago(*days).year() >= 2026).unwrap_or(1);
+        let days_ago = when.year.from.days_until(when.today);
         act_as_role_at(uow, &when, (days_ago, 9), &root, StaffRole::County)?;
         let rule = activate_procurement_thresholds(uow, &rules, "demo-thresholds", root.id)?;
         generate_household_works(uow, &when, talk, &rule, (&folder, pond))?;

@@ -18,8 +18,8 @@ use store::{Db, Tx, UnauditedWriteReason, UnitOfWork};
 /// The number of promises handled per transaction.
 const PROMISES_PER_TRANSACTION: u32 = 500;
 
-/// Generates the promises' outcomes: committees keep most promises made in answers, residents judge some of those, and
-/// the rest get reminders.
+/// Generates the promises' outcomes: committees keep nearly all that they promised in answers and talks, residents
+/// confirm some of those, and the rest get reminders.
 pub(super) fn generate_promise_outcomes(db: &Db, county: CountyId, seed: u64, when: &Timeline) -> Result<()> {
     let mut after: Option<PromiseCursor> = None;
     loop {
@@ -33,8 +33,9 @@ pub(super) fn generate_promise_outcomes(db: &Db, county: CountyId, seed: u64, wh
                 from.clone(),
                 PROMISES_PER_TRANSACTION,
             )?;
+            let showcase = store::people::account::find_by_login(tx, "demo-committee")?.ok_or(Error::NotFound)?.place;
             for row in &late {
-                generate_promise_outcome(tx, row, seed, &when)?;
+                generate_promise_outcome(tx, row, row.circle == showcase, seed, &when)?;
             }
             Ok::<_, Error>(tx.commit_unaudited(
                 UnauditedWriteReason::Nothing,
@@ -48,21 +49,28 @@ pub(super) fn generate_promise_outcomes(db: &Db, county: CountyId, seed: u64, wh
     }
 }
 
-fn generate_promise_outcome(tx: &mut Tx<'_>, row: &ListedPromise, seed: u64, when: &Timeline) -> app::Result<()> {
+/// The showcase village leaves its errands from talks, so that a visitor has late promises to remind of.
+fn generate_promise_outcome(
+    tx: &mut Tx<'_>,
+    row: &ListedPromise,
+    is_showcase: bool,
+    seed: u64,
+    when: &Timeline,
+) -> app::Result<()> {
     let one: &Promise = &row.promise;
     // A transaction may be retried, so the random generator is seeded afresh for each promise.
     let draw = &mut SeededRng::new(seed ^ one.id.uuid().as_u64_pair().1);
-    let Some(day) = one.due.filter(|_| one.source == PromiseSource::Answer && draw.is_true_with_percent_chance(85))
-    else {
+    let is_kept = match one.source {
+        PromiseSource::Answer => !is_showcase || draw.is_true_with_percent_chance(85),
+        PromiseSource::Point(_) => !is_showcase && draw.is_true_with_percent_chance(96),
+        _ => false,
+    };
+    let Some(day) = one.due.filter(|_| is_kept) else {
         return Ok((0..draw.random_int_in_range(0..=12)).try_for_each(|_| promise::increment_reminders(tx, one.id))?);
     };
-    let verdict = draw.is_true_with_percent_chance(60).then(|| {
-        if draw.is_true_with_percent_chance(85) {
-            ResidentVerdictOnPromise::Done
-        } else {
-            ResidentVerdictOnPromise::NotYet
-        }
-    });
+
+    let is_answer = one.source == PromiseSource::Answer;
+    let verdict = (is_answer && draw.is_true_with_percent_chance(60)).then_some(ResidentVerdictOnPromise::Done);
     let account = standing::list_by_place_and_role(tx, row.circle, one.role, 1)?.first().map(|held| held.account);
     let mut uow = UnitOfWork::new(
         tx,
@@ -71,7 +79,7 @@ fn generate_promise_outcome(tx: &mut Tx<'_>, row: &ListedPromise, seed: u64, whe
         day,
         draw,
     );
-    let done = uow.update(&one.mark_done("照答复里说的办了，大家可以去看。", None, day).refuse()?, AuditVerb::End)?;
+    let done = uow.update(&one.mark_done("照说好的办了，大家可以去看。", None, day).refuse()?, AuditVerb::End)?;
     if let Some(verdict) = verdict {
         uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
         uow.update(&done.record_verdict(verdict, day).refuse()?, verdict.audit_verb())?;

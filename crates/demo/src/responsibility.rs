@@ -22,7 +22,7 @@ use store::manage::facility;
 use store::people::{organisation, place, responsibility};
 use store::{Db, UnitOfWork};
 
-fn assign_role(
+pub(super) fn assign_role(
     uow: &mut UnitOfWork<'_, '_>,
     subject: ResponsibilitySubject,
     role: ResponsibilityRole,

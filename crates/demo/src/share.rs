@@ -1,6 +1,7 @@
 //! Generates the last stages of a demo matter: the facility, the satisfaction survey, a rectification, the list of
 //! beneficiaries and the case study. Every step goes through the rules in `civic`.
 
+use super::corpus::programme_works::MendedFault;
 use super::manage::{committee_contact, random_coordinates_text};
 use super::matter_run::MatterSimulation;
 use super::world::HouseholdWithMembers;
@@ -19,14 +20,21 @@ use surveys::satisfaction::{SurveyForm, draft_satisfaction_survey};
 use surveys::survey::{ResponseChannel, SamplingFrame, Survey};
 use surveys::tally::{Fieldwork, Tally};
 
-/// Each rectification's issue, fix and recheck finding.
-const ISSUE_FIX_AND_RECHECK_TEXTS: [(&str, &str, &str); 6] = [
-    ("转弯的地方天黑看不清", "装了两根反光桩", "晚上去看了，照得到"),
-    ("盖板踩上去响", "垫了橡皮条", "踩了一遍，不响了"),
-    ("雨大时沟口还是慢", "清了沟口的石头", "下了一场雨，流得快了"),
-    ("没出工的人家不敢来用", "开了塆会，说明白人人都能用", "问了五户，都说敢用了"),
-    ("路边没有地方让车", "加宽了两处", "两辆车会得了"),
-    ("垃圾又堆在老地方", "换了牌子，加了一个桶", "三天去看了两次，没有再堆"),
+const MENDED_FAULTS: [MendedFault; 6] = [
+    MendedFault {
+        issue: "转弯的地方天黑看不清", fix: "装了两根反光桩", recheck: "晚上去看了，照得到"
+    },
+    MendedFault { issue: "盖板踩上去响", fix: "垫了橡皮条", recheck: "踩了一遍，不响了" },
+    MendedFault {
+        issue: "雨大时沟口还是慢", fix: "清了沟口的石头", recheck: "下了一场雨，流得快了"
+    },
+    MendedFault {
+        issue: "没出工的人家不敢来用", fix: "开了塆会，说明白人人都能用", recheck: "问了五户，都说敢用了"
+    },
+    MendedFault { issue: "路边没有地方让车", fix: "加宽了两处", recheck: "两辆车会得了" },
+    MendedFault {
+        issue: "垃圾又堆在老地方", fix: "换了牌子，加了一个桶", recheck: "三天去看了两次，没有再堆"
+    },
 ];
 
 /// Texts for the "what did not work" section of a case study.
@@ -131,8 +139,8 @@ fn register_facility(
     let owner = format!("{village}集体");
     let (contact, point) = (committee_contact(course.village), random_coordinates_text(book, course.hamlet.place.code));
     let form = FacilityForm {
-        name: &project.plan.title,
-        kind: FacilityKind::Other,
+        name: &course.story.result_names.of_works,
+        kind: course.story.works.map_or(FacilityKind::Other, |works| works.facility),
         spot: &course.story.spot,
         owner: &owner,
         user: "用得着的各户",
@@ -204,7 +212,10 @@ pub(super) fn close_survey_and_record_fix(
     close_survey(book, course, made, on)?;
     let Some(today) = made.outcome.as_ref().map(|outcome| outcome.closed_on) else { return Ok(()) };
     let (at, today) = course.advance_clock_to(today, 10, 0);
-    let (issue, done, seen) = *book.draw.pick_random_item(&ISSUE_FIX_AND_RECHECK_TEXTS)?;
+    let MendedFault { issue, fix: done, recheck: seen } = match course.story.works {
+        Some(works) => works.fault,
+        None => *book.draw.pick_random_item(&MENDED_FAULTS)?,
+    };
     let owner = format!("{}{}", course.village.place.name, course.village.committee_name());
     let form = RectificationForm {
         cause: From::Survey,
@@ -270,14 +281,8 @@ pub(super) fn publish_beneficiaries(book: &mut WriteQueue, course: &mut MatterSi
     Ok(households)
 }
 
-/// Writes the beneficiaries, the case study and an honour. The final account's public notice period is still running,
-/// so the township enters a public waiver.
-pub(super) fn generate_benefit_sharing_stage(
-    book: &mut WriteQueue,
-    course: &mut MatterSimulation<'_>,
-    project: &Project,
-    on: Day,
-) -> Result<()> {
+/// Opens the last stage with a public waiver of the township.
+fn open_sharing_with_waiver(book: &mut WriteQueue, course: &mut MatterSimulation<'_>, on: Day) -> Result<()> {
     let (at, today) = course.advance_clock_to(on, 9, 30);
     let officer = &course.township()?.officer;
     let name = format!("{} 副镇长", officer.name);
@@ -287,28 +292,51 @@ pub(super) fn generate_benefit_sharing_stage(
     let with = (book.new_id(at), officer.role, at, today);
     let waiver = stage::waive_condition(&course.matter, &form, &met, &[], with).allowed("a waiver")?;
     book.queue_insert(&waiver, AuditVerb::Waive, officer.to_audit_actor(), at);
+
     let (at, _) = course.advance_clock_to(on, 9, 40);
     course.matter = course.matter.open_stage(Stage::Share, &met, &[waiver]).allowed("the gate before sharing")?;
     let committee = course.committee_actor();
     book.queue_update(&mut course.matter, AuditVerb::Open, committee, at);
+    Ok(())
+}
+
+/// Writes the beneficiaries, the case study and an honour, after the final account is posted.
+pub(super) fn generate_benefit_sharing_stage(
+    book: &mut WriteQueue,
+    course: &mut MatterSimulation<'_>,
+    project: &Project,
+    on: Day,
+) -> Result<()> {
+    let told = course.story.works;
+    if told.is_some() {
+        open_stage(book, course, Stage::Share, on, &[StageCondition::Acceptance, StageCondition::Account])?;
+    } else {
+        open_sharing_with_waiver(book, course, on)?;
+    }
 
     let (households, all) = (publish_beneficiaries(book, course, on)?, surveyed_homes(course));
 
     let (at, today) = course.advance_clock_to(on, 15, 0);
-    let title = format!("{}：{}", course.village.place.name, project.plan.title);
+    let title = format!("{}：{}", course.village.place.name, course.story.result_names.of_works);
     let process = format!("先一家一户问，再开会商量，定下来公示，大家出钱出工办起来，{}户都能用上。", households);
     let contact = format!("{}{}", course.village.place.name, course.village.committee_name());
     let failed = *book.draw.pick_random_item(&CASE_STUDY_FAILURE_TEXTS)?;
     let problem = course.matter.title.clone().unwrap_or_default();
-    let form = CaseStudyForm {
+    let money = format!(
+        "预算{}元。各户自愿出四成，以奖代补四成，村集体出两成，另有群众投工{}个。决算贴在公示栏。",
+        project.budget.total_money().as_i64() / 100,
+        course.workdays()
+    );
+    let plain = CaseStudyForm {
         title: &title.chars().take(case::CASE_TITLE_CHARS_MAX).collect::<String>(),
         problem: &problem,
         process: &process,
-        money: &format!("预算{}元，决算贴在公示栏。", project.budget.total_money().as_i64() / 100),
+        money: &money,
         result: &format!("工程通过验收，{households}户用得上。"),
         failed,
         contact: &contact,
     };
+    let form = told.map_or(plain, |works| works.case.to_form(&money, &contact));
     let story = case::parse_case_content(&form).allowed("a case")?;
     let mut written =
         case::create_draft(&course.matter, &[], story, (book.new_id(at), at)).allowed("the draft of a case")?;

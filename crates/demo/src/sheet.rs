@@ -5,13 +5,16 @@ use super::write_queue::WriteQueue;
 use anyhow::{Context, Result};
 use civic::id::{Entropy, FileId};
 use civic::time::Timestamp;
-use image::GrayImage;
+use image::RgbImage;
 use paper::picture::{PHOTO_JPEG_QUALITY, Picture, encode_picture};
+use std::ops::Range;
 use store::files::{FileKind, FileRow, FileStore};
 
 const FAKE_SHEET_COUNT: usize = 3;
 const SHEET_WIDTH_PIXELS: usize = 620;
 const SHEET_HEIGHT_PIXELS: usize = 877;
+/// A receipt is a strip of a sheet, because encoding whole ones took a tenth of the small demo's time.
+const RECEIPT_ROWS: Range<usize> = 100..250;
 
 /// A file stored in the file folder, such as a photo of a signed sheet or a voice note.
 #[derive(Clone, Debug)]
@@ -47,7 +50,7 @@ impl StoredMedia {
 pub(super) fn generate_signed_sheet_images(book: &mut WriteQueue, files: &FileStore) -> Result<Vec<StoredMedia>> {
     let mut sheets = Vec::new();
     for _ in 0..FAKE_SHEET_COUNT {
-        let picture = draw_fake_sheet(&mut book.draw)?;
+        let picture = draw_fake_sheet(&mut book.draw, 0..SHEET_HEIGHT_PIXELS)?;
         let digest = files.save(&picture.bytes).context("the folder of files")?;
         sheets.push(StoredMedia::from_digest(FileKind::Scan, digest, picture.media_type, picture.bytes.len()));
     }
@@ -56,7 +59,7 @@ pub(super) fn generate_signed_sheet_images(book: &mut WriteQueue, files: &FileSt
 
 /// Draws a receipt image for a bill. Each image is unique, because a receipt can be used for only one bill.
 pub(super) fn generate_receipt_image(chance: &mut dyn Entropy) -> Result<Vec<u8>> {
-    Ok(draw_fake_sheet(chance)?.bytes)
+    Ok(draw_fake_sheet(chance, RECEIPT_ROWS)?.bytes)
 }
 
 /// Draws the pixels of a greyscale sheet, row by row: a frame, ruled lines and two columns of scribbles.
@@ -99,8 +102,17 @@ fn draw_fake_sheet_pixels(chance: &mut dyn Entropy) -> Vec<u8> {
     sheet
 }
 
-fn draw_fake_sheet(chance: &mut dyn Entropy) -> Result<Picture> {
-    let [width, height] = [SHEET_WIDTH_PIXELS, SHEET_HEIGHT_PIXELS].map(u32::try_from);
-    let sheet = GrayImage::from_raw(width?, height?, draw_fake_sheet_pixels(chance)).context("the size of a sheet")?;
+fn draw_fake_sheet(chance: &mut dyn Entropy, rows: Range<usize>) -> Result<Picture> {
+    let grey = draw_fake_sheet_pixels(chance);
+    let shown = grey.get(rows.start * SHEET_WIDTH_PIXELS..rows.end * SHEET_WIDTH_PIXELS).context("rows of a sheet")?;
+
+    // The encoder wants colour, and its own conversion is slow without optimisation.
+    let mut pixels = Vec::with_capacity(shown.len() * 3);
+    for shade in shown {
+        pixels.extend_from_slice(&[*shade; 3]);
+    }
+
+    let [width, height] = [SHEET_WIDTH_PIXELS, rows.len()].map(u32::try_from);
+    let sheet = RgbImage::from_raw(width?, height?, pixels).context("the size of a sheet")?;
     encode_picture(sheet.into(), PHOTO_JPEG_QUALITY).context("a drawn sheet")
 }

@@ -3,6 +3,7 @@
 use super::base_data::SHOWCASE_VILLAGE_ABBREVIATION;
 use super::corpus::name::SURNAMES;
 use super::corpus::place::{HAMLET_NAME_LANDMARKS, LANE_NAME_PREFIXES, TOWNSHIPS, Village};
+use super::corpus::programme_works::{WORKS_HAMLET_HOUSEHOLDS_MIN, find_works_in_village};
 use super::corpus::story::VillageTerrain;
 use super::rng::SeededRng;
 use anyhow::{Context, Result};
@@ -55,13 +56,17 @@ pub(super) fn plan_villages(size: DemoCountySize, draw: &mut SeededRng) -> Resul
     let mut plans = Vec::new();
     for (township, village) in villages() {
         let told = village.hamlets.len();
-        let homes: Vec<usize> = match (village.abbreviation, size.residents) {
+        let mut homes: Vec<usize> = match (village.abbreviation, size.residents) {
             (SHOWCASE_VILLAGE_ABBREVIATION, _) => SHOWCASE_HOUSEHOLDS_PER_HAMLET.to_vec(),
             (_, 0) => (0..told).map(|index| minimal_hamlet_household_count(draw, township == 0, index)).collect(),
             // In the main town every hamlet must be large enough to hold a meeting.
             (_, _) if township == 0 => distribute_households(draw, mean.max(told * 16), told),
             (_, _) => distribute_households(draw, mean, told),
         };
+        if let Some(first) = homes.first_mut().filter(|_| find_works_in_village(village.abbreviation).is_some()) {
+            *first = WORKS_HAMLET_HOUSEHOLDS_MIN.max(*first);
+        }
+
         let mut names: Vec<String> = village.hamlets.iter().map(|name| (*name).to_owned()).collect();
         while names.len() < homes.len() {
             let name = random_hamlet_name(draw, village.ground)?;

@@ -48,6 +48,21 @@ fn where_no_rules_or_calendars_are_known_it_says_so() {
 }
 
 #[test]
+fn the_programmes_year_is_the_last_one_until_the_running_one_is_nearly_over() {
+    for (today, from, until) in [
+        ("2026-06-21", "2026-01-01", "2026-06-21"),
+        ("2027-01-01", "2026-01-01", "2026-12-31"),
+        ("2027-10-31", "2026-01-01", "2026-12-31"),
+        ("2027-11-01", "2027-01-01", "2027-11-01"),
+        ("2028-02-29", "2027-01-01", "2027-12-31"),
+    ] {
+        let when = Timeline::new(at(today, 12, 0)).unwrap();
+        assert_eq!([when.year.from.to_string(), when.year.until.to_string()], [from, until], "{today}");
+        assert!(when.county_creation_day() < when.year.from, "{today}");
+    }
+}
+
+#[test]
 fn a_demo_knows_how_old_it_is() {
     let set_up = CountyTimeZone::china()
         .local_day_of(at("2026-11-24", 9, 0))

@@ -129,7 +129,10 @@ pub(super) fn write_diary(
     project: &Project,
     days: &[Day],
 ) -> Result<()> {
-    let notes = pick_random_item(book, &DIARY_TEXTS)?;
+    let notes = match course.story.works {
+        Some(works) => works.diary.map(|progress| (progress, "", "", "", "监督小组两人")),
+        None => pick_random_item(book, &DIARY_TEXTS)?,
+    };
     for (on, (progress, quality, safety, material, seen)) in days.iter().zip(notes) {
         let (at, today) = course.advance_clock_to(*on, 18, 30);
         let form = DiaryNoteForm { on: Some(today), line: None, progress, quality, safety, material, seen, photos: 0 };
@@ -156,8 +159,9 @@ pub(super) fn generate_acceptance_inspection(
     (from, until): (Day, Day),
 ) -> Result<Acceptance> {
     let (at, today) = course.advance_clock_to(from, 10, 30);
-    let conditional = end == ProjectOutcome::Defects || book.draw.is_true_with_percent_chance(40);
-    let asked = book.draw.random_int_in_range(12..=46);
+    let told = course.story.works;
+    let conditional = end == ProjectOutcome::Defects || (told.is_none() && book.draw.is_true_with_percent_chance(40));
+    let asked = told.map_or_else(|| book.draw.random_int_in_range(12..=46), |works| i32::from(works.households));
     let content = asked * book.draw.random_int_in_range(84..=100) / 100;
     let (content, asked) = (content.to_string(), asked.to_string());
     let money: Vec<String> = project
@@ -167,6 +171,7 @@ pub(super) fn generate_acceptance_inspection(
         .filter_map(|line| line.amount)
         .map(|amount| random_actual_cost(book, amount))
         .collect();
+    let workdays = course.workdays().to_string();
     let mut costs = money.iter();
     let lines = project
         .budget
@@ -176,7 +181,7 @@ pub(super) fn generate_acceptance_inspection(
             BudgetResourceKind::Money => {
                 AcceptanceLineForm { quantity: "", amount: costs.next().map_or("", String::as_str) }
             }
-            BudgetResourceKind::Labour => AcceptanceLineForm { quantity: "", amount: "6" },
+            BudgetResourceKind::Labour => AcceptanceLineForm { quantity: "", amount: &workdays },
             BudgetResourceKind::Things => AcceptanceLineForm { quantity: "按计划", amount: "" },
         })
         .collect();
@@ -187,7 +192,11 @@ pub(super) fn generate_acceptance_inspection(
         level: if book.draw.is_true_with_percent_chance(25) { AcceptanceLevel::Town } else { AcceptanceLevel::Village },
         held_on: Some(today),
         lines,
-        quality: pick_random_item(book, &WORK_QUALITY_ASSESSMENT_TEXTS)?,
+        quality: if told.is_some() {
+            "尺寸都量过，和方案一致"
+        } else {
+            pick_random_item(book, &WORK_QUALITY_ASSESSMENT_TEXTS)?
+        },
         members: pick_random_item(book, &ACCEPTANCE_INSPECTOR_TEXTS)?,
         opinion: (&content, &asked),
         verdict: if conditional { AcceptanceVerdict::Conditional } else { AcceptanceVerdict::Pass },
@@ -237,11 +246,11 @@ pub(super) fn generate_acceptance_inspection(
     Ok(one)
 }
 
-/// The project's ledger totals: the households' gifts and six days of labour.
-pub(super) fn ledger_totals(given: Fen) -> ConfirmedProjectTotals {
+/// The project's ledger totals: the households' gifts and their days of labour.
+fn ledger_totals(course: &MatterSimulation<'_>, given: Fen) -> ConfirmedProjectTotals {
     ConfirmedProjectTotals {
         residents: given,
-        days: Workdays::from_quarter_days(24),
+        days: Workdays::from_quarter_days(i64::from(course.workdays()) * 4),
         ..ConfirmedProjectTotals::default()
     }
 }
@@ -270,10 +279,10 @@ fn claim_award(
         let of = book.awarded.iter().filter(|(of, when, _)| *when == year && (!own || *of == village));
         of.fold(Fen::default(), |all, (_, _, one)| all.plus(*one))
     };
-    let other = list_non_award_income(&project.budget, &ledger_totals(given), None, false);
+    let other = list_non_award_income(&project.budget, &ledger_totals(course, given), None, false);
     let known = AwardInputs {
         cash: given,
-        labour: ledger_totals(given).days,
+        labour: ledger_totals(course, given).days,
         cost: Some(passed.actual_cost()),
         planned: project.budget.total_money(),
         others: Some(NonAwardFunding {
@@ -387,7 +396,7 @@ fn generate_final_account(
     day: &dyn Fn(i32) -> Day,
 ) -> Result<Fen> {
     let (at, _) = course.advance_clock_to(day(84), 14, 0);
-    let books = ConfirmedProjectTotals { awards: claim::confirmed_total(paid), ..ledger_totals(given) };
+    let books = ConfirmedProjectTotals { awards: claim::confirmed_total(paid), ..ledger_totals(course, given) };
     let rows = final_account::build_income_lines(&project.budget, &books);
     let typed: Vec<String> = rows
         .iter()
@@ -411,7 +420,9 @@ fn generate_final_account(
     let form = FinalAccountForm {
         income: typed.iter().map(String::as_str).collect(),
         lines: spent.iter().map(|(quantity, amount, voucher)| SpendingLineForm { quantity, amount, voucher }).collect(),
-        rest_use: if rest > 0 {
+        rest_use: if rest > 0 && course.story.works.is_some() {
+            "留作管护费，花一笔记一笔"
+        } else if rest > 0 {
             pick_random_item(book, &SURPLUS_USE_TEXTS)?
         } else {
             pick_random_item(book, &SHORTFALL_FUNDING_TEXTS)?

@@ -1,9 +1,10 @@
 //! The generator's in-memory model of the county: places, residents, staff and rules.
 
+use super::corpus::programme_works::ProgrammeWorks;
 use super::corpus::story::VillageTerrain;
 use super::sheet::StoredMedia;
 use super::timeline::Timeline;
-use civic::id::{AccountId, CountyId, PlaceId};
+use civic::id::{AccountId, CountyId, MatterId, PlaceId};
 use civic::people::consent::Consent;
 use civic::people::household::Household;
 use civic::people::organisation::Organisation;
@@ -29,6 +30,14 @@ pub(super) struct CountyModel {
     pub(super) voices: Vec<StoredMedia>,
     /// Pictures for the showcase "flooded lane" matter.
     pub(super) pictures: Vec<StoredMedia>,
+    pub(super) programme_works: Vec<BuiltWorks>,
+}
+
+/// Works of the programme's year, once they are generated.
+#[derive(Clone, Copy)]
+pub(super) struct BuiltWorks {
+    pub(super) matter: MatterId,
+    pub(super) texts: &'static ProgrammeWorks,
 }
 
 /// A town or township.
@@ -110,7 +119,7 @@ impl Village {
 
     /// Whether the village is so small that only its first hamlet can hold a meeting.
     pub(super) fn has_few_households(&self) -> bool {
-        !self.main && self.household_count() < 40
+        !self.main && self.hamlets.iter().skip(1).map(|hamlet| hamlet.homes.len()).sum::<usize>() < 31
     }
 
     pub(super) fn resident_count(&self) -> usize {

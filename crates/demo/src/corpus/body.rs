@@ -1,5 +1,9 @@
 //! Demo organisations: the branches of the county's associations, and the offices in a village.
 
+use civic::people::organisation::{OrganisationKind, OrganisationState};
+
+pub const LEADING_GROUP_NAME: &str = "青渡县共同缔造工作领导小组";
+
 /// The association that a branch belongs to. It describes an organisation, never a person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Association {
@@ -49,6 +53,19 @@ pub const ASSOCIATION_BRANCHES: &[AssociationBranch] = &[
     new_branch("云岭乡新联会分会", Association::NewStrata, "429921201000", "帮开民宿、接游客"),
     new_branch("官桥镇竹溪村知联会分会", Association::Intellectuals, "429921100201", "帮量路、帮记账"),
     new_branch("渡口镇东门社区新联会分会", Association::NewStrata, "429921101001", "帮老街开店、帮送货"),
+];
+
+/// The townships' chambers of commerce (商会) and associations of respected local figures (乡贤会).
+pub const TOWNSHIP_ASSOCIATIONS: [(&str, OrganisationKind, OrganisationState); 9] = [
+    ("官桥镇", OrganisationKind::Chamber, OrganisationState::Running),
+    ("渡口镇", OrganisationKind::Chamber, OrganisationState::Running),
+    ("白湖镇", OrganisationKind::Chamber, OrganisationState::Running),
+    ("沙洲镇", OrganisationKind::Chamber, OrganisationState::Running),
+    ("高岭镇", OrganisationKind::Chamber, OrganisationState::Preparing),
+    ("石矶镇", OrganisationKind::Worthies, OrganisationState::Running),
+    ("白湖镇", OrganisationKind::Worthies, OrganisationState::Established),
+    ("南塘乡", OrganisationKind::Worthies, OrganisationState::Running),
+    ("云岭乡", OrganisationKind::Worthies, OrganisationState::Running),
 ];
 
 /// The body that a village office belongs to.

@@ -9,10 +9,12 @@ use super::phrase::{
     QUICK_FIX_FEASIBILITY_PHRASES, REPLY_CLOSING_PHRASES, RESOLUTION_EXECUTION_PHRASES, SECOND_HAND_OPENING_PHRASES,
     SITE_VISITOR_PHRASES, since_when_phrases_for_month,
 };
+use super::programme_works::ProgrammeWorks;
+use super::result_name::ResultNames;
 use super::story::{DemoStory, StoryDiscussionPoint, StorySolutionOption, VillageTerrain};
 use super::thing::{VILLAGE_OBJECTS_WITH_PROBLEMS, VillageObjectProblem, VillageObjectSpec};
 use crate::rng::SeededRng;
-use anyhow::Result;
+use anyhow::{Context, Result};
 use civic::lifecycle::matter::Category;
 use civic::stage::MatterKind;
 use std::ops::RangeInclusive;
@@ -44,6 +46,9 @@ pub struct MatterNarrative {
     pub dissent: Vec<String>,
     /// An objection to the posted resolution, and the answer to it.
     pub objection: Option<(String, String)>,
+    pub result_names: ResultNames,
+    /// The further texts of works of the programme's year. Other matters draw theirs by lot.
+    pub(crate) works: Option<&'static ProgrammeWorks>,
 }
 
 /// A village object (`Thing`) paired with one of its typical problems (`Trouble`).
@@ -129,7 +134,55 @@ impl MatterNarrative {
             resolution: story.resolution.to_owned(),
             dissent: to_owned_strings(story.dissent),
             objection: story.objection.map(|(says, answer)| (says.to_owned(), answer.to_owned())),
+            result_names: ResultNames::find_for_story(story.slug).context("the name of a story's result")?,
+            works: None,
         })
+    }
+
+    pub(crate) fn from_programme_works(works: &'static ProgrammeWorks) -> Self {
+        let option = |title: &str, yuan, feasible: &str| StorySolutionOption {
+            title: title.to_owned(),
+            yuan,
+            benefits: format!("{}户", works.households),
+            pays: "各户自愿出四成，申请以奖代补四成，村集体出两成".to_owned(),
+            upkeep: works.upkeep.to_owned(),
+            feasible: feasible.to_owned(),
+        };
+        let point = |said: &str, came: String| StoryDiscussionPoint {
+            said: said.to_owned(),
+            taker: "理事会".to_owned(),
+            days: 3,
+            came,
+        };
+        let (other_work, other_yuan) = works.other_way;
+
+        Self {
+            slug: works.village,
+            category: works.category,
+            kind: MatterKind::Works,
+            households: works.households..=works.households,
+            says: vec![works.need.to_owned()],
+            spot: works.spot.to_owned(),
+            title: works.title.to_owned(),
+            answer: "去看过了，确实要办。先请分会的人帮着量好、算好，再开屋场会商量怎么办、钱怎么出。".to_owned(),
+            points: vec![
+                point("钱怎么出，先说清楚", "采纳，出多出少各家自愿，出工也算".to_owned()),
+                point("办好以后谁来管", format!("采纳，{}", works.upkeep)),
+            ],
+            options: [
+                option(works.work, works.yuan, "一个月能做完"),
+                option(other_work, other_yuan, "做得快，以后还要花钱"),
+            ],
+            resolution: format!(
+                "{}，预算{}。理事会组织施工，监督小组看着。",
+                works.work,
+                format_spoken_yuan(works.yuan)
+            ),
+            dissent: vec!["今年手头紧，想缓一年".to_owned()],
+            objection: None,
+            result_names: ResultNames::same(works.thing),
+            works: Some(works),
+        }
     }
 
     /// Generates the texts for one problem of a `Thing`, for the given month and a place with that name and number of
@@ -247,6 +300,8 @@ impl MatterNarrative {
             resolution,
             dissent,
             objection: objection.map(|(says, answer)| (says.to_owned(), answer.to_owned())),
+            result_names: ResultNames::same(&format!("整修过的{name}")),
+            works: None,
         })
     }
 }

@@ -1,6 +1,9 @@
 //! Demo texts for the county's associations: their activities, whether each place needs one, their practice bases, and
 //! the county's programme with its work plan.
 
+use super::body::LEADING_GROUP_NAME;
+use civic::people::activity::ActivityKind;
+
 /// Titles of the study sessions that association branches hold.
 pub const BRANCH_STUDY_TOPICS: &[&str] = &[
     "学看修路的图纸",
@@ -99,7 +102,6 @@ pub enum WorkPlanTaskOutcome {
 /// Which of the county's own records show the work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskEvidence {
-    Talks,
     FinishedMatters,
     HandledMatters,
     Bases,
@@ -123,32 +125,23 @@ pub struct WorkPlanTaskSpec {
     pub then: WorkPlanTaskOutcome,
 }
 
-/// The work plan.
+/// The tasks of the last three months.
 pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
     WorkPlanTaskSpec {
-        goal: "把屋场会、村湾夜话开起来",
-        owner: "各乡镇",
-        helpers: &["青渡县知联会", "青渡县新联会"],
-        due: 5,
-        document: "工作方案第二条",
-        funding: "",
-        then: WorkPlanTaskOutcome::Done(TaskEvidence::Talks),
-    },
-    WorkPlanTaskSpec {
-        goal: "建好两个实践创新基地",
+        goal: "把实践创新基地建到五个",
         owner: "青渡县知联会",
         helpers: &["青渡县新联会"],
         due: -20,
-        document: "工作方案第三条",
+        document: "工作方案第八条",
         funding: "",
         then: WorkPlanTaskOutcome::Part(TaskEvidence::Bases),
     },
     WorkPlanTaskSpec {
-        goal: "官桥镇先办成一批房前屋后的小事",
+        goal: "官桥镇再办成一批房前屋后的小事",
         owner: "官桥镇",
         helpers: &["官桥镇知联会分会", "官桥镇新联会分会"],
         due: -6,
-        document: "工作方案第四条",
+        document: "工作方案第九条",
         funding: "",
         then: WorkPlanTaskOutcome::Done(TaskEvidence::FinishedMatters),
     },
@@ -157,7 +150,7 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         owner: "竹溪村村民委员会",
         helpers: &["官桥镇竹溪村知联会分会"],
         due: 12,
-        document: "工作方案第五条",
+        document: "工作方案第十条",
         funding: "县财政局",
         then: WorkPlanTaskOutcome::Open,
     },
@@ -166,7 +159,7 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         owner: "青渡县新联会",
         helpers: &["青渡县知联会"],
         due: 30,
-        document: "工作方案第六条",
+        document: "工作方案第十一条",
         funding: "",
         then: WorkPlanTaskOutcome::Part(TaskEvidence::HandledMatters),
     },
@@ -175,7 +168,7 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         owner: "青渡县共同缔造办公室",
         helpers: &[],
         due: 31,
-        document: "工作方案第七条",
+        document: "工作方案第十二条",
         funding: "",
         then: WorkPlanTaskOutcome::Open,
     },
@@ -184,7 +177,7 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         owner: "青渡县共同缔造办公室",
         helpers: &[],
         due: 60,
-        document: "工作方案第八条",
+        document: "工作方案第十三条",
         funding: "",
         then: WorkPlanTaskOutcome::Dropped(15, "村里人说评来评去伤和气，不评了"),
     },
@@ -193,8 +186,101 @@ pub const WORK_PLAN_TASKS: &[WorkPlanTaskSpec] = &[
         owner: "青渡县共同缔造办公室",
         helpers: &["官桥镇政府"],
         due: 120,
-        document: "工作方案第九条",
+        document: "工作方案第十四条",
         funding: "",
         then: WorkPlanTaskOutcome::Open,
     },
+];
+
+/// Which records of the programme's year finish one of its tasks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum YearEvidence {
+    Branches,
+    FieldSurvey,
+    Talks,
+    Works,
+    Bases,
+    Awards,
+    Brands,
+}
+
+/// A finished task of the programme's year.
+#[derive(Clone, Copy, Debug)]
+pub struct YearTaskSpec {
+    pub goal: &'static str,
+    /// `None` stands for all townships.
+    pub owner: Option<TaskOrganisationName>,
+    pub helpers: &'static [TaskOrganisationName],
+    /// How far into the year it is set, and how far into it it is due.
+    pub percents: [i32; 2],
+    pub evidence: YearEvidence,
+}
+
+const BOTH_ASSOCIATIONS: &[TaskOrganisationName] = &["青渡县知联会", "青渡县新联会"];
+
+/// In the order of the work plan's articles.
+pub const YEAR_TASKS: [YearTaskSpec; 7] = [
+    YearTaskSpec {
+        goal: "把新联会的分会建到乡镇",
+        owner: Some("青渡县新联会"),
+        helpers: &[],
+        percents: [0, 16],
+        evidence: YearEvidence::Branches,
+    },
+    YearTaskSpec {
+        goal: "开展大调研，摸清急难愁盼",
+        owner: Some(LEADING_GROUP_NAME),
+        helpers: BOTH_ASSOCIATIONS,
+        percents: [5, 30],
+        evidence: YearEvidence::FieldSurvey,
+    },
+    YearTaskSpec {
+        goal: "把屋场会、村湾夜话开起来",
+        owner: None,
+        helpers: BOTH_ASSOCIATIONS,
+        percents: [0, 75],
+        evidence: YearEvidence::Talks,
+    },
+    YearTaskSpec {
+        goal: "每个乡镇办成一件群众得益的实事",
+        owner: None,
+        helpers: BOTH_ASSOCIATIONS,
+        percents: [0, 92],
+        evidence: YearEvidence::Works,
+    },
+    YearTaskSpec {
+        goal: "建成三个实践创新基地",
+        owner: Some("青渡县知联会"),
+        helpers: &[],
+        percents: [25, 83],
+        evidence: YearEvidence::Bases,
+    },
+    YearTaskSpec {
+        goal: "以奖代补资金按时发到村",
+        owner: Some("青渡县共同缔造办公室"),
+        helpers: &[],
+        percents: [16, 96],
+        evidence: YearEvidence::Awards,
+    },
+    YearTaskSpec {
+        goal: "培育“一镇一品牌”",
+        owner: Some(LEADING_GROUP_NAME),
+        helpers: BOTH_ASSOCIATIONS,
+        percents: [50, 100],
+        evidence: YearEvidence::Brands,
+    },
+];
+
+/// What each association at work does in a year: how far into the year, the kind and the purpose.
+pub const YEARLY_ACTIVITIES: [(i32, ActivityKind, &str); 3] = [
+    (12, ActivityKind::Deployment, "商量今年联系哪几个塆子"),
+    (40, ActivityKind::Training, "学怎么主持屋场会"),
+    (72, ActivityKind::Fellowship, "到邻镇的分会看看，互相取经"),
+];
+
+pub const LEADING_GROUP_MEETINGS: [(i32, ActivityKind, &str); 4] = [
+    (2, ActivityKind::Deployment, "动员会：分解全年任务"),
+    (33, ActivityKind::Deployment, "推进会：研究大调研反映的问题"),
+    (66, ActivityKind::Deployment, "现场会：到渡口镇看新修的栈台"),
+    (96, ActivityKind::Deployment, "总结会：评议全年工作，商量明年怎么办"),
 ];

@@ -94,6 +94,16 @@ fn every_text_is_within_the_limits_of_its_field() {
 }
 
 #[test]
+fn every_story_names_its_result() {
+    for story in all_stories() {
+        let names = result_name::ResultNames::find_for_story(story.slug).unwrap_or_else(|| panic!("{}", story.slug));
+        for name in [names.of_works, names.of_quick_fix] {
+            assert!((2..=civic::lifecycle::result::RESULT_NAME_CHARS_MAX).contains(&chars(&name)), "{name}");
+        }
+    }
+}
+
+#[test]
 fn nothing_is_said_twice() {
     distinct(all_stories().map(|story| story.slug));
     distinct(all_stories().map(|story| story.title));

@@ -371,9 +371,9 @@ const REMAINING_VILLAGE_SCENARIOS: &[MatterScenario] = &[
     MatterScenario::Refused,
     MatterScenario::VotedDown,
     MatterScenario::HandedOn,
-    MatterScenario::Closed(VILLAGER_GROUP_MEETING),
+    MatterScenario::Topic,
     MatterScenario::Raised,
-    MatterScenario::Posted(VILLAGER_GROUP_MEETING, 12),
+    MatterScenario::Sorted,
     MatterScenario::TalkAhead(1),
     MatterScenario::RaisedLate,
 ];
@@ -542,7 +542,9 @@ impl MatterGenerator {
             };
             let mut script = ScenarioRunner { book, world, village, hamlet, story, began: 80, scans };
             let (mut course, resolution) = script.run_until_resolution_disclosed(VILLAGER_GROUP_MEETING)?;
-            after_school::generate_scenario(script.book, &mut course, &resolution)
+            after_school::generate_scenario(script.book, &mut course, &resolution)?;
+            course.name_result(script.book, &story.result_names.of_works);
+            Ok(())
         })
     }
 
@@ -724,11 +726,13 @@ impl<'w> ScenarioRunner<'w, '_> {
                 course.merge_duplicates(self.book, self.day_after_start(1))?;
                 course.answer_needs(self.book, self.day_after_start(3), ReplyKind::Yes)?;
                 course.close_matter(self.book, self.day_after_start(10))?;
+                course.name_result(self.book, &self.story.result_names.of_quick_fix);
             }
             MatterScenario::Heard(said) => {
                 let mut course = self.run_until_need_raised(said)?;
                 course.triage_first_need(self.book, self.day_after_start(1), TriageDecision::AtOnce)?;
                 course.answer_needs(self.book, self.day_after_start(3), ReplyKind::Yes)?;
+                course.name_result(self.book, &self.story.result_names.of_quick_fix);
             }
             MatterScenario::Unbrought => {
                 let mut course = self.run_until_need_raised(NeedSubmissionChannel::Visit)?;

@@ -1,13 +1,14 @@
-//! Generates matters of past years, each run to its end, so that none leaves pending tasks today.
+//! Generates matters of the past, each run to its end, so that none leaves pending tasks today.
 
 use super::{MatterScenario, ScenarioRunner, TOUR_STORY_SLUG, VILLAGER_GROUP_MEETING};
 use crate::build;
 use crate::corpus::narrative::{MatterNarrative, list_problems_for_terrain};
+use crate::corpus::programme_works::find_works_in_village;
 use crate::corpus::stories_for_terrain;
 use crate::corpus::story::DemoStory;
 use crate::matter_run::{DiscussionPointsSettled, MatterSimulation, NeedSubmissionChannel, ReplyKind};
 use crate::sheet::StoredMedia;
-use crate::world::{CountyModel, Hamlet, Village};
+use crate::world::{BuiltWorks, CountyModel, Hamlet, Village};
 use crate::write_queue::WriteQueue;
 use anyhow::{Context, Result};
 use civic::intake::need::TriageDecision;
@@ -20,6 +21,13 @@ use store::{Error, UnitOfWork};
 
 /// The number of days that the longest demo scenario spans.
 pub(crate) const SCENARIO_DURATION_DAYS_MAX: i32 = 90;
+
+/// From the need to the case. In the first months of 2026 the works must be quicker.
+const PROGRAMME_WORKS_DAYS: i32 = 108;
+/// No works begin on the programme's first days.
+const PROGRAMME_OPENING_DAYS: i32 = 4;
+/// Leaves time for the selection of brands.
+const DAYS_AFTER_LAST_WORKS: i32 = 30;
 
 /// How a past matter ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +87,39 @@ pub(crate) fn generate_past_matter(
     script.run_until_matter_ends(ending, present)
 }
 
+/// Generates the village's works of the programme's year, if it has any.
+pub(crate) fn generate_programme_works(
+    book: &mut WriteQueue,
+    world: &mut CountyModel,
+    village: &Village,
+    scans: &[StoredMedia],
+) -> Result<()> {
+    let Some(texts) = find_works_in_village(village.abbreviation.as_str()) else { return Ok(()) };
+    let story = &MatterNarrative::from_programme_works(texts);
+    let hamlet = village.hamlets.first().context("the hamlet of the works")?;
+
+    let present = world.when.clone();
+    let began = PROGRAMME_WORKS_DAYS.min(present.year.days() - 2 * PROGRAMME_OPENING_DAYS);
+    let raised_on =
+        present.year.start_at(texts.percent, began + DAYS_AFTER_LAST_WORKS).plus_days(PROGRAMME_OPENING_DAYS);
+    world.when = present.rewound_to(raised_on.plus_days(began));
+
+    let mut matter = None;
+    book.run_with_isolated_rng_and_state(|book| {
+        let mut script = ScenarioRunner { book, world, village, hamlet, story, began, scans };
+        let (mut course, resolution) = script.run_until_resolution_disclosed(VILLAGER_GROUP_MEETING)?;
+        build::generate_complete_project(script.book, &mut course, &resolution)?;
+        expire_surveys_and_honours(script.book, &course, present.today);
+        matter = Some(course.matter.id);
+        Ok(())
+    })
+    .with_context(|| format!("the works of {}", village.place.name))?;
+
+    world.when = present;
+    world.programme_works.extend(matter.map(|matter| BuiltWorks { matter, texts }));
+    Ok(())
+}
+
 /// Picks a matter's texts. Nearly all are generated, because hand-written stories are few.
 fn pick_narrative(book: &mut WriteQueue, village: &Village, hamlet: &Hamlet, month: i8) -> Result<MatterNarrative> {
     if book.draw.is_true_with_percent_chance(2) {
@@ -133,6 +174,7 @@ impl<'w> ScenarioRunner<'w, '_> {
         // stage.
         if ending == PastMatterEnding::Resolved {
             mark_open_promises_kept(self.book, &mut course, on);
+            course.name_result(self.book, &self.story.result_names.of_works);
         }
         Ok(course.needs.len())
     }

@@ -174,7 +174,7 @@ pub fn list_unconfirmed_registrations(
 
 /// The user names of the demo county's accounts, one per role that a visitor can try. Resident accounts have one too,
 /// but it cannot be used to sign in.
-pub const DEMO_LOGINS: [&str; 10] = [
+pub const DEMO_LOGINS: [&str; 12] = [
     "demo-resident",
     "demo-elder",
     "demo-facilitator",
@@ -185,6 +185,8 @@ pub const DEMO_LOGINS: [&str; 10] = [
     "demo-auditor",
     "demo-office",
     "demo-association",
+    "demo-leading-group",
+    "demo-branch",
 ];
 
 /// A role that a visitor of the demo can try.
@@ -212,7 +214,7 @@ pub fn list_demo_roles(tx: &mut Tx<'_>, day: Day) -> Result<Vec<DemoRole>> {
              FROM account a JOIN place p ON p.county_id = a.county_id AND p.id = COALESCE(
                  (SELECT s.place_id FROM standing s WHERE s.county_id = $1 AND s.account_id = a.id AND s.from_day <= $2
                      AND (s.until_day IS NULL OR s.until_day >= $2) ORDER BY s.from_day, s.id LIMIT 1), a.place_id)
-             WHERE a.county_id = $1 AND a.state = 'active' AND a.login IN ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12) LIMIT 10"
+             WHERE a.county_id = $1 AND a.state = 'active' AND a.login IN ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) LIMIT 12"
         ),
         &args,
     )?;

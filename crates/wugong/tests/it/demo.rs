@@ -131,7 +131,7 @@ fn the_same_seed_makes_the_same_county_on_every_engine_and_its_record_verifies()
 fn the_usual_county_has_twenty_thousand_residents() {
     let made = Made::of(Town::on_sqlite(), 7, DemoCountySize::REALISTIC_VILLAGES).summary;
     assert!((20_000..24_000).contains(&made.residents), "{made}");
-    assert!((350..450).contains(&made.matters), "{made}");
+    assert!((330..430).contains(&made.matters), "{made}");
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn another_seed_makes_another_county_and_any_size_is_reached() {
     let (small, large) = (&first.summary, &second.summary);
     assert!((2_000..3_200).contains(&small.households), "{small}");
     assert!((7_000..9_000).contains(&small.residents), "{small}");
-    assert!((350..450).contains(&small.matters), "{small}");
+    assert!((330..430).contains(&small.matters), "{small}");
     assert!((size.residents..13_000).contains(&large.residents), "{large}");
     assert!((small.matters + 1..520).contains(&large.matters), "{large}");
 }
@@ -320,7 +320,20 @@ fn everybody_whom_a_visitor_can_play_is_there_and_every_village_has_its_posts() 
     let places: Vec<&str> = roles.iter().map(|role| role.place_name.as_str()).collect();
     assert_eq!(
         places,
-        ["柳塆", "柳塆", "竹溪村", "竹溪村", "竹溪村", "官桥镇", "青渡县", "青渡县", "官桥镇", "官桥镇"]
+        [
+            "柳塆",
+            "柳塆",
+            "竹溪村",
+            "竹溪村",
+            "竹溪村",
+            "官桥镇",
+            "青渡县",
+            "青渡县",
+            "官桥镇",
+            "官桥镇",
+            "青渡县",
+            "官桥镇"
+        ]
     );
     for post in ["committee", "facilitator", "supervision"] {
         let without = format!(

@@ -25,9 +25,9 @@ fn ten_years_of_history_verify_owe_nothing_and_are_found_by_search_and_link() {
 
         let number =
             |sql: &'static str| town.db.read_blocking(made.county, move |tx| tx.fetch_number(sql, &[])).unwrap();
-        // The demo's own small jobs reach back into the same months.
+        // The demo's own small jobs reach back into the same months, and so do its programme's works and failures.
         let old = "SELECT COUNT(*) FROM matter WHERE county_id = $1 AND created_on < '2026-08-20' AND NOT is_small";
-        assert!((300..310).contains(&number(old)), "{}", number(old));
+        assert!((300..321).contains(&number(old)), "{}", number(old));
         let years = "SELECT COUNT(DISTINCT SUBSTR(created_on, 1, 4)) FROM matter WHERE county_id = $1";
         assert_eq!(number(years), 11);
         let villages =

@@ -126,3 +126,5 @@ refusal-password-is-name = Leave your name, staff name and number out of the pas
 refusal-password-simple = Too easy to guess: no row of digits and no single character over and over
 refusal-password-characters = There is a sign in it that cannot be typed; please take another
 demo-association-title = A chamber of commerce
+demo-leading-group-title = The county's leading group
+demo-branch-title = A branch of an association

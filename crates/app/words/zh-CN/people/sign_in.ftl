@@ -123,3 +123,5 @@ refusal-password-is-name = 密码里不要有您的名字、用户名或手机�
 refusal-password-simple = 太好猜了，别用一串连着的数字或同一个字
 refusal-password-characters = 里面有打不出来的符号，请换一个
 demo-association-title = 商会
+demo-leading-group-title = 领导小组
+demo-branch-title = 知联会分会
