@@ -32,6 +32,8 @@ export async function run({ open, step, shot, axe, noSideways, bigEnough }) {
       await shot(`${mode}-first`, page);
       const start = await button(page, "tour-title").boundingBox();
       assert.ok(start.y + start.height < page.viewportSize().height, "the tour begins on the first screen");
+      const year = await page.locator('main a[href^="/demo?to="]').last().boundingBox();
+      assert.ok(year.y + year.height < page.viewportSize().height, "so does the county's year");
       await link(page, "tour-see").click();
       await showsFiveStages();
       await picture(mode === "en" ? "finished" : "finished-zh");

@@ -7,9 +7,10 @@ use axum::http::header;
 use axum::response::Response;
 
 /// Longer texts stand before their beginnings.
-const KEYS: [&str; 36] = [
+const KEYS: [&str; 37] = [
     "demo-text-pond-need",
     "demo-text-pond-work",
+    "demo-text-pond-thing",
     "demo-text-pond-who",
     "demo-text-lane-work",
     "demo-text-council",

@@ -236,6 +236,7 @@ fn format_startup_message(county: &str, url: &str, tour: Option<&DemoTour>) -> S
         text,
         "                                 it also leads to this evening's yard meeting, which you can hold"
     );
+    let _ = writeln!(text, "  {url}/demo?to=board the county's year: associations, results and the report");
     if let Some(tour) = tour {
         let _ = writeln!(text, "  {url}/m/{}   a flooded lane, from the first word to the resolution", tour.number);
     }

@@ -1,6 +1,7 @@
 //! Demo-only pages: one-click sign-in as a prepared role, and advancing the clock so that notice and posting periods
 //! can pass. Outside a demo they return 404.
 
+use super::demo_year::{self, YearPage};
 use super::{complete_first_step, tour};
 use app::clock_gate::read_machine_day;
 use app::{Error, Result};
@@ -10,6 +11,7 @@ use axum::response::Response;
 use civic::people::account::AccountKind;
 use civic::people::sign_in::SessionLifetime;
 use civic::people::standing::Visibility;
+use civic::token::StrEnum;
 use store::UnauditedWriteReason;
 use store::decide::kit;
 use store::decide::meeting::{self, UpcomingOrPastFilter};
@@ -30,6 +32,8 @@ struct DemoPage {
     layout: PageLayout,
     roles: Vec<DemoRoleView>,
     showcase: Option<tour::Showcase>,
+    /// The name and the label of each page of the county's year.
+    year_pages: Vec<(&'static str, String)>,
     days: Option<AdvanceClockView>,
     /// URL of an informal meeting (talk) that the facilitator can hold today.
     talk: Option<String>,
@@ -61,8 +65,13 @@ pub(super) async fn load_demo_roles(ctx: &RequestContext) -> Result<Vec<DemoRole
     ctx.read_transaction(move |tx| Ok(account::list_demo_roles(tx, today)?)).await
 }
 
-pub(super) async fn show_demo_page(ctx: RequestContext) -> Result<Response> {
+pub(super) async fn show_demo_page(ctx: RequestContext, query: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
+    if let Some(page) = YearPage::parse(query.value("to")).filter(|_| ctx.app.setup().demo) {
+        let address = ctx.read_transaction(move |tx| demo_year::find_address(tx, page)).await?;
+        return Ok(redirect_see_other(&address));
+    }
+
     Page(build_demo_page(&ctx, false).await?).render_ok()
 }
 
@@ -115,7 +124,10 @@ async fn build_demo_page(ctx: &RequestContext, enough: bool) -> Result<DemoPage>
         steps: CLOCK_ADVANCE_OPTIONS_DAYS.iter().map(|n| (*n, w.t1("demo-days-pass", "days", *n))).collect(),
         enough,
     });
-    Ok(DemoPage { layout: PageLayout::new(ctx), roles, days, talk, noted, showcase: tour::find_showcase(ctx).await? })
+
+    let showcase = tour::find_showcase(ctx).await?;
+    let year_pages = YearPage::ALL.iter().map(|page| (page.as_str(), w.enum_label(*page))).collect();
+    Ok(DemoPage { layout: PageLayout::new(ctx), roles, showcase, year_pages, days, talk, noted })
 }
 
 pub(super) async fn advance_demo_clock(ctx: RequestContext, fields: FormState) -> Result<Response> {

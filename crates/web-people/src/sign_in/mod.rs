@@ -5,6 +5,7 @@ mod card;
 mod choose_resident;
 mod confirm;
 mod demo;
+mod demo_year;
 mod enrol;
 mod factor_rule;
 mod factors;

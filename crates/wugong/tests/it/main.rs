@@ -69,6 +69,7 @@ mod database_pool;
 mod deed;
 mod demo;
 mod demo_calendar;
+mod demo_year;
 mod departure;
 mod disclosure;
 mod door;
