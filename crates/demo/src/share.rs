@@ -176,10 +176,12 @@ pub(super) fn close_survey(
         return Ok(());
     }
     let asked = surveyed_homes(course);
+    // The programme's works are the ones that went best.
+    let least_lot = if course.story.works.is_some() { 24 } else { 1 };
     let (mut lines, mut takers, mut tally) = (Vec::<String>::new(), Vec::new(), Tally::default());
     for home in asked {
         if book.draw.is_true_with_percent_chance(72) {
-            lines.push((0..made.count_rated_items()).map(|_| random_rating(book).to_string()).collect());
+            lines.push((0..made.count_rated_items()).map(|_| random_rating(book, least_lot).to_string()).collect());
             // Released demos drew an id here. A seed must keep giving the same county.
             civic::id::Entropy::salt(&mut book.draw);
             takers.push(home.household.id.uuid());
@@ -245,9 +247,9 @@ pub(super) fn close_survey_and_record_fix(
     Ok(())
 }
 
-/// A random rating from 1 to 5, mostly high; 0 skips the item.
-fn random_rating(book: &mut WriteQueue) -> u8 {
-    match book.draw.random_int_in_range(1..=100) {
+/// A random rating from 1 to 5, mostly high; 0 skips the item. A `least_lot` above 1 leaves out the worst.
+fn random_rating(book: &mut WriteQueue, least_lot: i32) -> u8 {
+    match book.draw.random_int_in_range(least_lot..=100) {
         1..=4 => 0,
         5..=8 => 1,
         9..=15 => 2,
@@ -323,7 +325,7 @@ pub(super) fn generate_benefit_sharing_stage(
     let failed = *book.draw.pick_random_item(&CASE_STUDY_FAILURE_TEXTS)?;
     let problem = course.matter.title.clone().unwrap_or_default();
     let money = format!(
-        "预算{}元。各户自愿出四成，以奖代补四成，村集体出两成，另有群众投工{}个。决算贴在公示栏。",
+        "预算{}元：各户自愿出四成，申请以奖代补四成，村集体出两成，另有群众投工{}个。决算贴在公示栏。",
         project.budget.total_money().as_i64() / 100,
         course.workdays()
     );
