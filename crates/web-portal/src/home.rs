@@ -86,6 +86,8 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
 
 /// How many matters are searched for photos.
 const FEATURE_CANDIDATES_MAX: u32 = 6;
+/// The template's `viewBox` repeats it.
+const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 240.0];
 /// Maximum number of child places shown on the home page.
 const CHILD_PLACES_MAX: u32 = 200;
 
@@ -126,7 +128,7 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
     let is_her_home = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().first() == Some(&id));
     let own_need = if is_her_home { load_own_need(tx, ctx)? } else { None };
-    let outlines = load_township_outlines(tx, &ancestors, &places)?;
+    let outlines = load_township_outlines(tx, &ancestors, &places, MAP_SIZE_PIXELS)?;
 
     Ok(HomeData {
         counts,

@@ -5,8 +5,6 @@ use atlas::{DrawStyle, DrawableGeometry};
 use civic::people::place::{Place, PlaceLevel};
 use store::Tx;
 
-/// The templates' `viewBox` repeats it.
-const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 240.0];
 const MAP_PATH_BYTES_MAX: usize = 8000;
 
 pub(crate) struct TownshipOutline {
@@ -20,6 +18,7 @@ pub(crate) fn load_township_outlines(
     tx: &mut Tx<'_>,
     ancestors: &[Place],
     children: &[Place],
+    size_pixels: atlas::MapPoint,
 ) -> Result<Vec<TownshipOutline>> {
     let Some(county) = ancestors.first().filter(|own| own.kind.level() == PlaceLevel::County) else {
         return Ok(Vec::new());
@@ -28,7 +27,7 @@ pub(crate) fn load_township_outlines(
     if layers.is_empty() {
         return Ok(Vec::new());
     }
-    let Some(window) = web::map::viewport::find_viewport_for_place(tx, ancestors, &layers, MAP_SIZE_PIXELS)? else {
+    let Some(window) = web::map::viewport::find_viewport_for_place(tx, ancestors, &layers, size_pixels)? else {
         return Ok(Vec::new());
     };
     let outlines = store::map::list_child_outlines(tx, county.id, window.visible_geometry_query().detail)?;

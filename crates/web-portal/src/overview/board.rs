@@ -21,11 +21,13 @@ use store::lifecycle::result::{self, ResultFilter};
 use store::overview::{self, MonthlyTotals};
 use web::parts::result::load_cards;
 use web::pattern::{Board, BoardPage, Card, CardFace, Figure, Fold, Gallery, GallerySize, Head, Link, Part, PartWidth};
-use web::{Page, PageLayout, RequestContext};
+use web::{Page, RequestContext};
 
 const CARDS_SHOWN: usize = 3;
 /// Among so many of the latest results, those with a photograph come first.
 const CARD_CANDIDATES_MAX: u32 = 12;
+/// The template's `viewBox` is this without the margin that a map keeps free.
+const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 300.0];
 /// Nobody stands at a wall to load its page again.
 const WALL_RELOAD_SECONDS: &str = "600";
 
@@ -57,7 +59,7 @@ fn load_totals(
 fn load_places_below(tx: &mut Tx<'_>, place: &BoardPlace, today: Day) -> Result<PlacesBelow> {
     let places = place.list_children(tx, today)?;
     let counts = (!places.is_empty()).then(|| matter_counts::count_by_child(tx, place.own.id)).transpose()?;
-    let outlines = load_township_outlines(tx, &place.ancestors, &places)?;
+    let outlines = load_township_outlines(tx, &place.ancestors, &places, MAP_SIZE_PIXELS)?;
     Ok(PlacesBelow { places, counts: counts.unwrap_or_default(), outlines })
 }
 
@@ -179,7 +181,7 @@ fn build_parts(ctx: &RequestContext, place: &BoardPlace, data: &BoardData) -> Re
 }
 
 async fn build_page(ctx: &RequestContext, place: BoardPlace, asked: Option<PeriodChoice>) -> Result<BoardPage> {
-    let layout = PageLayout::for_place(ctx, &place.ancestors).with_office_style();
+    let layout = place.build_layout(ctx);
     let w = ctx.locale();
     let today = ctx.today;
 

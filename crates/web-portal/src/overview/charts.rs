@@ -1,11 +1,12 @@
 //! The three drawings of a place's board: the open matters by stage, the results by month, and the places below.
 
 use super::PeriodChoice;
-use super::figure::{format_list_href, format_value};
+use super::figure::{format_list_href, format_value, name_unit};
 use crate::township_map::TownshipOutline;
 use app::Locale;
 use askama::Template;
 use civic::id::PlaceId;
+use civic::overview::Period;
 use civic::people::place::Place;
 use civic::programme::measure::Measure;
 use civic::stage::Stage;
@@ -73,7 +74,7 @@ impl StageFlow {
             StageColumn {
                 key: stage.as_str(),
                 name: w.t(&format!("board-stage-{}", stage.as_str())),
-                href: format_list_href(measure, place, civic::overview::Period::of_running_year(today)),
+                href: format_list_href(measure, place, Period::of_running_year(today)),
                 count,
                 value: format_value(measure, count),
                 late_note: (late > 0).then(|| w.t1("place-late", "n", late)),
@@ -84,7 +85,7 @@ impl StageFlow {
         };
         Self {
             columns: Stage::ALL.iter().copied().map(build_column).collect(),
-            unit: super::figure::name_unit(Measure::OpenMatters, w),
+            unit: name_unit(Measure::OpenMatters, w),
             matters_per_cell,
         }
     }
@@ -203,8 +204,10 @@ impl PlacesBelow {
 impl PlaceChart {
     /// `None` if no place below has an open matter.
     pub(super) fn new(below: &PlacesBelow, href: impl Fn(&Place) -> String, w: &Locale) -> Option<Self> {
-        let most = below.places.iter().map(|place| below.count_open(place)).max().filter(|most| *most > 0)?;
-        let step = round_up_to_step(most / 3).max(2);
+        let open =
+            Some(below.places.iter().map(|place| below.count_open(place)).sum::<i64>()).filter(|open| *open > 0)?;
+        // The middle tint lies around the mean, so that one busy place does not make all others look alike.
+        let step = round_up_to_step(open / i64::try_from(below.places.len()).ok()? / 2).max(2);
         let tints = [
             Tint { class: "few", label: w.t1("board-tint-few", "n", step) },
             Tint { class: "some", label: w.t2("board-tint-some", "from", step, "until", 2 * step - 1) },

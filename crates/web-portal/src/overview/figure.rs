@@ -21,13 +21,12 @@ pub(super) fn name_unit(measure: Measure, w: &Locale) -> String {
 
 /// Formats the number without its unit, such as 4,180.5.
 pub(super) fn format_value(measure: Measure, n: i64) -> String {
-    let plain = match measure.unit() {
+    let mut text = match measure.unit() {
         Unit::Fen => return Fen::new(n).to_string(),
         Unit::Count => n.to_string(),
         Unit::QuarterDays => Workdays::from_quarter_days(n).to_string(),
     };
 
-    let mut text = plain;
     let whole_digits = text.find('.').unwrap_or(text.len());
     for at in (1..whole_digits).rev().skip(2).step_by(3) {
         text.insert(at, ',');

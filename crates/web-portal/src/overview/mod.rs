@@ -20,7 +20,7 @@ use civic::time::Day;
 use store::overview::BoardQuery;
 use store::people::place;
 use web::pattern::{Fold, Link};
-use web::{ExportFormat, FormState, MenuEntry, RequestContext, Route, redirect_see_other};
+use web::{ExportFormat, FormState, MenuEntry, PageLayout, RequestContext, Route, redirect_see_other};
 
 /// Maximum number of child places on a page.
 const CHILD_PLACES_MAX: u32 = 200;
@@ -50,6 +50,13 @@ impl BoardPlace {
         let (own, ancestors) =
             ctx.read_transaction(move |tx| Ok(place::get_place_and_ancestors(tx, code, today)?)).await?;
         Ok(Self { own, ancestors })
+    }
+
+    /// These pages only count, so they offer no correction.
+    fn build_layout(&self, ctx: &RequestContext) -> PageLayout {
+        let mut layout = PageLayout::for_place(ctx, &self.ancestors).with_office_style();
+        layout.way_back = None;
+        layout
     }
 
     fn list_ids(&self) -> Vec<PlaceId> {

@@ -250,7 +250,7 @@ pub(super) async fn show_figure(
         ))));
     }
 
-    let layout = PageLayout::for_place(&ctx, &place.ancestors).with_office_style();
+    let layout = place.build_layout(&ctx);
     let w = ctx.locale();
     let head = build_head(&ctx, &place, &request).await?;
     let content = if request.is_delay() {

@@ -49,7 +49,7 @@ fn list_related_pages(ctx: &RequestContext, place: &BoardPlace) -> Vec<Link> {
 }
 
 pub(super) async fn show_table(ctx: &RequestContext, place: BoardPlace, choice: PeriodChoice) -> Result<Response> {
-    let layout = PageLayout::for_place(ctx, &place.ancestors).with_office_style();
+    let layout = place.build_layout(ctx);
     let w = ctx.locale();
     let today = ctx.today;
     let own = &place.own;

@@ -99,6 +99,22 @@ fn an_open_matter_counts_in_one_stage_on_every_page() {
 }
 
 #[test]
+fn a_failed_matter_is_no_longer_open() {
+    on_both(|town| {
+        let (committee, _, project) = crate::project::building(town);
+        committee.get(&format!("{project}/state")).ok().form_ending("/stop").set("reason", "路改线了").send().is(303);
+        let anybody = town.visitor();
+        town.public_matter(town.hamlet, "柳塆的事");
+
+        for board in [COUNTY, TOWNSHIP, VILLAGE] {
+            assert_eq!(read_figure(&anybody, board, "state=building"), Some(0));
+            assert_eq!(read_figure(&anybody, &format!("{board}?view=places"), "state=open_matters"), Some(1));
+        }
+        anybody.get("/p/429990101201-H01/stages/build").ok().says("眼下没有事在这一步");
+    });
+}
+
+#[test]
 fn delays_go_by_kind_and_only_staff_learn_which_village_is_late() {
     on_both(|town| {
         town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
