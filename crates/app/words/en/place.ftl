@@ -110,6 +110,7 @@ place-intro = Here the village decides and acts together. You can read and speak
 place-late = { $n } overdue
 place-all-matters = See all matters
 place-signed-in = Hello, { $name }
+place-finished-so-far = { $n } done so far
 place-stages = Where the open matters stand
 noun-hand_over = Hand-over
 succession-merger = merger

@@ -91,6 +91,7 @@ place-intro = 村里的事，大家商量着办。不登录也能看，也能说
 place-late = { $n }件超期
 place-all-matters = 查看全部事项
 place-signed-in = { $name }，您好
+place-finished-so-far = 累计办好了{ $n }件
 place-stages = 在办事项的进度
 noun-hand_over = 移交
 succession-merger = 合并

@@ -37,8 +37,8 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
         town.at("2026-05-02 9:00");
         assert!(first == word());
         assert_eq!(anybody.get(&path).click("开展活动72次").text().matches("现在不算在内").count(), 1);
-        for figure in <civic::programme::annual_report::Measure as civic::token::StrEnum>::ALL {
-            anybody.get(&format!("{path}/{}", civic::token::StrEnum::as_str(*figure))).ok();
+        for figure in civic::programme::measure::Measure::list_reported() {
+            anybody.get(&format!("{path}/{}", civic::token::StrEnum::as_str(figure))).ok();
         }
         report_form(&host).send().is(422);
         report_form(&host).set("reason", "更正").set("month", "2026-01").send().is(422).says("不能比它短");

@@ -1748,7 +1748,7 @@ impl Scene {
             ("/meetings/{id}/motion/{motion}/chat-list", false) => format!("{}/chat-list", self.motion),
             ("/p/{code}/map", false) => "/p/429990101201/map".to_owned(),
             ("/m/{number}/point" | "/m/{number}/private", false) => path.replace("{number}", &self.topic_number),
-            ("/p/{code}/overview" | "/p/{code}/public" | "/p/{code}/leaflet", false) => {
+            ("/p/{code}/overview" | "/p/{code}/results" | "/p/{code}/public" | "/p/{code}/leaflet", false) => {
                 path.replace("{code}", "429990101201")
             }
             ("/help/{task}", false) => "/help/find-your-way".to_owned(),

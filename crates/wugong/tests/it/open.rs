@@ -17,6 +17,7 @@ const TWINS: &[(&str, &str)] = &[
     ("/", "/api/v1/places"),
     ("/p/{code}", "/api/v1/places/{code}"),
     ("/p/{code}/matters", "/api/v1/matters"),
+    ("/p/{code}/results", "/api/v1/matters"),
     ("/p/{code}/stages/{stage}", "/api/v1/matters"),
     ("/m/{number}", "/api/v1/matters/{number}"),
     ("/m/{number}/stages/{stage}", "/api/v1/matters/{number}/gates"),

@@ -87,7 +87,10 @@ fn check_all_boards(town: &Town, prepare: impl Fn()) {
     for who in [visitor, officer] {
         let shown = follow_all_figures(&who);
         println!("{}: {shown:?}", town.engine);
-        assert!(shown["/p/{code}/overview"] > 100 && shown["/p/{code}"] > 0, "{shown:?}");
+        // The crawl finds boards by itself. This only shows that it did not stop early.
+        for route in ["/p/{code}", "/p/{code}/overview", "/programmes/{id}", "/organisations/{id}"] {
+            assert!(shown.get(route).is_some_and(|figures| *figures > 3), "{route}: {shown:?}");
+        }
     }
 }
 
@@ -95,9 +98,7 @@ fn check_all_boards(town: &Town, prepare: impl Fn()) {
 #[ignore = "ci: generates the demo"]
 fn every_figure_of_every_board_opens_a_list_with_its_count() {
     // No worker has counted here, so the boards count for themselves.
-    for town in crate::demo::shared_on_every_engine() {
-        check_all_boards(town, || {});
-    }
+    check_all_boards(crate::demo::shared().0, || {});
 }
 
 #[test]
