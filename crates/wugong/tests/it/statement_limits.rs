@@ -25,6 +25,8 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/m/{number}?map=1", 36),
     ("/needs/{id}", 21),
     ("/p/{code}", 20),
+    // A board of six parts, each of a fixed length.
+    ("/programmes/{id}", 22),
     ("/r/{id}", 21),
 ];
 

@@ -215,6 +215,7 @@ async fn show_board(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work: &Wo
         load_bases(ctx, loaded, work).await?,
     ];
     parts.extend(load_galleries(ctx, loaded, work).await?);
+    parts.push(Some(Part::new("goals", w.t("programme-goals"), &Paragraph { text: &loaded.noun.goals })?));
 
     let board = Board {
         head: build_head(ctx, loaded, &matrix),
@@ -268,8 +269,8 @@ fn build_head(ctx: &RequestContext, loaded: &ProgrammeWithPlace, matrix: &[Respo
 }
 
 #[derive(Template)]
-#[template(path = "programme/programme/outcome.html")]
-struct OutcomeText<'a> {
+#[template(path = "programme/programme/paragraph.html")]
+struct Paragraph<'a> {
     text: &'a str,
 }
 
@@ -277,7 +278,7 @@ fn build_outcome(programme: &Programme, w: &Locale) -> Result<Option<Part>> {
     programme
         .outcome
         .as_deref()
-        .map(|text| Part::new("outcome", w.t("programme-outcome"), &OutcomeText { text }))
+        .map(|text| Part::new("outcome", w.t("programme-outcome"), &Paragraph { text }))
         .transpose()
 }
 
