@@ -322,7 +322,8 @@ impl<'a> YearRun<'a> {
         };
 
         self.go_to(uow, set_on);
-        let task = create_work_plan_task(uow.new_id(), programme, &form)?;
+        let mut task = create_work_plan_task(uow.new_id(), programme, &form)?;
+        task.stage = Some(spec.evidence.stage());
         uow.insert(&task, AuditVerb::Create)?;
 
         let shown: Vec<&Evidence> = self.evidence.iter().filter(|evidence| evidence.kind == spec.evidence).collect();

@@ -204,6 +204,20 @@ pub enum YearEvidence {
     Brands,
 }
 
+impl YearEvidence {
+    /// The seal of the task that it shows.
+    pub const fn stage(self) -> civic::stage::Stage {
+        use civic::stage::Stage;
+
+        match self {
+            Self::Branches | Self::FieldSurvey | Self::Talks => Stage::Decide,
+            Self::Works | Self::Awards => Stage::Build,
+            Self::Bases => Stage::Manage,
+            Self::Brands => Stage::Share,
+        }
+    }
+}
+
 /// A finished task of the programme's year.
 #[derive(Clone, Copy, Debug)]
 pub struct YearTaskSpec {
