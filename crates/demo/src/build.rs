@@ -49,6 +49,10 @@ pub(super) enum ProjectProgress {
 /// Minimum cost for a matter to get a project.
 pub(super) const PROJECT_COST_YUAN_MIN: u32 = 1_000;
 
+/// Above the pilot villages' threshold for a tender.
+const TENDER_COST_YUAN_MIN: u32 = 5_000;
+const TENDER_DAYS_MIN: i32 = 10;
+
 /// The days on which the households work on the programme's works.
 const WORKS_SHIFTS: u32 = 4;
 
@@ -191,6 +195,15 @@ pub(super) fn generate_project(
     if yuan < PROJECT_COST_YUAN_MIN {
         return Ok(());
     }
+
+    // `procedure.rs` needs a plan that is large enough for a tender, and was published a week ago.
+    let suits_tender =
+        yuan >= TENDER_COST_YUAN_MIN && DaySpan::from_last_event_until_today(course).days >= TENDER_DAYS_MIN;
+    if suits_tender && !course.village.main && !book.has_plan_for_tender {
+        book.has_plan_for_tender = true;
+        return generate_project_up_to_state(book, course, resolution, (ProjectProgress::Planned, yuan));
+    }
+
     let far = *PROJECT_STATES_TO_GENERATE
         .get(book.projects % PROJECT_STATES_TO_GENERATE.len())
         .context("how far a project came")?;

@@ -52,6 +52,7 @@ pub(super) struct WriteQueue {
     pub(super) phones: i64,
     /// Number of projects considered so far; selects how far the next one progresses.
     pub(super) projects: usize,
+    pub(super) has_plan_for_tender: bool,
     /// Number of receipts written.
     pub(super) receipts: u32,
     /// Claimed awards: village, calendar year, amount.
@@ -81,6 +82,7 @@ impl WriteQueue {
             meetings: BTreeMap::new(),
             phones: 0,
             projects: 0,
+            has_plan_for_tender: false,
             receipts: 0,
             awarded: Vec::new(),
             authorisations: BTreeMap::new(),

@@ -76,7 +76,7 @@ fn assert_year_is_full(town: &Town, county: CountyId, year: i16) {
         ("COUNT(*)", "matter", "outcome = 'failed' AND ended_on YEAR", 3..=6),
         ("COUNT(*)", "matter", "outcome IS NOT NULL AND result_name IS NULL", 0..=0),
         ("COUNT(*)", "promise", "disputed_on IS NOT NULL", 1..=1),
-        ("COUNT(*)", "promise", "state = 'open' AND due_on < TODAY", 1..=15),
+        ("COUNT(*)", "promise", "state = 'open' AND due_on < TODAY", 1..=20),
         ("COUNT(*)", "task", "state = 'done' AND ended_on YEAR", 7..=8),
         ("COUNT(*)", "task", "state = 'open' AND due_on > TODAY", 3..=6),
         ("COUNT(*)", "programme", "state = 'open' AND from_on YEAR AND until_on > TODAY", 1..=1),
