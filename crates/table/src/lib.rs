@@ -1,5 +1,5 @@
-//! The one reader of tables: workbooks, delimited files and pasted text. It is pure and has no sentences for people: each caller words
-//! the errors. `docs/formats/tables.md` lists what it accepts.
+//! The one reader of tables: workbooks, Word documents, delimited files and pasted text. It is pure and has no sentences for people:
+//! each caller words the errors. `docs/formats/tables.md` lists what it accepts.
 //!
 //! 1. [`Book::read`] turns bytes into [`Sheet`]s, and [`Book::choose`] picks one. [`Sheet::to_text`] gives text that a person can correct.
 //! 2. [`Table::read`] (text) or [`Table::find`] (a sheet) finds the header and separates data from titles, totals and signatures.

@@ -5,6 +5,7 @@
 
 mod binary;
 mod compound;
+mod docx;
 mod entities;
 mod grid;
 mod html;
@@ -43,7 +44,7 @@ fn detect_container(bytes: &[u8]) -> Option<Container> {
     }
 }
 
-/// Whether a file starts like a workbook or a web page, and so is no delimited text.
+/// Whether a file starts like a workbook, a Word document or a web page, and so is no delimited text.
 pub fn is_workbook(bytes: &[u8]) -> bool {
     detect_container(bytes).is_some()
 }
@@ -59,6 +60,7 @@ fn read_sheets(bytes: &[u8], limits: Limits) -> Result<Book, Error> {
         Container::Zip => match Package::open(bytes, limits)? {
             package if package.has_part("meta-inf/manifest.xml") => ods::read_ods(package, &mut grid),
             package if package.has_part("workbook.bin") => xlsb::read_xlsb(package, &mut grid),
+            package if package.has_part(docx::DOCUMENT_PART) => docx::read_docx(package, &mut grid),
             package => xlsx::read_xlsx(bytes, package, &mut grid),
         },
         Container::Compound => xls::read_xls(&compound::extract_workbook_stream(bytes)?, &mut grid),

@@ -25,6 +25,7 @@ table-skip = Rows to leave out
 table-skip-hint = Use the spreadsheet's numbers, such as 3, 7-9.
 table-left-out = As you said, these rows were not read: { $names }.
 table-other-format = This is { $format }, not a table. Send a workbook or CSV.
+table-word-unread = No table can be read in this Word file. If it has one, save it as docx, or paste the table.
 table-doubt-asked = Check what each column means, and send again.
 table-doubt-amounts = Some rows have no amount. Say which columns are money in and money out.
 table-doubt-direction = It is unclear which rows are payments. Choose "direction" for the column that says so. If there is none, send again to be asked row by row.

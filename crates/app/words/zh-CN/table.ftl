@@ -25,6 +25,7 @@ table-skip = 不导入的行
 table-skip-hint = 照表格软件的行号写，比如 3、7-9。
 table-left-out = 照您说的，没有读第{ $names }行。
 table-other-format = 这是{ $format }，不是表格。请交Excel、WPS的表格或CSV。
+table-word-unread = 这个Word文件里没有读得出的表格。有表格的，请另存为docx再传，或者把表格复制过来。
 table-doubt-asked = 请核对“每一列是什么”，重新提交。
 table-doubt-amounts = 有的行看不到金额。请在“每一列是什么”里指出收入和支出。
 table-doubt-direction = 看不出哪笔是收、哪笔是付。哪一列写了收付，请选成“借/贷”。没有这样的列就重新提交，下一步逐笔问。

@@ -1,4 +1,4 @@
-//! The ZIP archive of an `.xlsx`, `.xlsb` or `.ods` workbook.
+//! The ZIP archive of an `.xlsx`, `.xlsb` or `.ods` workbook, or of a `.docx` document.
 
 use super::grid::SHEETS_MAX;
 use crate::{Error, Limits};

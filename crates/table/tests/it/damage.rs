@@ -15,7 +15,7 @@ fn find_error(bytes: impl AsRef<[u8]>) -> Option<Error> {
 }
 
 /// Changes a file, or one part of an archive, whose checksum would otherwise keep the damage from the reader.
-fn change_part(bytes: &[u8], path: &str, change: impl Fn(&mut Vec<u8>)) -> Vec<u8> {
+pub fn change_part(bytes: &[u8], path: &str, change: impl Fn(&mut Vec<u8>)) -> Vec<u8> {
     if path.is_empty() {
         let mut bytes = bytes.to_vec();
         change(&mut bytes);
@@ -112,6 +112,7 @@ fn random_damage_causes_no_panic() {
     let [page, xml] = [PAGE, XML_2003].map(|text| text.replace(|c: char| !c.is_ascii(), "x"));
     let mut files =
         vec![(XLS, ""), (&XLS[512..], ""), (page.as_bytes(), ""), (xml.as_bytes(), ""), (ODS, "content.xml")];
+    files.push((crate::word::DOCX, "word/document.xml"));
     files.extend(
         ["xl/workbook.bin", "xl/styles.bin", "xl/sharedStrings.bin", "xl/worksheets/sheet1.bin"]
             .map(|path| (XLSB, path)),

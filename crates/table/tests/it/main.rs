@@ -6,6 +6,7 @@ mod damage;
 mod exports;
 mod forms;
 mod structure;
+mod word;
 mod workbooks;
 
 use table::{Book, Column, Limits, Table};

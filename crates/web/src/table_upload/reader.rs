@@ -96,6 +96,10 @@ impl TableReader {
             (Err(error @ (Error::OldOrLocked | Error::TooLarge)), _) if table::is_workbook(bytes) => {
                 self.refuse(error, pasted)
             }
+            (Err(Error::Empty | Error::Broken), Some(format)) if format.name == "Word" => {
+                self.add_error(self.w.t("table-word-unread"));
+            }
+            (Err(error), Some(format)) if format.name == "Word" => self.refuse(error, pasted),
             (_, Some(format)) if format.family != FormatFamily::Workbook && !is_cut_off(format.name, bytes) => self
                 .add_error(self.w.t1("table-other-format", "format", crate::photo::describe_format(format, &self.w))),
             (read, _) => self.refuse(read.err().unwrap_or(Error::Broken), pasted),

@@ -16,6 +16,7 @@ use civic::id::PlaceId;
 use civic::record::AuditVerb;
 use civic::refusal::TextFieldError;
 use civic::rules::ValueWithRuleRef;
+use paper::file_format::detect_format;
 use store::evaluate::survey;
 use store::people::place;
 use surveys::import::{
@@ -69,7 +70,10 @@ async fn read_questions(
         }
         (Some(bytes), ..) => {
             run_blocking(move || match table::Book::read(&bytes, table::Limits::OFFICE) {
-                Ok(book) if table::is_workbook(&bytes) => {
+                Ok(book)
+                    if table::is_workbook(&bytes)
+                        && detect_format(&bytes).is_none_or(|format| format.name != "Word") =>
+                {
                     Ok((read_xlsform(&book.sheets, asks_forbidden_data), String::new()))
                 }
                 Err(
