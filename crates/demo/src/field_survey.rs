@@ -9,7 +9,7 @@ use super::referral::get_office_by_login;
 use super::rng::SeededRng;
 use super::timeline::Timeline;
 use app::evaluate::survey::{
-    Respondent, count_and_close_survey, draw_households, open_questionnaire, raise_need_from_theme,
+    Respondent, ThemeOrigin, count_and_close_survey, draw_households, open_questionnaire, raise_need_from_theme,
     record_online_answer, record_theme,
 };
 use app::{Error, OrRefuse, Result};
@@ -134,7 +134,8 @@ fn settle_two_groups(uow: &mut UnitOfWork<'_, '_>, id: SurveyId, rules: &Rules) 
             matter: None,
             reason: reason.map(str::to_owned),
         };
-        let matter = reason.is_none().then(|| raise_need_from_theme(uow, rules, at, &theme, &group)).transpose()?;
+        let origin = ThemeOrigin { survey: id, place: at, spot: "桥头" };
+        let matter = reason.is_none().then(|| raise_need_from_theme(uow, rules, origin, &theme, &group)).transpose()?;
         record_theme(uow, id, Theme { matter, ..theme }, &group)?;
     }
     Ok(())

@@ -387,6 +387,7 @@ impl<'w> MatterSimulation<'w> {
                 | NeedSubmissionChannel::Private(_) => SubmissionChannel::Site,
             },
             raised: None,
+            survey: None,
         };
         let due = self.reply_deadline(today)?;
         let code = book.next_receipt_code();

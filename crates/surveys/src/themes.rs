@@ -26,6 +26,15 @@ pub struct Theme {
     pub reason: Option<String>,
 }
 
+/// Refuses a reader's text that holds a whole remark, because its wording can give its author away.
+pub fn check_own_words<'r>(text: &str, remarks: impl IntoIterator<Item = &'r String>) -> Result<(), SurveyRefusal> {
+    let strip = |text: &str| -> String { text.chars().filter(|c| c.is_alphanumeric()).collect() };
+    let text = strip(text);
+
+    let is_repeated = |words: String| words.chars().count() >= VERBATIM_CHARS_MIN && text.contains(&words);
+    if remarks.into_iter().map(|words| strip(words)).any(is_repeated) { Err(SurveyRefusal::Verbatim) } else { Ok(()) }
+}
+
 impl Survey {
     pub fn follow_up_deadline(&self) -> Option<Day> {
         self.outcome.as_ref().map(|it| it.closed_on.period_end(FOLLOW_UP_DAYS))
@@ -38,14 +47,10 @@ impl Survey {
 
     /// Adds the theme of the remarks `raw`.
     pub fn add_theme(mut self, theme: Theme, raw: &[String]) -> Result<Self, SurveyRefusal> {
-        let strip = |text: &String| -> String { text.chars().filter(|c| c.is_alphanumeric()).collect() };
-        let public: String = theme.reason.iter().chain([&theme.summary]).map(strip).collect();
         if self.state != SurveyState::Closed {
             return Err(SurveyRefusal::WrongStep);
         }
-        if raw.iter().map(strip).any(|words| words.chars().count() >= VERBATIM_CHARS_MIN && public.contains(&words)) {
-            return Err(SurveyRefusal::Verbatim);
-        }
+        check_own_words(&[theme.reason.as_deref().unwrap_or_default(), &theme.summary].concat(), raw)?;
         if self.themes.len() >= THEMES_MAX.into() {
             return Err(SurveyRefusal::Full { max: THEMES_MAX.into() });
         }

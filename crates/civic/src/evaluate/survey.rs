@@ -45,3 +45,21 @@ pub fn parse_rating_counts(text: &str) -> Option<Vec<RatingCounts>> {
     };
     text.split_terminator(';').map(item).collect()
 }
+
+/// The share of the answers in whole percent. It is 0 only for none and 100 only for all.
+pub fn percent_of_answers(part: u32, all: u32) -> Option<u32> {
+    let rounded = (u64::from(part) * 200 + u64::from(all)).checked_div(u64::from(all) * 2)?;
+    (if part == 0 || part == all { rounded } else { rounded.clamp(1, 99) }).try_into().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rounding_never_makes_a_share_none_or_all() {
+        let shares = [(16, 42), (1, 8), (0, 10), (1, 300), (299, 300), (10, 10)];
+        assert_eq!(shares.map(|(part, all)| percent_of_answers(part, all)), [38, 13, 0, 1, 99, 100].map(Some));
+        assert_eq!(percent_of_answers(0, 0), None);
+    }
+}

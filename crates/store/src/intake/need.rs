@@ -76,6 +76,7 @@ entity_table! {
             concerns_neighbours: mutable -> bool = one.comeback.is_some_and(|said| said.concerns_neighbours),
             is_relayed: mutable -> bool = one.comeback.is_some_and(|said| said.is_relayed),
         } => on.map(|on| law::Comeback { times, on, concerns_neighbours, is_relayed }),
+        survey: fixed "survey_id",
         version: fixed,
     }
 }

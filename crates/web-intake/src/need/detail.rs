@@ -17,7 +17,7 @@ use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use civic::decide::promise::Promise;
-use civic::id::{AccountId, NeedId, PlaceId};
+use civic::id::{AccountId, NeedId, PlaceId, SurveyId};
 use civic::intake::answer::AnswerDelivery;
 use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep};
 use civic::lifecycle::matter::{DecisionStageState, Matter};
@@ -55,6 +55,8 @@ pub(super) struct NeedData {
     helper: Option<String>,
     owner: Option<String>,
     same: Option<Matter>,
+    /// The address and title of the survey that the need came from.
+    survey: Option<(String, String)>,
     alikes: LookAlikes,
     /// The number of needs that an answer submitted on this page will be sent to.
     together: usize,
@@ -76,6 +78,16 @@ fn find_account_name(tx: &mut Tx<'_>, id: Option<AccountId>) -> Result<Option<St
         Some(id) => Ok(tx.get(id)?.name),
         None => Ok(None),
     }
+}
+
+/// A survey about a matter may have no title of its own.
+fn link_survey(tx: &mut Tx<'_>, id: SurveyId) -> Result<(String, String)> {
+    let survey = tx.get(id)?;
+    let title = match survey.matter {
+        Some(matter) if survey.title.is_none() => tx.get(matter)?.title,
+        _ => survey.title,
+    };
+    Ok((format!("/surveys/{id}"), title.unwrap_or_default()))
 }
 
 /// Lists the needs that also receive an answer to `need`: all unanswered needs of the same matter.
@@ -137,6 +149,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                     tx,
                     &ancestors.iter().map(|place| place.id).collect::<Vec<_>>(),
                 )?,
+                survey: need.survey.map(|id| link_survey(tx, id)).transpose()?,
                 media_type,
                 same,
                 alikes,
@@ -219,6 +232,7 @@ struct NeedPage {
     clock: Option<DeadlineView>,
     rule: Option<String>,
     spot: Option<String>,
+    survey: Option<(String, String)>,
     facts: Vec<(String, String)>,
     what: Option<String>,
     voice: Option<VoiceNoteView>,
@@ -294,7 +308,7 @@ fn build_detail_rows(loaded: &NeedData, w: &Locale, today: Day) -> Vec<(String, 
     add("place", Some(format_full_place_name(&loaded.ancestors)));
     add("who", (!loaded.names_user).then(|| need.name.clone().unwrap_or_else(|| w.enum_label(need.who))));
     add("helper", loaded.helper.clone());
-    add("raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)])));
+    add("raised", Some(w.join_list(&[&w.format_day(&need.raised, &today), &super::name_channel(need, w)])));
     add(
         "channel",
         (need.via != civic::intake::need::SubmissionChannel::Partner).then(|| w.enum_label(need.reply_channel)),
@@ -386,6 +400,7 @@ fn build_need_page(
         },
         rule: None,
         spot: need.spot.clone(),
+        survey: loaded.survey.clone(),
         facts: build_detail_rows(loaded, &w, today),
         what: need.what.clone(),
         outcome_route: if need.is_public() { "answer" } else { "sort" },

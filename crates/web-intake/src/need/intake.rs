@@ -147,6 +147,7 @@ impl NeedDraft {
             same_as: self.same,
             via: self.via,
             raised: self.raised,
+            survey: None,
         }
     }
 

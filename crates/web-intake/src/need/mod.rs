@@ -101,3 +101,8 @@ pub fn matter_kind_options(w: &Locale) -> Vec<(String, String)> {
         .map(|kind| (kind.as_str().to_owned(), w.t(&format!("kind-example-{}", kind.as_str()))))
         .collect()
 }
+
+/// How a need arrived, for those who handle it.
+fn name_channel(need: &civic::intake::need::Need, w: &app::Locale) -> String {
+    if need.survey.is_some() { w.t("needs-via-survey") } else { w.enum_label(need.via) }
+}

@@ -181,7 +181,7 @@ fn build_row_view(line: &ListedNeed, w: &Locale, today: Day) -> NeedRowView {
             None if need.door == NeedEntryPoint::Need => w.enum_label(need.state),
             None => w.join_list(&[&w.enum_label(need.door), &w.enum_label(need.state)]),
         },
-        raised: w.join_list(&[&w.format_day(&need.raised, &today), &w.enum_label(need.via)]),
+        raised: w.join_list(&[&w.format_day(&need.raised, &today), &super::name_channel(need, w)]),
     }
 }
 

@@ -79,6 +79,7 @@ impl Town {
             affected: Some(AffectedHouseholds::Hamlet),
             via: SubmissionChannel::Visit,
             raised: None,
+            survey: None,
             same_as: None,
         };
         let due = Some(need::ReplyDeadline { day: today.plus_years(10), rule: "test".to_owned() });

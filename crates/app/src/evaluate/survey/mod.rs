@@ -24,7 +24,7 @@ use surveys::answer::Answer;
 use surveys::refusal::SurveyRefusal;
 use surveys::survey::{ResponseChannel, SURVEYS_PER_QUARTER_MAX, Survey, SurveyState, SurveyTemplate, quarter_bounds};
 use surveys::tally::{AnswerSums, Fieldwork, Origin};
-use surveys::themes::Theme;
+use surveys::themes::{Theme, check_own_words};
 use uuid::Uuid;
 
 /// Freezes the roll where the survey needs one, fixes the plan and saves it. `sample` gives the size and the method of the lot.
@@ -237,14 +237,26 @@ pub fn count_and_close_survey(uow: &mut UnitOfWork<'_, '_>, id: SurveyId) -> Res
     Ok(())
 }
 
+/// Where the remarks behind a need were written, and what they are about.
+#[derive(Clone, Copy)]
+pub struct ThemeOrigin<'a> {
+    pub survey: SurveyId,
+    pub place: PlaceId,
+    /// In the reader's words; may be empty.
+    pub spot: &'a str,
+}
+
 /// Raises an unnamed need in a reader's words, and returns its matter. Words about staff go to the office above them.
 pub fn raise_need_from_theme(
     uow: &mut UnitOfWork<'_, '_>,
     rules: &Rules,
-    at: PlaceId,
+    origin: ThemeOrigin<'_>,
     theme: &Theme,
     remarks: &[RemarkRow],
 ) -> Result<MatterId> {
+    let ThemeOrigin { survey, place: at, spot } = origin;
+    check_own_words(spot, remarks.iter().map(|remark| &remark.words)).refuse()?;
+
     let township = list_township_names(uow, at)?;
     let desk = match remarks.iter().any(|one| one.about_staff) {
         true if remarks.iter().any(|one| find_named_township_post(&one.words, &township).is_some()) => {
@@ -254,7 +266,16 @@ pub fn raise_need_from_theme(
         false => GovernmentLevel::Village,
     };
     let category = Some(theme.category).filter(|_| desk == GovernmentLevel::Village);
-    let input = NewNeedInput { desk, category, via: SubmissionChannel::Paper, ..NewNeedInput::new(at, &theme.summary) };
+    // A survey's result says only that there was a complaint, so nothing leads from the survey to it.
+    let survey = Some(survey).filter(|_| desk == GovernmentLevel::Village);
+    let input = NewNeedInput {
+        desk,
+        category,
+        spot,
+        survey,
+        via: SubmissionChannel::Paper,
+        ..NewNeedInput::new(at, &theme.summary)
+    };
     let (id, due) = (uow.new_id(), ReplyDeadline::from_rules(rules, &place::ancestor_ids(uow.tx, at)?, uow.today));
     let matter = store::intake::need::insert_with_matter(uow, id, &input, due)??.matter;
     if desk == GovernmentLevel::Village && importers::cues::find_danger_words(&theme.summary).is_some() {

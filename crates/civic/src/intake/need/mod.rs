@@ -9,7 +9,7 @@ mod raising;
 mod views;
 
 use crate::decide::promise::Promise;
-use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId};
+use crate::id::{AccountId, ConsentId, FileId, MatterId, NeedId, PlaceId, ResidentId, SurveyId};
 use crate::intake::answer::ReplyChannel;
 use crate::intake::complaint::GovernmentLevel;
 use crate::intake::referral::{self, ReferralStep};
@@ -247,6 +247,8 @@ pub struct Need {
     pub door: NeedEntryPoint,
     /// What the raiser said to a private answer.
     pub comeback: Option<Comeback>,
+    /// The survey whose remarks it sums up. `what` and `spot` are then in the words of their reader.
+    pub survey: Option<SurveyId>,
     pub version: i64,
 }
 
@@ -473,6 +475,7 @@ impl Need {
             category: kept.category,
             door: kept.door,
             comeback: kept.comeback,
+            survey: kept.survey,
             version: kept.version,
         }
     }
@@ -586,6 +589,9 @@ impl Auditable for Need {
             sheet.write_day("came_back", comeback.on);
             sheet.write_bool("concerns_neighbours", comeback.concerns_neighbours);
             sheet.write_bool("is_relayed", comeback.is_relayed);
+        }
+        if let Some(survey) = self.survey {
+            sheet.write_id("survey", survey);
         }
         if let Some(photo) = self.photo {
             sheet.write_text_digest("photo", &photo.to_string());

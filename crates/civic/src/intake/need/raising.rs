@@ -4,7 +4,7 @@ use super::{
     AffectedHouseholds, BACKDATE_DAYS_MAX, LOCATION_TEXT_CHARS_MAX, NEED_TEXT_MAX, NameDisclosure, Need,
     NeedEntryPoint, NeedRefusal, NeedState, ReplyDeadline, SubmissionChannel,
 };
-use crate::id::{AccountId, FileId, MatterId, NeedId, PlaceId, ResidentId};
+use crate::id::{AccountId, FileId, MatterId, NeedId, PlaceId, ResidentId, SurveyId};
 use crate::intake::answer::ReplyChannel;
 use crate::intake::complaint::GovernmentLevel;
 use crate::lifecycle::code::ReceiptCode;
@@ -52,6 +52,8 @@ pub struct NewNeedInput<'a> {
     pub via: SubmissionChannel,
     /// When the need was raised; `None` means today. A need entered from paper keeps its original date.
     pub raised: Option<Day>,
+    /// The survey whose remarks the need sums up.
+    pub survey: Option<SurveyId>,
 }
 
 impl<'a> NewNeedInput<'a> {
@@ -79,6 +81,7 @@ impl<'a> NewNeedInput<'a> {
             same_as: None,
             via: SubmissionChannel::Site,
             raised: None,
+            survey: None,
         }
     }
 }
@@ -201,6 +204,7 @@ pub fn raise_need(
             category: intake.category,
             door: intake.door,
             comeback: None,
+            survey: intake.survey,
             version: 1,
         })
     })();

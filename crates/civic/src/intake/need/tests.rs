@@ -61,6 +61,7 @@ fn intake() -> NewNeedInput<'static> {
         same_as: None,
         via: SubmissionChannel::Site,
         raised: None,
+        survey: None,
     }
 }
 fn due() -> Option<ReplyDeadline> {

@@ -62,7 +62,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/surveys/{id}/collectors", Action::KeepOrganisation, collectors::appoint_or_dismiss),
         Route::post("/surveys/{id}/close", Action::HostSurvey, manage::close_survey),
         Route::get("/surveys/{id}/words", Action::HostSurvey, MenuEntry::Consultations, words::show_remarks),
-        Route::post("/surveys/{id}/words", Action::HostSurvey, words::record_group),
+        Route::post("/surveys/{id}/words", Action::HostSurvey, words::record_groups),
         Route::get("/surveys/{id}/entry", Action::HostSurvey, MenuEntry::Consultations, entry::show_entry),
         Route::post("/surveys/{id}/entry", Action::HostSurvey, entry::save_entry),
         Route::get("/surveys/{id}/score", Action::HostSurvey, MenuEntry::Consultations, score::show_sheet),

@@ -6,7 +6,7 @@ use app::evaluate::survey::localise_questionnaire;
 use app::small_counts::too_few_responses_label;
 use app::{Locale, Result};
 use askama::Template;
-use civic::evaluate::survey::SamplingFrame;
+use civic::evaluate::survey::{SamplingFrame, percent_of_answers};
 use civic::id::{MatterId, SurveyId};
 use civic::time::Day;
 use count::survey::shares::{FAVOURABLE, QuestionResult, Share, add_options};
@@ -145,7 +145,15 @@ fn describe_share(share: &Share, one: &Survey, is_conditional: bool, w: &Locale)
         ),
         _ => String::new(),
     };
-    w.t3("survey-share", "n", n, "all", all, "range", range)
+
+    // A sample has its weighted estimate, and a second percentage beside it would confuse.
+    match percent_of_answers(n, all).filter(|_| share.percent.is_none()) {
+        Some(percent) => {
+            let values = [("n", n.into()), ("all", all.into()), ("percent", percent.into()), ("range", range.into())];
+            w.translate_with_args("survey-share-of-answers", &values)
+        }
+        None => w.t3("survey-share", "n", n, "all", all, "range", range),
+    }
 }
 
 /// It speaks of a change only if the two ranges do not overlap.
