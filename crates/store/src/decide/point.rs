@@ -67,6 +67,19 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Discussio
     )
 }
 
+/// Lists the points that became needs of a matter, or of those merged into it. Their talk may be older than the matter.
+pub fn list_raised_as_needs(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<DiscussionPoint>> {
+    tx.fetch_whole(
+        sql!(
+            DiscussionPoint,
+            "SELECT {p} FROM need n CROSS JOIN point p WHERE n.county_id = $1 AND n.state <> 'withdrawn'
+                 AND n.matter_id IN (SELECT m.id FROM matter m WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2))
+                 AND p.county_id = $1 AND p.need_id = n.id ORDER BY p.raised_at, p.id LIMIT 10000"
+        ),
+        args![matter],
+    )
+}
+
 /// Counts a meeting's points, including struck-out ones.
 pub fn count_by_meeting(tx: &mut Tx<'_>, meeting: MeetingId) -> Result<i64> {
     tx.fetch_number(sql!("SELECT COUNT(*) FROM point WHERE county_id = $1 AND meeting_id = $2"), args![meeting])

@@ -2,6 +2,7 @@
 
 use crate::{OrRefuse, Result};
 use civic::build::doorstep::HouseholdWorksJob;
+use civic::decide::meeting::Meeting;
 use civic::decide::point::{DiscussionPoint, DiscussionPointOutcome, PointConvertedInto};
 use civic::id::MatterId;
 use civic::money::Fen;
@@ -9,6 +10,7 @@ use civic::public::filter_public_entities;
 use civic::time::Day;
 use store::Tx;
 use store::build::doorstep;
+use store::decide::{meeting, point};
 
 pub struct TalkProposal {
     pub text: String,
@@ -18,10 +20,30 @@ pub struct TalkProposal {
     pub due: Option<Day>,
 }
 
-/// The points that were noted as proposals, or all points if none was.
+fn keep_standing_points(points: Vec<DiscussionPoint>) -> Vec<DiscussionPoint> {
+    let mut points = filter_public_entities(points);
+    points.retain(|point| !point.text.is_empty() && point.outcome != Some(DiscussionPointOutcome::NotAdopted));
+    points
+}
+
+/// The meetings that heard a matter: on their agenda, or in a point that became one of its needs.
+pub fn list_meetings_that_heard(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Meeting>> {
+    let mut meetings = meeting::list_by_matter(tx, matter)?;
+
+    for raised in keep_standing_points(point::list_raised_as_needs(tx, matter)?) {
+        if meetings.iter().all(|known| known.id != raised.meeting) {
+            meetings.push(tx.get(raised.meeting)?);
+        }
+    }
+    Ok(meetings)
+}
+
+/// The points that were noted as proposals, or all points if none was. Without any, those that became the matter's needs.
 pub fn list_talk_proposals(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<TalkProposal>> {
-    let mut points = filter_public_entities(store::decide::point::list_by_matter(tx, matter)?);
-    points.retain(|one| !one.text.is_empty() && one.outcome != Some(DiscussionPointOutcome::NotAdopted));
+    let mut points = keep_standing_points(point::list_by_matter(tx, matter)?);
+    if points.is_empty() {
+        points = keep_standing_points(point::list_raised_as_needs(tx, matter)?);
+    }
 
     let is_proposal = |one: &DiscussionPoint| one.became == Some(PointConvertedInto::Option);
     if points.iter().any(is_proposal) {

@@ -1,7 +1,9 @@
 //! "We will do it": one form, from which the rules make a promise, a doorstep job or a project.
 
 use crate::build::procedure::load_procurement_thresholds;
-use app::decide::talk::proposal::{TalkProposal, check_job_against_notes, find_talk_proposal};
+use app::decide::talk::proposal::{
+    TalkProposal, check_job_against_notes, find_talk_proposal, list_meetings_that_heard,
+};
 use app::evaluate::MatterWithPlace;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -28,7 +30,7 @@ use civic::stage::{MatterKind, Stage, StageState, StageStates};
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::build::{doorstep, procedure};
-use store::decide::{meeting, talk};
+use store::decide::talk;
 use store::files::FileKind;
 use store::lifecycle::matter_parts::find_parts;
 use store::{Tx, UnitOfWork};
@@ -51,7 +53,7 @@ struct Grounds {
 }
 
 fn find_agreeing_talk(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<Option<Meeting>> {
-    let mut meetings = meeting::list_by_matter(tx, matter)?;
+    let mut meetings = list_meetings_that_heard(tx, matter)?;
     meetings.sort_by_key(|one| (one.held_on, one.id));
 
     for one in meetings.iter().rev().filter(|one| one.agreed) {
