@@ -26,6 +26,7 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
             | PendingTaskKind::MeetingCall
             | PendingTaskKind::MeetingCome => "work-title-talk",
             PendingTaskKind::KitEnter => "noun-kit",
+            PendingTaskKind::ReportPublish => "noun-annual_report",
             PendingTaskKind::ProposalReview | PendingTaskKind::PetitionCheck => "proposals-title",
             PendingTaskKind::OfferAnswer => "menu-entry-offers",
             PendingTaskKind::OperatingMend => "operator-title",

@@ -158,6 +158,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::TermRenew => format!("/terms/{}", wait.id),
         K::ResponsibilityFill => format!("/responsibilities/{of}"),
         K::ProgrammeClose => format!("/programmes/{of}/keep"),
+        K::ReportPublish => format!("/annual-reports/{of}"),
         K::MatterTalk => format!("/talks/call?matter={}", number?),
         K::MatterDecide => format!("/meetings/new?matter={}", number?),
         K::MatterBuild => format!("/m/{}/stages/build", number?),
@@ -313,6 +314,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::PanelList
         | K::ProjectPublish
         | K::CasePublish
+        | K::ReportPublish
         | K::TextSend
         | K::SelectionPost => "wait-go-post",
         K::PostingCorrect | K::BillMend | K::AccountAnew => "wait-go-correct",

@@ -22,6 +22,7 @@ work-kind-question_tell = Call back with the answer
 work-kind-activity_report = Note whether an activity took place
 work-kind-task_do = Do a task of the work plan
 work-kind-programme_close = Close a programme
+work-kind-report_publish = Read the draft and publish it
 work-kind-matter_talk = Bring people together to talk
 work-kind-matter_decide = Call a meeting to decide
 work-kind-matter_build = Carry out the decision

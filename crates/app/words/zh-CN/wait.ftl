@@ -22,6 +22,7 @@ work-kind-question_tell = 给提问的人回电话
 work-kind-activity_report = 登记活动情况
 work-kind-task_do = 办工作计划里的任务
 work-kind-programme_close = 行动到期，写结果
+work-kind-report_publish = 草稿已写好，请审阅发布
 work-kind-matter_talk = 约大家商量
 work-kind-matter_decide = 召集会议来定
 work-kind-matter_build = 把定下的事办起来

@@ -191,6 +191,8 @@ ProjectDecideAgain = "project_decide_again",
         TaskDo = "task_do",
         /// A programme has ended and must be closed.
         ProgrammeClose = "programme_close",
+        /// A place's annual report lies as a draft.
+        ReportPublish = "report_publish",
         /// No meeting has discussed a topic yet.
         MatterTalk = "matter_talk",
         /// A matter was deliberated and is not decided.
@@ -396,7 +398,7 @@ impl PendingTaskKind {
             Self::RegistrationConfirm => Action::KeepRoll,
             Self::ActivityReport | Self::TermRenew => Action::KeepOrganisation,
             Self::ResponsibilityFill => Action::KeepMatrix,
-            Self::TaskDo => Action::KeepOrganisation,
+            Self::TaskDo | Self::ReportPublish => Action::KeepOrganisation,
             Self::ProgrammeClose => Action::KeepProgramme,
             Self::MatterBuild | Self::MatterManage | Self::MatterEvaluate | Self::MatterShare => Action::OpenStage,
             Self::PollVote => Action::CastBallot,
@@ -525,7 +527,12 @@ impl PendingTaskKind {
     pub const fn is_bound_to_post(self) -> bool {
         matches!(
             self,
-            Self::PromiseKeep | Self::ProgrammeClose | Self::OfferAgreed | Self::CorrectionAgree | Self::HandOverSign
+            Self::PromiseKeep
+                | Self::ProgrammeClose
+                | Self::ReportPublish
+                | Self::OfferAgreed
+                | Self::CorrectionAgree
+                | Self::HandOverSign
         ) || matches!(self.required_permission(), Action::HostSurvey)
     }
 

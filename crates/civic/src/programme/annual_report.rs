@@ -7,13 +7,15 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::share::case::CaseStudyState;
 use crate::time::Day;
-use crate::wait::never_waits;
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, text};
 use uuid::Uuid;
 
 /// Local documents should stay under 5,000 characters.
 pub const REPORT_TEXT_CHARS_MAX: usize = 800;
 const REASON_CHARS_MAX: usize = 200;
+/// No office must publish a report, so a draft that nobody touches leaves the desk after this many days.
+const DRAFT_ON_DESK_DAYS: i32 = 90;
 
 /// The paragraphs of the first six sections.
 pub const PARAGRAPH_FIELDS: [&str; 6] =
@@ -160,7 +162,19 @@ impl AnnualReport {
     }
 }
 
-never_waits!(AnnualReport);
+impl Waits for AnnualReport {
+    type Known = ();
+
+    /// A leading group drafts a place's report, and only that place's office can publish it. No office above learns of the draft (AF8).
+    fn waits(&self, (): &()) -> Vec<PendingTask> {
+        PendingTask::new_staff_task(PendingTaskKind::ReportPublish, self.place)
+            .with_addressee(PendingTaskAddressee::Office)
+            .with_visibility(PendingTaskVisibility::Addressee)
+            .with_pending_since_day(self.counted_on)
+            .with_last_shown_day(self.counted_on.plus_days(DRAFT_ON_DESK_DAYS))
+            .into_vec_if(!self.is_public() && self.organisation.is_none())
+    }
+}
 
 impl Auditable for AnnualReport {
     const NOUN: EntityKind = EntityKind::AnnualReport;

@@ -184,7 +184,7 @@ macro_rules! may_know {
                 AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2 AND s.post IN ('township', 'county')
                 AND (s.place_id = (SELECT r.office_id FROM removal r WHERE r.county_id = $1 AND r.id = w.noun_id)
                     OR (s.post = 'county' AND w.due_on < $2)))
-        WHEN w.whom_id IS NULL AND w.kind IN ('activity_attend', 'task_join', 'survey_collect', 'selection_enter', 'survey_words') THEN
+        WHEN w.whom_id IS NULL AND w.kind IN ('activity_attend', 'task_join', 'survey_collect', 'selection_enter', 'survey_words', 'report_publish') THEN
             EXISTS (SELECT 1 FROM standing s JOIN place p ON p.county_id = s.county_id AND p.id = s.place_id
                 WHERE s.county_id = $1 AND s.account_id = $5 AND s.post = w.post AND s.from_day <= $2 AND COALESCE(s.until_day, $2) >= $2
                 AND (s.post = 'county' OR w.origin_id IN (p.id, p.village_id)))
