@@ -212,6 +212,11 @@ impl Organisation {
             && path.contains(&self.place)
     }
 
+    /// Whether a programme's tasks can entitle it to announce, survey and select. A firm or a school that has a task stays without.
+    pub const fn can_carry_programme(&self) -> bool {
+        matches!(self.kind, OrganisationKind::Office) && self.is_at_work()
+    }
+
     /// Whether a "who does it" field of the organisation's own talk means the organisation, as 理事会 means 柳塆理事会.
     pub fn is_called(&self, name: &str) -> bool {
         name.chars().count() > 1 && self.name.contains(name)

@@ -73,6 +73,11 @@ refusals! {
         /// The place takes part already.
         TakesPart => Conflict("refusal-programme-takes-part").field("at"),
         MatterElsewhere => Invalid("programme-matter-elsewhere"),
+        /// The lead's new programme does not begin after its earlier one began.
+        NotLater { from: Day } => Invalid("refusal-programme-not-later").field("from").values(from),
+        NotBegun => Conflict("refusal-programme-not-begun"),
+        /// The lead has a later programme at this place already.
+        Continued => Conflict("refusal-programme-continued"),
     } wraps {
         Text(TextFieldError),
     }
@@ -94,6 +99,19 @@ impl ProgrammeForm {
     /// The whole years by which the programme after this one is later.
     pub fn years_to_next(&self) -> i16 {
         (1..PROGRAMME_YEARS_MAX).find(|years| self.until <= self.from.plus_years(*years)).unwrap_or(PROGRAMME_YEARS_MAX)
+    }
+}
+
+impl Programme {
+    /// A lead opens no programmes at will, but only the one after its running one. `led` are all that it leads.
+    pub fn check_lead_may_continue(&self, next: &Self, led: &[Self], today: Day) -> Result<(), ProgrammeRefusal> {
+        if self.from > today {
+            return Err(ProgrammeRefusal::NotBegun);
+        }
+        if led.iter().any(|other| other.place == self.place && other.from > self.from) {
+            return Err(ProgrammeRefusal::Continued);
+        }
+        if next.from > self.from { Ok(()) } else { Err(ProgrammeRefusal::NotLater { from: self.from }) }
     }
 }
 

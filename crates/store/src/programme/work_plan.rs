@@ -81,6 +81,21 @@ pub fn list_by_organisation(tx: &mut Tx<'_>, organisation: OrganisationId) -> Re
     )
 }
 
+/// Whether an organisation leads an open programme, or owns one of its tasks that was not dropped.
+pub fn carries_open_programme(tx: &mut Tx<'_>, organisation: OrganisationId, today: civic::time::Day) -> Result<bool> {
+    let found = tx.fetch_number(
+        sql!(
+            "SELECT COUNT(*) FROM programme g WHERE g.county_id = $1 AND g.state = 'open' AND g.id IN (
+                 SELECT t.programme_id FROM task_organisation k CROSS JOIN task t WHERE k.county_id = $1 AND k.organisation_id = $2
+                     AND t.county_id = $1 AND t.id = k.task_id AND t.owner_id = $2 AND t.state <> 'dropped'
+                 UNION ALL SELECT r.about_id FROM responsibility r WHERE r.county_id = $1 AND r.organisation_id = $2 AND r.role = 'lead'
+                     AND r.from_day <= $3 AND COALESCE(r.until_day, $3) >= $3)"
+        ),
+        args![organisation, today],
+    )?;
+    Ok(found > 0)
+}
+
 fn link_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<()> {
     for organisation in task.owner.doer.organisation().iter().chain(&task.helpers) {
         tx.execute(

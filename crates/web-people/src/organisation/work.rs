@@ -13,6 +13,7 @@ use civic::wait::PendingTaskKind;
 use store::people::term;
 use store::wait::ListedPendingTask;
 use uuid::Uuid;
+use web::parts::matrix_permissions::{find_announcer, find_survey_host};
 use web::parts::organisation::WORK_LIST_PATH;
 use web::{
     FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write, pending_task, redirect_see_other,
@@ -131,15 +132,14 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     let (answers_for, more) = responsibility::list_organisation_responsibilities(&ctx, id, None).await?;
     let mut actions =
         vec![(format!("/organisations/{id}/activity"), "activity-new"), ("/offers/new".to_owned(), "offer-new")];
-    if loaded.noun.organises_residents_at(&loaded.place_path()) {
-        actions.extend(
-            [("/talks/call", "talk-call"), ("/announcements/new", "announcement-new"), ("/need", "organisation-raise")]
-                .map(|(href, key)| (href.to_owned(), key)),
-        );
-    }
-    if loaded.noun.kind.can_host_surveys() {
-        actions.push(("/surveys/new".to_owned(), "survey-begin"));
-    }
+    let is_organiser = loaded.noun.organises_residents_at(&loaded.place_path());
+    let offers = [
+        (is_organiser, "/talks/call", "talk-call"),
+        (find_announcer(&ctx).await?.is_some(), "/announcements/new", "announcement-new"),
+        (is_organiser, "/need", "organisation-raise"),
+        (find_survey_host(&ctx).await?.is_some(), "/surveys/new", "survey-begin"),
+    ];
+    actions.extend(offers.into_iter().filter(|(is_open, ..)| *is_open).map(|(_, href, key)| (href.to_owned(), key)));
     actions.retain(|(href, _)| ctx.is_link_target_active(href));
     let page = OrganisationTaskListPage {
         dangers: web::parts::danger::list::render_danger_rows(&ctx, &[], None, TASKS_PER_PAGE).await?,

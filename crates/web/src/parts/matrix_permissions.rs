@@ -10,6 +10,7 @@ use civic::people::organisation::Organisation;
 use civic::people::responsibility::ResponsibilityRole;
 use civic::people::standing::{StaffRole, Visibility};
 use store::people::responsibility;
+use store::programme::work_plan;
 use uuid::Uuid;
 
 /// The responsibility roles that maintain a facility and repair a project's defects.
@@ -30,6 +31,7 @@ pub const ROLES_BY_ROUTE: &[(&str, &[ResponsibilityRole])] = &[
     ("/m/{number}/option", LEAD_ROLES),
     ("/m/{number}/case", LEAD_ROLES),
     ("/m/{number}/conversation", LEAD_ROLES),
+    ("/programmes/new", LEAD_ROLES),
     ("/programmes/{id}/task", LEAD_ROLES),
     ("/programmes/{id}/tasks/import", LEAD_ROLES),
     ("/programmes/{id}/matters", LEAD_ROLES),
@@ -118,6 +120,28 @@ pub async fn can_report_promise_progress(ctx: &RequestContext, promise: &Promise
 /// The user's association or council, if it is at work and `path` lies within its place.
 pub fn find_organiser<'c>(ctx: &'c RequestContext, path: &[PlaceId]) -> Option<&'c Organisation> {
     ctx.acting_organisation().filter(|own| own.organises_residents_at(path))
+}
+
+/// The user's government office, while it carries a programme. It may then announce, survey and select, but calls no talk and raises no need.
+pub async fn find_programme_office(ctx: &RequestContext) -> Result<Option<&Organisation>> {
+    let Some(own) = ctx.acting_organisation().filter(|own| own.can_carry_programme()) else { return Ok(None) };
+    let id = own.id;
+    let today = ctx.today;
+
+    let carries = ctx.read_transaction(move |tx| Ok(work_plan::carries_open_programme(tx, id, today)?)).await?;
+    Ok(carries.then_some(own))
+}
+
+/// The user's organisation, if it may announce in its own place and below.
+pub async fn find_announcer(ctx: &RequestContext) -> Result<Option<&Organisation>> {
+    let organiser = ctx.acting_organisation().filter(|own| own.organises_residents_at(&[own.place]));
+    Ok(organiser.or(find_programme_office(ctx).await?))
+}
+
+/// The user's organisation, if it may begin a survey.
+pub async fn find_survey_host(ctx: &RequestContext) -> Result<Option<&Organisation>> {
+    let by_kind = ctx.acting_organisation().filter(|own| own.kind.can_host_surveys());
+    Ok(by_kind.or(find_programme_office(ctx).await?))
 }
 
 /// The user's organisation, if it may enter the activities of `host`: its own, or those of its branch.

@@ -18,6 +18,7 @@ use store::lifecycle::matter;
 use store::lifecycle::matter::{PlaceListScope, ProgressFilter};
 use store::people::place;
 use surveys::survey::{SurveyHost, SurveyState, SurveyTemplate};
+use web::parts::matrix_permissions::find_survey_host;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
 /// The body for which the user begins a survey.
@@ -26,7 +27,8 @@ pub(super) struct Host {
     pub body: SurveyHost,
     /// Its place and that place's ancestors.
     pub ancestors: Vec<Place>,
-    is_leading_group: bool,
+    /// A leading group, or an office with a programme's tasks.
+    carries_programme: bool,
 }
 
 impl Host {
@@ -46,18 +48,16 @@ impl Host {
             SurveyTemplate::Appraisal => matches!(self.body.role, StaffRole::Supervision),
             SurveyTemplate::Selection => {
                 matches!(self.body.role, StaffRole::Township | StaffRole::County)
-                    || (self.is_leading_group && self.ancestors.len() <= 2)
+                    || (self.carries_programme && self.ancestors.len() <= 2)
             }
         }
     }
 }
 
-/// Lists the user's posts that may host, or their association or leading group.
+/// Lists the user's posts that may host, or their organisation.
 pub(super) async fn list_hosts(ctx: &RequestContext) -> Result<Vec<Host>> {
-    let (own, zh) = (
-        ctx.acting_organisation().filter(|own| own.kind.can_host_surveys()).cloned(),
-        ctx.locale().with_language(Lang::Zh),
-    );
+    let own = find_survey_host(ctx).await?.cloned();
+    let zh = ctx.locale().with_language(Lang::Zh);
     let posts = ctx
         .principal()
         .standings
@@ -74,9 +74,11 @@ pub(super) async fn list_hosts(ctx: &RequestContext) -> Result<Vec<Host>> {
                 own.as_ref().map(|it| &it.name).or(ancestors.first().map(|it| &it.name)).cloned().unwrap_or_default();
             let name =
                 if role == StaffRole::Supervision { zh.t1("survey-host-supervision", "place", name) } else { name };
-            let is_leading_group = own.as_ref().is_some_and(|it| it.kind == OrganisationKind::LeadingGroup);
+            let carries_programme = own
+                .as_ref()
+                .is_some_and(|it| matches!(it.kind, OrganisationKind::LeadingGroup | OrganisationKind::Office));
             Ok(Host {
-                is_leading_group,
+                carries_programme,
                 body: SurveyHost { place, role, organisation: own.as_ref().map(|it| it.id), name },
                 ancestors,
             })

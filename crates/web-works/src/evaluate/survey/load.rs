@@ -15,6 +15,8 @@ use web::{FormState, PageLayout, RequestContext};
 pub(super) struct SurveyData {
     /// The office of its place, once the organisation that hosted it is dissolved.
     pub successor: Option<StaffRole>,
+    /// Whether the hosting organisation is of a kind that an office may show the asked households to.
+    pub can_host_get_roll: bool,
     pub survey: Survey,
     /// After merges.
     pub matter: Option<Matter>,
@@ -110,11 +112,8 @@ pub(super) async fn load_survey(ctx: &RequestContext, id: &str) -> Result<Survey
         let survey = tx.get(id)?;
         let places = if survey.subjects.is_empty() { Vec::new() } else { survey::list_subject_places(tx, id)? };
         let ancestors = place::ancestors(tx, survey.place)?;
-        let is_orphaned = survey
-            .organisation
-            .map(|id| tx.get(id))
-            .transpose()?
-            .is_some_and(|host| host.state == OrganisationState::Dissolved);
+        let host = survey.organisation.map(|id| tx.get(id)).transpose()?;
+        let is_orphaned = host.as_ref().is_some_and(|host| host.state == OrganisationState::Dissolved);
         let office = ancestors
             .first()
             .and_then(|own| role_representing_place_level(own.kind.level()))
@@ -122,6 +121,7 @@ pub(super) async fn load_survey(ctx: &RequestContext, id: &str) -> Result<Survey
 
         Ok(SurveyData {
             successor: is_orphaned.then_some(office),
+            can_host_get_roll: is_orphaned || host.is_some_and(|host| host.kind.can_host_surveys()),
             matter: survey.matter.map(|about| matter::get_following_merge(tx, about)).transpose()?,
             ancestors,
             survey,

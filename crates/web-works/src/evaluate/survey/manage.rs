@@ -84,11 +84,10 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormSt
         can_draw: one.check_accepts_answers(today) == Err(SurveyRefusal::NotDrawn),
         surplus: one.count_surplus_answers(&tally),
         can_count: one.check_can_count(today).is_ok(),
-        shut: one
-            .check_accepts_paper_sheets(today)
-            .err()
-            .map(|why| w.refusal_message(&why, &today))
-            .or_else(|| super::visit::awaits_roll(one).then(|| w.t("survey-release-missing"))),
+        shut: one.check_accepts_paper_sheets(today).err().map(|why| w.refusal_message(&why, &today)).or_else(|| {
+            let key = if data.can_host_get_roll { "survey-release-missing" } else { "survey-release-never" };
+            super::visit::awaits_roll(one).then(|| w.t(key))
+        }),
         items: if one.template == SurveyTemplate::Satisfaction { list_item_labels(one, &w) } else { Vec::new() },
         takes_words: one.questionnaire().questions.iter().any(Question::takes_words),
         areas: areas.collect(),

@@ -227,7 +227,10 @@ pub(super) fn can_release_roll(ctx: &RequestContext, data: &SurveyData) -> bool 
     let is_office = [StaffRole::Committee, StaffRole::Township, StaffRole::County]
         .into_iter()
         .any(|role| data.is_held_by(ctx, role));
-    is_office && awaits_roll(&data.survey) && data.survey.state == surveys::survey::SurveyState::Open
+    is_office
+        && data.can_host_get_roll
+        && awaits_roll(&data.survey)
+        && data.survey.state == surveys::survey::SurveyState::Open
 }
 
 pub(super) async fn release_roll(ctx: &RequestContext, data: &SurveyData, form: &FormState) -> Result<Response> {

@@ -13,7 +13,7 @@ use civic::record::AuditVerb;
 use store::files::FileKind;
 use store::people::place;
 use store::programme::{disclosure, question};
-use web::parts::matrix_permissions::find_organiser;
+use web::parts::matrix_permissions::find_announcer;
 use web::parts::place::list_own_appointment_places;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
@@ -49,13 +49,13 @@ async fn build_create_form_page(ctx: &RequestContext, form: FormState) -> Result
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext) -> Result<Response> {
-    authorise_author(&ctx)?;
+    authorise_author(&ctx).await?;
     let form = FormState::empty(&ctx.app).with_value("until", ctx.today.plus_days(DEFAULT_DURATION_DAYS).to_string());
     build_create_form_page(&ctx, form).await?.render_ok()
 }
 
 pub(super) async fn new(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    authorise_author(&ctx)?;
+    authorise_author(&ctx).await?;
     let w = ctx.locale();
     let chosen = match PlaceCode::parse(form.value("at")) {
         Some(code) => {
@@ -68,7 +68,7 @@ pub(super) async fn new(ctx: RequestContext, mut form: FormState) -> Result<Resp
                 })
                 .await?;
             ctx.authorise_with_owning_organisation(
-                find_organiser(&ctx, &found.1).map(|own| own.id),
+                find_announcer(&ctx).await?.filter(|own| found.1.contains(&own.place)).map(|own| own.id),
                 &found.1,
                 Visibility::Public,
             )?;
@@ -280,8 +280,8 @@ async fn load_for_author(ctx: &RequestContext, id: &str) -> Result<(Announcement
     Ok((loaded, role))
 }
 
-fn authorise_author(ctx: &RequestContext) -> Result<Option<StaffRole>> {
-    match ctx.acting_organisation().filter(|own| own.organises_residents_at(&[own.place])) {
+async fn authorise_author(ctx: &RequestContext) -> Result<Option<StaffRole>> {
+    match find_announcer(ctx).await? {
         Some(own) => ctx.authorise_with_owning_organisation(Some(own.id), &[own.place], Visibility::Public),
         None => ctx.authorise_at_any_place(),
     }

@@ -237,7 +237,8 @@ fn build_head(ctx: &RequestContext, loaded: &ProgrammeWithPlace, matrix: &[Respo
         .iter()
         .filter(|held| held.line.role == ResponsibilityRole::Lead)
         .filter_map(|held| held.line.organisation);
-    let plans = keeps || leads.any(|lead| ctx.is_acting_for_organisation(lead));
+    let is_lead = leads.any(|lead| ctx.is_acting_for_organisation(lead));
+    let plans = keeps || is_lead;
     let owns = ctx.is_allowed(Action::KeepProgramme, &[programme.place]);
     let posts: Vec<_> = ctx.principal().standings.iter().map(|post| post.place).collect();
 
@@ -247,7 +248,7 @@ fn build_head(ctx: &RequestContext, loaded: &ProgrammeWithPlace, matrix: &[Respo
         (true, format!("/programmes/{id}/matters"), "programme-matters"),
         (plans && is_open, format!("/programmes/{id}/task"), "task-new"),
         (owns, "/annual-reports/new".to_owned(), "annual-new"),
-        (owns, format!("/programmes/new?follows={id}"), "programme-continue"),
+        (owns || (is_lead && is_open), format!("/programmes/new?follows={id}"), "programme-continue"),
         (keeps && is_open, format!("/programmes/{id}/keep"), "programme-keep"),
         (ctx.is_allowed(Action::KeepProgramme, &posts), "/programmes/new".to_owned(), "programme-new"),
     ];

@@ -7,7 +7,9 @@ use askama::Template;
 use axum::response::Response;
 use civic::id::{OrganisationId, ProgrammeId};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
-use civic::people::responsibility::{ResponsibilitySubject, assign_role};
+use civic::people::responsibility::{
+    ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
+};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::programme::{self as law, Programme, ProgrammeForm, ProgrammeState};
 use civic::programme::work_plan::{self as work_plan_law, Deadline, NamedOwner, Task, TaskForm, TaskRefusal};
@@ -63,6 +65,36 @@ fn can_organise_programme(place: &Place, _: StaffRole) -> bool {
 async fn list_own_places(ctx: &RequestContext) -> Result<Vec<Place>> {
     ctx.authorise_at_any_place()?;
     list_own_appointment_places(ctx, can_organise_programme).await
+}
+
+/// The places where the user may open this programme. A lead has only the place of the open programme that it continues.
+async fn list_places_for(ctx: &RequestContext, follows: &str) -> Result<Vec<Place>> {
+    if ctx.acting_organisation().is_none() || follows.is_empty() {
+        return list_own_places(ctx).await;
+    }
+
+    let (earlier, _) = load_authorised_programme(ctx, follows).await?;
+    if earlier.noun.state != ProgrammeState::Open {
+        return Err(Error::Forbidden);
+    }
+    Ok(earlier.ancestors.into_iter().take(1).collect())
+}
+
+fn check_lead_continues(
+    uow: &mut UnitOfWork<'_, '_>,
+    lead: OrganisationId,
+    earlier: &Programme,
+    next: &Programme,
+) -> Result<()> {
+    let mut led = Vec::new();
+    for listed in responsibility::list_by_organisation(uow.tx, lead, uow.today, None, PROGRAMMES_READ_MAX)? {
+        if listed.line.subject.kind == ResponsibilitySubjectKind::Programme
+            && listed.line.role == ResponsibilityRole::Lead
+        {
+            led.push(uow.get(ProgrammeId::from(listed.line.subject.id))?);
+        }
+    }
+    earlier.check_lead_may_continue(next, &led, uow.today).refuse()
 }
 
 fn build_page(ctx: &RequestContext, places: &[Place], form: FormState) -> Result<Page<NewProgrammePage>> {
@@ -148,7 +180,7 @@ async fn continue_programme(ctx: &RequestContext, id: &str) -> Result<FormState>
 }
 
 pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let places = list_own_places(&ctx).await?;
+    let places = list_places_for(&ctx, asked.value("follows")).await?;
     let form = match asked.value("follows") {
         "" => FormState::empty(&ctx.app)
             .with_value("from", ctx.today.to_string())
@@ -300,11 +332,13 @@ fn parse_programme(ctx: &RequestContext, form: &mut FormState, places: &[Place])
 }
 
 pub(super) async fn create_programme(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let places = list_own_places(&ctx).await?;
+    let places = list_places_for(&ctx, form.value("follows")).await?;
     let Some(draft) = parse_programme(&ctx, &mut form, &places) else {
         return build_page(&ctx, &places, form)?.render_unprocessable();
     };
-    let role = ctx.authorise(&[draft.place], Visibility::Public)?;
+    // An organisation has come this far only as the lead of the earlier programme.
+    let lead = ctx.acting_organisation().map(|own| own.id);
+    let role = ctx.authorise_with_owning_organisation(lead, &[draft.place], Visibility::Public)?;
 
     let owners = load_owners(&ctx, draft.place).await?;
     let tasks = parse_kept_tasks(&ctx, &mut form, &draft, &owners)?;
@@ -319,6 +353,10 @@ pub(super) async fn create_programme(ctx: RequestContext, mut form: FormState) -
 
     let written = idempotent_write(&ctx, role, &checked, move |uow| {
         let made = Programme { id: uow.new_id(), ..draft.clone() };
+        let earlier = follows.map(|id| uow.get(id)).transpose()?.filter(|earlier| earlier.place == made.place);
+        if let Some(lead) = lead {
+            check_lead_continues(uow, lead, earlier.as_ref().ok_or(Error::Forbidden)?, &made)?;
+        }
         uow.insert(&made, AuditVerb::Create)?;
 
         let earlier_tasks = follows
@@ -334,8 +372,8 @@ pub(super) async fn create_programme(ctx: RequestContext, mut form: FormState) -
             uow.insert(&task, AuditVerb::Import)?;
         }
 
-        if let Some(earlier) = follows.map(|id| uow.get(id)).transpose()?.filter(|one| one.place == made.place) {
-            carry_over(uow, &earlier, &made)?;
+        if let Some(earlier) = &earlier {
+            carry_over(uow, earlier, &made)?;
         }
         Ok(format!("/programmes/{}", made.id))
     })
