@@ -2,7 +2,6 @@
 //! (effective coverage), with the definitions. A place is compared with its own past and with the whole county, and
 //! places are never ranked (requirement AF7).
 
-use super::forms::{authorise_chosen_place, load_place_choices};
 use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
@@ -10,20 +9,18 @@ use civic::id::{OrganisationId, PlaceId};
 use civic::people::deed::Deed;
 use civic::people::organisation::{OrganisationKind, OrganisationState};
 use civic::people::should_build::{
-    self as law, AssociationCoverage, AssociationSnapshot, CoverageRatio, compute_association_coverage,
-    first_day_counted, is_active_association, is_existing_association,
+    AssociationCoverage, AssociationSnapshot, CoverageRatio, compute_association_coverage, first_day_counted,
+    is_active_association, is_existing_association,
 };
 use civic::people::standing::{Action, Visibility};
-use civic::record::AuditVerb;
 use civic::rules::{ActiveAssociationCriteria, ValueWithRuleRef};
 use civic::time::Day;
-use civic::token::StrEnum;
 use std::collections::BTreeMap;
 use store::Tx;
 use store::people::organisation::{self, ListedOrganisation, OrganisationStateChange};
 use store::people::{deed, should_build};
 use web::parts::place::{build_place_header, read_at_requested_place};
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, idempotent_write};
+use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list};
 
 /// The past dates that a place is compared with, in days before today.
 const COVERAGE_COMPARISON_DAYS_AGO: [i32; 2] = [90, 365];
@@ -258,69 +255,4 @@ fn build_need_assessment_views(
         });
     }
     views
-}
-
-#[derive(Template)]
-#[template(path = "people/organisation/judge.html")]
-struct NeedAssessmentFormPage {
-    layout: PageLayout,
-    form: FormState,
-    kinds: Vec<(String, String)>,
-    places: Vec<(String, String)>,
-    answers: Vec<(String, String)>,
-    back: String,
-}
-
-async fn build_need_assessment_page(ctx: &RequestContext, form: FormState) -> Result<Page<NeedAssessmentFormPage>> {
-    let ground = load_place_choices(ctx, form.value("at")).await?;
-    let w = ctx.locale();
-    let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    Ok(Page(NeedAssessmentFormPage {
-        kinds: OrganisationKind::ALL
-            .iter()
-            .filter(|kind| kind.is_association())
-            .map(|k| (k.as_str().to_owned(), w.enum_label(*k)))
-            .collect(),
-        places: ground.places.iter().map(|p| (p.code.to_string(), p.name.clone())).collect(),
-        answers: ["yes", "no"].map(|word| (word.to_owned(), w.t(&format!("coverage-judge-{word}")))).to_vec(),
-        back: format!("/coverage?at={at}"),
-        form,
-        layout: PageLayout::for_place(ctx, &ground.ancestors),
-    }))
-}
-
-pub(super) async fn show_need_assessment_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let form = FormState::empty(&ctx.app).with_value("at", asked.value("at"));
-    build_need_assessment_page(&ctx, form).await?.render_ok()
-}
-
-/// Records a staff judgement on whether a place should have an association of a given kind.
-pub(super) async fn record_association_need_assessment(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    ctx.authorise_at_any_place()?;
-    let w = ctx.locale();
-    let chosen = authorise_chosen_place(&ctx, &mut form).await?;
-    let kind = form.parse_enum::<OrganisationKind>("kind", &w);
-    let should = match form.value("should") {
-        "yes" => Some(true),
-        "no" => Some(false),
-        _ => {
-            form.add_error("should", w.t("field-choose"));
-            None
-        }
-    };
-    if let (Some((place, role)), Some(kind), Some(should)) = (chosen, kind, should) {
-        let reason = form.value("reason").to_owned();
-        let to = format!("/coverage?at={}", place.code);
-        let written = idempotent_write(&ctx, role, &form, move |uow| {
-            let made =
-                law::create_association_judgement(uow.new_id(), place.id, kind, should, &reason, uow.today, uow.now)?;
-            uow.insert(&made, AuditVerb::Create)?;
-            Ok(to.clone())
-        })
-        .await;
-        if let Some(done) = form.catch_refusal_as_field_error(written, "reason", &ctx)? {
-            return Ok(done);
-        }
-    }
-    build_need_assessment_page(&ctx, form).await?.render_unprocessable()
 }

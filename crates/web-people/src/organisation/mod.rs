@@ -11,6 +11,7 @@ mod invitation;
 mod own_affairs;
 mod pages;
 mod register;
+mod should_build;
 pub mod work;
 
 use civic::people::standing::Action;
@@ -65,9 +66,9 @@ pub fn routes() -> Vec<Route> {
             "/coverage/judge",
             Action::KeepOrganisation,
             MenuEntry::Organisations,
-            coverage::show_need_assessment_form,
+            should_build::show_judgement_form,
         ),
-        Route::post("/coverage/judge", Action::KeepOrganisation, coverage::record_association_need_assessment),
+        Route::post("/coverage/judge", Action::KeepOrganisation, should_build::record_judgements),
         Route::get("/activities/{id}/details", Action::ReadPublic, MenuEntry::Organisations, invitation::show_activity),
         Route::get(
             "/activities/{id}/files/{file}",

@@ -135,11 +135,15 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         let (committee, _, branch) = association(town);
         let judge = |kind: &str, should: &str, reason: &str| {
             let form = committee.get("/coverage/judge?at=429990101201").ok().form("/coverage/judge");
-            form.set("kind", kind).set("should", should).set("reason", reason).send()
+            form.tick("at", "429990101201").tick("kind", kind).set("should", should).set("reason", reason).send()
         };
         judge("intellectuals", "yes", "").is(422);
         let form = committee.get("/coverage/judge?at=429990101201").ok().form("/coverage/judge");
-        let form = form.forge("kind", "villagers_committee").set("should", "yes").set("reason", "x");
+        let form = form
+            .tick("at", "429990101201")
+            .forge("kind", "villagers_committee")
+            .set("should", "yes")
+            .set("reason", "x");
         form.send().is(422).says("才判断该不该建");
         judge("intellectuals", "yes", "好几个老师住在村里").is(303);
         judge("chamber", "yes", "有十来家店").is(303);
