@@ -5,6 +5,7 @@ mod hand_over;
 mod helper;
 pub(crate) mod notification;
 pub mod organisation;
+mod password_slips;
 pub mod place;
 pub mod practice_base;
 pub mod quiet_hours;

@@ -256,7 +256,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /needs/{id}/option /needs/{id}/pass /needs/{id}/pass-on /needs/{id}/transcript /notifications
                  /objections/{id}/transcript /offers/new /offers/own /offers/want /offers/{id} /open311/v2/{file}
                  /operator/again /operator/mended /operator/retirements /operator/retirements/call-off
-                 /organisations/import /organisations/new /organisations/{id}/activity /organisations/{id}/terms
+                 /organisations/accounts /organisations/import /organisations/new /organisations/{id}/activity /organisations/{id}/terms
                  /p/{code}/authorisations /p/{code}/facility /partners/{id}/disconnect /partners/{id}/revoke /places
                  /places/hamlets /postings/{id}/take-down /programmes/new /programmes/{id}/matters
                  /programmes/{id}/task /programmes/{id}/tasks/import /projects/{id}/acceptance/new

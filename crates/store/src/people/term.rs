@@ -3,12 +3,12 @@
 use super::erasure;
 use crate::entity::{Entity, entity_table};
 use crate::wait::{self, LoadWaitContext};
-use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
-use civic::id::{AccountId, OrganisationId, TermId};
+use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
+use civic::id::{AccountId, OrganisationId, PlaceId, TermId};
 use civic::people::organisation::Organisation;
 use civic::people::term::TermOfOffice;
 use civic::record::AuditVerb;
-use civic::time::Day;
+use civic::time::{Day, Timestamp};
 use civic::wait::PendingTaskParent;
 
 entity_table! {
@@ -136,5 +136,27 @@ pub fn list_with_holders(tx: &mut Tx<'_>, organisation: OrganisationId) -> Resul
              ORDER BY t.closed, t.until_day DESC, t.id LIMIT 60"
         ),
         args![organisation],
+    )
+}
+
+/// Lists the terms at a place and its children that are not over, each with whether its password link still works.
+pub fn list_open_at_and_below(
+    tx: &mut Tx<'_>,
+    place: PlaceId,
+    today: Day,
+    now: Timestamp,
+) -> Result<Vec<RowWithExtraColumn<TermWithHolder, bool>>> {
+    tx.fetch_whole(
+        sql!(
+            TermOfOffice,
+            "SELECT {t}, a.name, a.login, a.password IS NOT NULL,
+                 EXISTS (SELECT 1 FROM password_link k WHERE k.county_id = $1 AND k.account_id = a.id AND NOT k.used AND k.until_at > $4)
+             FROM place p CROSS JOIN organisation o CROSS JOIN term t CROSS JOIN account a
+             WHERE p.county_id = $1 AND (p.id = $2 OR p.parent_id = $2) AND o.county_id = $1 AND o.place_id = p.id
+                 AND t.county_id = $1 AND t.organisation_id = o.id AND NOT t.closed AND t.until_day >= $3
+                 AND a.county_id = $1 AND a.id = t.account_id AND a.state = 'active'
+             ORDER BY t.id LIMIT 100000"
+        ),
+        args![place, today, now],
     )
 }

@@ -1,13 +1,12 @@
 //! A printable sheet with the password set-up links of all new officers of a township, to cut up and hand out.
 
 use super::{PlaceAppointmentsContext, load_authorised_place};
-use app::blocking::run_blocking;
-use app::{App, Error, Result};
+use crate::password_slips::{PasswordSlip, render_slips};
+use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId};
 use civic::people::place::{Place, PlaceLevel};
-use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
 use civic::people::standing::{Action, StaffRole, can_grant_role};
 use std::collections::BTreeSet;
 use store::people::{password_link, standing};
@@ -64,23 +63,6 @@ struct PasswordLinksFormPage {
     nobody: bool,
     /// Links to the same page for each township; filled only on the county's page.
     below: Vec<ListItemLinkView>,
-}
-
-struct PasswordLinkHandout {
-    name: String,
-    login: String,
-    posts: String,
-    link: String,
-    qr: String,
-}
-
-#[derive(Template)]
-#[template(path = "people/standing/slips.html")]
-struct PasswordHandoutsPage {
-    layout: PageLayout,
-    back: String,
-    how: String,
-    slips: Vec<PasswordLinkHandout>,
 }
 
 async fn render_password_links_form(
@@ -165,19 +147,11 @@ pub(super) async fn print_slips(
     recipients: SlipRecipients,
 ) -> Result<Response> {
     let (own, at, giver) = (ctx.clone(), seat.own.id, seat.giver);
-    let mut slips = ctx
+    let slips = ctx
         .write_transaction(Some(giver), UnauditedWriteReason::Code, move |uow| {
             let mut slips = Vec::new();
             for one in list_recipients(uow.tx, &own, at, giver, &recipients)? {
-                let account = uow.get(one.account)?;
-                let token = password_link::issue_link(uow.tx, account.id, uow.now, uow.chance)?;
-                slips.push(PasswordLinkHandout {
-                    name: account.name.unwrap_or_default(),
-                    login: account.login.unwrap_or_default(),
-                    posts: one.posts,
-                    link: own.absolute_url_for(&format!("/staff-link/{token}")),
-                    qr: String::new(),
-                });
+                slips.push(PasswordSlip::issue(uow, &own, one.account, one.posts)?);
             }
             Ok(slips)
         })
@@ -185,23 +159,5 @@ pub(super) async fn print_slips(
     if slips.is_empty() {
         return render_password_links_form(ctx, seat, true).await;
     }
-    let label = ctx.locale().t("standing-link-qr");
-    let slips = run_blocking(move || {
-        for slip in &mut slips {
-            slip.qr = paper::qr::render_svg(&slip.link, &label).map_err(|error| Error::Internal(error.to_string()))?;
-        }
-        Ok::<_, Error>(slips)
-    })
-    .await?;
-    let w = ctx.locale();
-    let until = w.format_timestamp(
-        &ctx.now.plus_millis(PASSWORD_LINK_VALID_SECONDS * 1000),
-        &App::county_time_zone(&ctx.county),
-        &ctx.today,
-    );
-    let (layout, back) = (
-        PageLayout::for_place(ctx, &seat.ancestors).with_print_style("sheet rows"),
-        format!("/standings?at={}", seat.own.code),
-    );
-    Page(PasswordHandoutsPage { layout, back, how: w.t1("links-how", "until", until), slips }).render_ok()
+    render_slips(ctx, &seat.ancestors, slips, format!("/standings?at={}", seat.own.code)).await
 }

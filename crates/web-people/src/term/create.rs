@@ -23,21 +23,31 @@ use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempot
 const LOGIN_GENERATION_ATTEMPTS_MAX: usize = 100;
 
 pub(super) struct NewAccountTermInput {
-    name: String,
+    pub(super) name: String,
     pub(super) from: Day,
-    until: Day,
+    pub(super) until: Day,
+}
+
+/// If the organisation's kind allows no personal names, the account gets the organisation's name.
+pub(super) fn parse_holder_name(
+    form: &mut FormState,
+    field: &str,
+    organisation: &Organisation,
+    w: &Locale,
+) -> Option<String> {
+    if organisation.kind.can_store_contact_person() {
+        form.parse_single_line_text(field, NAME_CHARS_MAX, w)
+    } else {
+        Some(organisation.name.chars().take(NAME_CHARS_MAX).collect())
+    }
 }
 
 impl NewAccountTermInput {
-    /// Parses the fields of `people/term/parts.html`. If the organisation's kind allows no personal names, the account
-    /// gets the organisation's name.
+    /// Parses the fields of `people/term/parts.html`.
     pub(super) fn from_form(form: &mut FormState, organisation: &Organisation, w: &Locale) -> Option<Self> {
-        let name = if organisation.kind.can_store_contact_person() {
-            form.parse_single_line_text("name", NAME_CHARS_MAX, w)
-        } else {
-            Some(organisation.name.chars().take(NAME_CHARS_MAX).collect())
-        };
-        let (from, until) = (form.parse_day("from", w), form.parse_day("until", w));
+        let name = parse_holder_name(form, "name", organisation, w);
+        let from = form.parse_day("from", w);
+        let until = form.parse_day("until", w);
         Some(Self { name: name?, from: from?, until: until? })
     }
 

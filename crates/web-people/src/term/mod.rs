@@ -3,6 +3,7 @@
 
 mod create;
 mod page;
+mod sheet;
 
 use app::Locale;
 use civic::people::standing::Action;
@@ -18,6 +19,13 @@ pub fn routes() -> Vec<Route> {
             create::list_account_terms,
         ),
         Route::post("/organisations/{id}/terms", Action::KeepOrganisation, create::create_account_term),
+        Route::get(
+            "/organisations/accounts",
+            Action::KeepOrganisation,
+            MenuEntry::Organisations,
+            sheet::show_sheet_form,
+        ),
+        Route::post("/organisations/accounts", Action::KeepOrganisation, sheet::give_accounts_and_print_slips),
         Route::get("/terms/{id}", Action::KeepOrganisation, MenuEntry::Organisations, page::show_account_term),
         Route::post("/terms/{id}/link", Action::KeepOrganisation, page::issue_password_link),
         Route::post("/terms/{id}/until", Action::KeepOrganisation, page::update_term_end_date),

@@ -114,7 +114,10 @@ impl MenuEntry {
                 ("/p/{code}/loud", "loud-today", Action::ReadPublic),
                 ("/p/{code}/week/card", "week-share", Action::ReadPublic),
             ],
-            Self::Organisations => &[("/organisations/import", "organisation-import", Action::KeepOrganisation)],
+            Self::Organisations => &[
+                ("/organisations/import", "organisation-import", Action::KeepOrganisation),
+                ("/organisations/accounts", "accounts-title", Action::KeepOrganisation),
+            ],
             Self::Consultations => &[("/surveys/new", "survey-begin", Action::HostSurvey)],
             Self::Record => {
                 &[("/open", "nav-open", Action::ReadPublic), ("/taken-back", "taken-back-title", Action::ReadWork)]

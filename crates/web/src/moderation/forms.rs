@@ -436,9 +436,9 @@ FormModerationSpec {
         routes: "/surveys/new /surveys/{id}/draw /surveys/{id}/close /surveys/{id}/words /surveys/{id}/entry /surveys/{id}/score
             /surveys/{id}/post /surveys/{id}/reply /surveys/{id}/collectors",
         pages: "evaluate/survey/",
-        public: "title criteria lot_method lot_text summary reason reason-# name description visit finding reply basis",
+        public: "title criteria lot_method lot_text summary summary-# reason reason-# name description visit finding reply basis",
         signed: "paper_judges",
-        private: "text text-# matter words sheets",
+        private: "text text-# matter matter-# spot spot-# spot-#-# words sheets",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -520,7 +520,7 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /projects/{id}/begin /projects/{id}/built /projects/{id}/pledge /projects/{id}/resolution /q/{code}/withdraw
     /promises/{id}/remind /promises/{id}/verdict /s/{code}/promises/{id}
     /matrix/{kind}/{key} /responsibilities/{id}/end /responsibilities/{id}/hand-over
-    /organisations/{id}/terms /terms/{id}/end /terms/{id}/hand-over /terms/{id}/link /terms/{id}/until
+    /organisations/accounts /organisations/{id}/terms /terms/{id}/end /terms/{id}/hand-over /terms/{id}/link /terms/{id}/until
     /questions/{id}/told /r/{id}/certify /remits /removal /removals/{id} /roll/household
     /month-ends/{id}/close /month-ends/{id}/tills/{till}/balance /month-ends/{id}/tills/{till}/export /month-ends/{id}/tills/{till}/drop
     /movements/{id}/ask /movements/{id}/ask-for

@@ -1164,6 +1164,8 @@ const TABLE: &[Row] = &[
     get("/work/organisation", Who::Organisation),
     get("/activities/{id}/details", Who::Anybody),
     get("/activities/{id}/files/{file}", Who::Here(&OFFICES)),
+    get("/organisations/accounts", Who::Anywhere(&OFFICES)),
+    post("/organisations/accounts", Who::Anywhere(&OFFICES)),
     get("/organisations/import", Who::Anywhere(&OFFICES)),
     post("/organisations/import", Who::Anywhere(&OFFICES)),
     post("/promises/{id}/hand-back", Who::Organisation),

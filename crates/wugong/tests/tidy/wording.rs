@@ -26,6 +26,11 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("decide/panel/advice", "text.as_str()", "point_0"),
     ("evaluate/survey/jury_host", "reason.as_str()", "reason-0"),
     ("evaluate/survey/questions", "one.text_field.as_str()", "text-1"),
+    ("evaluate/survey/words", "summary_field.as_str()", "summary-1"),
+    ("evaluate/survey/words", "spot_field.as_str()", "spot-1-1"),
+    ("evaluate/survey/words", "matter_field.as_str()", "matter-1"),
+    ("evaluate/survey/words", "reason_field.as_str()", "reason-1"),
+    ("people/term/sheet", "candidate.name_field.as_str()", "name"),
     ("decide/talk/new", "row[0].as_str()", "point_0"),
     ("decide/talk/new", "row[1].as_str()", "taken_by_0"),
 ];
