@@ -56,6 +56,7 @@ mod conversation;
 mod copies;
 mod correction;
 mod county_address;
+mod county_labour;
 mod county_list;
 mod county_setting;
 mod county_year;
