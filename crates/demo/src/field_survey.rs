@@ -183,7 +183,8 @@ pub(super) fn settle_theme(
         ThemeSequel::Reason(reason) => Some(reason.to_owned()),
     };
     let theme = Theme { summary: texts.summary.to_owned(), category: texts.category, remarks: 0, matter: None, reason };
-    let matter = site.map(|site| raise_need_from_theme(uow, rules, site, &theme, &group)).transpose()?;
+    let origin = site.map(|place| ThemeOrigin { survey: id, place, spot: "" });
+    let matter = origin.map(|origin| raise_need_from_theme(uow, rules, origin, &theme, &group)).transpose()?;
     record_theme(uow, id, Theme { matter, ..theme }, &group)?;
     Ok(matter)
 }
