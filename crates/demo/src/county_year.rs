@@ -220,7 +220,7 @@ fn publish_report(uow: &mut UnitOfWork<'_, '_>, county: PlaceId, when: &Timeline
         .with_texts(texts)?
         .publish()
         .refuse()?;
-    store::programme::annual_report::count_and_save(uow, report, AuditVerb::Post)?;
+    app::programme::narrative::count_and_save(uow, report, AuditVerb::Post)?;
     Ok(())
 }
 

@@ -12,6 +12,8 @@ use table::{Book, Column, Limits, Table};
 pub const FORMAT: &str = "wugong.report.1";
 /// The measure of a table's row that holds a case. The last row has `FORMAT` there, so that a cut file is noticed.
 pub const CASE_ROW: &str = "case";
+/// The measure of a row that names a brand. Earlier releases skip it.
+pub const BRAND_ROW: &str = "brand";
 
 const COLUMNS: &[Column] = &[
     Column::needed(&["地方", "place"]),
@@ -32,6 +34,8 @@ pub struct ReportFile {
     pub until: Day,
     pub figures: Vec<CountedFigure>,
     pub cases: Vec<String>,
+    /// Each with its place. A report from before schema 0486 names none.
+    pub brands: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,6 +68,8 @@ struct JsonReport {
     until: Day,
     figures: Vec<JsonFigure>,
     cases: Vec<String>,
+    #[serde(default)]
+    brands: Vec<String>,
 }
 
 fn read_json(bytes: &[u8]) -> Result<ReportFile, ReportFault> {
@@ -72,7 +78,7 @@ fn read_json(bytes: &[u8]) -> Result<ReportFile, ReportFault> {
         return Err(ReportFault::Foreign);
     }
 
-    let JsonReport { place, code, organisation, until, figures, cases } =
+    let JsonReport { place, code, organisation, until, figures, cases, brands } =
         serde_json::from_value(json).map_err(|_| damaged("JSON"))?;
     let read = |one: JsonFigure| {
         Some(CountedFigure {
@@ -89,6 +95,7 @@ fn read_json(bytes: &[u8]) -> Result<ReportFile, ReportFault> {
         until,
         figures: figures.into_iter().filter_map(read).collect(),
         cases,
+        brands,
     })
 }
 
@@ -124,10 +131,12 @@ fn read_table(bytes: &[u8]) -> Result<ReportFile, ReportFault> {
         until: crate::roll::age::parse_day(until).ok_or_else(|| damaged(until))?,
         figures: Vec::new(),
         cases: Vec::new(),
+        brands: Vec::new(),
     };
 
     for [.., name, value, before, text] in rows {
         file.cases.extend((name == CASE_ROW).then(|| text.to_owned()));
+        file.brands.extend((name == BRAND_ROW).then(|| text.to_owned()));
         let (measure, kind) = name.split_once(':').unwrap_or((name, ""));
         let Some(figure) = Measure::parse(measure) else { continue };
         let parse = |text| parse_amount(figure, text).ok_or_else(|| damaged(name));
@@ -151,13 +160,15 @@ impl ReportFile {
     pub fn read(bytes: &[u8]) -> Result<Self, ReportFault> {
         let file = if bytes.trim_ascii_start().starts_with(b"{") { read_json(bytes) } else { read_table(bytes) }?;
 
-        let is_first_layout = file.figures.iter().all(|one| one.figure.is_in_first_layout());
+        // A file must hold every measure of its release.
+        let layouts: [fn(Measure) -> bool; 2] = [Measure::is_in_first_layout, Measure::is_in_second_layout];
+        let layout = layouts.into_iter().find(|has| file.figures.iter().all(|counted| has(counted.figure)));
         let is_sound = |measure: &Measure| {
             let mut own = file.figures.iter().filter(|one| one.figure == *measure);
             own.next().is_some_and(|one| one.n >= 0 || *measure == Measure::Awards) && own.next().is_none()
         };
         let unsound = Measure::list_reported()
-            .filter(|one| !is_first_layout || one.is_in_first_layout())
+            .filter(|measure| layout.is_none_or(|has| has(*measure)))
             .find(|one| !is_sound(one));
         unsound.map_or(Ok(file), |measure| Err(damaged(measure.as_str())))
     }
@@ -207,8 +218,8 @@ pub fn add_up(files: &[ReportFile]) -> Result<Vec<CountedFigure>, ReportFault> {
         }
     }
 
-    // An older report has no kinds, so theirs would be partial.
-    if sums.len() < Measure::list_reported().count() {
+    // A report of the first layout has no kinds, so theirs would be partial.
+    if sums.iter().all(|sum| sum.figure.is_in_first_layout()) {
         sums.iter_mut().for_each(|sum| sum.kinds.clear());
     }
     Ok(sums)

@@ -179,6 +179,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     483 "0483_results"
     484 "0484_board"
     485 "0485_task_stage"
+    486 "0486_report_narrative"
     487 "0487_survey_needs"
 };
 

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, anyhow};
 use app::Locale;
-use app::programme::report::{format_period, format_title, join_spans, tell_sentence};
+use app::programme::report::{Heading, Outline, format_period, format_title, join_spans, tell_sentence};
 use civic::programme::measure::{AnnualReportSection, CountedFigure, Measure};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -37,6 +37,31 @@ fn describe_fault(fault: ReportFault, w: &Locale) -> anyhow::Error {
     })
 }
 
+/// The sums, and then each report's own words.
+fn tell_section(
+    section: AnnualReportSection,
+    reports: &[ReportFile],
+    sums: &[CountedFigure],
+    w: &Locale,
+) -> Vec<String> {
+    let told = join_spans(section.sentences().iter().flat_map(|measures| tell_sentence(measures, sums, "", w)));
+    let mut paragraphs = match told.is_empty() {
+        true if section == AnnualReportSection::Problems => vec![w.t("annual-no-problems")],
+        true => Vec::new(),
+        false => vec![told],
+    };
+
+    for report in reports {
+        if section.tells(Measure::Brands) && !report.brands.is_empty() {
+            paragraphs.push(w.t2("city-brands", "name", report.name(), "list", w.join_names(&report.brands)));
+        }
+        if section.tells(Measure::Cases) {
+            paragraphs.extend(report.cases.iter().map(|case| w.t2("city-case", "name", report.name(), "text", case)));
+        }
+    }
+    paragraphs
+}
+
 fn compose_body(reports: &[ReportFile], sums: &[CountedFigure], w: &Locale) -> Vec<DocumentPart> {
     let names: Vec<_> = reports.iter().map(ReportFile::name).collect();
     let mut parts = vec![DocumentPart::paragraph(w.t2(
@@ -48,22 +73,19 @@ fn compose_body(reports: &[ReportFile], sums: &[CountedFigure], w: &Locale) -> V
     ))];
     parts
         .extend((sums.len() < Measure::list_reported().count()).then(|| DocumentPart::paragraph(w.t("city-left-out"))));
-    parts.push(DocumentPart::Heading { text: w.t("annual-work-done") });
 
+    let mut outline = Outline::default();
     for section in AnnualReportSection::ALL.iter().copied() {
-        let text = w.enum_label(section);
-        parts.push(if section >= AnnualReportSection::Problems {
-            DocumentPart::Heading { text }
-        } else {
-            DocumentPart::Subheading { text }
-        });
-
-        let told = join_spans(section.sentences().iter().flat_map(|measures| tell_sentence(measures, sums, "", w)));
-        parts.push(DocumentPart::paragraph(if told.is_empty() { w.t("annual-nothing") } else { told }));
-
-        for report in reports.iter().filter(|_| section.tells(Measure::Cases)) {
-            parts.extend(report.cases.iter().map(|case| DocumentPart::paragraph(w.join_list(&[report.name(), case]))));
+        let paragraphs = tell_section(section, reports, sums, w);
+        if paragraphs.is_empty() {
+            continue;
         }
+
+        parts.extend(outline.begin(section, w).into_iter().map(|heading| match heading {
+            Heading::Part(text) => DocumentPart::Heading { text },
+            Heading::Stage(text) => DocumentPart::Subheading { text },
+        }));
+        parts.extend(paragraphs.into_iter().map(DocumentPart::paragraph));
     }
     parts
 }

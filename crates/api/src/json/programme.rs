@@ -349,5 +349,6 @@ pub(crate) async fn one_report(ctx: RequestContext, Path(id): Path<String>) -> R
         code: file.code.to_string(),
         figures: figures.collect(),
         cases: file.cases,
+        brands: file.brands,
     })
 }

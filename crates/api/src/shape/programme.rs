@@ -220,6 +220,8 @@ pub struct Report {
     pub figures: Vec<ReportFigure>,
     /// A paragraph on each case that it tells.
     pub cases: Vec<String>,
+    /// The brands and features that were won in its period, each with its place.
+    pub brands: Vec<String>,
 }
 
 /// One figure of a report.

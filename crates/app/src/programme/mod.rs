@@ -1,4 +1,5 @@
 //! Village disclosures, and the sentences of the year's report.
 
 pub mod disclosure;
+pub mod narrative;
 pub mod report;

@@ -1,26 +1,30 @@
 //! Tells counted figures in sentences, for a report, a city's sum of reports and a case.
 
+use super::narrative::{Paragraph, Wording};
 use crate::{Locale, Result};
+use civic::build::resource::Trade;
 use civic::build::workday::Workdays;
 use civic::decide::meeting::InformalMeetingFormat;
 use civic::evaluate::survey::{RatingCounts, count_satisfied};
 use civic::id::CaseId;
 use civic::money::Fen;
 use civic::people::activity::ActivityKind;
+use civic::people::organisation::OrganisationKind;
 use civic::programme::annual_report::{AnnualReport, first_day_of_year};
-use civic::programme::measure::{CountedFigure, Measure, Unit};
+use civic::programme::measure::{AnnualReportSection, CountedFigure, Measure, Unit};
 use civic::share::case::CaseStudy;
 use civic::synonyms::Subject;
 use civic::time::Day;
 use civic::token::StrEnum;
 use importers::report_file::ReportFile;
 use store::Tx;
+use store::programme::annual_report::FigureRecord;
 use uuid::Uuid;
 
 pub use importers::report_file::FORMAT;
 
 const SUBJECTS_TOLD_MAX: usize = 5;
-/// How many cases a report tells, and how much of each part.
+/// How many cases a report from before schema 0486 tells, and how much of each part.
 const CASES_TOLD_MAX: u32 = 3;
 const CASE_PART_CHARS_MAX: usize = 150;
 
@@ -39,6 +43,36 @@ pub fn format_period(until: Day, w: &Locale) -> String {
     w.t2("annual-period", "from", w.format_full_day(&first_day_of_year(until)), "until", w.format_full_day(&until))
 }
 
+/// Numbers the headings of the sections that a report has, and keeps them in their order.
+#[derive(Default)]
+pub struct Outline {
+    parts: usize,
+    stages: usize,
+}
+
+pub enum Heading {
+    Part(String),
+    Stage(String),
+}
+
+impl Outline {
+    fn begin_part(&mut self, key: &str, w: &Locale) -> Heading {
+        self.parts += 1;
+        Heading::Part(w.t2("annual-part", "n", self.parts, "text", w.t(key)))
+    }
+
+    pub fn begin(&mut self, section: AnnualReportSection, w: &Locale) -> Vec<Heading> {
+        let key = format!("annual-heading-{}", section.as_str());
+        if section >= AnnualReportSection::Problems {
+            return vec![self.begin_part(&key, w)];
+        }
+
+        let work = (self.stages == 0).then(|| self.begin_part("annual-heading-work", w));
+        self.stages += 1;
+        work.into_iter().chain([Heading::Stage(w.t2("annual-stage", "n", self.stages, "text", w.t(&key)))]).collect()
+    }
+}
+
 pub fn format_amount(measure: Measure, n: i64, w: &Locale) -> String {
     match measure.unit() {
         Unit::Count => n.to_string(),
@@ -55,6 +89,28 @@ pub fn format_clause(measure: Measure, n: i64, w: &Locale) -> String {
     }
 
     w.t1(&format!("annual-clause-{}", measure.as_str()), "n", format_amount(measure, n, w))
+}
+
+pub fn format_record_title(figure: Measure, record: &FigureRecord, w: &Locale) -> String {
+    let title = record.title.as_deref().and_then(|title| match figure {
+        Measure::Offers | Measure::Wants => {
+            // The trade, the units, and an offering organisation's name.
+            let mut parts = title.splitn(3, ' ');
+            let what = crate::build::resource::describe_resource(
+                Trade::parse(parts.next()?)?,
+                parts.next()?.parse().ok()?,
+                Some(&record.detail),
+                w,
+            );
+            Some(w.join_list(&[&what, parts.next().unwrap_or_default()]))
+        }
+        Measure::Agreements => Trade::parse(title).map(|trade| w.enum_label(trade)),
+        Measure::CoverageNeeded | Measure::CoverageMet | Measure::CoverageGaps => {
+            OrganisationKind::parse(title).map(|kind| w.enum_label(kind))
+        }
+        _ => Some(title.replace('\n', " ")),
+    });
+    title.unwrap_or_else(|| w.enum_label(figure))
 }
 
 pub fn describe_method(of: &AnnualReport, measure: Measure, w: &Locale) -> String {
@@ -152,6 +208,13 @@ pub fn tell_cases(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec<
 /// What a published report hands on, in the API and as a table.
 pub fn load_report_file(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<ReportFile> {
     let place = tx.get(of.place)?;
+    let (cases, brands) = match Wording::read(of, w)? {
+        Some(wording) => {
+            let results = wording.list_all_paragraphs().filter(|paragraph| paragraph.is_handed_on);
+            (results.map(Paragraph::text).collect(), wording.brands.clone())
+        }
+        None => (tell_cases(tx, of, w)?.into_iter().map(|(_, text)| text).collect(), Vec::new()),
+    };
 
     Ok(ReportFile {
         place: place.official_name().to_owned(),
@@ -159,6 +222,7 @@ pub fn load_report_file(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Resul
         organisation: of.organisation.map(|id| tx.get(id)).transpose()?.map(|one| one.name),
         until: of.until,
         figures: of.list_all_figures(),
-        cases: tell_cases(tx, of, w)?.into_iter().map(|(_, text)| text).collect(),
+        cases,
+        brands,
     })
 }

@@ -1,7 +1,8 @@
-//! The year's report of a place or an organisation. The office types a paragraph for each section, and every figure comes from the records.
+//! The year's report of a place or an organisation. The office ticks what it wants told, and every figure comes from the records.
 //! It has no deadline and compares only with its own past (AF7, AF8). See `docs/reference/annual-report.md`.
 
 pub use super::measure::{AnnualReportSection, CountedFigure, Measure, decode_figures, encode_figures};
+use super::narrative::{Narrative, TOLD_MAX, Told};
 use crate::id::{AnnualReportId, MatterId, OrganisationId, PlaceId};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -35,6 +36,10 @@ pub struct AnnualReport {
     pub next_steps: String,
     /// `None` in a report from before schema 0474, which keeps the wording that it was published in.
     pub paragraphs: Option<[String; 6]>,
+    /// What gets a paragraph. `None` before the first count presets it, and in a report from before schema 0486, which keeps its layout.
+    pub told: Option<Vec<Told>>,
+    /// Empty without `told`, and in a list of reports.
+    pub narrative: Narrative,
     /// Why this edition replaces a published one.
     pub reason: Option<String>,
     pub figures: Vec<CountedFigure>,
@@ -50,6 +55,7 @@ refusals! {
         Published => Conflict("refusal-annual-published"),
         Shorter => Invalid("annual-period-shorter").field("month"),
         NothingToCorrect => Invalid("annual-nothing-to-correct").field("reason"),
+        TooMuchTold { max: usize } => Invalid("refusal-annual-too-much-told").field("told").values(max),
     } wraps {
         Text(TextFieldError),
     }
@@ -82,8 +88,12 @@ impl AnnualReport {
         (place, organisation): (PlaceId, Option<OrganisationId>),
         until: Day,
     ) -> Self {
+        // The ticks of half a year would tell nothing of the other half.
+        let told =
+            last.filter(|edition| edition.until.month() == until.month()).and_then(|edition| edition.told.clone());
+
         match last {
-            Some(draft) if !draft.is_public() => Self { until, ..draft.clone() },
+            Some(draft) if !draft.is_public() => Self { until, told, ..draft.clone() },
             _ => Self {
                 id,
                 place,
@@ -95,6 +105,8 @@ impl AnnualReport {
                 problems: String::new(),
                 next_steps: String::new(),
                 paragraphs: None,
+                told,
+                narrative: Narrative::default(),
                 reason: None,
                 figures: Vec::new(),
                 counted_on: until,
@@ -120,6 +132,13 @@ impl AnnualReport {
         faults.into_result(Some(Self { opening, problems, next_steps, paragraphs, reason, ..self }))
     }
 
+    pub fn with_told(self, told: Vec<Told>) -> Result<Self, AnnualReportRefusal> {
+        if told.len() > TOLD_MAX {
+            return Err(AnnualReportRefusal::TooMuchTold { max: TOLD_MAX });
+        }
+        Ok(Self { told: Some(told), ..self })
+    }
+
     pub fn find_paragraph(&self, at: usize) -> Option<&str> {
         self.paragraphs.as_ref()?.get(at).map(String::as_str)
     }
@@ -130,7 +149,11 @@ impl AnnualReport {
 
     /// Every measure that it counted, zeros too.
     pub fn list_all_figures(&self) -> Vec<CountedFigure> {
-        let counted = Measure::list_reported().filter(|one| self.paragraphs.is_some() || one.is_in_first_layout());
+        let counted = Measure::list_reported().filter(|measure| {
+            self.told.is_some()
+                || measure.is_in_first_layout()
+                || (self.paragraphs.is_some() && measure.is_in_second_layout())
+        });
         counted
             .map(|own| self.figures.iter().find(|one| one.figure == own).cloned().unwrap_or(CountedFigure::new(own, 0)))
             .collect()
@@ -195,6 +218,10 @@ impl Auditable for AnnualReport {
         sheet.write_text_digest("next_steps", &self.next_steps);
         for (name, text) in PARAGRAPH_FIELDS.into_iter().zip(self.paragraphs.iter().flatten()) {
             sheet.write_text_digest(name, text);
+        }
+        if let Some(told) = &self.told {
+            sheet.write_text_digest("told", &Told::join(told));
+            sheet.write_text_digest("narrative", &self.narrative.to_audit_text());
         }
         sheet.write_optional_text_digest("reason", self.reason.as_deref());
         sheet.write_unsalted_str("figures", &encode_figures(&self.figures));

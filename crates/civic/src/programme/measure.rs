@@ -273,6 +273,11 @@ impl Measure {
     pub fn is_in_first_layout(self) -> bool {
         self <= Self::ShareHouseholds
     }
+
+    /// Whether reports from before schema 0486 counted it.
+    pub fn is_in_second_layout(self) -> bool {
+        self <= Self::UnmendedFaults
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

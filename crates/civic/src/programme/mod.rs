@@ -7,6 +7,7 @@ pub mod attachment;
 pub mod disclosure;
 pub mod evidence;
 pub mod measure;
+pub mod narrative;
 #[expect(clippy::module_inception, reason = "a noun has one name in every room, and its stage is called like it")]
 pub mod programme;
 pub mod question;

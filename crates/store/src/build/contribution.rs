@@ -97,7 +97,7 @@ impl Entity for Contribution {
         }
         // A change or erasure by the giver affects only their name, so the cash book must never block it.
         if matches!(verb, civic::record::AuditVerb::Change | civic::record::AuditVerb::Erase) {
-            return Ok(());
+            return crate::programme::narrative::erase_withdrawn_name(uow, self);
         }
         crate::cash::follow::convert_refusal_to_error(crate::cash::follow::book_gift(uow, self))
     }

@@ -56,6 +56,7 @@ pub fn make_private(uow: &mut UnitOfWork<'_, '_>, id: MatterId) -> Result<()> {
     let Ok(matter) = uow.get(id)?.make_private() else { return Ok(()) };
     let matter = uow.update(&matter, AuditVerb::Change)?;
     crate::revision::erase_history(uow, id.uuid())?;
+    crate::programme::narrative::erase_matter(uow, id)?;
 
     for need in need::list_created_with_matter(uow.tx, id)? {
         uow.update(&need.make_private(), AuditVerb::Change)?;

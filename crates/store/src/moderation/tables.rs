@@ -72,6 +72,7 @@ pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     programme::work_plan::Task, "task" "id" versioned ["programme_id" > "programme"]: "goal" "document" "funding" "reason";
     programme::annual_report::AnnualReport, "annual_report" "id" versioned []: "opening" "problems" "next_steps" "reason"
         "organisation_text" "decide_text" "build_text" "manage_text" "evaluate_text" "share_text";
+    programme::annual_report::AnnualReport, "annual_report_quote" "report_id" fixed []: "quote";
     civic::build::resource::Resource, "resource" "id" versioned []: "description";
     people::organisation::Organisation, "organisation" "id" versioned []: "name" "contact" "document";
     people::activity::Activity, "activity" "id" versioned []: "purpose" "venue" "reason";

@@ -6,13 +6,16 @@ use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
 use civic::id::{AnnualReportId, OrganisationId, PlaceId};
+use civic::people::deed::DeedKind;
 use civic::programme::annual_report::{
     AnnualReport, CountedFigure, Measure, decode_figures, encode_figures, first_day_of_year,
 };
+use civic::programme::narrative::{Narrative, Told};
 use civic::programme::work_plan::Task;
 use civic::record::{AuditVerb, EntityKind};
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 entity_table! {
@@ -36,6 +39,13 @@ entity_table! {
         } => Some([organisation_text, decide_text, build_text, manage_text, evaluate_text, share_text])
             .filter(|all| all.iter().any(Option::is_some))
             .map(|all| all.map(Option::unwrap_or_default)),
+        told: {
+            told: mutable -> Option<String> = one.told.as_deref().map(Told::join),
+        } => match told {
+            Some(text) => Some(Told::parse_list(&text).ok_or_else(|| row.corrupt_error())?),
+            None => None,
+        },
+        narrative: {} => Narrative::default(),
         reason: mutable,
         figures: {
             figures: mutable -> String = encode_figures(&one.figures),
@@ -48,23 +58,36 @@ entity_table! {
 impl Entity for AnnualReport {
     type Id = AnnualReportId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn load_children(self, tx: &mut Tx<'_>) -> Result<Self> {
+        if self.told.is_none() {
+            return Ok(self);
+        }
+        Ok(Self { narrative: super::narrative::load(tx, self.id)?, ..self })
+    }
 }
 
-/// Counts every figure anew, keeps the ids of its records, and saves the report.
-pub fn count_and_save(uow: &mut UnitOfWork<'_, '_>, one: AnnualReport, verb: AuditVerb) -> Result<AnnualReport> {
-    if uow.tx.find(one.id)?.is_none() {
-        uow.insert(&one, AuditVerb::Create)?;
+/// Counts every figure anew, and keeps the ids of its records. `save_counted` must follow.
+pub fn count_anew(uow: &mut UnitOfWork<'_, '_>, report: AnnualReport) -> Result<AnnualReport> {
+    if uow.tx.find(report.id)?.is_none() {
+        uow.insert(&report, AuditVerb::Create)?;
     }
 
     // A promise for the period's last day is late only once that day is over, so its query reads this.
     uow.tx.execute_one(
         sql!("UPDATE annual_report SET counted_on = $3 WHERE county_id = $1 AND id = $2"),
-        args![one.id, uow.today],
+        args![report.id, uow.today],
     )?;
 
-    let figures = uow.tx.scan_without_caching(|tx| count_figures(tx, &one))?;
-    let paragraphs = Some(one.paragraphs.clone().unwrap_or_default());
-    uow.update(&AnnualReport { figures, paragraphs, counted_on: uow.today, ..one }, verb)
+    let figures = uow.tx.scan_without_caching(|tx| count_figures(tx, &report))?;
+    let paragraphs = Some(report.paragraphs.clone().unwrap_or_default());
+    Ok(AnnualReport { figures, paragraphs, counted_on: uow.today, ..report })
+}
+
+/// Saves a counted report with its narrative.
+pub fn save_counted(uow: &mut UnitOfWork<'_, '_>, report: &AnnualReport, verb: AuditVerb) -> Result<AnnualReport> {
+    super::narrative::replace(uow.tx, report.id, &report.narrative)?;
+    uow.update(report, verb)
 }
 
 /// One record behind a figure, as it reads today.
@@ -237,7 +260,9 @@ fn freeze_figure(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure, freeze: &'
         args![of.id, figure.as_str()],
     )?;
     let year_before = of.until.plus_days(1).plus_years(-1).plus_days(-1);
-    let before = if figure.is_comparable() {
+    // An organisation's parts in matters are noted for this period only.
+    let rests_on_parts = of.organisation.is_some() && matches!(figure, Measure::Results | Measure::Spent);
+    let before = if figure.is_comparable() && !rests_on_parts {
         count_figure(tx, figure, of.subject_id(), from.plus_years(-1), year_before)?
     } else {
         0
@@ -246,8 +271,25 @@ fn freeze_figure(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure, freeze: &'
     Ok(CountedFigure { figure, n, before, kinds: count_kinds(tx, of, figure)?.into_iter().collect() })
 }
 
+/// Notes the ended matters in which the organisation had a part, for its results, failures and spending to count.
+fn keep_parts_in_matters(tx: &mut Tx<'_>, report: &AnnualReport, organisation: OrganisationId) -> Result<()> {
+    let deeds = crate::people::deed::list(tx, organisation.uuid(), first_day_of_year(report.until), report.until)?;
+    let ended = deeds.iter().filter(|deed| matches!(deed.kind, DeedKind::Result | DeedKind::Failure));
+
+    for matter in ended.map(|deed| deed.id).collect::<BTreeSet<_>>() {
+        tx.execute_one(
+            sql!("INSERT INTO annual_report_row (county_id, report_id, figure, record_id, amount) VALUES ($1, $2, 'part', $3, 1)"),
+            args![report.id, matter],
+        )?;
+    }
+    Ok(())
+}
+
 fn count_figures(tx: &mut Tx<'_>, one: &AnnualReport) -> Result<Vec<CountedFigure>> {
     tx.execute(sql!("DELETE FROM annual_report_row WHERE county_id = $1 AND report_id = $2"), args![one.id])?;
+    if let Some(organisation) = one.organisation {
+        keep_parts_in_matters(tx, one, organisation)?;
+    }
     let households =
         super::stage_households::sum_highest_counts(tx, one.subject_id(), first_day_of_year(one.until), one.until)?;
 

@@ -226,7 +226,9 @@ macro_rules! matters {
 macro_rules! results {
     (adds $amount:literal, if $condition:literal) => {
         figure!(from "matter r", at "r.place_id", on "r.ended_on", shows "COALESCE(r.result_name, r.title), r.id" number "r.number", adds $amount,
-            if concat!($condition, " AND r.outcome IS NOT NULL AND r.ended_on BETWEEN $3 AND $4"), own in_matter!("r.id"))
+            if concat!($condition, " AND r.outcome IS NOT NULL AND r.ended_on BETWEEN $3 AND $4"),
+            own concat!(in_matter!("r.id"), " OR r.id IN (SELECT record_id FROM annual_report_row
+                WHERE county_id = $1 AND report_id = $5 AND figure = 'part')"))
     };
 }
 

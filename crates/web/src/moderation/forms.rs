@@ -430,6 +430,8 @@ FormModerationSpec {
     FormModerationSpec {
         routes: "/annual-reports/{id}",
         stored: ExtraModeratedTextSource::Draft(EntityKind::AnnualReport),
+        // A quote passed the check where it was first written.
+        private: "quote",
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {

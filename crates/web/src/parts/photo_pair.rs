@@ -70,6 +70,12 @@ impl PhotoPair {
         self.before.as_ref().map(|photo| photo.src.as_str())
     }
 
+    /// The "after" photo's file and address, unless it is from a later day.
+    pub fn find_after_until(&self, day: Day) -> Option<(FileId, &str)> {
+        let photo = self.after.as_ref().filter(|photo| photo.on <= day)?;
+        Some((photo.file?, &photo.src))
+    }
+
     pub fn after_src(&self) -> Option<&str> {
         self.after.as_ref().map(|photo| photo.src.as_str())
     }

@@ -28,16 +28,20 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
         }
         let draft = report_form(&host).set("opening", "一年<&>过去了").send().is(303);
         town.staff(StaffRole::County, town.root).get(draft.location()).is(404);
-        let path = publish(&report_form(&host)).says("一年<&>过去了").says("已成立的组织19个").hides("第1分会").path;
-        let rows = anybody.get(&path).click("开展活动72次").links("帮着量水沟");
+        let path = publish(&report_form(&host))
+            .says("一年<&>过去了")
+            .says("县知联会的18个分会开展活动72次")
+            .hides("第1分会")
+            .path;
+        let rows = anybody.get(&path).click("开展活动").links("帮着量水沟");
         assert_eq!(rows.len(), 72);
         let word = || anybody.get(&format!("{path}?as=docx")).ok().bytes;
         let first = word();
         host.get(rows[0].trim_end_matches("/details")).form_ending("/strike").set("reason", "记重了").send().is(303);
         town.at("2026-05-02 9:00");
         assert!(first == word());
-        assert_eq!(anybody.get(&path).click("开展活动72次").text().matches("现在不算在内").count(), 1);
-        for figure in civic::programme::measure::Measure::list_reported() {
+        assert_eq!(anybody.get(&path).click("开展活动").text().matches("现在不算在内").count(), 1);
+        for figure in civic::programme::annual_report::Measure::list_reported() {
             anybody.get(&format!("{path}/{}", civic::token::StrEnum::as_str(figure))).ok();
         }
         report_form(&host).send().is(422);
@@ -47,7 +51,7 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
             .click("第1版")
             .says("开展活动72次");
         town.at("2027-04-20 9:00");
-        publish(&report_form(&town.staff(StaffRole::County, town.root))).says("开展活动0次（上年同期71）");
+        publish(&report_form(&town.staff(StaffRole::County, town.root))).says("上年同期").says("71").hides("0次");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -58,7 +62,14 @@ fn problems_cannot_be_left_out_and_households_are_a_lower_bound() {
         let (staff, people, number) =
             (committee(town), crate::survey::households(town, 13), town.public_matter(town.hamlet, "西巷排水"));
         town.villager(town.hamlet, town.household(town.hamlet, "北巷1号"), "喻红霞");
-        report_form(&staff).set("month", "2025-12").send().is(303).follow().says("没有这方面的记录").hides("附件");
+        report_form(&staff)
+            .set("month", "2025-12")
+            .send()
+            .is(303)
+            .follow()
+            .says("一、存在的问题")
+            .hides("下一步")
+            .hides("附件");
         for (name, bad) in [("month", "2026-05"), ("opening", "坏\u{7}字"), ("problems", "喻红霞不肯出工")] {
             report_form(&staff).forge(name, bad).send().is(422);
         }
@@ -75,8 +86,9 @@ fn problems_cannot_be_left_out_and_households_are_a_lower_bound() {
             town.at(day);
             crate::proposal::pass_night(town);
         }
-        let report = publish(&report_form(&county)).says("到期没办到的承诺1项，即竹溪村“路要高出门前沟”");
-        report.click("至少10户参与议事").says("不留名单").hides("柳春");
+        let report =
+            publish(&report_form(&county)).says("到期没办到的承诺1项").says("至少10户参与议事").hides("门前沟");
+        report.click("参与议事的户").says("不留名单").hides("柳春");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -97,12 +109,10 @@ fn states_count_as_of_the_periods_end_and_long_waits_are_problems() {
         let late = crate::organisation::enter(&county, "429990000000", "chamber", "县商会");
         crate::organisation::move_on(&county, &late, "established", "2027-01-20").is(303);
 
-        publish(&report_form(&county).set("month", "2026-12"))
-            .says("组织19个")
-            .says("分会18个")
-            .click("1条已公开的反映超过30天")
-            .says("巷口的坑");
-        publish(&report_form(&county).set("month", "2027-01")).says("组织18个").says("分会16个");
+        let year = publish(&report_form(&county).set("month", "2026-12")).says("分会18个");
+        year.click("已成立的组织").says("：19");
+        year.click("1条已公开的反映超过30天").says("巷口的坑");
+        publish(&report_form(&county).set("month", "2027-01")).says("分会16个").click("已成立的组织").says("：18");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -119,6 +129,24 @@ fn a_report_of_the_first_layout_keeps_its_wording() {
         let text = read_word(&town.visitor().get(&format!("{path}?as=docx")).ok().bytes);
         assert!(text.contains("公开的事项3件（上年同期1）；商量2场。") && text.contains("数字的口径"), "{text}");
         town.visitor().get(&format!("/api/v1{path}")).says("talks").hides("given_money");
+    });
+}
+
+#[test]
+fn a_report_of_the_second_layout_keeps_its_wording_and_its_measures() {
+    on_both(|town| {
+        let draft = AnnualReport::continue_or_begin(None, town.id(), (town.root, None), town.today());
+        let counted = AnnualReport { figures: decode_figures("talks 2 0 yard=2").unwrap(), ..draft };
+        let old = counted.with_texts(|_| "").unwrap().publish().unwrap();
+        let path = format!("/annual-reports/{}", old.id);
+        town.deed(move |uow| uow.insert(&old, AuditVerb::Create));
+
+        town.visitor()
+            .get(&path)
+            .says("（二）决策共谋")
+            .says("组织群众议事2场，其中屋场会2次。")
+            .says("本期没有这方面的记录");
+        town.visitor().get(&format!("/api/v1{path}")).says("given_money").hides("spent");
     });
 }
 
@@ -139,8 +167,9 @@ fn one_sum_of_money_stands_in_report_overview_and_the_citys_file() {
         );
 
         let page = publish(&report_form(&town.staff(StaffRole::County, town.root)).set("build_text", "钱都上了墙。"))
-            .says("钱都上了墙");
-        page.click("自愿出资500.25元").says("500.25元");
+            .says("钱都上了墙")
+            .says("自愿出资500.25元");
+        page.click("自愿出资").says("500.25元");
         store::overview::refresh_totals(&town.db, town.county, town.today()).unwrap();
         town.visitor().get("/p/429990000000/overview?view=places").click("500.25").says("合计500.25元");
 

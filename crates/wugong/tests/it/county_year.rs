@@ -8,6 +8,7 @@ use civic::id::{OrganisationId, PlaceId};
 use civic::people::organisation::OrganisationKind;
 use civic::people::standing::StaffRole::{Committee, County, Facilitator, Township};
 use serde_json::json;
+use wugong::city_report::{SumReports, write_city_report};
 
 const CITY_PLAN: &str = "工作任务,牵头单位,完成时限,方案名称,方案口号,方案目标,方案文号
 建好18个分会,各县知联会,6月底前,同心行动,一起办,把小事办好,江办1号
@@ -248,19 +249,34 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         let report = crate::annual_report::publish(&form);
         let text = crate::annual_report::read_word(&report.click("下载 Word").bytes);
         for told in [
-            "办结方案任务5项",
-            "含分会18个，其中1个开展了活动",
-            "培训1次",
+            "任务已办结5项",
+            "已建立分会18个，其中1个开展了活动",
+            "第1分会开展活动1次",
             "收回问卷27份",
-            "屋场会1次",
-            "竹溪村“井台夜话”",
-            "夜里没有照明",
+            "27份答卷中",
+            "以屋场会等形式议事1场",
+            "竹溪村“井台夜话”获评村级特色。做法是：大家商量着办。评审认为，人人说得上话。",
+            "“要班车”已向群众作出说明，“夜里没有照明”等2条还没有受理",
             "至少有1条反映超过30天",
         ] {
             assert!(text.contains(told), "{told}: {}", report.text());
         }
         assert!(!text.contains("反映较多"), "each subject came up once: {text}");
         report.click("到期没办到的承诺").says("建成实践基地").hides("18个分会");
+
+        // The county held the selection, and the township's report and the city's file have its winner.
+        let township =
+            crate::annual_report::publish(&crate::annual_report::report_form(&town.staff(Township, town.township)));
+        township.says("“井台夜话”获评村级特色");
+        let sum = SumReports {
+            name: "江临市".to_owned(),
+            out: town.data.join("city.docx"),
+            files: vec![town.data.join("county.xlsx")],
+            lang: "zh-CN".to_owned(),
+        };
+        std::fs::write(&sum.files[0], report.click("下载数据表").ok().bytes).unwrap();
+        write_city_report(&sum, town.today()).unwrap();
+        assert!(crate::annual_report::read_word(&std::fs::read(&sum.out).unwrap()).contains("竹溪村“井台夜话”"));
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -23,6 +23,7 @@ mod alarm;
 mod analysis;
 mod announcement;
 mod annual_report;
+mod annual_report_told;
 mod attachment;
 mod attic;
 mod audit;

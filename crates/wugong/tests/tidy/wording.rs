@@ -95,6 +95,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
     ("the program writes it for the operator", "taken_back.noun revocation.note diagnosis.report security_event.login security_event.address"),
     ("only those who keep or check the book read it", "bill.payees holding.holder holding.ground holding.end_ground"),
     ("the program writes it from ids, amounts and names of places", "month_end.pairs distribution.lines upkeep_award.scheme benefit.places"),
+    ("the program writes it; its typed texts are rows of annual_report_quote", "annual_report.told annual_report_wording"),
     ("only the keepers of a meeting read it", "point.withheld_text point.withheld_by"),
     ("the program writes it: a token, a day, a code, a list of ids",
      "*on *day *until *from *since *state *kind *rule *post *code *digest *ids *mode *channel *channels *number *cover *frame

@@ -1,9 +1,9 @@
 //! The wording and the annexes of reports from before schema 0474. A published report stays as it was.
 
-use super::annexes::{AnnexTable, build_table, list_dated_records};
 use super::document::ReportBlock;
 use super::records::{EXAMPLES_MAX, format_record_title, quote};
 use Measure as F;
+use app::programme::narrative::{AnnexTable, Writer, build_table};
 use app::programme::report;
 use app::{Locale, Result};
 use civic::programme::annual_report::{AnnualReport, AnnualReportSection, CountedFigure, Measure};
@@ -42,7 +42,7 @@ pub(super) fn compose_section(
         }
     }
     spans.push((w.t(if spans.is_empty() { "annual-no-records" } else { "annual-full-stop" }), None));
-    Ok(vec![ReportBlock::Paragraph(spans)])
+    Ok(vec![ReportBlock::link_figures(of, spans)])
 }
 
 pub(super) fn compose_lists(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec<AnnexTable>> {
@@ -52,10 +52,12 @@ pub(super) fn compose_lists(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> R
         .map(|one| vec![format_figure(one.figure, one.n, w), report::describe_method(of, one.figure, w)]);
     let columns = [("annual-figure", ColumnLayout::Wide), ("annual-method", ColumnLayout::Wide)];
 
+    let mut writer = Writer::for_earlier_layout(tx, of, w);
     Ok(vec![
-        list_dated_records(tx, of, "resource-wants", F::Wants, w)?,
-        list_dated_records(tx, of, "resource-offers", F::Offers, w)?,
-        list_dated_records(tx, of, "resource-projects", F::Projects, w)?,
-        build_table("annual-methods", &columns, (methods.collect(), 0), w),
+        writer.compose_ledger()?,
+        writer.list_dated_records("resource-wants", F::Wants)?,
+        writer.list_dated_records("resource-offers", F::Offers)?,
+        writer.list_dated_records("resource-projects", F::Projects)?,
+        build_table("annual-methods", &columns, methods.collect(), 0, w),
     ])
 }

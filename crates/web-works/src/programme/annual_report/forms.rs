@@ -1,6 +1,8 @@
 //! Drafts and publishes a report.
 
+use super::choices::{ChoicesView, read_changed_ticks};
 use super::{ReportSubject, list_own_subjects, load_report};
+use app::programme::narrative::count_and_save;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -22,23 +24,27 @@ struct ReportFormPage {
     form: FormState,
     subjects: Vec<(String, String)>,
     months: Vec<(String, String)>,
+    /// `None` until a first draft has counted what there is to tell.
+    choices: Option<ChoicesView>,
 }
 
 fn format_month(day: Day) -> String {
     format!("{}-{:02}", day.year(), day.month())
 }
 
-fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], form: FormState) -> Page<ReportFormPage> {
+async fn build_page(ctx: &RequestContext, subjects: &[ReportSubject], form: FormState) -> Result<Page<ReportFormPage>> {
+    let choices = ChoicesView::load(ctx, subjects, &form).await?;
     let w = ctx.locale();
     let months = (1..=36).rev().map(|n| first_day_of_month(ctx.today).plus_years(-3).plus_months(n)).map(|day| {
         (format_month(day), w.t2("annual-months", "year", day.year().to_string(), "month", i64::from(day.month())))
     });
-    Page(ReportFormPage {
+    Ok(Page(ReportFormPage {
         layout: PageLayout::new(ctx),
         form,
         subjects: subjects.iter().map(|one| (one.form_value(), one.name.clone())).collect(),
         months: months.collect(),
-    })
+        choices,
+    }))
 }
 
 fn authorise_author(ctx: &RequestContext, subject: Option<&ReportSubject>) -> Result<Option<StaffRole>> {
@@ -68,6 +74,10 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
         for (name, text) in PARAGRAPH_FIELDS.iter().zip(one.paragraphs.iter().flatten()) {
             form.push_value(name, text);
         }
+        if let Some(told) = &one.told {
+            form.push_value("ticks_of", &one.id.to_string());
+            told.iter().for_each(|ticked| form.push_value("told", &ticked.to_string()));
+        }
         form = form
             .with_value("subject", one.subject_id().to_string())
             .with_replaced_value("month", format_month(last))
@@ -76,7 +86,7 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
             .with_value("problems", one.problems)
             .with_value("next_steps", one.next_steps);
     }
-    build_page(&ctx, &subjects, form).render_ok()
+    build_page(&ctx, &subjects, form).await?.render_ok()
 }
 
 pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<Response> {
@@ -92,12 +102,15 @@ pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<R
         let mut editions = annual_report::list_editions(uow.tx, key, until.year())?;
         AnnualReport::check_next_edition(&editions, until, typed.value("reason")).refuse()?;
         let last = editions.pop();
-        let draft = AnnualReport::continue_or_begin(last.as_ref(), uow.new_id(), key, until)
+        let mut draft = AnnualReport::continue_or_begin(last.as_ref(), uow.new_id(), key, until)
             .with_texts(|name| typed.value(name))?;
-        Ok(format!("/annual-reports/{}", annual_report::count_and_save(uow, draft, AuditVerb::Change)?.id))
+        if let Some(told) = last.and_then(|edition| read_changed_ticks(&typed, &edition)) {
+            draft = draft.with_told(told).refuse()?;
+        }
+        Ok(format!("/annual-reports/{}", count_and_save(uow, draft, AuditVerb::Change)?.id))
     })
     .await;
-    form.respond_or_redisplay_form(written, "subject", &ctx, async |form| Ok(build_page(&ctx, &subjects, form))).await
+    form.respond_or_redisplay_form(written, "subject", &ctx, async |form| build_page(&ctx, &subjects, form).await).await
 }
 
 pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
@@ -106,9 +119,11 @@ pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, 
     idempotent_write(&ctx, role, &form, move |uow| {
         let public = uow.get(id)?.publish().refuse()?;
         let earlier = annual_report::list_editions(uow.tx, (public.place, public.organisation), public.until.year())?;
-        annual_report::count_and_save(uow, public, AuditVerb::Post)?;
-        for one in earlier.into_iter().filter(|one| one.state == CaseStudyState::Published) {
-            uow.update(&AnnualReport { state: CaseStudyState::Corrected, ..one }, AuditVerb::Correct)?;
+        count_and_save(uow, public, AuditVerb::Post)?;
+        for listed in earlier.iter().filter(|edition| edition.state == CaseStudyState::Published) {
+            // A listed report lacks its narrative, which the record covers.
+            let whole = uow.get(listed.id)?;
+            uow.update(&AnnualReport { state: CaseStudyState::Corrected, ..whole }, AuditVerb::Correct)?;
         }
         Ok(format!("/annual-reports/{id}"))
     })

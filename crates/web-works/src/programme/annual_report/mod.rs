@@ -1,12 +1,12 @@
 //! The year's report as page, PDF and Word file (`docs/reference/annual-report.md`).
 
-mod annexes;
+mod choices;
 mod document;
 mod first_layout;
 mod forms;
 mod pages;
 pub(super) mod records;
-mod sections;
+mod second_layout;
 
 use app::{Error, Result};
 use civic::id::{AnnualReportId, OrganisationId, PlaceId};

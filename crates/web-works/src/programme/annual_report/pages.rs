@@ -14,7 +14,7 @@ use civic::programme::annual_report::{AnnualReport, CountedFigure, Measure};
 use civic::programme::measure::Unit;
 use civic::share::case::CaseStudyState;
 use civic::token::StrEnum;
-use importers::report_file::{CASE_ROW, hundredths_per_unit};
+use importers::report_file::{BRAND_ROW, CASE_ROW, hundredths_per_unit};
 use paper::sheet::SheetCell;
 use store::programme::annual_report;
 use store::programme::annual_report::FigureRecord;
@@ -124,6 +124,7 @@ async fn export_figures(ctx: &RequestContext, format: ExportFormat, one: AnnualR
         }
     }
     file.cases.iter().for_each(|text| add(CASE_ROW, w.t("noun-case"), [None, None], text.clone()));
+    file.brands.iter().for_each(|text| add(BRAND_ROW, w.enum_label(Measure::Brands), [None, None], text.clone()));
     add(report::FORMAT, w.t1("annual-edition", "n", one.edition), [None, None], String::new());
 
     let head = [
@@ -149,12 +150,11 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
 
     let one = loaded.noun.clone();
     let w = ctx.locale();
-    let place_name = loaded.ancestors.first().ok_or(Error::NotFound)?.name.clone();
 
     let (document, mut other_editions) = ctx
         .read_transaction(move |tx| {
             Ok((
-                ReportDocument::compose(tx, &one, &place_name, &w)?,
+                ReportDocument::compose(tx, &one, &w)?,
                 annual_report::list_editions(tx, (one.place, one.organisation), one.until.year())?,
             ))
         })

@@ -2,40 +2,17 @@
 
 use Measure as F;
 use app::Locale;
-use civic::build::resource::Trade;
-use civic::people::organisation::OrganisationKind;
 use civic::programme::annual_report::Measure;
-use civic::token::StrEnum;
 use store::programme::annual_report::FigureRecord;
 
-/// How many records a sentence names.
+pub use app::programme::report::format_record_title;
+
+/// How many records a sentence of an earlier layout names.
 pub(super) const EXAMPLES_MAX: u32 = 3;
 const EXAMPLE_CHARS_MAX: usize = 50;
 
 pub(super) fn quote(title: &str, w: &Locale) -> String {
     w.t1("annual-quote", "text", civic::text::truncate(&title.replace('“', "‘").replace('”', "’"), EXAMPLE_CHARS_MAX))
-}
-
-pub fn format_record_title(figure: Measure, record: &FigureRecord, w: &Locale) -> String {
-    let title = record.title.as_deref().and_then(|title| match figure {
-        F::Offers | F::Wants => {
-            // The trade, the units, and an offering organisation's name.
-            let mut parts = title.splitn(3, ' ');
-            let what = app::build::resource::describe_resource(
-                Trade::parse(parts.next()?)?,
-                parts.next()?.parse().ok()?,
-                Some(&record.detail),
-                w,
-            );
-            Some(w.join_list(&[&what, parts.next().unwrap_or_default()]))
-        }
-        F::Agreements => Trade::parse(title).map(|trade| w.enum_label(trade)),
-        F::CoverageNeeded | F::CoverageMet | F::CoverageGaps => {
-            OrganisationKind::parse(title).map(|kind| w.enum_label(kind))
-        }
-        _ => Some(title.replace('\n', " ")),
-    });
-    title.unwrap_or_else(|| w.enum_label(figure))
 }
 
 pub fn format_record_url(figure: Measure, FigureRecord { page, number, .. }: &FigureRecord) -> String {

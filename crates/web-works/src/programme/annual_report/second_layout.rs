@@ -1,8 +1,9 @@
-//! Tells a section of the report, with the names of what its figures count.
+//! The wording and the annexes of reports from schema 0474 to 0485. A published report stays as it was.
 
 use super::document::{ReportBlock, ReportPhoto};
 use super::records::{EXAMPLES_MAX, format_record_title, quote};
 use Measure as F;
+use app::programme::narrative::{AnnexTable, Writer, describe_satisfaction};
 use app::programme::report;
 use app::{Locale, Result};
 use civic::id::SurveyId;
@@ -14,6 +15,8 @@ use uuid::Uuid;
 use web::parts::photo_pair::load_photo_pairs;
 
 const BRANDS_NAMED_MAX: usize = 12;
+const SURVEYS_LISTED_MAX: u32 = 5;
+const THEMES_PER_SURVEY_MAX: usize = 20;
 
 fn name_brands(tx: &mut Tx<'_>, round: SurveyId, w: &Locale) -> Result<Vec<String>> {
     let subjects = tx.get(round)?.subjects;
@@ -37,8 +40,7 @@ fn name_examples(tx: &mut Tx<'_>, of: &AnnualReport, measure: Measure, w: &Local
             F::Brands => names.extend(name_brands(tx, record.id.into(), w)?),
             F::Facilities => names.push(w.t2("annual-kept-by", "name", name, "who", record.detail)),
             F::Satisfaction => names.extend(
-                super::annexes::describe_satisfaction(&record, w)
-                    .map(|note| w.t2("annual-with-note", "name", name, "note", note)),
+                describe_satisfaction(&record, w).map(|note| w.t2("annual-with-note", "name", name, "note", note)),
             ),
             F::Bases | F::ProjectsAccepted | F::LatePromises | F::AbandonedPromises
                 if !name.contains(&record.place_name) =>
@@ -87,7 +89,7 @@ fn compose_cases(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec<R
             Some(ReportPhoto { file, caption, src: pair.newest_src()?.to_owned() })
         });
 
-        blocks.push(ReportBlock::Paragraph(vec![(text, None)]));
+        blocks.push(ReportBlock::plain(text));
         blocks.extend(photo.map(ReportBlock::Photo));
     }
     Ok(blocks)
@@ -112,5 +114,30 @@ pub(super) fn compose_section(
     }
 
     let cases = if section.tells(F::Cases) { compose_cases(tx, of, w)? } else { Vec::new() };
-    Ok([ReportBlock::Paragraph(spans)].into_iter().chain(cases).collect())
+    Ok([ReportBlock::link_figures(of, spans)].into_iter().chain(cases).collect())
+}
+
+pub(super) fn compose_lists(tx: &mut Tx<'_>, of: &AnnualReport, w: &Locale) -> Result<Vec<AnnexTable>> {
+    let mut themes = Vec::new();
+    for survey in annual_report::list_records(tx, of, F::SurveyThemes, Uuid::nil(), SURVEYS_LISTED_MAX)? {
+        let counted = usize::try_from(survey.amount).unwrap_or(0).min(THEMES_PER_SURVEY_MAX);
+        for theme in tx.get(SurveyId::from(survey.id))?.themes.into_iter().take(counted) {
+            let state = w.t(if theme.matter.is_some() { "annual-theme-taken" } else { "annual-theme-explained" });
+            themes.push(vec![theme.summary, survey.place_name.clone(), state]);
+        }
+    }
+
+    let mut writer = Writer::for_earlier_layout(tx, of, w);
+    let mut tables = vec![
+        writer.compose_ledger()?,
+        writer.compose_needs(themes)?,
+        writer.list_dated_records("resource-offers", F::Offers)?,
+        writer.compose_projects()?,
+    ];
+
+    // The text itself tells so few.
+    if of.count(F::Satisfaction) > EXAMPLES_MAX.into() {
+        tables.push(writer.compose_satisfaction()?);
+    }
+    Ok(tables)
 }
