@@ -150,8 +150,12 @@ impl Writer<'_, '_> {
             result.cost.unwrap_or_default(),
         );
         let benefit_key = if is_even { "annual-result-households-a" } else { "annual-result-households-b" };
-        let households =
-            result.households.filter(|n| *n > 0).map(|n| self.w.t1(benefit_key, "n", n)).unwrap_or_default();
+        let is_in_case = |n: &i64| result.case.as_ref().is_some_and(|case| case.result.contains(&format!("{n}户")));
+        let households = result
+            .households
+            .filter(|n| *n > 0 && !is_in_case(n))
+            .map(|n| self.w.t1(benefit_key, "n", n))
+            .unwrap_or_default();
         let effects = vec![
             households,
             self.name_parties("annual-result-kept", &result.keepers),
@@ -166,8 +170,16 @@ impl Writer<'_, '_> {
             self.sentence(&[vec![cost], sources].concat()) + &self.sentence(&effects)
         };
 
-        let rest =
-            [self.tell_account("annual-result-account", result), figures, self.tell_standing_no(result)].concat();
+        // A case says what came of the work better than its size does.
+        let account = match &result.case {
+            Some(case) => {
+                let text = self.quote_result(result, &case.result);
+                self.sentence(&[text])
+            }
+            None => self.tell_account("annual-result-account", result),
+        };
+
+        let rest = [account, figures, self.tell_standing_no(result)].concat();
         let photo = PhotoPlace {
             matter: result.matter.id,
             file: result.matter.after.map(|picture| picture.file),
