@@ -241,10 +241,6 @@ impl PageLayout {
     pub fn page_footer(&self) -> PageFooterTemplate<'_> {
         PageFooterTemplate { layout: self }
     }
-    /// Renders a user-written page title.
-    pub fn title<'t>(&self, text: &'t str) -> PageTitleTemplate<'t> {
-        PageTitleTemplate { text, long: has_long_unbroken_text(text) }
-    }
     /// The page's language tag.
     pub fn lang(&self) -> &'static str {
         self.w.lang.tag()
@@ -291,22 +287,6 @@ pub struct ContentStartTemplate<'a> {
 #[template(path = "frame/around.html", block = "foot")]
 pub struct PageFooterTemplate<'a> {
     layout: &'a PageLayout,
-}
-
-#[derive(Template)]
-#[template(path = "frame/around.html", block = "title")]
-pub struct PageTitleTemplate<'t> {
-    text: &'t str,
-    /// Whether the title has a run of text without punctuation that is wider than a phone's screen. Such a title needs
-    /// extra line break points, or its last character would end up alone on a line.
-    long: bool,
-}
-
-/// Whether the text has a run of more than twelve Chinese characters without a break, counting the closing punctuation.
-/// Two ASCII letters count as one character.
-fn has_long_unbroken_text(text: &str) -> bool {
-    let pause = |c: char| c == ' ' || "，。、：；！？（）“”《》".contains(c);
-    text.split_inclusive(pause).any(|run| run.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>() > 24)
 }
 
 fn demo_day_banner(ctx: &RequestContext, w: &Locale) -> Option<String> {
