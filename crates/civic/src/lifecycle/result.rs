@@ -1,13 +1,13 @@
 //! The result of a finished matter, whichever road it took. Boards, galleries, cases and reports all read it.
 //! `docs/reference/results.md` says where each fact comes from.
 
-use super::matter::Matter;
+use super::matter::{DecisionStageState, Matter};
 use crate::build::project::{Project, ProjectState};
 use crate::build::workday::Workdays;
 use crate::decide::promise::source::PromiseSource;
 use crate::decide::promise::{Promise, PromiseState};
 use crate::id::{CaseId, OrganisationId};
-use crate::intake::need::Need;
+use crate::intake::need::{Need, NeedOutcome};
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
 use crate::str_enum;
@@ -19,7 +19,7 @@ pub const RESULT_NAME_CHARS_MAX: usize = 30;
 str_enum! {
     pub enum Outcome = "result-outcome" {
         Done = "done",
-        /// Work was planned or promised, and all of it was stopped or given up.
+        /// All planned or promised work was stopped or given up, or the office said no in public.
         Failed = "failed",
     }
 }
@@ -39,7 +39,7 @@ pub struct EndingFacts {
 }
 
 impl EndingFacts {
-    /// `None` while work goes on, and for a matter in which nobody undertook anything. A private matter has no result.
+    /// `None` while the matter is open. A private matter has no result.
     pub fn derive_ending(&self, matter: &Matter) -> Option<Ending> {
         if !matter.is_public() || matter.merged_into.is_some() {
             return None;
@@ -50,7 +50,10 @@ impl EndingFacts {
         if matter.is_work_done() {
             return Some(Ending { outcome: Outcome::Done, on: self.find_last_day_of_work(matter, &work) });
         }
-        self.find_day_of_failure(&work).map(|on| Ending { outcome: Outcome::Failed, on })
+
+        let is_untouched = work.is_empty() && !self.projects.iter().any(Project::is_public);
+        let day = if is_untouched { self.find_day_of_refusal(matter) } else { self.find_day_of_failure(&work) };
+        day.map(|on| Ending { outcome: Outcome::Failed, on })
     }
 
     fn list_projects_in(&self, state: ProjectState) -> impl Iterator<Item = &Project> {
@@ -64,6 +67,13 @@ impl EndingFacts {
         // Behind gates the acceptance ends the work, even if the resolution's promise is ticked off later.
         let last_day = if matter.is_small { accepted.max(kept) } else { accepted.or(kept) };
         last_day.unwrap_or(matter.created)
+    }
+
+    /// A matter that people took up after the no is open.
+    fn find_day_of_refusal(&self, matter: &Matter) -> Option<Day> {
+        let is_at_rest = matches!(matter.plan, DecisionStageState::Answered | DecisionStageState::Closed);
+        let is_refused = self.needs.iter().all(|need| need.is_public() && need.outcome() == Some(NeedOutcome::Refused));
+        self.needs.iter().filter_map(|need| need.answered).max().filter(|_| is_at_rest && is_refused)
     }
 
     fn find_day_of_failure(&self, work: &[&Promise]) -> Option<Day> {

@@ -44,6 +44,7 @@ macro_rules! candidates {
             "SELECT m.id, m.outcome, m.ended_on, m.cost_fen FROM matter m WHERE m.county_id = $1 AND ",
             $condition,
             " AND (m.outcome IS NOT NULL OR (m.number IS NOT NULL AND (m.build = 'done'
+                OR (SELECT 1 FROM need n WHERE n.county_id = $1 AND n.matter_id = m.id AND n.adoption = 'not_adopted' LIMIT 1) = 1
                 OR (SELECT 1 FROM project j WHERE j.county_id = $1 AND j.matter_id = m.id AND j.state = 'stopped' LIMIT 1) = 1
                 OR (SELECT 1 FROM matter f CROSS JOIN promise p WHERE f.county_id = $1 AND f.merged_into = m.id
                     AND p.county_id = $1 AND p.matter_id = f.id AND p.state = 'given_up' LIMIT 1) = 1

@@ -217,6 +217,8 @@ const FACTS_SQL: &str = concat!(
         "r.published_on IS NOT NULL"
     ),
     " UNION ALL ",
+    facts!("'refusal', m.id, '', r.reason, 0, 0", "need r", "m.outcome = 'failed' AND r.adoption = 'not_adopted' AND r.reason IS NOT NULL"),
+    " UNION ALL ",
     facts!("'facility', r.id, r.name, '', 0, 0", "facility r", "r.state <> 'removed'"),
     " UNION ALL ",
     facts!("'case', r.id, r.title, r.result, 0, 0", "matter_case r", "r.state || '' = 'published'"),
@@ -390,6 +392,8 @@ fn name_and_describe(result: &mut MatterResult, promises: &[&WorkRow], facts: &[
         .filter(|_| result.outcome == Outcome::Failed || !result.matter.is_small)
         .map(|fact| fact.detail.clone());
     let account = from_project.or_else(|| ended().find_map(|promise| promise.note.clone()));
+    // Only a matter that failed by a public refusal has neither.
+    let account = account.or_else(|| of_kind(facts, "refusal").next().map(|fact| fact.detail.clone()));
 
     result.thing = thing;
     result.account = account;
