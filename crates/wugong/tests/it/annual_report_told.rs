@@ -128,7 +128,8 @@ fn a_published_report_outlasts_its_records_but_not_a_removal_or_a_private_matter
 
         let township = town.staff(StaffRole::Township, town.township);
         crate::harm_pillory::request(&town.visitor(), FIRST_MATTER, "拉碎石的车压坏了菜地");
-        crate::harm_pillory::grant(&township);
+        // The county has quoted the sentence, so the request goes there.
+        crate::harm_pillory::grant(&county(town));
         assert_gone(town, &path, "菜地");
         town.visitor().get(&path).says("垫了两车碎石");
 

@@ -251,7 +251,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         for told in [
             "任务已办结5项",
             "已建立分会18个，其中1个开展了活动",
-            "第1分会开展活动1次",
+            "分会开展活动1次",
             "收回问卷27份",
             "27份答卷中",
             "以屋场会等形式议事1场",
