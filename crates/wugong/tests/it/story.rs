@@ -365,7 +365,7 @@ fn everybody_reads_what_came_of_it(here: &Village<'_>, number: &str) {
     let form = form.set("households", "48").set("persons", "49").set("gave_nothing", "9");
     form.set("basis", "按户册数的").send().is(303);
     let case = survey::published(&here.committee, number);
-    here.anybody.get(&case).ok().says("不足之处").says("头一批沟盖板太薄");
+    here.anybody.get(&case).ok().says("不足和提醒").says("头一批沟盖板太薄");
 
     honour::written(&here.committee, number, ("resident", "葛长7", "连着三天帮着抬石头"));
     here.anybody.get(&matter).ok().says("没出钱没出力的户").hides("葛长7");
