@@ -368,7 +368,10 @@ async fn load_tasks(ctx: &RequestContext, of: &Programme) -> Result<Option<Part>
 fn build_coming_talk(listed: &ListedTalk, w: &Locale) -> Option<Leaflet> {
     let talk = &listed.talk;
     let form = format_talk_form(talk, w);
-    let title = talk.title.clone().unwrap_or_else(|| form.clone());
+    let (title, form) = match talk.title.clone() {
+        Some(title) => (title, form),
+        None => (form, talk.venue.clone().unwrap_or_default()),
+    };
 
     let leaflet = Leaflet::new(format!("/talks/{}", talk.id), title, LeafletFace::for_day(talk.held_on?, w))
         .with_line([form, listed.place_name.clone(), talk.minute.map(format_time_of_day).unwrap_or_default()]);

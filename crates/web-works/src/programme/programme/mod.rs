@@ -18,8 +18,8 @@ use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/programmes", Action::ReadPublic, MenuEntry::Programmes, pages::list_programmes)
-            .with_page_caching(),
+        // It mostly redirects, and the page cache keeps no redirect.
+        Route::get("/programmes", Action::ReadPublic, MenuEntry::Programmes, pages::list_programmes),
         Route::get("/programmes/new", Action::KeepProgramme, MenuEntry::Programmes, draft::show_create_form),
         Route::post("/programmes/new", Action::KeepProgramme, draft::create_programme),
         Route::get("/programmes/import", Action::KeepProgramme, MenuEntry::Programmes, draft::show_import_form),

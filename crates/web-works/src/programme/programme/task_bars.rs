@@ -42,12 +42,15 @@ pub(super) struct TaskBars {
     today: Option<i32>,
 }
 
-/// The open tasks that are due first, and then the last ones that ended. `tasks` and the answer are in the order of their deadlines.
+/// The open tasks that are due first, and the last ones done. Each get half of the rows, if there are enough.
+/// `tasks` and the answer are in the order of their deadlines.
 pub(super) fn choose_shown(tasks: &[Task]) -> Vec<Task> {
     let open = tasks.iter().filter(|task| task.state == TaskState::Open);
-    let ended = tasks.iter().rev().filter(|task| task.state != TaskState::Open);
+    let done = tasks.iter().rev().filter(|task| task.state == TaskState::Done);
+    let dropped = tasks.iter().filter(|task| task.state == TaskState::Dropped);
+    let open_max = TASKS_SHOWN - done.clone().count().min(TASKS_SHOWN / 2);
 
-    let mut shown: Vec<_> = open.chain(ended).take(TASKS_SHOWN).cloned().collect();
+    let mut shown: Vec<_> = open.take(open_max).chain(done).chain(dropped).take(TASKS_SHOWN).cloned().collect();
     shown.sort_by_key(|task| (task.due, task.id));
     shown
 }
