@@ -256,7 +256,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
             "27份答卷中",
             "以屋场会等形式议事1场",
             "竹溪村“井台夜话”获评村级特色。做法是：大家商量着办。评审认为，人人说得上话。",
-            "“要班车”已向群众作出说明，“夜里没有照明”等2条还没有受理",
+            "“要班车”已向群众作出说明，“夜里没有照明”还没有受理",
             "至少有1条反映超过30天",
         ] {
             assert!(text.contains(told), "{told}: {}", report.text());

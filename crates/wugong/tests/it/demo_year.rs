@@ -73,8 +73,9 @@ fn assert_year_is_full(town: &Town, county: CountyId, year: i16) {
         ("COUNT(*)", "matter", done, 70..=200),
         ("COUNT(DISTINCT township_id)", "matter", done, 8..=8),
         ("COUNT(DISTINCT SUBSTR(ended_on, 1, 7))", "matter", done, 11..=12),
-        ("COUNT(*)", "matter", "outcome = 'failed' AND ended_on YEAR", 3..=6),
-        ("COUNT(*)", "matter", "outcome IS NOT NULL AND result_name IS NULL", 0..=0),
+        // Stopped works, and needs that were refused in public.
+        ("COUNT(*)", "matter", "outcome = 'failed' AND ended_on YEAR", 3..=16),
+        ("COUNT(*)", "matter", "outcome = 'done' AND result_name IS NULL", 0..=0),
         ("COUNT(*)", "promise", "disputed_on IS NOT NULL", 1..=1),
         ("COUNT(*)", "promise", "state = 'open' AND due_on < TODAY", 1..=20),
         ("COUNT(*)", "task", "state = 'done' AND ended_on YEAR", 7..=8),

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 const NEEDS_PER_STEP: usize = 300;
 
 /// These sort or count a place's open needs. An index in their order would slow down the writing of every need.
-const GROWING_ROUTES: [&str; 3] = ["/needs", "/needs/sort", "/places/{place}/end"];
+/// A board counts them only until the worker has caught up, and no worker runs here.
+const GROWING_ROUTES: [&str; 4] = ["/needs", "/needs/sort", "/p/{code}/overview", "/places/{place}/end"];
 
 #[test]
 fn pages_cost_the_same_with_twice_the_open_needs_on_sqlite() {

@@ -175,7 +175,7 @@ fn the_clerk_chooses_among_four_outcomes_and_only_a_public_one_needs_a_title() {
         refusal.set("own_affair", "0").set("title", "建牌楼").set("reply", "村里没有这笔钱").send().is(303);
         town.visitor().get(FIRST_MATTER).ok().says("建牌楼").says("村里没有这笔钱");
         town.visitor().get(&format!("/p/{VILLAGE}/results")).ok().says("没办成").says("村里没有这笔钱").says("共1件");
-        town.visitor().get(&format!("/p/{VILLAGE}/matters?state=open")).ok().hides("建牌楼");
+        town.visitor().get(&format!("/p/{VILLAGE}/matters?state=open_matters")).ok().hides("建牌楼");
 
         let id = need.id;
         town.deed(move |deed| deed.get(id).and_then(|need| store::intake::need::erase_personal_data(deed, &need)));
