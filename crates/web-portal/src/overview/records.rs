@@ -62,6 +62,8 @@ struct FigurePage {
     note: Option<String>,
     rows: Vec<RowView>,
     is_delay: bool,
+    /// Delays stand in the order of their deadlines, so in public their places would read as a ranking (limit AF7).
+    shows_places: bool,
     has_values: bool,
     pager: Option<Pager>,
 }
@@ -267,6 +269,7 @@ pub(super) async fn show_figure(
         note: None,
         rows: Vec::new(),
         is_delay: request.is_delay(),
+        shows_places: !request.is_delay() || place.is_workplace(&ctx),
         has_values: false,
         pager: None,
     };
