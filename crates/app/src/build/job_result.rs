@@ -30,9 +30,9 @@ impl JobResult {
     pub fn save(&self, uow: &mut UnitOfWork<'_, '_>, project: Option<ProjectId>) -> Result<()> {
         let mut matter = matter::get_following_merge(uow.tx, self.matter)?;
         if self.name.is_some() || self.beneficiaries.is_some() {
-            let result_name = self.name.clone().or(matter.result_name.clone());
             let beneficiaries = self.beneficiaries.clone().or(matter.beneficiaries.clone());
-            matter = uow.update(&Matter { result_name, beneficiaries, ..matter }, AuditVerb::Change)?;
+            matter =
+                uow.update(&Matter { beneficiaries, ..matter.with_result_name(self.name.clone()) }, AuditVerb::Change)?;
         }
 
         self.keeper.as_ref().map_or(Ok(()), |keeper| self.register_with_keeper(uow, &matter, project, keeper))

@@ -44,6 +44,7 @@ pub struct OutcomeForm {
     pub doer: String,
     pub due: Option<Day>,
     pub is_done: bool,
+    pub result_name: String,
     /// The handler read the need's words of danger, and found none.
     pub is_safe: bool,
 }
@@ -58,6 +59,7 @@ impl OutcomeForm {
             doer: String::new(),
             due: None,
             is_done: false,
+            result_name: String::new(),
             is_safe: false,
         }
     }
@@ -185,5 +187,11 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
         name => responsibility::find_doer(uow.tx, matter.place, name)?.map(|organisation| organisation.id),
     };
     let is_done = form.is_done && form.outcome == NeedOutcome::WillDo;
-    promise_what_was_adopted(uow, app, id, &matter, &Commitment { doer, due: form.due, is_done })
+    promise_what_was_adopted(
+        uow,
+        app,
+        id,
+        &matter,
+        &Commitment { doer, due: form.due, is_done, result_name: &form.result_name },
+    )
 }

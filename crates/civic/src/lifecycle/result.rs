@@ -97,6 +97,14 @@ impl EndingFacts {
     }
 }
 
+impl Matter {
+    /// The name is asked once, and later changed only by a correction.
+    #[must_use]
+    pub fn with_result_name(&self, name: Option<String>) -> Self {
+        Self { result_name: self.result_name.clone().or(name), ..self.clone() }
+    }
+}
+
 /// Short names, as pages show them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultPlace {

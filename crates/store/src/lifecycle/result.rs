@@ -219,6 +219,8 @@ const FACTS_SQL: &str = concat!(
     " UNION ALL ",
     facts!("'refusal', m.id, '', r.reason, 0, 0", "need r", "m.outcome = 'failed' AND r.adoption = 'not_adopted' AND r.reason IS NOT NULL"),
     " UNION ALL ",
+    facts!("'dropped_job', r.id, '', r.note, 0, 0", "doorstep r", "m.outcome = 'failed' AND r.state = 'dropped' AND r.note IS NOT NULL"),
+    " UNION ALL ",
     facts!("'facility', r.id, r.name, '', 0, 0", "facility r", "r.state <> 'removed'"),
     " UNION ALL ",
     facts!("'case', r.id, r.title, r.result, 0, 0", "matter_case r", "r.state || '' = 'published'"),
@@ -392,8 +394,9 @@ fn name_and_describe(result: &mut MatterResult, promises: &[&WorkRow], facts: &[
         .filter(|_| result.outcome == Outcome::Failed || !result.matter.is_small)
         .map(|fact| fact.detail.clone());
     let account = from_project.or_else(|| ended().find_map(|promise| promise.note.clone()));
-    // Only a matter that failed by a public refusal has neither.
-    let account = account.or_else(|| of_kind(facts, "refusal").next().map(|fact| fact.detail.clone()));
+    // A dropped job keeps its reason itself, and a refusal has neither project nor promise.
+    let reason = of_kind(facts, "dropped_job").chain(of_kind(facts, "refusal")).next();
+    let account = account.or_else(|| reason.map(|fact| fact.detail.clone()));
 
     result.thing = thing;
     result.account = account;
@@ -405,7 +408,7 @@ fn name_and_describe(result: &mut MatterResult, promises: &[&WorkRow], facts: &[
 }
 
 fn add_verdicts(result: &mut MatterResult, promises: &[&WorkRow]) {
-    if promises.iter().any(|row| row.promise.disputed.is_some() && row.promise.state != PromiseState::Confirmed) {
+    if promises.iter().any(|row| row.promise.has_standing_no()) {
         result.standing_no = Some(StandingNo::Resident);
     }
 

@@ -420,7 +420,9 @@ fn save_answer(
 
     let chosen = store::people::responsibility::find_doer(uow.tx, matter.place, typed.value("doer"))?.map(|one| one.id);
     let doer = if typed.value("doer").is_empty() { office } else { chosen };
-    promise_what_was_adopted(uow, app, id, &matter, &Commitment { doer, due, is_done: typed.has_value("is_done", "1") })
+    let commitment =
+        Commitment { doer, due, is_done: typed.has_value("is_done", "1"), result_name: typed.value("result_name") };
+    promise_what_was_adopted(uow, app, id, &matter, &commitment)
 }
 
 /// Answers a need and all other unanswered needs of the same matter, each on its chosen channel.

@@ -88,6 +88,7 @@ pub(super) fn parse_outcome(form: &mut FormState, place: Option<PlaceId>, w: &Lo
         doer: form.value("doer").to_owned(),
         due: due?,
         is_done: form.has_value("is_done", "1"),
+        result_name: form.value("result_name").to_owned(),
         is_safe: form.has_value("safe", "1"),
     })
 }

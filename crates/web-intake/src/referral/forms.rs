@@ -134,7 +134,13 @@ async fn submit_need_answer(
         let doer = party.organisation();
         if doer.is_some() || publishes {
             let is_done = typed.has_value("is_done", "1") || !after.is_empty();
-            promise_what_was_adopted(uow, &app, id, &matter, &Commitment { doer, due, is_done })?;
+            promise_what_was_adopted(
+                uow,
+                &app,
+                id,
+                &matter,
+                &Commitment { doer, due, is_done, result_name: typed.value("result_name") },
+            )?;
         }
         Ok(())
     })

@@ -162,7 +162,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/needs/{id}/sort /needs/{id}/answer /needs/spot",
         pages: "intake/need/need intake/need/outcome intake/need/spot",
-        public: "title public_text referred_to reply reason",
+        public: "title public_text referred_to reply reason result_name",
         private: "number what name",
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
@@ -177,7 +177,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/referrals/{id}/answer /referrals/{id}/hand-on /referrals/{id}/progress",
         pages: "intake/referral/referral intake/referral/progress",
-        public: "title reply reason answer why note",
+        public: "title reply reason answer why note result_name",
         stored: ExtraModeratedTextSource::Need,
         ..EMPTY_MODERATION_SPEC
     },

@@ -5,15 +5,20 @@ use civic::decide::promise::source::PromiseTerms;
 use civic::id::{NeedId, OrganisationId};
 use civic::intake::need::{AdoptionDecision, NeedEntryPoint};
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
+use civic::lifecycle::result::RESULT_NAME_CHARS_MAX;
 use civic::record::AuditVerb;
+use civic::refusal::TextFieldError;
+use civic::text::parse_optional_line;
 use civic::time::Day;
 use store::UnitOfWork;
 
-pub struct Commitment {
+pub struct Commitment<'a> {
     /// `None` is the village's committee.
     pub doer: Option<OrganisationId>,
     pub due: Option<Day>,
     pub is_done: bool,
+    /// What now exists, as typed. It counts only with `is_done`.
+    pub result_name: &'a str,
 }
 
 /// Call this after the answer is saved. A no or a private answer promises nothing.
@@ -22,9 +27,9 @@ pub fn promise_what_was_adopted(
     app: &App,
     id: NeedId,
     matter: &Matter,
-    commitment: &Commitment,
+    commitment: &Commitment<'_>,
 ) -> Result<()> {
-    let Commitment { doer, due, is_done } = *commitment;
+    let Commitment { doer, due, is_done, result_name } = *commitment;
 
     // An adopted idea becomes an option, which promises nothing yet.
     let need = uow.get(id)?;
@@ -48,6 +53,11 @@ pub fn promise_what_was_adopted(
             &own.mark_done(&app.locale(Lang::Zh).t("promise-done-at-answer"), None, uow.today).refuse()?,
             AuditVerb::End,
         )?;
+
+        let name = parse_optional_line(result_name, RESULT_NAME_CHARS_MAX)
+            .map_err(TextFieldError::for_field("result_name"))
+            .refuse()?;
+        uow.follow_matter(matter.id, |living| Some(living.with_result_name(name)))?;
     }
     Ok(())
 }

@@ -104,4 +104,5 @@ job-free-effect = Its cost is published as 0 yuan, and it takes no bill afterwar
 job-free-send = Enter 0 yuan
 refusal-doorstep-not-owed = No bill is owed for this job
 job-result-name = What now exists
-job-result-name-hint = Name the thing, such as "six solar lamps". It is public.
+job-result-name-hint = For example "six solar lamps". It is public, so name no person.
+job-result-name-if-done = If it is done: what now exists

@@ -36,5 +36,5 @@ results-cases = With a case
 results-townships = Township
 results-villages = Village
 results-search = Search
-results-search-hint = What do you want to do?
+results-search-hint = Topic
 results-feature = Today's case

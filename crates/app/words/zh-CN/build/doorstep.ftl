@@ -104,4 +104,5 @@ job-free-effect = 支出会公开写成0元，以后不能再为它报账。
 job-free-send = 记为0元
 refusal-doorstep-not-owed = 这件事不欠报账单
 job-result-name = 办成了什么
-job-result-name-hint = 写东西的名字，比如“六盏太阳能路灯”。会公开。
+job-result-name-hint = 比如“六盏太阳能路灯”。会公开，不写姓名。
+job-result-name-if-done = 已经办好的，办成了什么

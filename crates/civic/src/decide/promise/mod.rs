@@ -159,6 +159,11 @@ impl Promise {
         matches!(self.state, PromiseState::Done | PromiseState::Confirmed)
     }
 
+    /// Whether a resident said "not yet", and none has confirmed since. A new report does not lift that.
+    pub fn has_standing_no(&self) -> bool {
+        self.disputed.is_some() && self.state != PromiseState::Confirmed
+    }
+
     /// The last day on which the promise is not late. A resident's "not yet" verdict makes it late at once.
     pub fn last_on_time_day(&self) -> Option<Day> {
         self.due.into_iter().chain(self.disputed.map(|day| day.plus_days(-1))).min()

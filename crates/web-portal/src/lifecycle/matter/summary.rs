@@ -117,6 +117,7 @@ fn describe_work(ctx: &RequestContext, work: Option<&Promise>, project: Option<&
 
 fn choose_verdict_key(matter: &Matter, work: Option<&Promise>, today: Day) -> &'static str {
     match (matter.stages.evaluate, work) {
+        (_, Some(promise)) if promise.has_standing_no() => "result-no-resident",
         (StageState::Open, _) => "matter-next-evaluate",
         (_, Some(one)) if one.state == PromiseState::Confirmed => "summary-confirmed",
         (StageState::Done, _) => "summary-surveyed",

@@ -88,6 +88,7 @@ fn a_residents_no_stays_on_the_result_until_a_resident_confirms() {
         assert_eq!(form.value("result_name"), None, "the name is asked once");
         road.send(form, &[("note", "又换了一盏")]);
         road.public(GALLERY).says("六盏<b>路灯").says("还有异议");
+        road.public(MATTER).says("有群众说还没办好").hides("还没有人评价");
 
         judge("done");
         road.public(GALLERY).says("六盏<b>路灯").hides("还有异议");
@@ -146,5 +147,30 @@ fn verify_finds_a_changed_outcome() {
             "{problems:?}"
         );
         store_cost("UPDATE matter SET cost_fen = NULL WHERE county_id = $1");
+    });
+}
+
+#[test]
+fn an_answer_that_says_done_names_the_result() {
+    on_both(|town| {
+        let clerk = town.staff(StaffRole::Committee, town.village);
+        town.visitor()
+            .get(super::HOME)
+            .ok()
+            .click("说一件事")
+            .ok()
+            .need_form()
+            .set("what", "桥头的灯不亮")
+            .send()
+            .is(303);
+        let form = take_task(&clerk, "/needs/5")
+            .form_ending("/sort")
+            .set("outcome", "do")
+            .set("title", "桥头的灯不亮")
+            .tick("is_done", "1");
+
+        form.clone().set("result_name", &"灯".repeat(31)).send().is(422).says("30");
+        form.set("result_name", "桥头的新路灯").send().is(303);
+        assert_eq!(list_results(town)[0].name(), "桥头的新路灯");
     });
 }
