@@ -148,16 +148,21 @@ fn adopt_conventions_for_cases(uow: &mut UnitOfWork<'_, '_>, county: PlaceId, wh
 /// Picks among what each task's own page suggests.
 fn show_work_on_tasks(uow: &mut UnitOfWork<'_, '_>, of: &Programme) -> Result<()> {
     for task in store::programme::work_plan::list_by_programme(uow.tx, of.id)? {
-        let (wanted, is_done) = match WORK_PLAN_TASKS.iter().find(|one| one.goal == task.goal).map(|one| one.then) {
-            Some(WorkPlanTaskOutcome::Part(wanted)) => (wanted, false),
-            Some(WorkPlanTaskOutcome::Done(wanted)) => (wanted, true),
+        let Some(planned) = WORK_PLAN_TASKS.iter().find(|planned| planned.goal == task.goal) else { continue };
+        let (wanted, is_done) = match planned.then {
+            WorkPlanTaskOutcome::Part(wanted) => (wanted, false),
+            WorkPlanTaskOutcome::Done(wanted) => (wanted, true),
             _ => continue,
         };
 
         let mut links = Vec::new();
         for link in store::programme::involvement::list_own_records(uow.tx, &task)? {
             let fits = match (wanted, link) {
-                (TaskEvidence::FinishedMatters, EvidenceLink::Matter(id)) => uow.get(id)?.is_work_done(),
+                (TaskEvidence::FinishedMatters, EvidenceLink::Matter(id)) => {
+                    let matter = uow.get(id)?;
+                    let places = store::people::place::ancestors(uow.tx, matter.place)?;
+                    matter.is_work_done() && places.iter().any(|place| place.name == planned.owner)
+                }
                 (TaskEvidence::HandledMatters, EvidenceLink::Activity(id)) => uow.get(id)?.matter.is_some(),
                 (TaskEvidence::Bases, EvidenceLink::Base(_)) => true,
                 _ => false,

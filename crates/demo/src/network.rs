@@ -299,7 +299,7 @@ fn generate_work_programme(book: &mut WriteQueue, world: &CountyModel) -> Result
     let at = world.when.timestamp_capped_at_now(day, 9, 0);
     let form = ProgrammeForm {
         name: "同心聚力·共同缔造".to_owned(),
-        brand: "同心聚力，共同缔造".to_owned(),
+        brand: "房前屋后的事，大家商量着办".to_owned(),
         goals: "房前屋后的事，乡亲自己提、自己定、自己管。\n县里和两个联谊会出主意、出手艺，不替乡亲做主。\n办成的、没办成的，都写出来。".to_owned(),
         plan: "青共缔〔方案〕1号".to_owned(),
         from: day,

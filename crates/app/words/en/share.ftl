@@ -145,3 +145,4 @@ case-see-plan = Plan and budget
 case-see-matter = The whole story ({ $number })
 case-more = More
 case-pdf = Download as PDF
+case-balance = Surplus or deficit: { $text }

@@ -145,3 +145,4 @@ case-see-plan = 看方案和预算
 case-see-matter = 看全部经过（{ $number }）
 case-more = 更多
 case-pdf = 下载 PDF
+case-balance = 收支差额：{ $text }

@@ -184,6 +184,8 @@ pub struct PublishedCase {
 pub struct MatterResult {
     pub matter: Matter,
     pub outcome: Outcome,
+    /// Whether it failed because the office said no, before any work was planned.
+    pub is_refusal: bool,
     pub ended_on: Day,
     pub place: ResultPlace,
     /// The name that was typed for the thing, or else that of its project, facility or job. `None` if all repeat the title.

@@ -240,6 +240,11 @@ impl Task {
         if self.state == TaskState::Open { Ok(()) } else { Err(TaskRefusal::OutOfOrder { from: self.state }) }
     }
 
+    /// The day of its entry. A plan that was entered after the deadline says nothing about when its work began.
+    pub fn first_day(&self, programme: &Programme) -> Day {
+        Some(self.id.creation_day()).filter(|day| *day < self.due).unwrap_or(programme.from)
+    }
+
     /// Records evidence of progress. With `done`, also completes the task as of `day_done`.
     pub fn record_evidence(&self, evidence: &[EvidenceLink], done: bool, day_done: Day) -> Result<Self, TaskRefusal> {
         self.check_open()?;

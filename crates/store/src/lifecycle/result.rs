@@ -333,6 +333,7 @@ impl FromRow for ResultRow {
             thing: matter.result_name.clone(),
             matter,
             outcome,
+            is_refusal: false,
             ended_on,
             place,
             account: None,
@@ -398,6 +399,7 @@ fn name_and_describe(result: &mut MatterResult, promises: &[&WorkRow], facts: &[
     let reason = of_kind(facts, "dropped_job").chain(of_kind(facts, "refusal")).next();
     let account = account.or_else(|| reason.map(|fact| fact.detail.clone()));
 
+    result.is_refusal = result.outcome == Outcome::Failed && project.is_none() && ended().next().is_none();
     result.thing = thing;
     result.account = account;
     result.case = of_kind(facts, "case").next().map(|fact| PublishedCase {

@@ -57,11 +57,12 @@ pub fn list_own_records(tx: &mut Tx<'_>, task: &Task) -> Result<Vec<EvidenceLink
     deed::list_for_task(tx, task, &programme, places.first().copied())
 }
 
-/// The day as of which a task with this evidence is done.
+/// The day as of which a task with this evidence is done. Older work does not finish a task before it was given.
 pub fn load_day_done(tx: &mut Tx<'_>, task: &Task, evidence: &[EvidenceLink], today: Day) -> Result<Day> {
     let days: Vec<_> = super::evidence::resolve_links(tx, evidence)?.into_iter().map(|found| found.day).collect();
+    let programme = tx.get(task.programme)?;
 
-    Ok(find_day_done(&days, &tx.get(task.programme)?, today))
+    Ok(find_day_done(&days, &programme, today).max(task.first_day(&programme)).min(today))
 }
 
 fn add_matter(tx: &mut Tx<'_>, work: &mut RecordedWork, id: MatterId) -> Result<()> {

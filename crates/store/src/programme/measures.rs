@@ -262,8 +262,8 @@ macro_rules! faults {
 }
 
 macro_rules! facilities {
-    ($condition:literal) => {
-        figure!(from "facility r", at "r.place_id", on "r.entered_on", shows "r.name, r.id" number "r.number", if $condition,
+    (on $day:literal, if $condition:literal) => {
+        figure!(from "facility r", at "r.place_id", on $day, shows "r.name, r.id" number "r.number", if $condition,
             own in_matter!("r.matter_id"))
     };
 }
@@ -462,8 +462,12 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             on "r.due_on", shows "r.goal, g.id", if "g.from_on <= $4 AND COALESCE(r.ended_on, g.closed_on, '9999') > $4",
             own in_task!())
         }
-        F::StandingFacilities => facilities!("r.state <> 'removed'"),
-        F::BrokenFacilities => facilities!("r.state = 'faulty'"),
+        F::StandingFacilities => facilities!(on "r.entered_on", if "r.state <> 'removed'"),
+        F::BrokenFacilities => facilities!(
+            on "COALESCE((SELECT MIN(i.noted_on) FROM inspection i WHERE i.county_id = $1 AND i.facility_id = r.id AND i.state IN ('open', 'answered')),
+                r.entered_on)",
+            if "r.state = 'faulty'"
+        ),
         F::PublicMatters
         | F::OpenMatters
         | F::Deciding

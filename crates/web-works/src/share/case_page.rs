@@ -39,6 +39,12 @@ struct LoadedCase {
     accounts: Vec<FinalAccount>,
 }
 
+impl LoadedCase {
+    fn list_checked_accounts(&self) -> impl Iterator<Item = &FinalAccount> {
+        self.accounts.iter().filter(|account| account.state == FinalAccountState::Checked)
+    }
+}
+
 fn load_case(tx: &mut Tx<'_>, id: CaseId) -> Result<LoadedCase> {
     let case = tx.get(id)?;
     let matter = matter::get_following_merge(tx, case.matter)?;
@@ -89,9 +95,8 @@ fn list_chapters(story: &CaseStudyContent, result: Option<&MatterResult>, w: &Lo
 
 /// The checked final accounts know every source. Without one, only confirmed gifts and awards are known.
 fn list_income(loaded: &LoadedCase, w: &Locale) -> Vec<(String, Fen)> {
-    let checked = loaded.accounts.iter().filter(|account| account.state == FinalAccountState::Checked);
     let mut lines: Vec<(String, Fen)> = Vec::new();
-    for line in checked.flat_map(|account| &account.income) {
+    for line in loaded.list_checked_accounts().flat_map(|account| &account.income) {
         let source = w.enum_label(line.kind);
         let amount = line.amount.unwrap_or_default();
         match lines.iter_mut().find(|(known, _)| *known == source) {
@@ -150,6 +155,8 @@ struct CaseStudyPage {
     story: CaseStudyContent,
     income: Vec<(String, Fen)>,
     income_total: Fen,
+    /// How the final accounts settle a surplus or a deficit.
+    balance_notes: Vec<String>,
     parties: Vec<(String, String)>,
     links: Vec<Link>,
     editions: Vec<Link>,
@@ -242,6 +249,7 @@ pub(super) async fn show_case_study(ctx: RequestContext, Path(id): Path<String>,
         story: story.clone(),
         income_total: sum_amounts(income.iter().map(|(_, amount)| *amount)),
         income,
+        balance_notes: loaded.list_checked_accounts().filter_map(|account| account.rest_use.clone()).collect(),
         parties: result.map(|result| list_parties(result, &w)).unwrap_or_default(),
         links: list_links(&ctx, &loaded),
         editions: loaded

@@ -35,7 +35,12 @@ pub fn describe_ending(result: &MatterResult, w: &Locale, today: Day) -> String 
     } else {
         w.format_month_range(&day, &day)
     };
-    w.t1(if result.outcome == Outcome::Done { "result-done-in" } else { "result-failed-in" }, "month", month)
+    let key = match result.outcome {
+        Outcome::Done => "result-done-in",
+        Outcome::Failed if result.is_refusal => "result-refused-in",
+        Outcome::Failed => "result-failed-in",
+    };
+    w.t1(key, "month", month)
 }
 
 pub fn shorten_line(text: &str) -> String {

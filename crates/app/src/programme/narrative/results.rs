@@ -197,7 +197,8 @@ impl Writer<'_, '_> {
         let title = self.quote_result(result, result.title());
         let month = self.name_month(result.ended_on);
 
-        let opening = self.say("annual-result-failed", &[("place", &place), ("title", &title), ("month", &month)]);
+        let key = if result.is_refusal { "annual-result-refused" } else { "annual-result-failed" };
+        let opening = self.say(key, &[("place", &place), ("title", &title), ("month", &month)]);
         let cost = self.tell_money("annual-result-lost", result.cost.unwrap_or_default());
         let rest = self.tell_account("annual-result-reason", result) + &self.tell_standing_no(result);
         Ok(link_first_sentence(self.sentence(&[opening, cost]), format!("/m/{}", result.number()), rest))

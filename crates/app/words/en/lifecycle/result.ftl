@@ -38,3 +38,4 @@ results-villages = Village
 results-search = Search
 results-search-hint = Topic
 results-feature = Today's case
+result-refused-in = answered in { $month }

@@ -181,3 +181,4 @@ annual-activity-activity = 群众性活动
 annual-activity-service = 便民服务
 annual-activity-matter_handled = 帮办实事
 annual-activity-deployment = 工作部署
+annual-result-refused = { $place }“{ $title }”一事没能办理，{ $month }已向群众答复

@@ -382,7 +382,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         sums: load_sums(&ctx, &loaded).await?,
         summary: summarise_stages(&ctx, &loaded),
         is_whole,
-        result_name: loaded.matter.result_name.clone(),
+        result_name: loaded.matter.result_name.clone().filter(|_| loaded.matter.is_work_done()),
         omitted_projects: loaded
             .built
             .projects

@@ -74,10 +74,8 @@ fn build_tag(task: &Task, of: &Programme, w: &Locale, today: Day) -> Tag {
 }
 
 fn build_bar(task: &Task, of: &Programme, names: &TaskNames, w: &Locale, today: Day) -> TaskBar {
-    // A plan that was entered late says nothing about when its work began.
-    let entered = Some(task.id.creation_day()).filter(|day| *day < task.due).unwrap_or(of.from);
     let end = find_position(task.due, of).max(BAR_WIDTH_MIN);
-    let start = find_position(entered, of).min(end - BAR_WIDTH_MIN);
+    let start = find_position(task.first_day(of), of).min(end - BAR_WIDTH_MIN);
     let tag = build_tag(task, of, w, today);
 
     TaskBar {
