@@ -163,11 +163,16 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
     await link(host, "survey-remarks").click();
     await seen(host, "words");
     const committee = await as("committee");
-    for (let left = 3; left > 0; left -= 1) {
-      const summary = `问卷里提到：${(await host.locator("label.pick").first().innerText()).trim()}`;
-      await fill(host, { summary });
-      await choose(host, "outcome", "need");
-      await button(host, "survey-group-save").click();
+    const summaries = [];
+    for (const group of await host.locator("main form section.slip").all()) {
+      const summary = `问卷里提到：${(await group.locator("label.pick").first().innerText()).trim()}`;
+      await group.locator('select[name^="outcome"]').selectOption("need");
+      await group.locator('input[name^="summary"]').fill(summary);
+      summaries.push(summary);
+    }
+    await button(host, "survey-group-save").click();
+    await says(host, t("survey-remarks-none"));
+    for (const summary of summaries) {
       await committee.goto("/work?kind=need_sort");
       await committee.locator("main li, main tr").filter({ hasText: summary }).locator('a[href^="/needs/"]').first().click();
       await choose(committee, "outcome", "do");
