@@ -2,6 +2,7 @@
 
 use super::BoardPlace;
 use super::figure::{describe_if_small, find_own_list_href, name_measure};
+use app::list_limits::to_length;
 use app::programme::report::format_amount;
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -102,8 +103,7 @@ impl FigureRequest {
     }
 
     fn cut_page<T>(&self, rows: Vec<T>) -> impl Iterator<Item = T> + use<T> {
-        let to_size = |n: u32| usize::try_from(n).unwrap_or(usize::MAX);
-        rows.into_iter().skip(to_size((self.page - 1) * ROWS_PER_PAGE)).take(to_size(ROWS_PER_PAGE))
+        rows.into_iter().skip(to_length((self.page - 1) * ROWS_PER_PAGE)).take(to_length(ROWS_PER_PAGE))
     }
 
     /// For a list that is read whole, and in which every row counts one.

@@ -1,7 +1,7 @@
 //! The gallery of published cases, and its export.
 
 use super::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
-use app::list_limits::truncate_to_page;
+use app::list_limits::{to_length, truncate_to_page};
 use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::id::{CaseId, MatterId};
@@ -85,7 +85,7 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
 
             let rows_max = query_row_limit(file, CARDS_PER_PAGE);
             let rows = case::search_published_case_studies(tx, within, category, &query.words, before, rows_max)?;
-            let shown = rows.chunks(CARDS_PER_PAGE as usize).next().filter(|_| file.is_none()).unwrap_or_default();
+            let shown = rows.chunks(to_length(CARDS_PER_PAGE)).next().filter(|_| file.is_none()).unwrap_or_default();
             let cards = load_case_cards(tx, shown, &w, today)?;
             Ok(LoadedCases { ancestors, total, rows, cards })
         })

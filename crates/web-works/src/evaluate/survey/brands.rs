@@ -1,6 +1,7 @@
 //! 一镇一品牌、一村一特色 on the pages of places. They stand in code order or take turns, so that no page ranks them (limit AF7).
 
 use crate::share::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryView, list_view_chips};
+use app::list_limits::to_length;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::response::Response;
@@ -91,7 +92,7 @@ pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result
     let reader = w.clone();
     let (ancestors, (total, cards)) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         let brands = survey::list_brands(tx, own.id)?;
-        let shown = brands.chunks(CARDS_PER_PAGE as usize).nth(page as usize - 1).unwrap_or_default();
+        let shown = brands.chunks(to_length(CARDS_PER_PAGE)).nth(to_length(page) - 1).unwrap_or_default();
         let total = u32::try_from(brands.len()).unwrap_or(u32::MAX);
         Ok((total, load_brand_cards(tx, shown, &reader)?))
     })

@@ -5,6 +5,7 @@ use super::pages::{ProgrammeWithPlace, load_programme, parse_programme_id};
 use super::plan;
 use super::task_bars::{TaskBars, choose_shown};
 use app::decide::talk::timeline::format_talk_form;
+use app::list_limits::to_length;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -392,7 +393,7 @@ async fn load_talks(ctx: &RequestContext, of: &Programme, work: &Work) -> Result
         .iter()
         .filter_map(|listed| build_coming_talk(listed, &w))
         .chain(held)
-        .take(LEAFLETS_SHOWN as usize)
+        .take(to_length(LEAFLETS_SHOWN))
         .collect();
     if rows.is_empty() {
         return Ok(None);
@@ -425,7 +426,7 @@ async fn load_bases(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work: &Wo
             .find(|association| association.id == listed.base.host);
         build_base_leaflet(listed, host.map(|host| host.name.as_str()), &w)
     };
-    let rows: Vec<_> = bases.iter().take(LEAFLETS_SHOWN as usize).map(build).collect();
+    let rows: Vec<_> = bases.iter().take(to_length(LEAFLETS_SHOWN)).map(build).collect();
     if rows.is_empty() {
         return Ok(None);
     }

@@ -1,7 +1,7 @@
 //! The matters that belong to a programme.
 
 use crate::programme::programme::pages::{ProgrammeWithPlace, load_authorised_programme};
-use app::list_limits::truncate_to_page;
+use app::list_limits::{to_length, truncate_to_page};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -45,7 +45,7 @@ async fn build_page(
     let own = one.clone();
     let belonging = ctx.read_transaction(move |tx| Ok(store::programme::programme::list_matters(tx, &own)?)).await?;
     let older = belonging.iter().map(|matter| matter.id).filter(|id| before.is_none_or(|before| *id < before));
-    let shown: Vec<_> = older.take(MATTERS_PER_PAGE as usize + 1).collect();
+    let shown: Vec<_> = older.take(to_length(MATTERS_PER_PAGE) + 1).collect();
     let mut matters = ctx.read_transaction(move |tx| Ok(matter::list_by_ids(tx, &shown)?)).await?;
     let more = truncate_to_page(&mut matters, MATTERS_PER_PAGE);
     let next = matters.last().filter(|_| more).map(|last| last.id);
