@@ -157,3 +157,4 @@ way-back-confirm = I understand, go on
 follow-corrected = corrected on { $day }: { $what }
 revision-field-beneficiaries = Who benefits
 way-back-private = A matter that left public view returns if its raiser says that it concerns the neighbours.
+revision-field-result_name = What now exists

@@ -157,3 +157,4 @@ way-back-confirm = 知道了，确定
 follow-corrected = { $day }有更正：{ $what }
 revision-field-beneficiaries = 谁受益
 way-back-private = 改为不公开的事：反映人说关系到邻居，就重新公开。
+revision-field-result_name = 办成了什么

@@ -53,7 +53,7 @@ impl MenuEntry {
         match self {
             Self::Work => ("/work", Action::ReadWork),
             Self::Place => ("/p/{code}/overview", Action::ReadPublic),
-            Self::Programmes => ("/programmes", Action::ReadPublic),
+            Self::Programmes => ("/programmes?skip=1", Action::ReadPublic),
             Self::AnnualReports => ("/annual-reports?at={code}", Action::ReadPublic),
             Self::Offers => ("/offers?at={code}", Action::ReadPublic),
             Self::Cases => ("/p/{code}/results", Action::ReadPublic),

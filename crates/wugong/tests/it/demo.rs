@@ -483,7 +483,7 @@ fn the_fullest_pages_take_few_round_trips() {
         visitor.get(&format!("{path}{}uncached", if path.contains('?') { '&' } else { '?' })).ok();
         db.round_trip_count() - before
     };
-    assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (8, Some(7)));
+    assert_eq!((count("/"), numbers.iter().map(|number| count(&format!("/m/{number}"))).max()), (7, Some(7)));
     assert!(numbers.iter().all(|number| count(&format!("/m/{number}?all=1&map=1")) <= 13));
 }
 

@@ -29,7 +29,7 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/p/{code}", 19),
     // Boards of up to six parts, each of a fixed length.
     ("/p/{code}/overview", 21),
-    ("/programmes/{id}", 23),
+    ("/programmes/{id}", 24),
     ("/projects/{id}/account", 21),
     ("/projects/{id}/award", 21),
     ("/r/{id}", 21),

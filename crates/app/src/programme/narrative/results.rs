@@ -64,7 +64,7 @@ impl Writer<'_, '_> {
         if money.as_i64() > 0 { self.say(key, &[("money", &self.w.format_money(&money))]) } else { String::new() }
     }
 
-    /// Who gave what. Residents are a sum, and organisations stand in the order of their names (limit E12).
+    /// The givers and their gifts. Residents are a sum, and organisations stand in the order of their names (limit E12).
     fn list_sources(&mut self, result: &MatterResult) -> Vec<String> {
         let mut clauses = vec![self.tell_money("annual-from-residents", result.funding.from_residents)];
 

@@ -76,7 +76,10 @@ pub(super) async fn list_programmes(ctx: RequestContext, asked: FormState) -> Re
         });
         return export_list(&w, file, "programmes", head, rows).await;
     }
-    if let ([only], [], false) | ([], [only], false) = (open.as_slice(), closed.as_slice(), going_on) {
+
+    // Only the menu skips a list of one. The released address keeps its answer.
+    let is_from_menu = asked.has_value("skip", "1");
+    if let ([only], [], true) | ([], [only], true) = (open.as_slice(), closed.as_slice(), is_from_menu) {
         return Ok(redirect_see_other(&format!("/programmes/{}", only.programme.id)));
     }
 
