@@ -98,6 +98,7 @@ const UNSEEN = {
   "/m/{number}/findings/{id}": "once there is advice; that story answers it",
   "/ideas/{id}/signatures": "the demo has no backed petition",
   "/conversations/{id}/refusals": "the demo has no refusal that waits",
+  "/activities/{id}": "from an organisation's list of activities, which the crawl misses on some days; the stories over HTTP open it",
   "/activities/{id}/files/{file}": "the demo's activities have no files",
   "/panels/{id}/book.json": "with two tables, once lists are published; the story of the vote does that",
   "/panels/{id}/categories.csv": "as above",
