@@ -2,7 +2,7 @@
 //! It has no deadline and compares only with its own past (AF7, AF8). See `docs/reference/annual-report.md`.
 
 pub use super::measure::{AnnualReportSection, CountedFigure, Measure, decode_figures, encode_figures};
-use super::narrative::{Narrative, TOLD_MAX, Told};
+use super::narrative::{Narrative, ReportItem, TOLD_MAX};
 use crate::id::{AnnualReportId, MatterId, OrganisationId, PlaceId};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -37,7 +37,7 @@ pub struct AnnualReport {
     /// `None` in a report from before schema 0474, which keeps the wording that it was published in.
     pub paragraphs: Option<[String; 6]>,
     /// What gets a paragraph. `None` before the first count presets it, and in a report from before schema 0486, which keeps its layout.
-    pub told: Option<Vec<Told>>,
+    pub told: Option<Vec<ReportItem>>,
     /// Empty without `told`, and in a list of reports.
     pub narrative: Narrative,
     /// Why this edition replaces a published one.
@@ -132,7 +132,7 @@ impl AnnualReport {
         faults.into_result(Some(Self { opening, problems, next_steps, paragraphs, reason, ..self }))
     }
 
-    pub fn with_told(self, told: Vec<Told>) -> Result<Self, AnnualReportRefusal> {
+    pub fn with_told(self, told: Vec<ReportItem>) -> Result<Self, AnnualReportRefusal> {
         if told.len() > TOLD_MAX {
             return Err(AnnualReportRefusal::TooMuchTold { max: TOLD_MAX });
         }
@@ -220,7 +220,7 @@ impl Auditable for AnnualReport {
             sheet.write_text_digest(name, text);
         }
         if let Some(told) = &self.told {
-            sheet.write_text_digest("told", &Told::join(told));
+            sheet.write_text_digest("told", &ReportItem::join(told));
             sheet.write_text_digest("narrative", &self.narrative.to_audit_text());
         }
         sheet.write_optional_text_digest("reason", self.reason.as_deref());

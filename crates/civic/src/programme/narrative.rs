@@ -18,13 +18,13 @@ const GAP_MARK: char = '\u{2}';
 
 /// Something that the office has ticked, and that gets a paragraph.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum ReportItem {
     Result(MatterId),
     Base(BaseId),
     Brand(SurveyId, PlaceId),
 }
 
-impl fmt::Display for Told {
+impl fmt::Display for ReportItem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Result(matter) => write!(f, "result:{matter}"),
@@ -34,7 +34,7 @@ impl fmt::Display for Told {
     }
 }
 
-impl Told {
+impl ReportItem {
     pub fn parse(text: &str) -> Option<Self> {
         match *text.split(':').collect::<Vec<_>>() {
             ["result", matter] => MatterId::parse(matter).map(Self::Result),
@@ -56,7 +56,7 @@ impl Told {
 /// What the preset knows of a result, base or brand. It knows no amount, so it cannot order by one.
 #[derive(Clone, Copy, Debug)]
 pub struct Candidate {
-    pub told: Told,
+    pub told: ReportItem,
     pub area: PlaceId,
     pub category: Option<Category>,
     /// How many of the facts that a paragraph tells are on record.
@@ -64,7 +64,7 @@ pub struct Candidate {
 }
 
 /// Picks those with the fullest records, and spreads them over areas and categories. Of equals the earlier one wins.
-pub fn choose_preset(mut left: Vec<Candidate>, wanted: usize) -> Vec<Told> {
+pub fn choose_preset(mut left: Vec<Candidate>, wanted: usize) -> Vec<ReportItem> {
     let mut chosen: Vec<Candidate> = Vec::new();
 
     while chosen.len() < wanted {
@@ -186,9 +186,10 @@ mod tests {
 
     #[test]
     fn the_preset_takes_full_records_and_spreads_over_areas() {
-        let candidate = |n, area, facts| Candidate { told: Told::Result(id(n)), area: id(area), category: None, facts };
+        let candidate =
+            |n, area, facts| Candidate { told: ReportItem::Result(id(n)), area: id(area), category: None, facts };
         let all = vec![candidate(1, 1, 1), candidate(2, 1, 5), candidate(3, 1, 5), candidate(4, 2, 5)];
 
-        assert_eq!(choose_preset(all, 2), [Told::Result(id(2)), Told::Result(id(4))]);
+        assert_eq!(choose_preset(all, 2), [ReportItem::Result(id(2)), ReportItem::Result(id(4))]);
     }
 }

@@ -10,7 +10,7 @@ use civic::people::deed::DeedKind;
 use civic::programme::annual_report::{
     AnnualReport, CountedFigure, Measure, decode_figures, encode_figures, first_day_of_year,
 };
-use civic::programme::narrative::{Narrative, Told};
+use civic::programme::narrative::{Narrative, ReportItem};
 use civic::programme::work_plan::Task;
 use civic::record::{AuditVerb, EntityKind};
 use civic::time::Day;
@@ -40,9 +40,9 @@ entity_table! {
             .filter(|all| all.iter().any(Option::is_some))
             .map(|all| all.map(Option::unwrap_or_default)),
         told: {
-            told: mutable -> Option<String> = one.told.as_deref().map(Told::join),
+            told: mutable -> Option<String> = one.told.as_deref().map(ReportItem::join),
         } => match told {
-            Some(text) => Some(Told::parse_list(&text).ok_or_else(|| row.corrupt_error())?),
+            Some(text) => Some(ReportItem::parse_list(&text).ok_or_else(|| row.corrupt_error())?),
             None => None,
         },
         narrative: {} => Narrative::default(),

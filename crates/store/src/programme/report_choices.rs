@@ -9,7 +9,7 @@ use civic::lifecycle::matter::Category;
 use civic::lifecycle::result::Outcome;
 use civic::people::practice_base::PracticeBase;
 use civic::programme::annual_report::{AnnualReport, first_day_of_year};
-use civic::programme::narrative::Told;
+use civic::programme::narrative::ReportItem;
 use civic::time::Day;
 use civic::token::StrEnum;
 
@@ -62,8 +62,8 @@ pub struct BrandChoice {
 }
 
 impl BrandChoice {
-    pub const fn told(&self) -> Told {
-        Told::Brand(self.survey, self.place)
+    pub const fn told(&self) -> ReportItem {
+        ReportItem::Brand(self.survey, self.place)
     }
 }
 
@@ -125,11 +125,11 @@ impl ReportChoices {
         Ok(Self { results, bases, brands })
     }
 
-    pub fn offers(&self, told: Told) -> bool {
+    pub fn offers(&self, told: ReportItem) -> bool {
         match told {
-            Told::Result(matter) => self.results.iter().any(|result| result.matter == matter),
-            Told::Base(id) => self.bases.iter().any(|listed| listed.base.id == id),
-            Told::Brand(..) => self.brands.iter().any(|brand| brand.told() == told),
+            ReportItem::Result(matter) => self.results.iter().any(|result| result.matter == matter),
+            ReportItem::Base(id) => self.bases.iter().any(|listed| listed.base.id == id),
+            ReportItem::Brand(..) => self.brands.iter().any(|brand| brand.told() == told),
         }
     }
 }

@@ -8,7 +8,7 @@ use civic::id::{ContributionId, OrganisationId};
 use civic::money::sum_amounts;
 use civic::people::deed::{Deed, DeedKind, count_records};
 use civic::programme::annual_report::first_day_of_year;
-use civic::programme::narrative::Told;
+use civic::programme::narrative::ReportItem;
 use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -103,7 +103,8 @@ impl Writer<'_, '_> {
 
     /// The named gifts that no result's paragraph tells, in the order of the givers' names (limit E12).
     pub(super) fn tell_other_gifts(&mut self, deeds: &[Deed]) -> Result<String> {
-        let is_told = |deed: &Deed| deed.matter.as_ref().is_some_and(|matter| self.is_ticked(Told::Result(matter.id)));
+        let is_told =
+            |deed: &Deed| deed.matter.as_ref().is_some_and(|matter| self.is_ticked(ReportItem::Result(matter.id)));
         let mut gifts: Vec<_> = deeds.iter().filter(|deed| deed.kind == DeedKind::Gift && !is_told(deed)).collect();
         gifts.sort_by_key(|deed| (deed.doer_name.clone(), deed.page));
 

@@ -2,7 +2,7 @@
 
 use crate::Result;
 use civic::lifecycle::result::{Funding, MatterResult, Outcome, Verdict};
-use civic::programme::narrative::{Candidate, Told, choose_preset};
+use civic::programme::narrative::{Candidate, ReportItem, choose_preset};
 use store::Tx;
 use store::programme::report_choices::{ReportChoices, ResultChoice};
 
@@ -34,7 +34,12 @@ fn count_facts(result: &MatterResult) -> usize {
     count_known(&main) * MAIN_FACT_WEIGHT + count_known(&further)
 }
 
-fn choose_results(tx: &mut Tx<'_>, choices: &ReportChoices, outcome: Outcome, wanted: usize) -> Result<Vec<Told>> {
+fn choose_results(
+    tx: &mut Tx<'_>,
+    choices: &ReportChoices,
+    outcome: Outcome,
+    wanted: usize,
+) -> Result<Vec<ReportItem>> {
     let mut offered: Vec<&ResultChoice> = choices.results.iter().filter(|choice| choice.outcome == outcome).collect();
     offered.sort_by_key(|choice| !choice.has_name_or_case);
     offered.truncate(RESULTS_READ_MAX);
@@ -42,7 +47,7 @@ fn choose_results(tx: &mut Tx<'_>, choices: &ReportChoices, outcome: Outcome, wa
     let ids: Vec<_> = offered.iter().map(|choice| choice.matter).collect();
     let results = store::lifecycle::result::load_by_ids(tx, &ids)?;
     let candidates = results.iter().zip(offered).map(|(result, choice)| Candidate {
-        told: Told::Result(result.matter.id),
+        told: ReportItem::Result(result.matter.id),
         area: choice.area,
         category: result.matter.categories.first().copied(),
         facts: count_facts(result),
@@ -50,9 +55,9 @@ fn choose_results(tx: &mut Tx<'_>, choices: &ReportChoices, outcome: Outcome, wa
     Ok(choose_preset(candidates.collect(), wanted))
 }
 
-pub(super) fn choose(tx: &mut Tx<'_>, choices: &ReportChoices) -> Result<Vec<Told>> {
+pub(super) fn choose(tx: &mut Tx<'_>, choices: &ReportChoices) -> Result<Vec<ReportItem>> {
     let bases = choices.bases.iter().map(|listed| Candidate {
-        told: Told::Base(listed.base.id),
+        told: ReportItem::Base(listed.base.id),
         area: listed.base.place,
         category: None,
         facts: listed.base.results.is_some().into(),

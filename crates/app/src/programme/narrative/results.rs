@@ -10,7 +10,7 @@ use civic::people::practice_base::PracticeBaseTheme;
 use civic::people::standing::StaffRole;
 use civic::people::vocabulary::Vocabulary;
 use civic::programme::annual_report::Measure;
-use civic::programme::narrative::Told;
+use civic::programme::narrative::ReportItem;
 use store::lifecycle::result::load_by_ids;
 use store::people::practice_base::ListedPracticeBase;
 use store::programme::report_choices::{BrandChoice, ReportChoices};
@@ -208,7 +208,7 @@ impl Writer<'_, '_> {
     pub(super) fn tell_results(&mut self, choices: &ReportChoices, outcome: Outcome) -> Result<Vec<Paragraph>> {
         let ticked =
             choices.results.iter().rev().filter(|choice| choice.outcome == outcome).map(|choice| choice.matter);
-        let ids: Vec<_> = ticked.filter(|matter| self.is_ticked(Told::Result(*matter))).collect();
+        let ids: Vec<_> = ticked.filter(|matter| self.is_ticked(ReportItem::Result(*matter))).collect();
 
         let results = load_by_ids(self.tx, &ids)?;
         let tell = |(nth, result): (usize, &MatterResult)| match outcome {

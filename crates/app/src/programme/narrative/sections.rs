@@ -9,7 +9,7 @@ use civic::id::{PlaceId, ProgrammeId};
 use civic::lifecycle::result::Outcome;
 use civic::money::Fen;
 use civic::programme::annual_report::{AnnualReportSection, Measure};
-use civic::programme::narrative::Told;
+use civic::programme::narrative::ReportItem;
 use civic::programme::work_plan::Task;
 use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
@@ -169,7 +169,7 @@ impl Writer<'_, '_> {
         paragraphs.extend(self.tell_kept_promises(&deeds).into_iter().map(Paragraph::from));
 
         for listed in &choices.bases {
-            if self.is_ticked(Told::Base(listed.base.id)) {
+            if self.is_ticked(ReportItem::Base(listed.base.id)) {
                 paragraphs.push(self.tell_base(listed));
             }
         }

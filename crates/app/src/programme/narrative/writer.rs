@@ -6,7 +6,7 @@ use crate::{Locale, Result};
 use civic::id::{MatterId, OrganisationId, PlaceId};
 use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
 use civic::programme::annual_report::{AnnualReport, AnnualReportSection, Measure};
-use civic::programme::narrative::{Narrative, Told};
+use civic::programme::narrative::{Narrative, ReportItem};
 use civic::time::Day;
 use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,7 +129,7 @@ impl<'a, 't> Writer<'a, 't> {
         }
     }
 
-    pub(super) fn is_ticked(&self, told: Told) -> bool {
+    pub(super) fn is_ticked(&self, told: ReportItem) -> bool {
         self.report.told.as_ref().is_some_and(|ticked| ticked.contains(&told))
     }
 

@@ -5,7 +5,7 @@ use app::{Locale, Result};
 use civic::id::AnnualReportId;
 use civic::lifecycle::result::Outcome;
 use civic::programme::annual_report::AnnualReport;
-use civic::programme::narrative::Told;
+use civic::programme::narrative::ReportItem;
 use store::programme::report_choices::ReportChoices;
 use web::{FormState, RequestContext};
 
@@ -26,16 +26,16 @@ pub(super) struct ChoicesView {
 }
 
 /// `None` if the office changed no tick of this edition. The form can have shown none, or those of another subject or year.
-pub(super) fn read_changed_ticks(form: &FormState, edition: &AnnualReport) -> Option<Vec<Told>> {
+pub(super) fn read_changed_ticks(form: &FormState, edition: &AnnualReport) -> Option<Vec<ReportItem>> {
     let stored = edition.told.as_ref().filter(|_| form.has_value("ticks_of", &edition.id.to_string()))?;
-    let ticked: Vec<_> = form.all_values("told").filter_map(Told::parse).collect();
+    let ticked: Vec<_> = form.all_values("told").filter_map(ReportItem::parse).collect();
 
     (ticked.len() != stored.len() || stored.iter().any(|told| !ticked.contains(told))).then_some(ticked)
 }
 
 /// The results month by month, then the bases and the brands.
 fn list_groups(offered: &ReportChoices, w: &Locale) -> Vec<ChoiceGroup> {
-    let choice = |told: Told, label: &str, note: &[&str]| Choice {
+    let choice = |told: ReportItem, label: &str, note: &[&str]| Choice {
         value: told.to_string(),
         label: label.to_owned(),
         note: w.join_list(note),
@@ -48,7 +48,7 @@ fn list_groups(offered: &ReportChoices, w: &Locale) -> Vec<ChoiceGroup> {
         };
         let choices = results.iter().rev().map(|result| {
             let outcome = if result.outcome == Outcome::Failed { w.enum_label(result.outcome) } else { String::new() };
-            choice(Told::Result(result.matter), &result.name, &[&result.place_name, &month, &outcome])
+            choice(ReportItem::Result(result.matter), &result.name, &[&result.place_name, &month, &outcome])
         });
         groups
             .push(ChoiceGroup { choices: choices.collect(), caption: w.t1("annual-choices-results", "month", &month) });
@@ -58,7 +58,7 @@ fn list_groups(offered: &ReportChoices, w: &Locale) -> Vec<ChoiceGroup> {
     let bases = offered
         .bases
         .iter()
-        .map(|listed| choice(Told::Base(listed.base.id), &listed.base.name, &[&listed.place_name, &base]));
+        .map(|listed| choice(ReportItem::Base(listed.base.id), &listed.base.name, &[&listed.place_name, &base]));
     groups.push(ChoiceGroup { choices: bases.collect(), caption: base });
 
     let brand = w.t("annual-choices-brands");
