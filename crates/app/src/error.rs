@@ -7,6 +7,9 @@ use pdf::document::PdfError;
 /// The result of every handler.
 pub type Result<T> = std::result::Result<T, Error>;
 
+/// The log target of the event that gives the kind and key of each refusal that is shown.
+pub const REFUSAL_LOG_TARGET: &str = "refusal";
+
 /// A domain rule's refusal (from `civic`), ready to be rendered in any language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusalMessage {
@@ -31,6 +34,21 @@ impl RefusalMessage {
             field: refusal.field(),
             rule: refusal.rule().map(str::to_owned),
         }
+    }
+}
+
+impl Refuse for RefusalMessage {
+    fn kind(&self) -> RefusalKind {
+        self.kind
+    }
+    fn key(&self) -> &'static str {
+        self.key
+    }
+    fn values(&self) -> Vec<(&'static str, RefusalMessageValue)> {
+        self.values.clone()
+    }
+    fn field(&self) -> Option<&'static str> {
+        self.field
     }
 }
 

@@ -394,17 +394,12 @@ impl Locale {
             Lang::En => format!("{money} yuan"),
         }
     }
-    /// Translates a refusal into its message.
+    /// Translates a refusal into its message. Every refusal that a page shows passes here, so the event tells its kind.
     pub fn refusal_message(&self, refusal: &dyn Refuse, today: &Day) -> String {
-        self.translate_with_domain_values(refusal.key(), &refusal.values(), today)
-    }
-    /// Translates a key with argument values from `civic`.
-    pub fn translate_with_domain_values(
-        &self,
-        key: &str,
-        values: &[(&'static str, RefusalMessageValue)],
-        today: &Day,
-    ) -> String {
+        let key = refusal.key();
+        let values = refusal.values();
+        tracing::trace!(target: crate::error::REFUSAL_LOG_TARGET, kind = ?refusal.kind(), key);
+
         let has_other_year = values
             .iter()
             .any(|(_, value)| matches!(value, RefusalMessageValue::Day(day) if day.year() != today.year()));

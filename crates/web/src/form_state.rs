@@ -3,7 +3,6 @@
 use super::handler::ErrorResponse;
 use super::request_context::RequestContext;
 use super::unread_body::declared_length;
-use app::error::RefusalMessage;
 use app::{App, Error, Locale};
 use axum::body::Bytes;
 use axum::extract::multipart::MultipartError;
@@ -147,19 +146,11 @@ impl FormState {
         today: &Day,
     ) -> app::Result<()> {
         match error {
-            Error::Refused(answer) => {
-                let RefusalMessage { key, values, field, .. } = *answer;
-                self.add_error(field.unwrap_or(fallback), w.translate_with_domain_values(key, &values, today));
-                Ok(())
-            }
-            Error::Faults(answers) => {
-                for RefusalMessage { key, values, field, .. } in answers {
-                    self.add_error(field.unwrap_or(fallback), w.translate_with_domain_values(key, &values, today));
-                }
-                Ok(())
-            }
-            other => Err(other),
+            Error::Refused(refusal) => self.add_refusal_error(&*refusal, fallback, w, today),
+            Error::Faults(refusals) => self.add_refusal_errors(&refusals, fallback, w, today),
+            other => return Err(other),
         }
+        Ok(())
     }
     /// Returns the result of a successful write. A refusal is attached to its field, or to `fallback`, and gives
     /// `None`.

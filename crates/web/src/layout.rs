@@ -485,12 +485,9 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
         Error::TooLarge if size > super::form_state::UPLOAD_REQUEST_BYTES_MAX => {
             (w.t("error-too-large-title"), w.t1("error-too-large-file", "size", size.div_ceil(1 << 20)))
         }
-        Error::Refused(answer) => {
-            (w.t("error-refused-title"), w.translate_with_domain_values(answer.key, &answer.values, &ctx.today))
-        }
+        Error::Refused(answer) => (w.t("error-refused-title"), w.refusal_message(&**answer, &ctx.today)),
         Error::Faults(answers) => {
-            let said: Vec<String> =
-                answers.iter().map(|a| w.translate_with_domain_values(a.key, &a.values, &ctx.today)).collect();
+            let said: Vec<String> = answers.iter().map(|a| w.refusal_message(a, &ctx.today)).collect();
             (w.t("error-refused-title"), said.join(" "))
         }
         other => (

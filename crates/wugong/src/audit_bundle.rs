@@ -81,7 +81,7 @@ pub fn write_audit_bundle(
 ) -> anyhow::Result<AuditBundle> {
     let said = |error: Error| match error {
         Error::Store(error) => error.into(),
-        Error::Refused(no) => anyhow!(w.translate_with_domain_values(no.key, &no.values, &of.1.until)),
+        Error::Refused(no) => anyhow!(w.refusal_message(&*no, &of.1.until)),
         other => anyhow!("{other:?}"),
     };
     let full = || format!("{} cannot be written", to.display());

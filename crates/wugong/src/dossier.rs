@@ -47,11 +47,7 @@ pub fn export_dossier(settings: &Settings, take: &Take, w: &Locale) -> Result<St
         Error::Store(store::Error::Missing) | Error::NotFound => anyhow!("{} has no matter {number}", county.name),
         Error::Store(error) => error.into(),
         Error::Refused(no) => {
-            anyhow!(w.translate_with_domain_values(
-                no.key,
-                &no.values,
-                &app::App::county_time_zone(&county).local_day_of(app.now())
-            ))
+            anyhow!(w.refusal_message(&*no, &app::App::county_time_zone(&county).local_day_of(app.now())))
         }
         other => anyhow!("{other:?}"),
     };

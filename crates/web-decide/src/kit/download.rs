@@ -88,7 +88,7 @@ async fn respond_with_offline_data(ctx: &RequestContext, taken: Result<(OfflineK
         }
         Err(Error::Refused(why)) => Ok(build_json_response(
             StatusCode::CONFLICT,
-            &json!({ "error": ctx.locale().translate_with_domain_values(why.key, &why.values, &ctx.today) }),
+            &json!({ "error": ctx.locale().refusal_message(&*why, &ctx.today) }),
         )),
         Err(error) => Err(error),
     }

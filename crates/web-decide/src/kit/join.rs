@@ -126,7 +126,7 @@ fn build_merge_page(
         .iter()
         .map(|one| RefusedOfflineStepsView {
             key: one.key.clone(),
-            why: w.translate_with_domain_values(one.why.key, &one.why.values, &ctx.today),
+            why: w.refusal_message(&one.why, &ctx.today),
             acts: one.acts.iter().take(REFUSED_STEPS_SHOWN_MAX).map(|act| teller.describe_action(act)).collect(),
             leave: w.t1("kit-join-leave-out", "n", one.acts.len()),
         })

@@ -179,7 +179,7 @@ pub(super) async fn freeze_voter_list(
     .await;
     match written {
         Err(Error::Refused(answer)) if answer.kind == civic::refusal::RefusalKind::Invalid => {
-            let refused = ctx.locale().translate_with_domain_values(answer.key, &answer.values, &ctx.today);
+            let refused = ctx.locale().refusal_message(&*answer, &ctx.today);
             build_freeze_voter_list_page(&ctx, &loaded, form, Some(refused)).await?.render_unprocessable()
         }
         done => done,

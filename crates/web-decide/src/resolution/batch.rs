@@ -145,7 +145,7 @@ pub(super) async fn resolve_and_post_motions(
                     (Some("sum"), Some(field)) => field,
                     _ => &one.who_field,
                 };
-                form.add_error(field, w.translate_with_domain_values(refusal.key, &refusal.values, &ctx.today));
+                form.add_error(field, w.refusal_message(&*refusal, &ctx.today));
             }
             (written, _) => return written,
         }

@@ -153,7 +153,7 @@ fn build_error_response(ctx: &RequestContext, error: &Error, format: ResponseFor
         _ => StatusCode::BAD_REQUEST,
     };
     let said = |one: &RefusalMessage| {
-        let sentence = w.translate_with_domain_values(one.key, &one.values, &ctx.today);
+        let sentence = w.refusal_message(one, &ctx.today);
         one.field.map(|field| format!("{field}: ")).unwrap_or_default() + &sentence
     };
     let sentences = match error {
