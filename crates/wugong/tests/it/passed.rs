@@ -87,6 +87,14 @@ impl Town {
         let serial = u32::try_from(first.id.uuid().as_u64_pair().1 % 900_000).unwrap() + 1;
         let number = PublicNumber { abbreviation: PlaceAbbreviation::parse("ZX").unwrap(), year: today.year(), serial };
         let shown = number.to_string();
+        let sorter = civic::people::account::create_staff_account(
+            self.id(),
+            &format!("sorter-{serial}"),
+            "柳村官",
+            self.village,
+            today,
+        )
+        .unwrap();
         let form = TriageForm {
             handed: None,
             sorting: TriageDecision::SelfGovernance,
@@ -94,7 +102,7 @@ impl Town {
             public_text: PUBLIC_TEXT,
             categories: &[matter::Category::Drainage],
             pressing: &[],
-            owner: self.id(),
+            owner: sorter.id,
             referred_to: "",
         };
         let (sorted, spine) = need::triage_need(&first, &raised, &form, Some(number), today).unwrap();
@@ -110,6 +118,7 @@ impl Town {
         let made = Passed { number: shown, code: code.to_digit_string(), matter: spine.id, meeting, motion, count };
         let written = made.clone();
         self.deed(move |deed| {
+            deed.insert(&sorter, AuditVerb::Create)?;
             deed.insert(&spine, AuditVerb::Create)?;
             deed.insert(&sorted, AuditVerb::Create)?;
             deed.insert(&open, AuditVerb::Create)?;
