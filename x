@@ -20,7 +20,11 @@ help() {
 ./x test --rare NAME one rare group: outage, slow, modes, days, wheel or package
 ./x test --browser [WORD..]
                      the browser stories whose file names contain a word, in all their modes
-./x simulate [SEED..] simulated years of a village, with these seeds or with ten fresh ones
+./x simulate [--minutes N] [--routes PART,..] [SEED]
+                     short runs from the stories' states, on every core, for ten minutes or for N (docs/developing/simulator.md)
+./x simulate --plan LINE
+                     one run, as a failure has printed it
+./x simulate --index records the stories anew, after a writing route or a story that the index names has changed
 ./x check            only formatting, lints and types
 ./x shots [URL..]    pictures of the ten main pages of a demo, or of these: phone, desk, dark, large type, printed, into e2e/out
 ./x bench [ARGS]     a release build and the measurements, on the disk of /var/tmp; a part of them: ./x bench --only pages
@@ -184,12 +188,22 @@ bench() {
 }
 
 simulate() {
-  local seeds=("$@")
-  if [ $# = 0 ]; then for _ in {1..10}; do seeds+=("$RANDOM"); done; fi
-  [[ ${seeds[*]} =~ ^[0-9\ ]+$ ]] || die "a seed is a whole number"
+  local test=fresh_runs_find_no_fault
+  export WUGONG_TEST_SEED=$RANDOM
+  while [ $# != 0 ]; do
+    case $1 in
+      --minutes) [[ ${2:-} =~ ^[0-9]+$ ]] || die "--minutes takes a whole number"; export WUGONG_SIMULATOR_MINUTES=$2; shift ;;
+      --routes) [ -n "${2:-}" ] || die "--routes takes parts of routes, such as /bills,/levies"; export WUGONG_SIMULATOR_ROUTES=$2; shift ;;
+      --plan) [ -n "${2:-}" ] || die "--plan takes a line of a failure, in quotes"; export WUGONG_SIMULATOR_PLAN=$2; test=one_plan_runs_clean; shift ;;
+      --index) test=the_index_is_written ;;
+      *) [[ $1 =~ ^[0-9]+$ ]] || die "a seed is a whole number, and $1 is no option of ./x simulate"; WUGONG_TEST_SEED=$1 ;;
+    esac
+    shift
+  done
 
   need_rust
-  WUGONG_TEST_SEED=$(IFS=, && echo "${seeds[*]}") cargo test --locked --workspace --test it -- --include-ignored --nocapture simulator::
+  need_fonts
+  cargo test --locked --workspace --test it -- --ignored --nocapture --exact "simulator::$test" | grep --line-buffered -vE '^$|^running 0 tests|^test result: ok. 0 passed'
 }
 
 command=${1:-help}

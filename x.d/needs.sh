@@ -56,10 +56,14 @@ need_postgres() {
   install postgresql
 }
 
+need_fonts() {
+  [ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || install fonts-noto-cjk
+}
+
 need_packaging() {
   have dpkg-shlibdeps || install dpkg-dev
   have python3 || install python3
-  [ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || install fonts-noto-cjk
+  need_fonts
 }
 
 can_boot_container() { have apt-get && (with_root unshare --mount --net --pid --fork true) 2>/dev/null; }

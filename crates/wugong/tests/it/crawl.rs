@@ -28,7 +28,7 @@ pub fn route_of(method: &str, path: &str) -> Option<&'static web::Route> {
 }
 
 /// The text of a body. A PDF has none here: it holds glyphs, and is set from the same data as its page.
-fn unpacked(bytes: &[u8]) -> String {
+pub fn unpacked(bytes: &[u8]) -> String {
     if !bytes.starts_with(b"PK") {
         return String::from_utf8(bytes.to_vec()).unwrap_or_default();
     }

@@ -1038,7 +1038,7 @@ fn crowds(engine: &str) {
             }
             Err(failed) => {
                 drop(town);
-                let (left, (why, told)) = cut_down(engine, rounds, failed, |town, fewer| run(&town, fewer).err());
+                let (left, (why, told)) = cut_down(rounds, failed, |fewer| run(&fresh(engine), fewer).err());
                 let left = left.len();
                 panic!("seed {seed} on {engine}, cut down to {left} rounds:\n{}\n\n{why}", told.join("\n"));
             }

@@ -44,13 +44,8 @@ pub fn fresh(engine: &str) -> Town {
     if engine == "sqlite" { Town::on_sqlite() } else { Town::on_postgres() }
 }
 
-/// Leaves parts of a failing plan out as long as the rest still fails, each time in a fresh town. Answers what is left, and how it failed.
-pub fn cut_down<T: Clone, E>(
-    engine: &str,
-    mut plan: Vec<T>,
-    mut failed: E,
-    run: impl Fn(Town, &[T]) -> Option<E>,
-) -> (Vec<T>, E) {
+/// Leaves parts of a failing plan out as long as the rest still fails. Answers what is left, and how it failed.
+pub fn cut_down<T: Clone, E>(mut plan: Vec<T>, mut failed: E, run: impl Fn(&[T]) -> Option<E>) -> (Vec<T>, E) {
     let mut tries = 0;
     let mut size = plan.len() / 2;
     while size > 0 && tries < TRIES {
@@ -59,7 +54,7 @@ pub fn cut_down<T: Clone, E>(
             let mut fewer = plan.clone();
             fewer.drain(at..(at + size).min(fewer.len()));
             tries += 1;
-            match run(fresh(engine), &fewer) {
+            match run(&fewer) {
                 Some(why) => (plan, failed) = (fewer, why),
                 None => at += size,
             }

@@ -881,7 +881,7 @@ fn two_years(engine: &str) {
         };
         let plan = plan(seed);
         if let Some(failed) = run(town, &plan) {
-            let (left, why) = cut_down(engine, plan, failed, run);
+            let (left, why) = cut_down(plan, failed, |fewer| run(fresh(engine), fewer));
             panic!("seed {seed} on {engine}:\n{left:#?}\n\n{why}");
         }
     }

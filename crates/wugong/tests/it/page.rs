@@ -1,9 +1,12 @@
 //! A browser as far as a story needs one: cookies, pages read as people read them, forms filled in and sent as browsers send them.
 
-use crate::watch;
+use crate::simulator::recorder;
+use crate::town::Scene;
+use crate::watch::{self, ShownRefusal};
 use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Request, StatusCode, header};
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use testkit::html::{self, Token};
 use testkit::text::contains_substring;
@@ -17,11 +20,13 @@ pub struct Visitor {
     host: String,
     jar: Arc<Mutex<Vec<(String, String)>>>,
     headers: Vec<(&'static str, &'static str)>,
+    /// Only while the simulator records the story.
+    pub scene: Option<Arc<Scene>>,
 }
 
 impl Visitor {
     pub fn new(router: Router, runtime: Arc<tokio::runtime::Runtime>, host: &str) -> Self {
-        Self { router, runtime, host: host.to_owned(), jar: Arc::default(), headers: Vec::new() }
+        Self { router, runtime, host: host.to_owned(), jar: Arc::default(), headers: Vec::new(), scene: None }
     }
 
     /// Sends this header with every request.
@@ -31,7 +36,13 @@ impl Visitor {
     }
     /// The same router under another host name, with an empty jar.
     pub fn at_host(&self, host: &str) -> Self {
-        Self::new(self.router.clone(), self.runtime.clone(), host)
+        Self { scene: self.scene.clone(), ..Self::new(self.router.clone(), self.runtime.clone(), host) }
+    }
+    pub fn host(&self) -> &str {
+        &self.host
+    }
+    pub fn cookies(&self) -> Vec<(String, String)> {
+        self.jar.lock().unwrap().clone()
     }
 
     /// Puts a cookie into the jar.
@@ -95,7 +106,15 @@ impl Visitor {
         for cookie in headers.get_all(header::SET_COOKIE) {
             self.take(cookie.to_str().unwrap());
         }
-        Page { visitor: self.clone(), path: asked, status, headers, bytes }
+        Page {
+            visitor: self.clone(),
+            path: asked,
+            status,
+            headers,
+            bytes,
+            refusals: watch::take_refusals(),
+            answers: None,
+        }
     }
 
     /// Takes a cookie as a browser would: one whose name begins with `__Host-` only when it is for this host, every path and
@@ -124,6 +143,9 @@ pub struct Page {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub bytes: Vec<u8>,
+    pub refusals: Vec<ShownRefusal>,
+    /// The writing form to which this is the answer.
+    pub answers: Option<Arc<Form>>,
 }
 
 impl Page {
@@ -265,13 +287,24 @@ pub struct Form {
     post: bool,
     multipart: bool,
     fields: Vec<Field>,
-    files: Vec<(String, String, String, Vec<u8>)>,
+    pub files: Vec<Upload>,
+    /// The names of the fields that the story has filled in.
+    pub touched: BTreeSet<String>,
+}
+
+#[derive(Clone, serde::Serialize, serde::Deserialize)]
+pub struct Upload {
+    pub field: String,
+    pub file_name: String,
+    pub media_type: String,
+    pub bytes: Vec<u8>,
 }
 
 impl Form {
     /// Types into a field or picks its option. The field has to be there, and the option too.
     #[track_caller]
     pub fn set(mut self, name: &str, value: &str) -> Self {
+        self.touched.insert(name.to_owned());
         let options: Vec<usize> = self
             .fields
             .iter()
@@ -309,6 +342,7 @@ impl Form {
         let found = self.fields.iter_mut().find(|f| f.name == name && f.kind == Kind::Box && f.value == value);
         let Some(field) = found else { self.lacks(name) };
         field.on = on;
+        self.touched.insert(name.to_owned());
         self
     }
     /// Puts a file into a field.
@@ -318,7 +352,12 @@ impl Form {
         if !self.fields.iter().any(|f| f.name == name && f.kind == Kind::File) {
             self.lacks(name);
         }
-        self.files.push((name.to_owned(), file_name.to_owned(), media_type.to_owned(), bytes.to_vec()));
+        self.files.push(Upload {
+            field: name.to_owned(),
+            file_name: file_name.to_owned(),
+            media_type: media_type.to_owned(),
+            bytes: bytes.to_vec(),
+        });
         self
     }
     /// Sends it by the button of that name and value, where several do different things.
@@ -332,10 +371,12 @@ impl Form {
         let found = self.fields.iter_mut().find(|f| f.name == name && f.kind == Kind::Button && f.value == value);
         let Some(field) = found else { self.lacks(name) };
         field.on = true;
+        self.touched.insert(name.to_owned());
         self
     }
     /// Changes a field as no browser would: a hidden one, or one that is not there.
     pub fn forge(mut self, name: &str, value: &str) -> Self {
+        self.touched.insert(name.to_owned());
         self.fields.retain(|f| f.name != name);
         self.fields.push(Field { name: name.to_owned(), value: value.to_owned(), kind: Kind::Hidden, on: true });
         self
@@ -388,7 +429,7 @@ impl Form {
     /// What it would send, without its key and its token: two forms that say the same are equal in it.
     pub fn content(&self) -> String {
         let sent = self.fields.iter().filter(|f| f.on && !matches!(f.name.as_str(), "form" | "csrf"));
-        let files = self.files.iter().map(|(name, .., bytes)| format!("{name}={bytes:?}"));
+        let files = self.files.iter().map(|file| format!("{}={:?}", file.field, file.bytes));
         sent.map(|f| format!("{}={}", f.name, f.value)).chain(files).collect::<Vec<_>>().join("\n")
     }
     /// Whose browser it is in.
@@ -410,7 +451,21 @@ impl Form {
         panic!("the form for {} has no such field: {name}; it has {:?}", self.action, self.fields)
     }
 
-    fn sent(&self) -> Vec<(&str, &str)> {
+    pub fn hidden(&self) -> Vec<(&str, &str)> {
+        self.fields.iter().filter(|f| f.kind == Kind::Hidden).map(|f| (f.name.as_str(), f.value.as_str())).collect()
+    }
+    pub fn file_fields(&self) -> Vec<&str> {
+        self.of_kind(|kind| kind == Kind::File)
+    }
+    /// Types into the fields of one name, in their order.
+    pub fn set_each(mut self, name: &str, values: &[String]) -> Self {
+        self.touched.insert(name.to_owned());
+        let fields = self.fields.iter_mut().filter(|f| f.name == name && f.kind == Kind::Typed);
+        fields.zip(values).for_each(|(field, value)| field.value.clone_from(value));
+        self
+    }
+
+    pub fn sent(&self) -> Vec<(&str, &str)> {
         self.fields
             .iter()
             .filter(|f| f.on && f.kind != Kind::File && !f.name.is_empty())
@@ -425,11 +480,17 @@ impl Form {
     /// Sends it, as the browser of this visitor would. May be done twice: the form stays as it is.
     #[track_caller]
     pub fn send(&self) -> Page {
-        let sent = self.sent();
         if !self.post {
             let path = self.action.split('?').next().unwrap_or_default();
             return self.visitor.get(&format!("{path}?{}", self.query()));
         }
+
+        let answer = recorder::record(self, || self.post());
+        Page { answers: Some(Arc::new(self.clone())), ..answer }
+    }
+
+    fn post(&self) -> Page {
+        let sent = self.sent();
         let origin = format!("https://{}", self.visitor.host);
         let request = Request::post(&self.action)
             .header(header::ORIGIN, &origin)
@@ -446,10 +507,17 @@ impl Form {
             );
         }
         for field in self.fields.iter().filter(|f| f.kind == Kind::File) {
-            let chosen: Vec<_> = self.files.iter().filter(|(name, ..)| *name == field.name).collect();
+            let chosen: Vec<_> = self.files.iter().filter(|file| file.field == field.name).collect();
             // A browser sends an empty file for a field in which none was chosen.
-            let none = (field.name.clone(), String::new(), "application/octet-stream".to_owned(), Vec::new());
-            for (name, file, media_type, bytes) in if chosen.is_empty() { vec![&none] } else { chosen } {
+            let none = Upload {
+                field: field.name.clone(),
+                file_name: String::new(),
+                media_type: "application/octet-stream".to_owned(),
+                bytes: Vec::new(),
+            };
+            for Upload { field: name, file_name: file, media_type, bytes } in
+                if chosen.is_empty() { vec![&none] } else { chosen }
+            {
                 body.extend(
                     format!(
                         "--{mark}\r\nContent-Disposition: form-data; name=\"{name}\"; filename=\"{file}\"\r\n\
@@ -486,6 +554,7 @@ fn forms(page: &Page) -> Vec<Form> {
                     multipart: tag.attribute("enctype").is_some_and(|e| e == "multipart/form-data"),
                     fields: Vec::new(),
                     files: Vec::new(),
+                    touched: BTreeSet::new(),
                 });
             }
             Token::Close(name) if name == "form" => open = false,
@@ -566,8 +635,15 @@ fn a_page_is_read_as_a_browser_reads_it() {
         <input type=checkbox name=ok value=1><input type=\"file\" name=\"photo\"><button name=\"go\" value=\"b\">Go > </button></form>";
     let runtime = Arc::new(tokio::runtime::Builder::new_current_thread().build().unwrap());
     let visitor = Visitor::new(Router::new(), runtime, "here");
-    let page =
-        Page { visitor, path: "/".into(), status: StatusCode::OK, headers: HeaderMap::new(), bytes: html.into() };
+    let page = Page {
+        visitor,
+        path: "/".into(),
+        status: StatusCode::OK,
+        headers: HeaderMap::new(),
+        bytes: html.into(),
+        refusals: Vec::new(),
+        answers: None,
+    };
     let form = page.form("/x");
     assert_eq!((form.action.as_str(), form.post, form.multipart), ("/x?a=1&b=2", true, true));
     assert_eq!(form.value("form"), Some("k\"1"));

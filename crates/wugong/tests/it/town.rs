@@ -98,6 +98,14 @@ pub struct Town {
     lease: Option<Lease>,
 }
 
+/// The town in which a visitor browses.
+pub struct Scene {
+    pub app: App,
+    pub county: CountyId,
+    /// In the order of the fields of [`Town`].
+    pub places: [PlaceId; 6],
+}
+
 /// Read once: there are hundreds of towns.
 static PACKS: LazyLock<Vec<Pack>> = LazyLock::new(|| installation::packs::load_embedded_rule_packs().unwrap());
 static NEXT: AtomicU64 = AtomicU64::new(0);
@@ -133,9 +141,9 @@ fn open_towns(on_postgres: fn() -> Town) -> Vec<Town> {
     list_engines().iter().map(open).chain(Town::on_citus()).collect()
 }
 
-/// Only the tiers that bring PostgreSQL bring fonts. The quick tier takes none, so that it gives the same on every machine.
+/// Only the simulator and the tiers that bring PostgreSQL bring fonts. The quick tier takes none, so that it gives the same on every machine.
 pub fn has_fonts() -> bool {
-    list_engines().contains(&Engine::Postgres)
+    list_engines().contains(&Engine::Postgres) || crate::simulator::recorder::is_recording()
 }
 
 pub fn address(server: &str, name: &str) -> String {
@@ -232,6 +240,22 @@ impl Town {
         town
     }
 
+    /// Opens the data folder of another town on SQLite, with the machine's fonts.
+    pub fn restore(data: PathBuf, county: CountyId, places: [PlaceId; 6], is_demo: bool) -> Self {
+        // The other town's chance would give the same ids again.
+        let chance = ChaCha20Rng::seed_from_u64(8);
+        let model = Model { county, places, chance, file: Vec::new(), name: String::new() };
+        let mut town = Self::on_file(data).like(&model);
+
+        town.app = town.app_with(|setup| {
+            setup.demo = is_demo;
+            setup.passage.take_if(|_| !is_demo);
+            setup.fonts = pdf::document::SYSTEM_FONT_FOLDERS.iter().map(PathBuf::from).collect();
+        });
+        town.router = site::build_router(town.app.clone());
+        town
+    }
+
     fn on_file(data: PathBuf) -> Self {
         let url = data.join("wugong.db").display().to_string();
         Self::bare("sqlite", url, data, None)
@@ -271,7 +295,7 @@ impl Town {
         Some(town)
     }
 
-    fn folder() -> PathBuf {
+    pub fn folder() -> PathBuf {
         let unique = format!("wugong-it-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::SeqCst));
         let data = std::env::temp_dir().join(unique);
         std::fs::create_dir_all(&data).unwrap();
@@ -587,7 +611,15 @@ impl Town {
 
     /// Somebody with a browser who is not signed in.
     pub fn visitor(&self) -> Visitor {
-        Visitor::new(self.router.clone(), self.runtime.clone(), HOST)
+        let mut visitor = Visitor::new(self.router.clone(), self.runtime.clone(), HOST);
+        if crate::simulator::recorder::is_recording() && self.engine == "sqlite" {
+            visitor.scene = Some(Arc::new(Scene {
+                app: self.app.clone(),
+                county: self.county,
+                places: [self.root, self.township, self.village, self.hamlet, self.hamlet_2, self.village_2],
+            }));
+        }
+        visitor
     }
 
     /// A staff account that holds a post at a place since the beginning of the year.

@@ -1,43 +1,120 @@
-//! Mergers and a change of committee, in fixed rounds. The actors keep their posts, and inherit the work.
+//! The things that happen to a county between two forms. Each goes through the pages, and gives `None` if the state does not allow it.
 
-use super::{Simulation, VILLAGE};
-use crate::page::Form;
+use super::actors::CURRENT_RESIDENTS;
+use super::answers::Answers;
+use super::offers::list_offers;
+use super::plan::pick;
+use super::run::{Actor, Run};
+use civic::id::PlaceId;
+use civic::people::standing::StaffRole;
 use uuid::Uuid;
+use wugong::work::{PeriodicWorkLastRunTimes, Worker};
 
-impl Simulation {
-    fn find_form(&self, page: &str, is_wanted: impl Fn(&Form) -> bool) -> Form {
-        let county = self.actors.iter().find(|one| one.name == "demo-county").unwrap();
-        county.visitor.get(page).ok().forms().into_iter().find(is_wanted).expect(page).set("document", "县里的批复")
-    }
+/// Sends the page's first form of that route, with exactly these values. A refusal only means that the change cannot happen now.
+fn send(run: &mut Run, actor: &Actor, page: &str, route: &str, values: &[(&str, &str)]) -> Option<()> {
+    let page = run.visit(actor, page)?;
+    let offer = list_offers(&page).into_iter().find(|offer| {
+        let hidden = offer.form.hidden();
+        offer.route == route
+            && values.iter().all(|(name, value)| hidden.iter().all(|own| own.0 != *name || own.1 == *value))
+    })?;
 
-    /// Merges the first pair at which no vote is running.
-    fn merge(&mut self, pairs: &'static str) {
-        let is_merged = self.query::<(Uuid, Uuid)>(pairs).iter().any(|(from, to)| {
-            let action = format!("/places/{from}/end");
-            let form = self.find_form(&action, |form| form.action == action).set("became", &to.to_string());
-            let answer = form.set("day", &self.town.today().to_string()).forge("consent", "两边的村民会议").send();
-            answer.status == 303 || answer.says("会没开完").status != 422
-        });
+    let mut answers = Answers::default();
+    values.iter().for_each(|(name, value)| answers.set(name, value));
+    run.post(actor, &offer, &answers.apply(&offer.form, run.town.today())).ok().map(drop)
+}
 
-        self.coverage.entry("/places/{place}/end").or_default().successes += usize::from(is_merged);
-        self.mergers += usize::from(is_merged);
-    }
+/// A slip that lay in the box in time is entered, and upheld.
+pub fn overturn(run: &mut Run, seed: u64) -> Option<()> {
+    let sql = "SELECT p.id, p.place_id, p.posted_on FROM posting p JOIN resolution r ON r.id = p.resolution_id
+         WHERE p.county_id = $1 AND r.ground = 'holds' AND p.posted_on <= $2 ORDER BY p.id";
+    let (posting, place, posted_on): (Uuid, PlaceId, String) = pick(seed, run.query(sql))?;
+    let committee = run.holder(StaffRole::Committee, place, None, seed);
 
-    pub(super) fn change_county(&mut self, round: usize) {
-        match round {
-            10 => self.merge("SELECT p.id, v.id FROM place v JOIN place p ON p.parent_id = v.parent_id AND p.id <> v.id
-                 WHERE v.county_id = $1 AND v.id = $2 ORDER BY p.code"),
-            14 => self.merge("SELECT a.id, b.id FROM place a JOIN place b ON b.id <> a.id AND SUBSTR(b.code, 1, 13) = SUBSTR(a.code, 1, 13)
-                 WHERE a.county_id = $1 AND a.parent_id = $2 ORDER BY a.code, b.code"),
-            17 => {
-                let is_change = |form: &Form| form.action == "/standings/change" && form.value("post") == Some("committee");
-                let blank = self.find_form(&format!("/standings?at={VILLAGE}"), is_change);
-                let form = blank.boxes().iter().fold(blank.clone(), |form, (name, value)| form.tick(name, value));
+    let slip = [("channel", "paper"), ("received_on", &posted_on), ("text", "没有通知东头的人")];
+    send(run, &committee, &format!("/postings/{posting}/object-for"), "/postings/{id}/object-for", &slip)?;
 
-                form.set("from", &self.town.today().to_string()).set("people", "孙小梅").send().is(303);
-                self.coverage.entry("/standings/change").or_default().successes += 1;
-            }
-            _ => {}
-        }
-    }
+    let (objection,): (Uuid,) = run.query("SELECT id FROM objection WHERE county_id = $1 ORDER BY id").pop()?;
+    let answer = [("outcome", "to_meeting"), ("answer", "再开一次会。")];
+    send(run, &committee, &format!("/objections/{objection}"), "/objections/{id}", &answer)
+}
+
+pub fn stop_works(run: &mut Run, seed: u64) -> Option<()> {
+    let sql = "SELECT id, place_id FROM project WHERE county_id = $1 AND state NOT IN ('draft', 'stopped', 'accepted') ORDER BY id";
+    let (project, place): (Uuid, PlaceId) = pick(seed, run.query(sql))?;
+    let committee = run.holder(StaffRole::Committee, place, None, seed);
+
+    send(run, &committee, &format!("/projects/{project}/state"), "/projects/{id}/stop", &[("reason", "路改线了")])
+}
+
+fn merge(run: &mut Run, from: PlaceId, into: PlaceId) -> Option<()> {
+    // A story's county can lack the second village and the hamlets.
+    (!from.uuid().is_nil() && !into.uuid().is_nil()).then_some(())?;
+    let from = run.find_successor(from);
+    let into = Some(run.find_successor(into)).filter(|into| *into != from)?.to_string();
+
+    let values = [("became", &*into), ("day", "@0"), ("document", "县里的批复"), ("consent", "两边的村民会议")];
+    send(run, &run.staff(StaffRole::County, 0), &format!("/places/{from}/end"), "/places/{place}/end", &values)
+}
+
+pub fn join_neighbour(run: &mut Run, _: u64) -> Option<()> {
+    merge(run, run.town.village, run.town.village_2)
+}
+
+pub fn take_in_neighbour(run: &mut Run, _: u64) -> Option<()> {
+    merge(run, run.town.village_2, run.town.village)
+}
+
+pub fn merge_hamlets(run: &mut Run, seed: u64) -> Option<()> {
+    let (from, into) = pick(seed, [(run.town.hamlet, run.town.hamlet_2), (run.town.hamlet_2, run.town.hamlet)])?;
+    merge(run, from, into)
+}
+
+/// 换届: nobody of the committee stays.
+pub fn change_committee(run: &mut Run, seed: u64) -> Option<()> {
+    let page = format!("/standings?at={}", run.find_village_code());
+    let values = [("post", "committee"), ("from", "@0"), ("document", "选举结果公告"), ("people", "孙小梅")];
+
+    send(run, &run.staff(StaffRole::Township, seed), &page, "/standings/change", &values)
+}
+
+/// The committee reports it, and the township confirms.
+fn take_off_roll(run: &mut Run, route: &str, values: &[(&str, &str)], seed: u64) -> Option<()> {
+    // A person who has done something is missed in more places.
+    let signed_in = run.query::<(Uuid,)>(&format!(
+        "{CURRENT_RESIDENTS} AND resident_id IN (SELECT resident_id FROM account_resident)"
+    ));
+    let (resident,) = pick(seed, signed_in).or_else(|| pick(seed, run.query(CURRENT_RESIDENTS)))?;
+    send(run, &run.staff(StaffRole::Committee, seed), &format!("/roll/person/{resident}"), route, values)?;
+
+    let township = run.staff(StaffRole::Township, seed);
+    let waiting = run.visit(&township, "/departures")?.forms().into_iter().find(|form| form.action == "/departures")?;
+    let verdicts: Vec<_> = waiting.picked().into_iter().map(|name| (name, "confirm")).collect();
+    send(run, &township, "/departures", "/departures", &verdicts)
+}
+
+pub fn record_death(run: &mut Run, seed: u64) -> Option<()> {
+    take_off_roll(run, "/roll/person/{resident}/leave", &[("why", "died"), ("until", "@0")], seed)
+}
+
+pub fn erase_person(run: &mut Run, seed: u64) -> Option<()> {
+    take_off_roll(run, "/roll/person/{resident}/erase", &[("wished", "1")], seed)
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "it is an act")]
+pub fn pass_days(run: &mut Run, days: i64) -> Option<()> {
+    run.town.wait_minutes(days * 24 * 60);
+    run.tell(&format!("{days} days have passed"));
+
+    // People sign in again.
+    let now = run.town.now();
+    run.town.write(move |tx| {
+        tx.execute("UPDATE session SET began_at = $2, noted_at = $2 WHERE county_id = $1", store::args![now])?;
+        Ok(tx.commit_unaudited(store::UnauditedWriteReason::Session, ()))
+    });
+
+    let worker = Worker::new(run.town.app.clone());
+    worker.seal_entries_and_run_periodic_work(&mut PeriodicWorkLastRunTimes::default()).unwrap();
+    worker.run_due_jobs(&wugong::messages::FileTransport::new(&run.town.data)).unwrap();
+    Some(())
 }

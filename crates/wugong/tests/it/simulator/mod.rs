@@ -1,225 +1,205 @@
-//! A simulated year of the demo's village. Every role does only what its pages offer, in an order drawn from a seed.
+//! Short runs from the states of the stories: something changes, the story's form is sent, and all desks are worked off.
 //!
-//! `docs/developing/architecture.md` says what must hold. `./x simulate 17` repeats the run with that seed.
+//! `docs/developing/simulator.md` says what must hold, and how to read a failure.
 
+mod actors;
+mod acts;
+mod agreement;
+mod answers;
 mod changes;
-mod checks;
+mod desk;
+mod duties;
 mod filler;
+mod index;
 mod offers;
-mod walk;
+mod plan;
+pub mod recorder;
+mod report;
+mod rules;
+mod run;
+mod state;
 
-use crate::lot::{Lot, seeds};
-use crate::page::Visitor;
-use crate::town::Town;
-use civic::people::standing::StaffRole;
-use civic::record::AuditVerb;
+use index::{Entry, Start};
+use plan::{Plan, Step, draw};
+use report::Report;
+use run::Run;
 use std::collections::{BTreeMap, BTreeSet};
-use wugong::work::{PeriodicWorkLastRunTimes, Worker};
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
 
-const SEEDS: [u64; 1] = [1];
-const HOST: &str = "demo.test";
-const VILLAGE: &str = "429921100201";
+/// CI runs one route in so many. A route's name decides, so new routes and pages move no other.
+const SAMPLE_DIVISOR: u64 = 10;
+const SHRUNK_PER_FAMILY_MAX: usize = 8;
 
-/// The days that pass after each round. The short steps let meetings and postings take their course.
-const DAYS: [i64; 24] = [0, 1, 1, 1, 2, 4, 1, 11, 1, 16, 4, 1, 11, 16, 4, 31, 11, 4, 16, 61, 11, 16, 92, 1];
-const CALM_DAYS: [i64; 3] = [16; 3];
-const WALKS_A_ROUND: usize = 70;
-const ORGANISERS: [(&str, &str); 2] = [
-    ("leading group", "SELECT id FROM organisation WHERE county_id = $1 AND kind = 'leading_group'"),
-    ("association", "SELECT id FROM organisation WHERE county_id = $1 AND name = '青渡县知联会'"),
-];
-
-#[derive(Clone)]
-struct Actor {
-    name: String,
-    visitor: Visitor,
-    /// `None` for one of the demo's roles, who signs in at `/demo`.
-    account: Option<civic::id::AccountId>,
-    has_desk: bool,
+fn count_cores() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// What the run has seen of one writing route.
-#[derive(Default)]
-struct Coverage {
-    tries: usize,
-    successes: usize,
-    last_refusal: String,
-    /// The actors and pages that were offered it.
-    offers: Vec<(usize, String)>,
+/// The store takes only statements that live for ever.
+fn intern(sql: &str) -> &'static str {
+    static STATEMENTS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+    let mut known = STATEMENTS.lock().unwrap();
+    if !known.contains(sql) {
+        known.insert(sql.to_owned().leak());
+    }
+    known.get(sql).unwrap()
 }
 
-struct Simulation {
-    town: Town,
-    lot: Lot,
-    actors: Vec<Actor>,
-    filler: filler::Filler,
-    is_calm: bool,
-    is_remembered: bool,
-    mergers: usize,
-    visits: BTreeMap<(usize, &'static str), usize>,
-    /// For each actor and route, the latest page that linked to it.
-    leads: BTreeMap<(usize, &'static str), String>,
-    coverage: BTreeMap<&'static str, Coverage>,
-    steps: Vec<String>,
-    /// The first example of each kind of fault.
-    faults: BTreeMap<String, String>,
+/// Calls `work` with 0, 1, 2 and so on, on every core, until it returns `None`.
+fn share_out(work: impl Fn(usize) -> Option<()> + Sync) {
+    let next = AtomicUsize::new(0);
+    std::thread::scope(|scope| {
+        for _ in 0..count_cores() {
+            scope.spawn(|| while work(next.fetch_add(1, Ordering::SeqCst)).is_some() {});
+        }
+    });
 }
 
-impl Simulation {
-    fn new(mut town: Town, seed: u64) -> Self {
-        town.at("2026-11-24 19:40");
-        let files = store::files::FileStore::open(&town.data.join("files")).unwrap();
-        let made =
-            demo::generate_demo_county(&town.db, &files, 7, town.now(), demo::DemoCountySize::MINIMAL, &mut |_| {});
-        town.county = made.unwrap().county;
-        town.name_county(town.county, HOST);
-        town.wait_minutes(1);
-        town.village = town
-            .read(|tx| {
-                tx.fetch_one::<(_,)>("SELECT id FROM place WHERE county_id = $1 AND code = $2", store::args![VILLAGE])
-            })
-            .0;
+/// Makes one run, and prints each fault that is new.
+fn simulate(start: &Start, seed: u64, report: &Mutex<Report>) {
+    let mut run = Run::open(start);
+    acts::play_drawn(&mut run, seed);
 
-        let actor = |name: &str, account| Actor {
-            name: name.to_owned(),
-            visitor: town.visitor().at_host(HOST),
-            account,
-            has_desk: false,
-        };
-        let mut actors = vec![actor("visitor", None)];
-        let roles = actors[0].visitor.get("/demo").ok().form("/demo");
-        actors.extend(roles.buttons().iter().filter(|(name, _)| *name == "role").map(|(_, role)| actor(role, None)));
-
-        // Many steps need a second person of the same post.
-        for (name, post) in [("万主任", StaffRole::Committee), ("钱监委", StaffRole::Supervision)] {
-            let id = town.id();
-            let row = civic::people::account::create_staff_account(
-                id,
-                &format!("second-{}", actors.len()),
-                name,
-                town.village,
-                town.today(),
-            )
-            .unwrap();
-            town.deed(move |deed| deed.insert(&row, AuditVerb::Create));
-            town.appoint(id, post, town.village);
-            actors.push(actor(&format!("second {post:?}"), Some(id)));
-        }
-
-        for (name, sql) in ORGANISERS {
-            let (id,) = town.read(move |tx| tx.fetch_one(sql, &[]));
-            actors.push(actor(name, Some(town.term_account(id))));
-        }
-
-        Self {
-            town,
-            lot: Lot::new(seed),
-            actors,
-            filler: filler::Filler::default(),
-            is_calm: false,
-            is_remembered: false,
-            mergers: 0,
-            visits: BTreeMap::new(),
-            leads: BTreeMap::new(),
-            coverage: BTreeMap::new(),
-            steps: Vec::new(),
-            faults: BTreeMap::new(),
+    let plan = Plan { start: start.clone(), steps: run.log.steps.clone() };
+    let new_faults = report.lock().unwrap().add(&start.route, &run.log);
+    for kind in new_faults {
+        // One cause can show on a hundred pages.
+        let family = kind.split(": /").next().unwrap();
+        let fault = &run.log.faults[&kind];
+        if report.lock().unwrap().faults.iter().filter(|known| known.split(": /").next() == Some(family)).count()
+            > SHRUNK_PER_FAMILY_MAX
+        {
+            println!("FAULT {kind}\n  {}\n", fault.detail);
+        } else {
+            println!("FAULT {}", report::shrink(&kind, &plan, fault.step));
         }
     }
+}
 
-    fn pass_days(&mut self, days: i64) {
-        let town = &self.town;
-        town.wait_minutes(days * 24 * 60 + 1);
-
-        let worker = Worker::new(town.app.clone());
-        worker.seal_entries_and_run_periodic_work(&mut PeriodicWorkLastRunTimes::default()).unwrap();
-        worker.run_due_jobs(&wugong::messages::FileTransport::new(&town.data)).unwrap();
-
-        for actor in &mut self.actors[1..] {
-            actor.visitor = actor.visitor.at_host(HOST);
-            match actor.account {
-                Some(id) => actor
-                    .visitor
-                    .set_cookie(web::SESSION_COOKIE, &town.signed_in(id).cookie(web::SESSION_COOKIE).unwrap()),
-                // An erased actor continues as a visitor.
-                None => drop(actor.visitor.get("/demo").form("/demo").forge("role", &actor.name).send()),
-            }
-            actor.has_desk = actor.visitor.get("/work").status == 200;
-        }
-    }
-
-    /// `about` holds the ids or numbers of the thing, by which its steps are found.
-    fn report(&mut self, kind: String, about: &str) {
-        let keys: BTreeSet<_> = about
-            .split(|c: char| !c.is_ascii_alphanumeric() && c != '-')
-            .filter(|part| part.len() == 36 || part.starts_with("ZX-"))
-            .collect();
-        let touched = self.steps.iter().filter(|step| keys.iter().any(|key| step.contains(key)));
-        let first = format!("{} {about}", self.town.today());
-        self.faults.entry(kind).or_insert_with(|| touched.fold(first, |text, step| text + "\n        " + step));
-    }
-
-    fn run(&mut self) {
-        for (round, days) in DAYS.into_iter().enumerate() {
-            // Things first need time to grow.
-            self.is_calm = round < 5;
-            self.pass_days(days);
-            self.hold_meetings();
-            self.change_county(round);
-            for _ in 0..WALKS_A_ROUND {
-                self.walk();
-            }
-            self.work_for_the_programme();
-            self.check_nothing_is_stranded();
-            if days > 15 {
-                self.check_pages_agree();
-            }
-        }
-
-        self.is_calm = true;
-        for days in CALM_DAYS {
-            self.pass_days(days);
-            self.work_off_desks();
-        }
-        self.check_end();
-    }
+fn conclude(report: Mutex<Report>, routes: &[&str]) -> Report {
+    let report = report.into_inner().unwrap();
+    report.print(routes);
+    assert!(report.faults.is_empty(), "the stories of these faults stand above: {:#?}", report.faults);
+    report
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
-fn a_simulated_year_has_no_dead_end() {
-    let mut missed: BTreeMap<_, _> =
-        offers::list_writing_routes().map(|route| (route, "never offered".to_owned())).collect();
-    let all = missed.len();
-    let mut faults = BTreeMap::new();
+#[ignore = "ci: replays many stories"]
+fn a_fixed_sample_and_all_found_failures_run_clean() {
+    let lines = include_str!("found.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let found: Vec<_> = lines.map(|line| Plan::parse(line).expect(line)).collect();
 
-    for seed in seeds(&SEEDS).0 {
-        let mut run = Simulation::new(Town::on_sqlite(), seed);
-        run.run();
-        println!(
-            "seed {seed}: {} pages, {} forms taken, {} mergers, {} kinds of fault",
-            run.visits.values().sum::<usize>(),
-            run.steps.len(),
-            run.mergers,
-            run.faults.len()
-        );
+    let mut routes = index::list_writing_routes();
+    routes.retain(|route| draw(0, route).is_multiple_of(SAMPLE_DIVISOR));
+    let starts: Vec<_> = routes.iter().filter_map(|route| Some(&index::list_entries(route).pop()?.start)).collect();
+    state::replay(found.iter().map(|plan| &plan.start).chain(starts.iter().copied()));
 
-        for (route, seen) in run.coverage {
-            if seen.successes > 0 {
-                missed.remove(route);
-            } else if let Some(why) = missed.get_mut(route) {
-                *why = seen.last_refusal;
+    let report = Mutex::new(Report::default());
+    for plan in &found {
+        let log = report::play(plan);
+        // The other steps may be a form or a row that the mend has taken away.
+        let changes = plan.steps.iter().filter(|step| acts::is_change(&step.act)).count();
+        assert_eq!(log.changes.len(), changes, "a change no longer happens in {plan}");
+
+        for kind in report.lock().unwrap().add(&plan.start.route, &log) {
+            println!("FAULT {}", report::tell(&kind, plan, &log));
+        }
+    }
+    for start in starts {
+        simulate(start, draw(1, &start.route), &report);
+    }
+
+    let report = conclude(report, &routes);
+    assert!(routes.iter().filter(|route| report.has_passed(route)).count() * 2 > routes.len(), "it reaches too little");
+}
+
+/// Reads an option of `./x simulate`.
+fn read_option(name: &str) -> Option<String> {
+    std::env::var(format!("WUGONG_SIMULATOR_{name}")).ok().filter(|value| !value.is_empty())
+}
+
+#[test]
+#[ignore = "simulate: ./x simulate --minutes N"]
+fn fresh_runs_find_no_fault() {
+    let minutes: f64 = read_option("MINUTES").map_or(10.0, |minutes| minutes.parse().unwrap());
+    let seed = crate::lot::seeds(&[1]).0[0];
+
+    let mut routes = index::list_writing_routes();
+    routes.retain(|route| read_option("ROUTES").is_none_or(|parts| parts.split(',').any(|part| route.contains(part))));
+    let mut states: Vec<_> =
+        routes.iter().map(|route| index::list_entries(route)).filter(|entries| !entries.is_empty()).collect();
+    states.sort_by_key(|entries| draw(seed, &entries[0].start.route));
+    state::replay(states.iter().flatten().map(|entry| &entry.start));
+
+    println!("seed {seed}");
+    let end = Instant::now() + Duration::from_secs_f64(minutes * 60.0);
+    let report = Mutex::new(Report::default());
+    share_out(|nth| {
+        let entries = &states[nth % states.len()];
+        let round = nth / states.len();
+        let first = usize::try_from(draw(seed + 1, &entries[0].start.route)).unwrap();
+        let start = &entries[(first + round) % entries.len()].start;
+
+        (Instant::now() < end).then(|| simulate(start, draw(seed, &format!("{round} {}", start.route)), &report))
+    });
+    conclude(report, &routes);
+}
+
+#[test]
+#[ignore = "simulate: ./x simulate --plan LINE"]
+fn one_plan_runs_clean() {
+    let plan = Plan::parse(&read_option("PLAN").unwrap()).expect("a line of found.txt");
+    state::replay([&plan.start]);
+
+    let log = report::play(&plan);
+    println!("{}\n{:?}", log.story.join("\n"), log.duties);
+    log.faults.keys().for_each(|kind| println!("FAULT {}", report::tell(kind, &plan, &log)));
+    assert!(log.faults.is_empty());
+}
+
+/// Keeps the richest states in which the form gets through again, and in which the story has broken no rule on purpose.
+#[test]
+#[ignore = "simulate: ./x simulate --index"]
+fn the_index_is_written() {
+    state::record_candidates();
+    let mut candidates = BTreeMap::<String, Vec<state::Request>>::new();
+    for request in state::list_cached() {
+        candidates.entry(request.start.as_ref().unwrap().route.clone()).or_default().push(request);
+    }
+
+    let is_sound = |start: &Start| {
+        let mut run = Run::open(start);
+        run.take(&Step { act: "check".to_owned(), seed: 0 });
+        let broken: Vec<_> = run.log.faults.keys().cloned().collect();
+
+        run.take(&Step { act: "form".to_owned(), seed: 0 });
+        let problems = Vec::from_iter(broken.into_iter().chain(run.log.obstacle));
+        problems.iter().inspect(|problem| println!("left out {} in {}: {problem}", start.route, start.story)).count()
+            == 0
+    };
+
+    let unread = Mutex::new(candidates);
+    let entries = Mutex::new(Vec::new());
+    share_out(|_| {
+        let (_, mut requests) = unread.lock().unwrap().pop_first()?;
+        requests.sort_by_key(|request| (-request.nouns, request.start.clone()));
+
+        let mut kept = Vec::new();
+        for request in requests {
+            let start = request.start.unwrap();
+            if kept.len() < index::STATES_PER_ROUTE && is_sound(&start) {
+                let page = offers::name_route("GET", &request.page).to_owned();
+                kept.push(Entry { start, page, typed: request.forms.last().unwrap().answers.to_portable() });
+            } else {
+                state::forget(&start);
             }
         }
-        for (kind, example) in run.faults {
-            faults.entry(kind.clone()).or_insert(format!("seed {seed}: {kind}\n    {example}"));
-        }
-    }
+        entries.lock().unwrap().extend(kept);
+        Some(())
+    });
 
-    println!("got through {} of {all} writing routes, but not through:", all - missed.len());
-    for (route, why) in &missed {
-        println!("  {route}: {why}");
-    }
-    assert!(faults.is_empty(), "\n{}", Vec::from_iter(faults.into_values()).join("\n"));
-    assert!(missed.len() * 2 < all, "the run reaches too little to vouch for anything");
+    let mut entries = entries.into_inner().unwrap();
+    entries.sort_by_key(|entry| entry.start.route.clone());
+    index::save(&entries);
 }

@@ -1,0 +1,198 @@
+//! The routes that end each kind of duty. The match is exhaustive, so a new kind does not compile without its routes.
+
+use civic::token::StrEnum;
+use civic::wait::PendingTaskKind;
+
+pub struct Ending {
+    /// In the order in which they are tried. A row without any must have a last day.
+    pub routes: &'static [&'static str],
+    /// The keys of the sentences with which its page says what it awaits. A refusal in the place of a button says that too.
+    pub awaits: &'static [&'static str],
+}
+
+const fn by(routes: &'static [&'static str]) -> Ending {
+    Ending { routes, awaits: &[] }
+}
+
+pub const fn find_ending(kind: PendingTaskKind) -> Ending {
+    use PendingTaskKind as K;
+    match kind {
+        K::NeedSort => by(&["/needs/{id}/sort"]),
+        K::NeedAnswer => by(&["/needs/{id}/answer"]),
+        K::AnswerHand => by(&["/needs/{id}/hand-over", "/needs/{id}/arrived"]),
+        K::ComplaintAnswer => by(&[
+            "/complaints/{id}/take",
+            "/complaints/{id}/answer",
+            "/complaints/{id}/hand-over",
+            "/complaints/{id}/arrived",
+        ]),
+        K::StepIn => by(&["/referrals/{id}/answer", "/referrals/{id}/danger"]),
+        K::PointSettle => by(&["/meetings/{id}/point/{point}", "/talks/{id}/point/{point}"]),
+        K::MeetingKeep => by(&[
+            "/talks/{id}/end",
+            "/meetings/{id}/freeze",
+            "/meetings/{id}/open",
+            "/meetings/{id}/signed-page",
+            "/meetings/{id}/motions",
+            "/meetings/{id}/motion/{motion}/count",
+            "/meetings/{id}/close",
+        ]),
+        K::KitEnter => by(&["/meetings/{id}/join"]),
+        K::Resolve => by(&["/m/{number}/resolve", "/meetings/{id}/resolve"]),
+        K::Certify => by(&["/r/{id}/certify"]),
+        K::Post => by(&["/r/{id}/post"]),
+        K::PostingCorrect => by(&["/postings/{id}/correct"]),
+        K::FaultMend => by(&["/faults/{id}/mend"]),
+        K::InspectionDue => by(&["/inspection-plans/{id}/done"]),
+        K::WorkOrderDo => by(&["/work-orders/{id}/done"]),
+        K::MilestoneReach => by(&["/projects/{id}/works/new", "/milestones/{id}/drop"]),
+        K::MilestoneCheck => by(&["/milestones/{id}/check"]),
+        K::WorksTranscribe => by(&["/works/{id}/transcript"]),
+        K::ConventionEnd => by(&["/conventions/{id}/end"]),
+        K::ClaimDecide | K::ClaimApprove => by(&["/claims/{id}/approve", "/claims/{id}/refuse"]),
+        K::ClaimReview => by(&["/claims/{id}/review"]),
+        K::ClaimSettle => by(&["/claims/{id}/settle"]),
+        K::AwardReturn => by(&["/claims/{id}/pay"]),
+        K::PaymentConfirm => by(&["/claims/{id}/confirm"]),
+        K::AccountCheck => by(&["/final-accounts/{id}/check"]),
+        K::BillWitness => by(&["/bills/{id}/witness"]),
+        K::BillCheck => by(&["/bills/{id}/check"]),
+        K::BillApprove => by(&["/bills/{id}/agreed", "/bills/{id}/resolution", "/bills/{id}/approve"]),
+        K::BillMend => by(&["/bills/{id}/answer", "/bills/{id}/correct", "/bills/{id}/withdraw"]),
+        K::BillPay => by(&["/bills/{id}/pay"]),
+        K::BillHand => by(&["/cashbooks/{id}/bundles"]),
+        K::BillTake => by(&["/bills/{id}/take"]),
+        K::PollCheck => by(&["/polls/{id}/check"]),
+        K::PollCount => by(&["/polls/{id}/close"]),
+        K::NotificationDeliver => by(&["/notifications"]),
+        K::AccountAnew | K::AccountWrite => by(&["/projects/{id}/account/new"]),
+        K::ObjectionAnswer | K::SelectionObjection => by(&["/objections/{id}"]),
+        K::QuestionAnswer => by(&["/questions/{id}"]),
+        K::TextClear => by(&["/clearances/{id}"]),
+        K::TextSend => by(&["/mine/texts/drop"]),
+        K::RemovalDecide => by(&["/removals/{id}"]),
+        K::DiscloseGeneral | K::DiscloseFinance => by(&["/disclosures/{id}/hang-out"]),
+        K::MonthClose => by(&["/month-ends/{id}/tills/{till}/balance", "/month-ends/{id}/close"]),
+        K::MonthCheck => by(&["/month-ends/{id}/check"]),
+        K::PromiseKeep => by(&["/promises/{id}/done", "/promises/{id}/give-up"]),
+        K::FollowUpCarry => by(&["/follow-ups"]),
+        K::GiftConfirm => by(&["/gifts/{id}/confirm"]),
+        K::LevyPost | K::LevyAdopt | K::LevyStart | K::LevyRelief | K::LevyClose => by(&["/levies/{id}/keep"]),
+        K::LevyReview => by(&["/levies/{id}/review"]),
+        K::LevyApprove => by(&["/levies/{id}/approve"]),
+        K::LevyCheck => by(&["/levies/{id}/checks"]),
+        K::ProjectPublish => by(&["/projects/{id}/publish"]),
+        K::ProjectReview => by(&["/projects/{id}/review"]),
+        K::ProjectApprove => by(&["/projects/{id}/approve"]),
+        K::TenderChoose => by(&[
+            "/projects/{id}/tender/offer",
+            "/projects/{id}/tender/offer",
+            "/projects/{id}/tender/offer",
+            "/projects/{id}/tender/choose",
+        ]),
+        K::TenderSign => by(&["/projects/{id}/tender/sign"]),
+        K::DoorstepDo => by(&["/doorstep/{id}/done"]),
+        K::DoorstepLook => by(&["/doorstep/{id}/look"]),
+        K::ProjectBegin => by(&["/projects/{id}/begin"]),
+        K::ProjectDecideAgain => by(&["/projects/{id}/resolution", "/projects/{id}/stop"]),
+        K::ProjectFinish => by(&["/projects/{id}/built", "/projects/{id}/done"]),
+        K::ProjectAccept => by(&["/projects/{id}/acceptance/new", "/projects/{id}/done"]),
+        K::AcceptanceConfirm => by(&["/acceptances/{id}/confirm"]),
+        K::DefectMend => by(&["/defects/{id}/mended"]),
+        K::DefectRecheck => by(&["/defects/{id}/rechecked"]),
+        K::Rectify => by(&["/rectifications/{id}/done"]),
+        K::RectifyRecheck => by(&["/rectifications/{id}/recheck"]),
+        K::SurveyCount => by(&["/surveys/{id}/close"]),
+        K::PollLot => by(&["/polls/{id}/lot"]),
+        K::PanelList => by(&["/panels/{id}/lists", "/panels/{id}/put-off"]),
+        K::PanelDraw => by(&["/panels/{id}/draw", "/panels/{id}/put-off"]),
+        K::StatementLook => by(&["/conversations/{id}/look"]),
+        K::MeetingCall => by(&["/meetings/{id}/call", "/talks/{id}/call"]),
+        K::ConventionAdopt => by(&["/conventions/{id}/force"]),
+        K::CasePublish => by(&["/m/{number}/case/publish"]),
+        K::RegistrationConfirm => by(&["/roll/waiting/account", "/roll/waiting/name"]),
+        K::QuestionTell => by(&["/questions/{id}/told"]),
+        K::ActivityReport => by(&["/activities/{id}/held"]),
+        K::TermRenew => by(&["/terms/{id}/until"]),
+        K::ResponsibilityFill => by(&["/responsibilities/{id}/hand-over", "/responsibilities/{id}/end"]),
+        K::TaskDo => by(&["/tasks/{id}/show", "/tasks/{id}/drop"]),
+        K::ProgrammeClose => by(&["/programmes/{id}/close"]),
+        K::ReportPublish => by(&["/annual-reports/{id}"]),
+        K::MatterTalk => by(&["/talks/call"]),
+        K::MatterDecide => by(&["/meetings/new"]),
+        K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"]),
+        K::MatterManage => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/facility"]),
+        K::MatterEvaluate => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/survey"]),
+        K::MatterShare => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/case"]),
+        K::ProposalReview => by(&["/ideas/{id}/review"]),
+        K::ProposalTakeUp | K::PetitionConvene => by(&["/ideas/{id}/option"]),
+        K::PetitionCheck => by(&["/ideas/{id}/signatures"]),
+        K::StatementConfirm => by(&["/conversations/{id}/refusals"]),
+        K::FindingAnswer => by(&["/m/{number}/findings/{id}", "/panels/{id}/advice/{point}"]),
+        K::OfferAnswer => by(&["/offers/own"]),
+        K::OfferAgreed => by(&["/offers/{id}"]),
+        K::SurveyDraw => by(&["/surveys/{id}/draw"]),
+        K::OptionAdvise => by(&["/m/{number}/options/note"]),
+        K::SurveyScore => by(&["/surveys/{id}/score"]),
+        K::SurveyWords => by(&["/surveys/{id}/words"]),
+        K::AttachmentRead => by(&["/announcements/{id}/files"]),
+        K::ReporterName => by(&["/cashbooks/{id}/reporter"]),
+        K::PostFill => by(&["/standings"]),
+        K::HandOverSign => by(&["/hand-overs"]),
+        K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
+        K::ContractPay | K::RetentionPay | K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
+        K::ContractEnd => by(&["/projects/{id}/tender/end"]),
+        K::PaymentsRule => by(&["/r/{id}/payments"]),
+        K::RestReturn => by(&["/projects/{id}/rest"]),
+        K::SurveyCheck => by(&["/surveys/{id}/retype"]),
+        K::DepartureConfirm => by(&["/departures", "/held-access"]),
+        K::OperatingMend => by(&["/operator/mended"]),
+        K::BuilderReply | K::AppraisalFollowUp => by(&["/surveys/{id}/reply"]),
+        K::SelectionPost => by(&["/surveys/{id}/post"]),
+        K::SelectionConfirm => by(&["/surveys/{id}/confirm"]),
+        K::MonthDoubt | K::MonthGap => by(&["/month-ends/{id}/review"]),
+        K::CashConfirm | K::TransferConfirm => by(&["/cashbooks/{id}/cash-seen"]),
+        K::DistributionResult | K::DistributionFile | K::DistributionDispute => by(&["/distributions/{id}/review"]),
+        K::DistributionPlan | K::DistributionPay => by(&["/distributions/{id}/keep"]),
+        K::DistributionCheck => by(&["/distributions/{id}/check"]),
+        K::UpkeepAwardDecide => by(&["/upkeep-awards/{id}/decide"]),
+        K::UpkeepAwardReceive => by(&["/upkeep-awards/{id}/receive"]),
+        K::CashLate | K::ProposalLate => by(&[]),
+        K::ActivityAttend
+        | K::SurveyCollect
+        | K::SelectionEnter
+        | K::PanelSeat
+        | K::JurySeat
+        | K::TaskJoin
+        | K::PanelSit => by(&[]),
+        K::LevySign
+        | K::LevyHalted
+        | K::PollVote
+        | K::ConversationJoin
+        | K::PanelJoin
+        | K::SurveyAnswer
+        | K::MeetingCome
+        | K::ActivityCome
+        | K::PostingObject
+        | K::AccountObject
+        | K::Pledge
+        | K::RosterTurn
+        | K::PromiseJudge
+        | K::FollowUpAnswer
+        | K::HonourAgree
+        | K::TextAgree
+        | K::AnnouncementRead
+        | K::QuestionnaireAnswer
+        | K::PanelScore
+        | K::DistributionRead
+        | K::Sweep => by(&[]),
+    }
+}
+
+#[test]
+fn duties_name_only_routes_that_exist_on_sqlite() {
+    let routes = super::index::list_writing_routes();
+    for kind in PendingTaskKind::ALL {
+        find_ending(*kind).routes.iter().for_each(|route| assert!(routes.contains(route), "{kind:?} names {route}"));
+    }
+}

@@ -1,0 +1,225 @@
+//! The rules that must hold in every run. A new one implements `Rule`, and joins `list_rules`.
+//!
+//! Their statements read base facts, never the stored status of a ground.
+
+use super::offers::{Offer, name_route};
+use super::run::{Actor, Run};
+use crate::page::Page;
+use std::collections::BTreeSet;
+use uuid::Uuid;
+use web::way_back::{WAYS_BACK, WayBack};
+
+pub trait Rule {
+    fn before_step(&mut self, _: &mut Run) {}
+    /// Also for a file, a card or a print.
+    fn on_page(&mut self, _: &mut Run, _: &Actor, _: &Page) {}
+    fn after_form(&mut self, _: &mut Run, _: &Offer) {}
+    fn at_end(&mut self, _: &mut Run) {}
+}
+
+pub fn list_rules() -> Vec<Box<dyn Rule>> {
+    vec![
+        Box::new(NothingIsCommittedOnFallenGround::default()),
+        Box::new(TitlesCarryTheirGround::default()),
+        Box::new(FilesOpen),
+        Box::new(FinalStepsWarn),
+        Box::new(NothingIsStranded),
+        Box::new(super::agreement::PagesAgree),
+        Box::new(RecordVerifies),
+    ]
+}
+
+pub fn with_fallen(sql: &str) -> String {
+    format!(
+        "WITH overturned AS (SELECT id FROM resolution WHERE county_id = $1 AND state = 'void'
+             UNION SELECT p.resolution_id FROM posting p JOIN objection o ON o.posting_id = p.id WHERE o.outcome = 'to_meeting'),
+         fallen AS (SELECT id FROM project WHERE state = 'stopped' OR resolution_id IN overturned),
+         duty AS (SELECT * FROM wait WHERE post IS NOT NULL) {sql}"
+    )
+}
+
+/// A row with a sum that rests on a fallen project or resolution changes only for winding up.
+#[derive(Default)]
+struct NothingIsCommittedOnFallenGround {
+    fallen: Vec<(Uuid,)>,
+    rows: BTreeSet<String>,
+}
+
+/// What a row may become on a fallen ground, as its table and state, with the reason (docs/reference/winding-up.md).
+const WINDING_UP: &[(&str, &str)] = &[
+    ("bill", "it pays a debt, and after the fall only the township approves a new one"),
+    ("movement", "it books money that has really moved"),
+    ("payment", "it records an award that was really paid or returned"),
+    ("contribution entered", "a gift that has arrived can still be entered"),
+    ("contribution confirmed", "a second person confirms that it has arrived"),
+    ("contribution withdrawn", "it ends a gift"),
+    ("contribution returned", "it ends a gift"),
+    ("tender open", "an ended contract leaves the tender without a sum"),
+    ("claim refused", "it ends a claim"),
+    ("levy closed", "it ends a levy"),
+    ("roster closed", "it ends a roster"),
+];
+
+/// Reads the sums and the state of each row that rests on a project or resolution. A roster commits labour.
+fn build_commitments_statement(run: &Run) -> String {
+    let columns: Vec<(String, String)> = run.query(
+        "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table' AND $1 IS NOT NULL",
+    );
+
+    let mut selects = Vec::new();
+    for (table, ground) in columns.iter().filter(|(_, name)| ["project_id", "resolution_id"].contains(&&**name)) {
+        let names = columns.iter().filter(|(own, _)| own == table).map(|(_, name)| name.as_str());
+        let sums = Vec::from_iter(names.clone().filter(|name| name.ends_with("_fen"))).join(", ");
+        let state = names.clone().find(|name| *name == "state").unwrap_or("''");
+
+        if !sums.is_empty() || table == "roster" {
+            selects.push(format!(
+                "SELECT {ground}, '{table} ' || {state} || ' ' || rowid || json_array({sums}) FROM {table} WHERE county_id = $1 AND {ground} IS NOT NULL"
+            ));
+        }
+    }
+    selects.join(" UNION ")
+}
+
+impl NothingIsCommittedOnFallenGround {
+    fn read_rows(&self, run: &Run) -> BTreeSet<String> {
+        static STATEMENT: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+        if self.fallen.is_empty() {
+            return BTreeSet::new();
+        }
+
+        let rows = run.query::<(Uuid, String)>(STATEMENT.get_or_init(|| build_commitments_statement(run)));
+        rows.into_iter().filter(|(ground, _)| self.fallen.contains(&(*ground,))).map(|(_, row)| row).collect()
+    }
+}
+
+impl Rule for NothingIsCommittedOnFallenGround {
+    fn before_step(&mut self, run: &mut Run) {
+        self.fallen = run.query(&with_fallen("SELECT id FROM fallen UNION SELECT id FROM overturned"));
+        self.rows = self.read_rows(run);
+    }
+
+    fn after_form(&mut self, run: &mut Run, offer: &Offer) {
+        for row in self.read_rows(run).difference(&self.rows) {
+            let commitment = row.rsplit_once(' ').unwrap().0;
+            if !WINDING_UP.iter().any(|(allowed, _)| commitment.starts_with(allowed)) {
+                run.report(
+                    format!("a fallen ground gets a row \"{}\"", commitment.trim()),
+                    format!("{}: {row}", offer.route),
+                );
+            }
+        }
+        self.before_step(run);
+    }
+}
+
+/// A page that names a fallen project or resolution says that it fell.
+#[derive(Default)]
+struct TitlesCarryTheirGround {
+    titles: Vec<(String,)>,
+}
+
+const GROUND_WORDS: [&str; 5] = ["已失效", "停建", "待重议", "overturned", "stopped"];
+
+impl Rule for TitlesCarryTheirGround {
+    fn before_step(&mut self, run: &mut Run) {
+        self.titles = run.query(&with_fallen(
+            "SELECT title FROM project WHERE id IN fallen AND state <> 'draft' UNION SELECT text FROM resolution WHERE id IN overturned
+             EXCEPT SELECT title FROM project WHERE id NOT IN fallen EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
+        ));
+    }
+
+    fn after_form(&mut self, run: &mut Run, _: &Offer) {
+        self.before_step(run);
+    }
+
+    fn on_page(&mut self, run: &mut Run, actor: &Actor, page: &Page) {
+        if self.titles.is_empty() {
+            return;
+        }
+
+        let text = if super::offers::is_html(page) { page.text() } else { crate::crawl::unpacked(&page.bytes) };
+        if let Some((title,)) = self.titles.iter().find(|(title,)| text.contains(title))
+            && !GROUND_WORDS.iter().any(|word| text.contains(word))
+        {
+            let kind = format!("a title is printed without its fallen ground: {}", name_route("GET", &page.path));
+            run.report(kind, format!("{} opens {}: {title}", actor.name, page.path));
+        }
+    }
+}
+
+/// A file is what its type says, to a reader that we did not write.
+struct FilesOpen;
+
+impl Rule for FilesOpen {
+    fn on_page(&mut self, run: &mut Run, _: &Actor, page: &Page) {
+        let opens = match page.header("content-type").unwrap_or_default().split(';').next().unwrap() {
+            "application/pdf" => hayro_syntax::Pdf::new(page.bytes.clone()).is_ok_and(|file| !file.pages().is_empty()),
+            "image/jpeg" | "image/png" => image::load_from_memory(&page.bytes).is_ok(),
+            "application/json" => serde_json::from_slice::<serde_json::Value>(&page.bytes).is_ok(),
+            kind if kind.contains("zip") || kind.contains("officedocument") => {
+                zip::ZipArchive::new(std::io::Cursor::new(&page.bytes)).is_ok()
+            }
+            _ => true,
+        };
+        if !opens {
+            run.report(format!("the file of {} does not open", name_route("GET", &page.path)), page.path.clone());
+        }
+    }
+}
+
+struct FinalStepsWarn;
+
+impl Rule for FinalStepsWarn {
+    fn after_form(&mut self, run: &mut Run, offer: &Offer) {
+        let mut finals = WAYS_BACK.iter().filter(|declared| declared.way == WayBack::FinalForOthers);
+        let is_final = finals.any(|declared| declared.routes.split_whitespace().any(|route| route == offer.route));
+
+        if is_final && !offer.form.page.html().contains("class=\"final\"") {
+            run.report(format!("{} is final without a warning", offer.route), offer.form.page.path.clone());
+        }
+    }
+}
+
+struct NothingIsStranded;
+
+const STRANDED: [(&str, &str); 6] = [
+    ("an ended project holds money without a duty", "SELECT p.id FROM project p JOIN purse u ON u.project_id = p.id JOIN cash_cell c ON c.purse_id = u.id
+         WHERE p.state IN ('stopped', 'accepted')
+             AND NOT EXISTS (SELECT 1 FROM duty WHERE (page_id = p.id AND noun IN ('project', 'final_account', 'tender'))
+             OR noun_id IN (SELECT id FROM bill WHERE project_id = p.id AND paid_on IS NULL))
+         GROUP BY u.id HAVING SUM(c.change_fen) > 0"),
+    ("a levy collects on a fallen ground without a duty", "SELECT l.id FROM levy l WHERE l.state = 'collecting' AND (l.project_id IN fallen OR l.resolution_id IN overturned)
+             AND NOT EXISTS (SELECT 1 FROM duty WHERE (noun_id = l.id AND from_on < '1') OR (noun_id = l.project_id AND kind = 'project_decide_again'))"),
+    ("people are asked to give or work on a fallen ground", "SELECT page_id FROM wait WHERE post IS NULL AND whom_id IS NOT NULL AND (noun_id IN fallen
+             OR page_id IN (SELECT id FROM roster WHERE project_id IN fallen))"),
+    ("staff are told to build on a fallen ground", "SELECT page_id FROM duty WHERE page_id IN fallen AND kind IN ('project_begin', 'project_finish', 'milestone_reach')"),
+    ("an unpaid bill has no duty", "SELECT id FROM bill WHERE state IN ('signing', 'returned', 'approved') AND id NOT IN (SELECT noun_id FROM duty)"),
+    ("a matter neither ends nor waits",
+        "SELECT id FROM matter m WHERE number IS NOT NULL AND merged_into IS NULL
+             AND NOT EXISTS (SELECT 1 FROM project WHERE matter_id = m.id AND state = 'stopped')
+             AND (plan <> 'sorted' OR EXISTS (SELECT 1 FROM need WHERE matter_id = m.id AND state = 'sorted'))
+             AND build <> 'done' AND (build = 'open' OR plan NOT IN ('answered', 'closed'))
+             AND NOT EXISTS (SELECT 1 FROM wait w JOIN matter o ON o.id = w.matter_id WHERE m.id IN (o.id, o.merged_into))"),
+];
+
+impl Rule for NothingIsStranded {
+    fn at_end(&mut self, run: &mut Run) {
+        for (fault, sql) in STRANDED {
+            if let Some((id,)) = run.query::<(Uuid,)>(&with_fallen(sql)).first() {
+                run.report(fault.to_owned(), id.to_string());
+            }
+        }
+    }
+}
+
+struct RecordVerifies;
+
+impl Rule for RecordVerifies {
+    fn at_end(&mut self, run: &mut Run) {
+        if let Some(problem) = run.town.verify().problems.first() {
+            let said = format!("{problem:?}");
+            run.report(format!("verify fails: {}", said.split([' ', '(']).next().unwrap()), said);
+        }
+    }
+}
