@@ -8,7 +8,7 @@ use civic::decide::resolution::{PaymentVerdict, Resolution};
 use civic::ground::{Basis, Ground, Grounded};
 use civic::id::{BillId, CashbookId, DistributionId, MatterId, PlaceId, ResolutionId};
 use civic::money::sum_amounts;
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 use civic::steps::Steps;
 use civic::time::Day;
@@ -232,61 +232,23 @@ impl Distribution {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DistributionStep {
-    Annul,
-    Result,
-    Plan,
-    Check,
-    Show,
-    Adopt,
-    File,
-    Bill,
-    Send,
-    Answer,
-    Dispute,
-    NameHeir,
-    Withdraw,
-}
-
-impl Steps for Distribution {
-    type Step = DistributionStep;
-
-    const STEPS: &'static [(DistributionStep, Action)] = &[
-        (DistributionStep::Annul, Action::TakeBill),
-        (DistributionStep::Result, Action::TakeBill),
-        (DistributionStep::Plan, Action::KeepCash),
-        (DistributionStep::Check, Action::CheckAccount),
-        (DistributionStep::Show, Action::KeepCash),
-        (DistributionStep::Adopt, Action::KeepCash),
-        (DistributionStep::File, Action::TakeBill),
-        (DistributionStep::Bill, Action::KeepCash),
-        (DistributionStep::Send, Action::KeepCash),
-        (DistributionStep::Answer, Action::KeepCash),
-        (DistributionStep::Dispute, Action::TakeBill),
-        (DistributionStep::NameHeir, Action::TakeBill),
-        (DistributionStep::Withdraw, Action::KeepCash),
-    ];
-
-    fn allows(&self, step: DistributionStep) -> bool {
-        match step {
-            DistributionStep::Annul => self.can_be_withdrawn_by(StaffRole::Township),
-            DistributionStep::Result => self.is_undecided(),
-            DistributionStep::Plan => self.is_undecided() && self.result.is_some(),
-            DistributionStep::Check => self.awaits_check(),
-            DistributionStep::Show => self.state == State::Checked,
-            DistributionStep::Adopt => self.state == State::Shown,
-            DistributionStep::File => self.state == State::Resolved && self.ground.holds(),
-            DistributionStep::Bill => self.state == State::Filed && self.ground.holds(),
-            DistributionStep::Send => self.lines.iter().any(PayoutLine::is_open),
-            DistributionStep::NameHeir => {
-                self.filed_on.is_some()
-                    && matches!(self.state, State::Filed | State::Paying)
-                    && self.lines.iter().any(PayoutLine::is_open)
-            }
-            DistributionStep::Answer | DistributionStep::Dispute => matches!(self.state, State::Paying | State::Closed),
-            DistributionStep::Withdraw => self.can_be_withdrawn_by(StaffRole::Committee),
-        }
+civic::steps! {
+    impl Steps for Distribution as DistributionStep, |dividend| {
+        Annul: TakeBill => dividend.can_be_withdrawn_by(StaffRole::Township),
+        Result: TakeBill => dividend.is_undecided(),
+        Plan: KeepCash => dividend.is_undecided() && dividend.result.is_some(),
+        Check: CheckAccount => dividend.awaits_check(),
+        Show: KeepCash => dividend.state == State::Checked,
+        Adopt: KeepCash => dividend.state == State::Shown,
+        File: TakeBill => dividend.state == State::Resolved && dividend.ground.holds(),
+        Bill: KeepCash => dividend.state == State::Filed && dividend.ground.holds(),
+        Send: KeepCash => dividend.lines.iter().any(PayoutLine::is_open),
+        Answer: KeepCash => matches!(dividend.state, State::Paying | State::Closed),
+        Dispute: TakeBill => matches!(dividend.state, State::Paying | State::Closed),
+        NameHeir: TakeBill => dividend.filed_on.is_some()
+            && matches!(dividend.state, State::Filed | State::Paying)
+            && dividend.allows(DistributionStep::Send),
+        Withdraw: KeepCash => dividend.can_be_withdrawn_by(StaffRole::Committee),
     }
 }
 

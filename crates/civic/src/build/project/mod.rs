@@ -15,7 +15,7 @@ use crate::ground::Ground;
 use crate::id::{MatterId, PlaceId, ProjectId, ResolutionId};
 use crate::lifecycle::matter::Matter;
 use crate::money::Fen;
-use crate::people::standing::Action;
+
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -500,49 +500,20 @@ pub struct ProjectWaitContext {
     pub rest: Fen,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ProjectStep {
-    Edit,
-    Begin,
-    Finish,
-    Change,
-    Stop,
-    AskForHelp,
-    Pledge,
-    Account,
-}
-
-impl Steps for Project {
-    type Step = ProjectStep;
-
-    const STEPS: &'static [(ProjectStep, Action)] = &[
-        (ProjectStep::Edit, Action::PlanProject),
-        (ProjectStep::Begin, Action::PlanProject),
-        (ProjectStep::Finish, Action::PlanProject),
-        (ProjectStep::Change, Action::PlanProject),
-        (ProjectStep::Stop, Action::PlanProject),
-        (ProjectStep::AskForHelp, Action::PlanProject),
-        (ProjectStep::Pledge, Action::ReadPublic),
-        (ProjectStep::Account, Action::KeepAccount),
-    ];
-
-    fn allows(&self, step: ProjectStep) -> bool {
-        match step {
-            ProjectStep::Edit => self.state == ProjectState::Draft,
-            ProjectStep::Begin => self.state == ProjectState::Planned,
-            ProjectStep::Finish => self.state == ProjectState::Building,
-            ProjectStep::Change => self.is_planned_or_under_way(),
-            ProjectStep::Stop => self.state != ProjectState::Draft && !self.has_ended(),
-            ProjectStep::AskForHelp | ProjectStep::Pledge => self.takes_help(),
-            ProjectStep::Account => self.has_ended(),
-        }
+crate::steps! {
+    impl Steps for Project as ProjectStep, |project| {
+        Edit: PlanProject => project.state == ProjectState::Draft,
+        Begin: PlanProject => project.state == ProjectState::Planned,
+        Finish: PlanProject => project.state == ProjectState::Building,
+        Change: PlanProject => project.is_planned_or_under_way(),
+        Stop: PlanProject => project.state != ProjectState::Draft && !project.has_ended(),
+        AskForHelp: PlanProject => project.takes_help(),
+        Pledge: ReadPublic => project.takes_help(),
+        /// A higher level of government may inspect accepted works again.
+        Accept: AcceptWorks => matches!(project.state, ProjectState::Built | ProjectState::Accepted),
+        Account: KeepAccount => project.has_ended(),
     }
-}
-
-impl Project {
-    pub(crate) fn check_step(&self, step: ProjectStep) -> Result<(), ProjectRefusal> {
-        if self.allows(step) { Ok(()) } else { Err(ProjectRefusal::State { state: self.state }) }
-    }
+    else ProjectRefusal::State { state: project.state }
 }
 
 impl Waits for Project {

@@ -375,60 +375,21 @@ impl Public for Bill {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BillStep {
-    Witness,
-    Check,
-    Approve,
-    Correct,
-    Withdraw,
-    Answer,
-    Pay,
-    TakeBack,
-    Hand,
-    Take,
-    Refer,
-}
-
-impl Steps for Bill {
-    type Step = BillStep;
-
-    const STEPS: &'static [(BillStep, Action)] = &[
-        (BillStep::Witness, Action::WitnessBill),
-        (BillStep::Check, Action::CheckBill),
-        (BillStep::Approve, Action::ApproveBill),
-        (BillStep::Correct, Action::WriteBill),
-        (BillStep::Withdraw, Action::WriteBill),
-        (BillStep::Answer, Action::WriteBill),
-        (BillStep::Pay, Action::KeepCash),
-        (BillStep::TakeBack, Action::KeepCash),
-        (BillStep::Hand, Action::KeepCash),
-        (BillStep::Take, Action::TakeBill),
-        (BillStep::Refer, Action::ApproveBill),
-    ];
-
-    fn allows(&self, step: BillStep) -> bool {
-        let is_unapproved = matches!(self.state, BillState::Signing | BillState::Returned);
-        match step {
-            BillStep::Witness => self.next_signer_role() == Some(SignerRole::Witness),
-            BillStep::Check => self.next_signer_role() == Some(SignerRole::Checker),
-            BillStep::Approve => self.next_signer_role() == Some(SignerRole::Approver),
-            BillStep::Correct => is_unapproved && !self.is_payout(),
-            BillStep::Withdraw => is_unapproved || self.state == BillState::Approved,
-            BillStep::Answer => self.state == BillState::SentBack,
-            BillStep::Pay => self.state == BillState::Approved && !self.is_payout(),
-            BillStep::TakeBack => matches!(self.state, BillState::Paid | BillState::SentBack) && !self.is_payout(),
-            BillStep::Hand => self.state == BillState::Paid && self.checker.is_some(),
-            BillStep::Take => self.state == BillState::Handed,
-            BillStep::Refer => self.allows(BillStep::Approve) && !self.is_referred_to_township(),
-        }
+crate::steps! {
+    impl Steps for Bill as BillStep, |bill| {
+        Witness: WitnessBill => bill.next_signer_role() == Some(SignerRole::Witness),
+        Check: CheckBill => bill.next_signer_role() == Some(SignerRole::Checker),
+        Approve: ApproveBill => bill.next_signer_role() == Some(SignerRole::Approver),
+        Correct: WriteBill => matches!(bill.state, BillState::Signing | BillState::Returned) && !bill.is_payout(),
+        Withdraw: WriteBill => matches!(bill.state, BillState::Signing | BillState::Returned | BillState::Approved),
+        Answer: WriteBill => bill.state == BillState::SentBack,
+        Pay: KeepCash => bill.state == BillState::Approved && !bill.is_payout(),
+        TakeBack: KeepCash => matches!(bill.state, BillState::Paid | BillState::SentBack) && !bill.is_payout(),
+        Hand: KeepCash => bill.state == BillState::Paid && bill.checker.is_some(),
+        Take: TakeBill => bill.state == BillState::Handed,
+        Refer: ApproveBill => bill.allows(BillStep::Approve) && !bill.is_referred_to_township(),
     }
-}
-
-impl Bill {
-    pub(crate) fn check_step(&self, step: BillStep) -> Result<(), BillRefusal> {
-        if self.allows(step) { Ok(()) } else { Err(BillRefusal::State { state: self.state }) }
-    }
+    else BillRefusal::State { state: bill.state }
 }
 
 impl Waits for Bill {

@@ -34,7 +34,7 @@ use crate::decide::objection::{ObjectionTarget, ObjectionWindow};
 use crate::ground::Ground;
 use crate::id::{LevyId, MatterId, PlaceId, ProjectId, ResolutionId};
 use crate::money::{Fen, sum_amounts};
-use crate::people::standing::Action;
+
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -206,52 +206,19 @@ impl HasPersonalData for Levy {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LevyStep {
-    Amend,
-    Adopt,
-    Review,
-    Approve,
-    Start,
-    Collect,
-    Close,
-    End,
-    Settle,
-}
-
-impl Steps for Levy {
-    type Step = LevyStep;
-
-    const STEPS: &'static [(LevyStep, Action)] = &[
-        (LevyStep::Amend, Action::KeepLevy),
-        (LevyStep::Adopt, Action::KeepLevy),
-        (LevyStep::Review, Action::ReviewLevy),
-        (LevyStep::Approve, Action::ApproveLevy),
-        (LevyStep::Start, Action::KeepLevy),
-        (LevyStep::Collect, Action::KeepLevy),
-        (LevyStep::Close, Action::KeepLevy),
-        (LevyStep::End, Action::KeepLevy),
-        (LevyStep::Settle, Action::KeepLevy),
-    ];
-
-    fn allows(&self, step: LevyStep) -> bool {
-        match step {
-            LevyStep::Amend | LevyStep::Adopt => self.state == LevyState::Posted,
-            LevyStep::Review => self.state == LevyState::Adopted && self.ground.holds(),
-            LevyStep::Approve => self.state == LevyState::Reviewed && self.ground.holds(),
-            LevyStep::Start => self.state == LevyState::Approved && self.ground.holds(),
-            LevyStep::Collect => self.state == LevyState::Collecting && self.ground.holds(),
-            LevyStep::Close => self.state == LevyState::Collecting,
-            LevyStep::End => !matches!(self.state, LevyState::Collecting | LevyState::Closed | LevyState::Ended),
-            LevyStep::Settle => self.state == LevyState::Closed,
-        }
+crate::steps! {
+    impl Steps for Levy as LevyStep, |levy| {
+        Amend: KeepLevy => levy.state == LevyState::Posted,
+        Adopt: KeepLevy => levy.state == LevyState::Posted,
+        Review: ReviewLevy => levy.state == LevyState::Adopted && levy.ground.holds(),
+        Approve: ApproveLevy => levy.state == LevyState::Reviewed && levy.ground.holds(),
+        Start: KeepLevy => levy.state == LevyState::Approved && levy.ground.holds(),
+        Collect: KeepLevy => levy.state == LevyState::Collecting && levy.ground.holds(),
+        Close: KeepLevy => levy.state == LevyState::Collecting,
+        End: KeepLevy => !matches!(levy.state, LevyState::Collecting | LevyState::Closed | LevyState::Ended),
+        Settle: KeepLevy => levy.state == LevyState::Closed,
     }
-}
-
-impl Levy {
-    pub(crate) fn check_step(&self, step: LevyStep) -> Result<(), LevyRefusal> {
-        if self.allows(step) { Ok(()) } else { Err(LevyRefusal::State { state: self.state }) }
-    }
+    else LevyRefusal::State { state: levy.state }
 }
 
 impl Waits for Levy {
