@@ -182,7 +182,7 @@ pub(super) fn generate_bills(
     let (folder, lane, now, today) = (folder.clone(), lane.clone(), when.now, when.today);
     let done = db.write_blocking(county, move |tx| {
         let matter = matter::get_by_number(tx, &lane)?;
-        let book = cashbook::find_by_place(tx, matter.place)?.ok_or(Error::NotFound)?;
+        let book = cashbook::find_serving(tx, matter.place)?.ok_or(Error::NotFound)?;
         let works =
             project::list_by_matter(tx, matter.id)?.into_iter().find(|one| one.is_public()).ok_or(Error::NotFound)?;
         let root = place::get_root(tx)?;

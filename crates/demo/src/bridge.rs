@@ -34,7 +34,7 @@ pub(super) fn generate_bridge_financing(
         let matter = matter::get_by_number(tx, &lane)?;
         let built =
             project::list_by_matter(tx, matter.id)?.into_iter().find(|one| one.is_public()).ok_or(Error::NotFound)?;
-        let kept = cashbook::find_by_project(tx, &built)?.ok_or(Error::NotFound)?;
+        let kept = cashbook::find_serving(tx, &built)?.ok_or(Error::NotFound)?;
         let (village, decided) = (tx.get(kept.village)?, tx.get(built.resolution.ok_or(Error::NotFound)?)?);
         let committee = find_staff_actor(tx, &village, StaffRole::Committee)?;
         let draw = &mut SeededRng::new(seed ^ 0x0380);

@@ -297,7 +297,7 @@ impl LevyContext<'_> {
         uow.update(&disclosed, AuditVerb::Change)?;
 
         let (rate, book) =
-            (uow.get(id)?.plan.rate, cashbook::find_by_place(uow.tx, self.hamlet)?.ok_or(Error::NotFound)?);
+            (uow.get(id)?.plan.rate, cashbook::find_serving(uow.tx, self.hamlet)?.ok_or(Error::NotFound)?);
         let till = Some(till::main(uow.tx, book.id)?.id);
         let owing = due::list_by_levy(uow.tx, id)?.into_iter().filter(|due| due.total_owed(rate).money.as_i64() > 0);
         for ((due, (digest, bytes_len)), n) in owing.zip(pictures.iter().copied()).zip(1..) {

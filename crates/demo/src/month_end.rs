@@ -33,7 +33,7 @@ pub(super) fn close_first_cash_book_month(
     let (lane, when) = (lane.clone(), when.clone());
     let written = db.write_blocking(county, move |tx| {
         let place = matter::get_by_number(tx, &lane)?.place;
-        let book = cashbook::find_by_place(tx, place)?.ok_or(Error::NotFound)?;
+        let book = cashbook::find_serving(tx, place)?.ok_or(Error::NotFound)?;
         let (village, month, draw) =
             (tx.get(book.village)?, book.first_open_month(), &mut SeededRng::new(seed ^ 0x0370));
         let (committee, supervision) = (

@@ -115,7 +115,7 @@ fn generate_household_works(
         after: insert_photo_file(uow, after)?,
     };
     uow.update(&gate.report_done(&form, when.days_ago(3), uow.today)?, AuditVerb::Close)?;
-    let book = store::cash::cashbook::find_by_place(uow.tx, village.id)?.ok_or(Error::NotFound)?.id;
+    let book = store::cash::cashbook::find_serving(uow.tx, village.id)?.ok_or(Error::NotFound)?.id;
     let purchase = Purchase {
         book,
         about: BillChargeTarget::Subject(BillSubjectKind::Job, gate.id.uuid()),

@@ -102,7 +102,7 @@ pub(super) fn generate_distribution(
         let draw = &mut SeededRng::new(seed ^ 0x0459);
         let uow = &mut UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, now, today, draw);
         let (village, rules) = (load_main_village(uow)?, super::base_data::rules(uow.tx)?);
-        let book = cashbook::find_by_place(uow.tx, village.id)?.ok_or(Error::NotFound)?;
+        let book = cashbook::find_serving(uow.tx, village.id)?.ok_or(Error::NotFound)?;
         let (matter, board) =
             (create_matter(uow, &village, &rules)?, find_staff_actor(uow.tx, &village, StaffRole::Committee)?);
         uow.actor = board;

@@ -270,7 +270,7 @@ impl<'a> JobRun<'a> {
         }
 
         self.act(uow, 8, StaffRole::Committee)?;
-        let book = store::cash::cashbook::find_by_place(uow.tx, self.village.id)?.map(|book| book.id);
+        let book = store::cash::cashbook::find_serving(uow.tx, self.village.id)?.map(|book| book.id);
         let cost = payment.yuan - SAVED_YUAN;
         let typed = book.is_none().then(|| cost.to_string());
         let report = WorksCompletionForm {

@@ -90,7 +90,7 @@ fn generate_upkeep(uow: &mut UnitOfWork<'_, '_>, one: &Facility) -> Result<(), E
             uow.update(&order.finish(today, "120", "都看过了，换了几个螺栓。", today)?, AuditVerb::Close)?;
         }
     }
-    if let Some(book) = cashbook::find_by_facility(uow.tx, one)? {
+    if let Some(book) = cashbook::find_serving(uow.tx, one)? {
         let till = till::main(uow.tx, book.id)?.id;
         let own = AccountFundPair { till, purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?.id };
         let upkeep =

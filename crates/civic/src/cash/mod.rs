@@ -19,6 +19,7 @@ mod refusal;
 pub mod report;
 pub mod rest;
 pub mod sample;
+pub mod serving;
 pub mod sums;
 #[cfg(test)]
 mod tests;

@@ -57,7 +57,7 @@ impl LoadWaitContext<HouseholdWorksJob> for bool {
         if one.ended_on.is_none() {
             return Ok(false);
         }
-        let Some(book) = cashbook::find_by_place(tx, one.place)? else { return Ok(false) };
+        let Some(book) = cashbook::find_serving(tx, one)? else { return Ok(false) };
 
         Ok(one.owes_bill(&bill::list_by_job_or_work_order(tx, one.id.uuid())?, &book))
     }
@@ -116,15 +116,15 @@ pub fn list_by_place(
     )
 }
 
-/// Extends `base` with the data needed to write a bill for a small job; `Error::Missing` unless the job is in the
-/// village of `base`.
+/// Extends `base` with the data needed to write a bill for a small job; `Error::Missing` unless the book of `base`
+/// serves the job.
 pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: DoorstepId, base: NewBillContext) -> Result<NewBillContext> {
     let job = tx.get(id)?;
-    if !crate::people::place::ancestor_ids(tx, job.place)?.contains(&base.place) {
+    let book = tx.get(base.cashbook)?;
+    if !cashbook::serves(tx, &book, &job)? {
         return Err(Error::Missing);
     }
 
-    let book = cashbook::find_by_place(tx, base.place)?.ok_or(Error::Missing)?;
     Ok(job.bill_approval_context(&bill::list_by_job_or_work_order(tx, id.uuid())?, &book, base))
 }
 

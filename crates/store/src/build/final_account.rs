@@ -255,7 +255,7 @@ pub fn load_confirmed_project_totals(tx: &mut Tx<'_>, project: ProjectId) -> Res
 /// awards: the rest went to another organisation's account, so the book lacks part of the spending.
 fn load_project_cash_totals(tx: &mut Tx<'_>, project: ProjectId, confirmed: Fen) -> Result<Option<ProjectCashTotals>> {
     let built = tx.get(project)?;
-    if crate::cash::cashbook::find_by_project(tx, &built)?.is_none() {
+    if crate::cash::cashbook::find_serving(tx, &built)?.is_none() {
         return Ok(None);
     }
     // The account states the rest, so giving that back does not outdate it.

@@ -27,7 +27,7 @@ pub fn load_bridge_financing_funds(
 /// Repays the bridge financing today from the unreserved money in the award's fund. Returns whether any money moved.
 pub fn repay_bridge_financing(uow: &mut UnitOfWork<'_, '_>, project: ProjectId) -> BookingResult<bool> {
     let built = uow.get(project)?;
-    let Some(kept) = cashbook::find_by_project(uow.tx, &built)? else { return Ok(Ok(false)) };
+    let Some(kept) = cashbook::find_serving(uow.tx, &built)? else { return Ok(Ok(false)) };
     let lines = load_bridge_financing_funds(uow.tx, kept.id, project)?
         .map(|purses| purses.draft_repayment())
         .unwrap_or_default();

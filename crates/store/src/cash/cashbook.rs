@@ -1,23 +1,24 @@
-//! Stores cash books, and finds the book of a project or facility.
+//! Stores cash books, and finds the book that serves a thing.
 
 use super::{BookingResult, purse};
 use crate::entity::{Entity, entity_table};
 use crate::{Result, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
-use civic::build::project::Project;
+use civic::cash::serving::BookSubject;
+
 use civic::cash::CashRefusal;
 use civic::cash::cashbook::{Cashbook, LegalBody};
 use civic::cash::movement::{AccountFundPair, Movement, Voucher};
 use civic::cash::purse::FundPurpose;
 use civic::cash::till::{self, CashOrBankKind, Till};
 use civic::id::{AccountId, CashbookId, PlaceId};
-use civic::manage::facility::Facility;
+
 use civic::money::{Fen, sum_amounts};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use uuid::Uuid;
 
 pub use super::project_opening::{
-    ProjectOpeningInput, add_begun_project_to_book, add_project_to_book, sum_gifts_of_unsettled_projects,
+    ProjectOpeningInput, UnsettledProject, add_begun_project_to_book, add_project_to_book, list_unsettled_projects,
 };
 
 entity_table! {
@@ -133,80 +134,42 @@ pub fn book_typed_voucher(uow: &mut UnitOfWork<'_, '_>, voucher: &Voucher) -> Bo
 /// Its own two, and those of the villages that joined it.
 pub const BOOKS_PER_VILLAGE_MAX: u32 = 100;
 
-/// The books of a village, or of the village in which a hamlet was set up. The committee's comes first.
+/// The books that a village opened. The committee's comes first.
 pub fn list_by_village(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<Cashbook>> {
     tx.fetch_all(
-        sql!(
-            Cashbook,
-            "SELECT {} FROM cashbook WHERE county_id = $1
-                 AND village_id = (SELECT v.id FROM place p CROSS JOIN place v WHERE p.county_id = $1 AND p.id = $2
-                 AND v.county_id = $1 AND v.code = SUBSTR(p.code, 1, 12) AND v.village_id IS NOT DISTINCT FROM p.village_id LIMIT 1)
-             ORDER BY body DESC LIMIT 2"
-        ),
+        sql!(Cashbook, "SELECT {} FROM cashbook WHERE county_id = $1 AND village_id = $2 ORDER BY body DESC LIMIT 2"),
         args![village],
     )
 }
 
-/// Finds a place's default cash book: the first one of `list_by_village`.
-pub fn find_by_place(tx: &mut Tx<'_>, place: PlaceId) -> Result<Option<Cashbook>> {
-    Ok(list_by_village(tx, place)?.into_iter().next())
-}
-
-/// Finds the cash book that holds the first fund of a project or facility.
-pub fn find_by_project_or_facility_fund(tx: &mut Tx<'_>, subject: Uuid) -> Result<Option<Cashbook>> {
-    tx.fetch_optional(
+/// Finds the book that serves a place, small job, facility or project. Without one, costs and final accounts are typed.
+pub fn find_serving<'a>(tx: &mut Tx<'_>, subject: impl Into<BookSubject<'a>>) -> Result<Option<Cashbook>> {
+    let subject = subject.into();
+    let rows: Vec<RowWithExtraColumn<RowWithExtraColumn<Cashbook, PlaceId>, Option<CashbookId>>> = tx.fetch_all(
         sql!(
             Cashbook,
-            "SELECT {b} FROM purse p JOIN cashbook b ON b.county_id = p.county_id AND b.id = p.cashbook_id
-             WHERE p.county_id = $1 AND p.subject = $2 ORDER BY p.id LIMIT 1"
+            "SELECT {b}, v.id, COALESCE((SELECT u.cashbook_id FROM purse u WHERE u.county_id = $1 AND u.subject = $2 ORDER BY u.id LIMIT 1),
+                 (SELECT m.cashbook_id FROM movement m WHERE m.county_id = $1 AND m.project_id = $2 ORDER BY m.number LIMIT 1))
+             FROM place p CROSS JOIN place v CROSS JOIN cashbook b WHERE p.county_id = $1 AND p.id = $3
+                 AND v.county_id = $1 AND v.code = SUBSTR(p.code, 1, 12) AND v.village_id IS NOT DISTINCT FROM p.village_id
+                 AND b.county_id = $1 AND b.village_id IN (v.id, p.village_id) LIMIT 10"
         ),
-        args![subject],
-    )
-}
-
-/// Finds a project's cash book: the one that holds its money, or else a book of its village that is older than the
-/// project. A project without a book has a manually entered final account.
-pub fn find_by_project(tx: &mut Tx<'_>, project: &Project) -> Result<Option<Cashbook>> {
-    find_by_project_preferring_body(tx, project, LegalBody::Committee)
-}
-
-/// Like `find_by_project`, but prefers the book of `body` for a project that has no money in any book yet.
-pub fn find_by_project_preferring_body(
-    tx: &mut Tx<'_>,
-    project: &Project,
-    body: LegalBody,
-) -> Result<Option<Cashbook>> {
-    type BookWithId<T> = RowWithExtraColumn<T, Option<CashbookId>>;
-    let rows: Vec<BookWithId<BookWithId<Cashbook>>> = tx.fetch_all(
-        sql!(
-            Cashbook,
-            "SELECT {b}, (SELECT u.cashbook_id FROM purse u WHERE u.county_id = $1 AND u.subject = $2 ORDER BY u.id LIMIT 1),
-                 (SELECT m.cashbook_id FROM movement m WHERE m.county_id = $1 AND m.project_id = $2 ORDER BY m.number LIMIT 1)
-             FROM cashbook b WHERE b.county_id = $1
-                 AND b.village_id = (SELECT v.id FROM place p CROSS JOIN place v WHERE p.county_id = $1 AND p.id = $3
-                 AND v.county_id = $1 AND v.code = SUBSTR(p.code, 1, 12) AND v.village_id IS NOT DISTINCT FROM p.village_id LIMIT 1)
-             ORDER BY b.body DESC LIMIT 2"
-        ),
-        args![project.id, project.place],
+        args![subject.holder, subject.place],
     )?;
-    let Some(&RowWithExtraColumn(RowWithExtraColumn(_, funded), paid)) = rows.first() else { return Ok(None) };
-    let mut books: Vec<Cashbook> = rows.into_iter().map(|row| row.0.0).collect();
-    if let Some(id) = funded {
-        return books.into_iter().find(|book| book.id == id).map_or_else(|| tx.get(id), Ok).map(Some);
+    let Some(&RowWithExtraColumn(RowWithExtraColumn(_, origin), holding)) = rows.first() else { return Ok(None) };
+    let mut books = rows.into_iter().map(|row| row.0.0);
+
+    if let Some(id) = holding {
+        return books.find(|book| book.id == id).map_or_else(|| tx.get(id), Ok).map(Some);
     }
-    books.retain(|book| match paid {
-        Some(id) => book.id == id,
-        None => book.was_created_before_project(project),
-    });
-    Ok(books.into_iter().min_by_key(|book| book.body != body))
+
+    let (own, successors) = books.partition(|book| book.village == origin);
+    Ok(subject.choose_book(own, successors))
 }
 
-/// Finds a facility's cash book: the one that holds its fund, or else the first book of its village.
-pub fn find_by_facility(tx: &mut Tx<'_>, facility: &Facility) -> Result<Option<Cashbook>> {
-    match find_by_project_or_facility_fund(tx, facility.id.uuid())? {
-        None => find_by_place(tx, facility.place),
-        found => Ok(found),
-    }
+/// Whether `book` may take the subject's money.
+pub fn serves<'a>(tx: &mut Tx<'_>, book: &Cashbook, subject: impl Into<BookSubject<'a>>) -> Result<bool> {
+    Ok(find_serving(tx, subject.into().preferring(book.body))?.is_some_and(|serving| serving.id == book.id))
 }
 
 /// One page of the county's books, in the order of their ids.
@@ -234,13 +197,15 @@ pub fn list_within_place(
     )
 }
 
-/// The places whose works belong in a village's books: itself, and the hamlets that were set up in it.
-pub fn list_served_places(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(PlaceId,)>> {
+/// The places for which `serves` holds, read at once for a list. Each says whether it was set up in the book's village.
+pub fn list_served_places(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<(PlaceId, bool)>> {
     tx.fetch_whole(
         sql!(
-            "SELECT p.id FROM place o CROSS JOIN place p WHERE o.county_id = $1 AND o.id = $2
-             AND p.county_id = $1 AND p.village_id = o.village_id AND SUBSTR(p.code, 1, 12) = o.code LIMIT 1000"
+            "SELECT p.id, SUBSTR(p.code, 1, 12) = o.code FROM place o CROSS JOIN place p WHERE o.county_id = $1 AND o.id = $2
+             AND p.county_id = $1 AND p.village_id = o.village_id AND (SUBSTR(p.code, 1, 12) = o.code OR ($3 AND o.id = o.village_id
+                 AND NOT EXISTS (SELECT 1 FROM place v CROSS JOIN cashbook b WHERE v.county_id = $1 AND v.code = SUBSTR(p.code, 1, 12)
+                     AND v.village_id = p.village_id AND b.county_id = $1 AND b.village_id = v.id))) LIMIT 1000"
         ),
-        args![village],
+        args![book.village, book.body == LegalBody::Committee],
     )
 }

@@ -54,7 +54,7 @@ fn list_by_tender(tx: &mut Tx<'_>, one: &Tender) -> Result<Vec<ContractDebt>> {
 
         // Without a book the program never learns of a payment.
         let project = tx.get(one.project)?;
-        if amount > Fen::default() && super::cashbook::find_by_project(tx, &project)?.is_some() {
+        if amount > Fen::default() && super::cashbook::find_serving(tx, &project)?.is_some() {
             debts.push(ContractDebt {
                 project: project.id,
                 title: project.plan.title,

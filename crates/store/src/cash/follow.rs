@@ -11,6 +11,7 @@ use civic::cash::CashRefusal;
 use civic::cash::balance::Balances;
 use civic::cash::cashbook::{Cashbook, LegalBody};
 use civic::cash::follow::{IncomingOrReturnedMoney, build_voucher_lines};
+use civic::cash::serving::BookSubject;
 
 use civic::cash::movement::{CashCategory, MovementCause, MovementCauseKind, Voucher};
 use civic::cash::purse::FundPurpose;
@@ -38,7 +39,7 @@ fn find_book_for_account(
 ) -> Result<Option<Cashbook>> {
     let Some(body) = legal_body_for_account(account) else { return Ok(None) };
     let project = uow.get(project)?;
-    cashbook::find_by_project_preferring_body(uow.tx, &project, body)
+    cashbook::find_serving(uow.tx, BookSubject::from(&project).preferring(body))
 }
 
 /// Checks whether `account` belongs to a different cash book of the village than the project does. If so, returns the
@@ -50,11 +51,14 @@ pub(super) fn find_conflicting_legal_body(
 ) -> Result<Option<LegalBody>> {
     let Some(body) = legal_body_for_account(account) else { return Ok(None) };
     let project = tx.get(project)?;
-    let Some(own) = cashbook::find_by_project_preferring_body(tx, &project, body)?.filter(|own| own.body != body)
+    let Some(own) =
+        cashbook::find_serving(tx, BookSubject::from(&project).preferring(body))?.filter(|own| own.body != body)
     else {
         return Ok(None);
     };
-    Ok(cashbook::list_by_village(tx, project.place)?.iter().any(|other| other.body == body).then_some(own.body))
+
+    let other = cashbook::find_serving(tx, BookSubject::from(project.place).preferring(body))?;
+    Ok(other.filter(|other| other.body == body).map(|_| own.body))
 }
 
 /// Refuses a contribution paid into an account of a different village cash book than the project's. Handlers call this
@@ -73,8 +77,8 @@ pub fn check_claim_account(uow: &mut UnitOfWork<'_, '_>, claim: &Claim) -> Booki
     }
     // A claim's account never changes, so assign the project to that account's cash book now, before a contribution
     // can assign it to the village's other book.
-    if cashbook::list_by_village(uow.tx, claim.village)?.len() > 1
-        && let Some(own) = find_book_for_account(uow, claim.project, claim.account)?
+    if let Some(own) = find_book_for_account(uow, claim.project, claim.account)?
+        && cashbook::list_by_village(uow.tx, own.village)?.len() > 1
     {
         purse::get_or_create_fund(uow, own.id, FundPurpose::Award(claim.project))?;
     }
@@ -194,7 +198,7 @@ pub(crate) fn convert_refusal_to_error(booked: BookingResult<()>) -> Result<()> 
 pub fn find_default_book(tx: &mut Tx<'_>, project: &Project) -> Result<Option<Cashbook>> {
     let body = contribution::find_last_receiving_account(tx, project.id)?
         .and_then(|(kind, _)| legal_body_for_account(ReceivingAccountKind::parse(&kind)?));
-    Ok(cashbook::list_by_village(tx, project.place)?.into_iter().min_by_key(|one| Some(one.body) != body))
+    cashbook::find_serving(tx, BookSubject::from(project.place).preferring(body.unwrap_or(LegalBody::Committee)))
 }
 
 /// Books the contributions and awards that the project's opening voucher does not cover.

@@ -6,7 +6,7 @@ use super::follow::{
 };
 use super::{BookingResult, book_voucher, movement, purse, till, unchecked};
 use crate::build::{claim, contribution};
-use crate::{Result, Tx, UnitOfWork, args, sql};
+use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::build::award::remaining_amount;
 use civic::build::claim::{PaymentKind, PaymentState};
 use civic::build::contribution::{ContributionContent, ContributionState, ReceivingAccountKind};
@@ -48,17 +48,33 @@ pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<boo
     Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
 }
 
-/// The published projects of a village that run or have no final account yet, each with its confirmed cash gifts.
-pub fn sum_gifts_of_unsettled_projects(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(ProjectId, Option<Fen>)>> {
+/// A published project that runs, or has no final account yet.
+pub struct UnsettledProject {
+    /// Without its budget.
+    pub project: Project,
+    /// The sum of its confirmed cash gifts.
+    pub gifts: Option<Fen>,
+    /// False if its place came with a merger.
+    pub is_own: bool,
+}
+
+impl FromRow for UnsettledProject {
+    const TABLE: &'static str = "project";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { project: Project::from_row(row)?, gifts: row.get()?, is_own: row.get()? })
+    }
+}
+
+/// Lists those of a village and of the villages merged with it, newest first.
+pub fn list_unsettled_projects(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<UnsettledProject>> {
     tx.fetch_whole(
-        sql!("SELECT p.id, (SELECT CAST(SUM(c.amount_fen) AS BIGINT) FROM contribution c
-                 WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed')
-             FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
-             WHERE l.county_id = $1 AND l.village_id = (SELECT o.village_id FROM place o WHERE o.county_id = $1 AND o.id = $2)
-             AND SUBSTR(l.code, 1, 12) = (SELECT o.code FROM place o WHERE o.county_id = $1 AND o.id = $2)
-             AND p.state <> 'draft'
+        sql!(Project, "SELECT {p}, (SELECT CAST(SUM(c.amount_fen) AS BIGINT) FROM contribution c
+                 WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed'), SUBSTR(l.code, 1, 12) = o.code
+             FROM place o CROSS JOIN place l CROSS JOIN project p WHERE o.county_id = $1 AND o.id = $2
+                 AND l.county_id = $1 AND l.village_id = o.village_id AND p.county_id = $1 AND p.place_id = l.id AND p.state <> 'draft'
                  AND (p.state NOT IN ('accepted', 'stopped')
-                 OR NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused')) LIMIT 10000"),
+                 OR NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused'))
+             ORDER BY p.id DESC LIMIT 10000"),
         args![village],
     )
 }

@@ -93,7 +93,7 @@ pub(crate) fn refresh_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<()> 
 
 /// Sums payments, open bills and contract debts. A project without a cash book uses its checked final account.
 pub(crate) fn find_cost_of_stopped(tx: &mut Tx<'_>, project: &Project) -> Result<Option<Fen>> {
-    if cashbook::find_by_project(tx, project)?.is_none() {
+    if cashbook::find_serving(tx, project)?.is_none() {
         let accounts = final_account::list_by_project(tx, project.id)?;
         return Ok(accounts.iter().find(|one| one.state == FinalAccountState::Checked).map(FinalAccount::total_spent));
     }

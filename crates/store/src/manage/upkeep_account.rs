@@ -17,7 +17,7 @@ pub fn find_by_facility(
     (from, until): (Day, Day),
 ) -> Result<Option<(CashbookId, YearlyUpkeepStatement)>> {
     let facility = tx.get(id)?;
-    let Some(book) = cashbook::find_by_facility(tx, &facility)? else { return Ok(None) };
+    let Some(book) = cashbook::find_serving(tx, &facility)? else { return Ok(None) };
     let (from, until, own) = (
         Month::from_day(from),
         Month::from_day(until),

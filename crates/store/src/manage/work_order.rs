@@ -97,7 +97,8 @@ pub fn sum_cost(tx: &mut Tx<'_>, facility: FacilityId, (from, until): (Day, Day)
 pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: WorkOrderId, base: NewBillContext) -> Result<NewBillContext> {
     let one = tx.get(id)?;
     let facility = tx.get(one.facility)?;
-    if crate::cash::cashbook::find_by_facility(tx, &facility)?.is_none_or(|book| book.id != base.cashbook) {
+    let book = tx.get(base.cashbook)?;
+    if !crate::cash::cashbook::serves(tx, &book, &facility)? {
         return Err(crate::Error::Missing);
     }
     let bills = crate::cash::bill::list_by_job_or_work_order(tx, id.uuid())?;

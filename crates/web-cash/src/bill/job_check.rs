@@ -64,7 +64,7 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
         let sums = describe_sums(job.estimate, job.cost, &w);
 
         let bills = bill::list_by_job_or_work_order(tx, job.id.uuid())?;
-        let owes_bill = cashbook::find_by_place(tx, job.place)?.is_some_and(|book| job.owes_bill(&bills, &book));
+        let owes_bill = cashbook::find_serving(tx, job)?.is_some_and(|book| job.owes_bill(&bills, &book));
 
         checks.push(CheckView {
             heading: job.title.clone(),

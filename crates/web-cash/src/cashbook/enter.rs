@@ -49,20 +49,20 @@ fn list_fund_choices(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<FundWithTit
     all.sort_by_key(|named| named.purse.earmark.kind());
     let mut more = vec![(FundPurpose::Public(None), None), (FundPurpose::Held, None), (FundPurpose::Land, None)];
     let village = store::people::place::get_answering(tx, book.village)?;
-    let served = cashbook::list_served_places(tx, book.village)?;
+    let served = cashbook::list_served_places(tx, book)?;
 
     for one in project::list_by_place(tx, village, None, None, None, PROJECTS_OR_FACILITIES_LOADED_MAX)?
         .into_iter()
         .map(|row| row.project)
     {
-        let inside = book.was_created_before_project(&one)
+        let inside = (served.contains(&(one.place, true)) && book.was_created_before_project(&one))
             || all.iter().any(|named| named.purse.earmark.project() == Some(one.id));
-        if inside && served.contains(&(one.place,)) && one.state != ProjectState::Stopped {
+        if inside && one.state != ProjectState::Stopped {
             more.push((FundPurpose::Public(Some(one.id)), Some(one.plan.title)));
         }
     }
     for row in facility::list_by_place(tx, village, None, None, None, PROJECTS_OR_FACILITIES_LOADED_MAX)? {
-        if served.contains(&(row.facility.place,)) {
+        if served.iter().any(|(place, _)| *place == row.facility.place) {
             more.push((FundPurpose::Upkeep(row.facility.id), Some(row.facility.sheet.name)));
         }
     }
@@ -88,16 +88,11 @@ fn find_or_create_fund(
     }
     let ours = match (earmark.project(), earmark.facility()) {
         (Some(id), _) => match uow.tx.find(id)?.filter(|one| one.is_public()) {
-            Some(one) => {
-                cashbook::find_by_project_preferring_body(uow.tx, &one, book.body)?.is_some_and(|its| its.id == book.id)
-            }
+            Some(project) => cashbook::serves(uow.tx, book, &project)?,
             None => false,
         },
         (_, Some(id)) => match uow.tx.find(id)? {
-            Some(one) => {
-                let near = cashbook::list_by_village(uow.tx, one.place)?.iter().any(|its| its.id == book.id);
-                near && cashbook::find_by_project_or_facility_fund(uow.tx, id.uuid())?.is_none()
-            }
+            Some(facility) => cashbook::serves(uow.tx, book, &facility)?,
             None => false,
         },
         _ => true,

@@ -94,10 +94,7 @@ fn load_filter_title_and_totals(
         }
         MovementFilter::Facility(id) => {
             let facility = tx.get(id)?;
-            cashbook::list_by_village(tx, facility.place)?
-                .iter()
-                .find(|one| one.id == book.id)
-                .ok_or(Error::NotFound)?;
+            cashbook::serves(tx, book, facility.place)?.then_some(()).ok_or(Error::NotFound)?;
             (facility.sheet.name, Some(format!("/f/{}", facility.number)), Vec::new())
         }
     })

@@ -10,11 +10,10 @@ use civic::cash::cashbook::Cashbook;
 use civic::id::ProjectId;
 use civic::money::Fen;
 use store::Tx;
-use store::build::project;
+use store::cash::cashbook::UnsettledProject;
+
 use store::cash::{cashbook, purse};
 use web::{FormState, RequestContext};
-
-const VILLAGE_PROJECTS_MAX: u32 = 200;
 
 pub(crate) struct OlderProject {
     pub id: ProjectId,
@@ -37,12 +36,18 @@ impl OlderProject {
 /// Leaves out projects with a final account, and stopped ones without money. An accepted one can only be corrected:
 /// its typed final account keeps the budget lines, which an opening voucher lacks.
 pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<OlderProject>> {
-    let village = store::people::place::get_answering(tx, book.village)?;
-    let mut older = project::list_by_place(tx, village, None, None, None, VILLAGE_PROJECTS_MAX)?;
-    older.retain(|row| !book.was_created_before_project(&row.project));
+    let began_in =
+        |book: &Cashbook, row: &UnsettledProject| row.is_own && book.was_created_before_project(&row.project);
+    let mut older = cashbook::list_unsettled_projects(tx, book.village)?;
+    older.retain(|row| !began_in(book, row));
+    if older.iter().any(|row| !row.is_own) {
+        let served = cashbook::list_served_places(tx, book)?;
+        older.retain(|row| served.iter().any(|(place, _)| *place == row.project.place));
+    }
     if older.is_empty() {
         return Ok(Vec::new());
     }
+
     let mut inside = Vec::new();
     for one in cashbook::list_by_village(tx, book.village)? {
         let funded: Vec<_> =
@@ -50,12 +55,12 @@ pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Ve
         if one.id == book.id {
             inside = funded;
         } else {
-            older.retain(|row| !funded.contains(&row.project.id) && !one.was_created_before_project(&row.project));
+            older.retain(|row| !funded.contains(&row.project.id) && !began_in(&one, row));
         }
     }
-    let sums = cashbook::sum_gifts_of_unsettled_projects(tx, book.village)?;
-    let listed = older.into_iter().map(|row| row.project).filter_map(|one| {
-        let (is_in_book, gifts) = (inside.contains(&one.id), sums.iter().find(|(id, _)| *id == one.id)?.1);
+
+    let listed = older.into_iter().filter_map(|UnsettledProject { project: one, gifts, .. }| {
+        let is_in_book = inside.contains(&one.id);
         let can_come_in =
             one.state != ProjectState::Accepted && (one.state != ProjectState::Stopped || gifts.is_some());
         (is_in_book || can_come_in).then_some(OlderProject { id: one.id, is_in_book, title: one.plan.title, gifts })
@@ -67,8 +72,8 @@ pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Ve
 pub(crate) fn refuse_project_outside_books(tx: &mut Tx<'_>, book: &Cashbook, id: ProjectId) -> Result<()> {
     let one = tx.get(id)?;
     if one.state == ProjectState::Draft
-        || cashbook::find_by_project(tx, &one)?.is_some()
-        || cashbook::list_by_village(tx, one.place)?.iter().all(|own| own.id != book.id)
+        || cashbook::find_serving(tx, &one)?.is_some()
+        || !cashbook::serves(tx, book, one.place)?
     {
         return Ok(());
     }

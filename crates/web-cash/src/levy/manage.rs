@@ -85,7 +85,7 @@ async fn build_manage_page(
                 );
             }
             let projects = store::build::project::list_by_matter(tx, own.matter.id)?;
-            let has_book = cashbook::find_by_place(tx, one.place)?.is_some();
+            let has_book = cashbook::find_serving(tx, one.place)?.is_some();
             Ok((
                 resolved,
                 projects,

@@ -31,7 +31,10 @@ pub(super) struct AffairSection {
 
 /// A council has no book. Its purse is what the village's books keep for the projects and facilities of its place.
 fn list_place_funds(tx: &mut Tx<'_>, place: PlaceId, w: &Locale) -> Result<Vec<ListItemLinkView>> {
-    let (books, mut lines) = (cashbook::list_by_village(tx, place)?, Vec::new());
+    let Some(serving) = cashbook::find_serving(tx, place)? else { return Ok(Vec::new()) };
+    let books = cashbook::list_by_village(tx, serving.village)?;
+
+    let mut lines = Vec::new();
     for book in &books {
         let balances = balance::load_current_balances(tx, book.id)?;
         for fund in purse::list_by_place(tx, book.id, place)? {

@@ -84,7 +84,7 @@ pub fn load_household_works(tx: &mut Tx<'_>, id: &str) -> Result<HouseholdWorksD
         ancestors: store::people::place::ancestors(tx, job.place)?,
         agreed_on: tx.get(job.talk)?.held_on.unwrap_or(job.opened_on),
         matter: job.matter.map(|id| store::lifecycle::matter::get_following_merge(tx, id)).transpose()?,
-        cashbook: store::cash::cashbook::find_by_place(tx, job.place)?,
+        cashbook: store::cash::cashbook::find_serving(tx, &job)?,
         job,
     })
 }

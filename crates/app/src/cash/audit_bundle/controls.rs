@@ -88,7 +88,7 @@ fn list_contract_rows(tx: &mut Tx<'_>, labels: &CashbookExportLabels, period: Pe
         let Some(tender) = store::build::tender::find_by_project(tx, project.id)? else { continue };
         if let Some((contract, offer)) =
             tender.contract.filter(|it| it.signed_on <= period.until).zip(tender.chosen_offer())
-            && store::cash::cashbook::find_by_project(tx, &project)?.is_none_or(|own| own.id == book.id)
+            && store::cash::cashbook::find_serving(tx, &project)?.is_none_or(|own| own.id == book.id)
         {
             let (name, owed) = (
                 labels.loaded.name(&labels.w),

@@ -43,7 +43,7 @@ impl ProjectFinances {
 
 /// The money of a project; `None` if it is in no cash book.
 pub fn load_project_finances(tx: &mut Tx<'_>, project: &Project) -> store::Result<Option<ProjectFinances>> {
-    let Some(book) = cashbook::find_by_project(tx, project)?.map(|book| book.id) else { return Ok(None) };
+    let Some(book) = cashbook::find_serving(tx, project)?.map(|book| book.id) else { return Ok(None) };
     let (left, moved_on) = balance::load_by_project(tx, book, project.id)?;
     Ok(Some(ProjectFinances {
         book,

@@ -318,7 +318,7 @@ pub fn approve_levy(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: LevyId, doc
 /// Returns the cash book and project of a levy whose collection has started.
 pub fn get_book_and_project(tx: &mut Tx<'_>, one: &Levy) -> Result<(Cashbook, ProjectId)> {
     let project = tx.get(one.project.ok_or(LevyRefusal::State { state: one.state }).refuse()?)?;
-    Ok((cashbook::find_by_project(tx, &project)?.ok_or(CashRefusal::NoBook).refuse()?, project.id))
+    Ok((cashbook::find_serving(tx, &project)?.ok_or(CashRefusal::NoBook).refuse()?, project.id))
 }
 
 /// Starts collection. Adds the project to the village's cash book, and creates a change order that adds the levy to its
@@ -338,7 +338,7 @@ pub fn start_collection(
         .start_collection(&project.in_force().refuse()?, uow.today)
         .refuse()?;
     save_levy_state_change(uow, &loaded, &started, AuditVerb::Open)?;
-    let book = match cashbook::find_by_project(uow.tx, &project)? {
+    let book = match cashbook::find_serving(uow.tx, &project)? {
         Some(book) => book,
         None => {
             let book = store::cash::follow::find_default_book(uow.tx, &project)?.ok_or(CashRefusal::NoBook).refuse()?;

@@ -93,10 +93,7 @@ pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChar
         }
         BillChargeTarget::Project(id) => {
             let project = tx.get(id)?;
-            if project.state == ProjectState::Draft
-                || cashbook::find_by_project_preferring_body(tx, &project, book.body)?
-                    .is_none_or(|own| own.id != book.id)
-            {
+            if project.state == ProjectState::Draft || !cashbook::serves(tx, &book, &project)? {
                 return Err(Error::Missing);
             }
             let lines = project.budget.lines.into_iter().filter(|line| line.cover == BudgetResourceKind::Money);

@@ -3,6 +3,7 @@
 use crate::lifecycle::matter::summary::find_agreement_day;
 use app::Result;
 use app::lifecycle::matter::page_data::MatterPageData;
+use civic::cash::serving::BookSubject;
 use civic::ground::Ground;
 use civic::lifecycle::matter::{DISCUSSION_STATES, DecisionStageState};
 use civic::people::place::PlaceKind;
@@ -101,7 +102,9 @@ pub(super) async fn list_actions(
         offered.map(|(page, key, _, is_usual)| ((format!("/m/{number}/{page}"), w.t(key)), is_usual)).collect();
     if matter.kind == MatterKind::Allocation {
         let (place, keeps) = (matter.place, may(Action::KeepCash));
-        let book = ctx.read_transaction(move |tx| Ok(store::cash::cashbook::find_by_place(tx, place)?)).await?;
+        let book = ctx
+            .read_transaction(move |tx| Ok(store::cash::cashbook::find_serving(tx, BookSubject::dividend(place))?))
+            .await?;
         let href = loaded
             .built
             .distribution

@@ -59,7 +59,7 @@ pub(super) fn load_bridge_loan_status(
     loaded: &ProjectData,
     figures: &AwardCalculationData,
 ) -> Result<Option<BridgeLoanStatus>> {
-    let Some(book) = cashbook::find_by_project(tx, &loaded.project)? else { return Ok(None) };
+    let Some(book) = cashbook::find_serving(tx, &loaded.project)? else { return Ok(None) };
     let to_come = unpaid_award_amount(loaded, figures);
     let Some(purses) = bridge::load_bridge_financing_funds(tx, book.id, loaded.project.id)? else {
         let (own, balances) =
@@ -200,7 +200,7 @@ pub(super) async fn create_bridge_loan(
     let written = idempotent_write(&ctx, asked.role, &form, move |uow| {
         let loaded = load_project_data(uow.tx, of)?;
 
-        let book = cashbook::find_by_project(uow.tx, &loaded.project)?.ok_or(CashRefusal::NoBook).refuse()?;
+        let book = cashbook::find_serving(uow.tx, &loaded.project)?.ok_or(CashRefusal::NoBook).refuse()?;
         purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?;
         purse::get_or_create_fund(uow, book.id, FundPurpose::Award(of))?;
         let purses = bridge::load_bridge_financing_funds(uow.tx, book.id, of)?.ok_or(Error::NotFound)?;

@@ -30,7 +30,7 @@ fn cap_to_documented_cost(
     (books, claims): (&ConfirmedProjectTotals, &[Claim]),
     typed: Fen,
 ) -> store::Result<Fen> {
-    if cashbook::find_by_project(tx, one)?.is_none()
+    if cashbook::find_serving(tx, one)?.is_none()
         || claims.iter().any(|it| it.account == ReceivingAccountKind::Organisation)
     {
         return Ok(typed);

@@ -39,7 +39,7 @@ fn list_offers(
     let mut claimed = upkeep_award::list_by_year(tx, year)?;
     claimed.retain(|one| again.is_none_or(|own| own.id != one.id));
     let Some(book) =
-        cash::cashbook::find_by_facility(tx, &data.facility)?.filter(|_| claimed.iter().all(|one| one.facility != id))
+        cash::cashbook::find_serving(tx, &data.facility)?.filter(|_| claimed.iter().all(|one| one.facility != id))
     else {
         return Ok(Vec::new());
     };
@@ -269,7 +269,7 @@ pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mu
         let amount = amount.ok_or(ClaimRefusal::Amount).refuse()?;
         let (one, book) = (
             now.receive(amount).refuse()?,
-            cash::cashbook::find_by_facility(uow.tx, &facility)?.ok_or(Error::NotFound)?.id,
+            cash::cashbook::find_serving(uow.tx, &facility)?.ok_or(Error::NotFound)?.id,
         );
         let to = AccountFundPair {
             till: cash::till::main(uow.tx, book)?.id,

@@ -42,7 +42,7 @@ async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState)
     let id = project.id;
     let book = ctx.read_transaction(move |tx| {
         let is_unbilled = bill::list_by_project(tx, id)?.iter().all(|one| one.state == BillState::Withdrawn);
-        Ok(store::cash::cashbook::find_by_project(tx, &project)?.filter(|_| is_unbilled && project.is_public()))
+        Ok(store::cash::cashbook::find_serving(tx, &project)?.filter(|_| is_unbilled && project.is_public()))
     });
 
     Ok(DonePage {

@@ -78,7 +78,7 @@ pub(super) async fn record_upkeep_transaction(
     let (id, href) = (loaded.facility.id, loaded.href());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let facility = uow.get(id)?;
-        let book = cashbook::find_by_facility(uow.tx, &facility)?.ok_or(CashRefusal::NoBook).refuse()?.id;
+        let book = cashbook::find_serving(uow.tx, &facility)?.ok_or(CashRefusal::NoBook).refuse()?.id;
         let till = till::main(uow.tx, book)?.id;
         let own = AccountFundPair { till, purse: purse::get_or_create_fund(uow, book, FundPurpose::Own)?.id };
         let upkeep = AccountFundPair { till, purse: purse::get_or_create_fund(uow, book, FundPurpose::Upkeep(id))?.id };

@@ -148,10 +148,7 @@ async fn build_order_page(
 ) -> Result<Page<WorkOrderPage>> {
     let (w, path, id, facility) = (ctx.locale(), loaded.place_path(), one.id.uuid(), loaded.facility.clone());
     let read = ctx.read_transaction(move |tx| {
-        Ok((
-            store::cash::cashbook::find_by_facility(tx, &facility)?,
-            store::cash::bill::list_by_job_or_work_order(tx, id)?,
-        ))
+        Ok((store::cash::cashbook::find_serving(tx, &facility)?, store::cash::bill::list_by_job_or_work_order(tx, id)?))
     });
     let (book, bills) = read.await?;
     let rest = one.unbilled_cost(bills.iter().map(Bill::paid_or_requested_amount));
