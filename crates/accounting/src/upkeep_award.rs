@@ -9,6 +9,7 @@ use civic::persons::{HasPersonalData, PersonalDataColumns};
 use civic::public::{Public, SearchListing};
 use civic::record::{AuditFieldWriter, Auditable, EntityKind};
 use civic::rules::RuleRef;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
 use uuid::Uuid;
@@ -31,11 +32,21 @@ pub struct UpkeepAward {
     pub version: i64,
 }
 
+civic::steps! {
+    impl Steps for UpkeepAward as UpkeepAwardStep, |award| {
+        Decide: DecideAward => award.state == ClaimState::Claimed,
+        DecideReviewed: ApproveAward => award.state == ClaimState::Reviewed,
+        Receive: ClaimAward => award.outstanding() > Fen::default(),
+    }
+}
+
 impl UpkeepAward {
     /// Approves the claim or passes it on to the county. With a reason, refuses it.
     pub fn decide(self, role: StaffRole, reason: Option<String>, today: Day) -> Result<Self, ClaimRefusal> {
         let state = match self.state {
-            state @ (ClaimState::Approved | ClaimState::Refused) => return Err(ClaimRefusal::State { state }),
+            state if !self.allows(UpkeepAwardStep::Decide) && !self.allows(UpkeepAwardStep::DecideReviewed) => {
+                return Err(ClaimRefusal::State { state });
+            }
             ClaimState::Reviewed if role != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
             _ if reason.is_some() => ClaimState::Refused,
             ClaimState::Claimed if self.township_first && role == StaffRole::County => {
@@ -62,12 +73,13 @@ impl UpkeepAward {
 impl Waits for UpkeepAward {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
-        let (kind, role) = match self.state {
-            ClaimState::Claimed => (PendingTaskKind::UpkeepAwardDecide, StaffRole::Township),
-            ClaimState::Reviewed => (PendingTaskKind::UpkeepAwardDecide, StaffRole::County),
-            _ if self.outstanding() > Fen::default() => (PendingTaskKind::UpkeepAwardReceive, StaffRole::Committee),
-            _ => return Vec::new(),
-        };
+        let next = self.find_first_allowed([
+            (UpkeepAwardStep::Decide, (PendingTaskKind::UpkeepAwardDecide, StaffRole::Township)),
+            (UpkeepAwardStep::DecideReviewed, (PendingTaskKind::UpkeepAwardDecide, StaffRole::County)),
+            (UpkeepAwardStep::Receive, (PendingTaskKind::UpkeepAwardReceive, StaffRole::Committee)),
+        ]);
+        let Some((kind, role)) = next else { return Vec::new() };
+
         let task = PendingTask { amount: Some(self.award), ..PendingTask::new_staff_task(kind, self.village) };
         vec![task.with_addressee(PendingTaskAddressee::Post(role)).with_pending_since_day(self.moved_on)]
     }

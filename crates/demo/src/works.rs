@@ -18,6 +18,7 @@ use civic::build::project::{BudgetResourceKind, Project};
 use civic::build::workday::Workdays;
 use civic::build::works::{self, DiaryNoteForm};
 use civic::decide::resolution::Resolution;
+use civic::ground::Grounded;
 use civic::id::AccountId;
 use civic::money::{Fen, sum_amounts};
 use civic::people::standing::StaffRole;
@@ -308,7 +309,8 @@ fn claim_award(
     let name = format!("{}经济合作社", course.village.place.name);
     let form = ClaimForm { account: Some(ReceivingAccountKind::Collective), account_name: &name };
     let with = (book.new_id(at), Some(course.village.committee.account), at, today);
-    let one = claim::create_claim((project, village), (&ruled.rule, &reckoned, &known), &form, &[], with)
+    let standing = project.in_force().allowed("a claim of an award")?;
+    let one = claim::create_claim((&standing, village), (&ruled.rule, &reckoned, &known), &form, &[], with)
         .allowed("a claim of an award")?;
     book.awarded.push((village, year, one.award));
     book.queue_insert(&one, AuditVerb::Create, course.committee_actor(), at);
@@ -331,7 +333,10 @@ pub(super) fn generate_award(
         let township = course.township()?;
         let officer = &township.officer;
         let (at, today) = course.advance_clock_to(day(68), 10, 0);
-        claim = claim.approve(account_and_role(officer), "材料齐，按办法批", today).allowed("an approved claim")?;
+        claim = claim
+            .on_ground(project.ground)
+            .approve(account_and_role(officer), "材料齐，按办法批", today)
+            .allowed("an approved claim")?;
         book.queue_update(&mut claim, AuditVerb::Certify, officer.to_audit_actor(), at);
         let due = |today: Day| {
             claim::award_payable_by_today(&ruled.value, claim.award, project.begun_on, project.ended_on, today)

@@ -5,7 +5,7 @@ use super::holding::Holding;
 use super::payout::{LineState, PayoutLine};
 use super::plan::{Plan, PlanTerms, YearResult};
 use civic::decide::resolution::{PaymentVerdict, Resolution};
-use civic::ground::{Basis, Ground, Grounded};
+use civic::ground::{Basis, Ground, Grounded, InForce};
 use civic::id::{BillId, CashbookId, DistributionId, MatterId, PlaceId, ResolutionId};
 use civic::money::sum_amounts;
 use civic::people::standing::StaffRole;
@@ -167,7 +167,7 @@ impl Distribution {
     /// `members` could vote at the meeting. Fewer than there are holdings cannot be all of them.
     pub fn adopt(
         self,
-        resolution: &Resolution,
+        resolution: &InForce<'_, Resolution>,
         (body, members): (DecisionBody, i64),
         holdings: i64,
         today: Day,

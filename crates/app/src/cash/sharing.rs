@@ -11,6 +11,7 @@ use civic::cash::movement::{AccountFundPair, MovementCause, MovementCauseKind, M
 use civic::cash::purse::FundPurpose;
 use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
 use civic::decide::resolution::{PaymentVerdict, Resolution};
+use civic::ground::Grounded;
 use civic::id::{MatterId, ResolutionId};
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::money::Fen;
@@ -126,6 +127,7 @@ pub fn adopt(uow: &mut UnitOfWork<'_, '_>, one: Distribution, id: Option<Resolut
         return Err(Error::invalid("sharing-stale", None));
     }
     super::sharing_motion::check_motion_adopts_plan(&one, &resolution.text).refuse()?;
+    let resolution = resolution.in_force().refuse()?;
     let one = one.adopt(&resolution, (body, uow.get(resolution.count)?.roll.units), holdings, uow.today).refuse()?;
     set_money_apart(uow, &one)?;
     Ok(one)

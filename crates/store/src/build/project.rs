@@ -315,7 +315,7 @@ pub(crate) fn update_parts(uow: &mut UnitOfWork<'_, '_>, project: &Project) -> R
     )?;
     wait::refresh_child_pending_tasks::<civic::build::claim::Claim>(
         tx,
-        sql!("SELECT id FROM claim WHERE county_id = $1 AND project_id = $2 AND provisional LIMIT 10000"),
+        sql!("SELECT id FROM claim WHERE county_id = $1 AND project_id = $2 LIMIT 10000"),
         project.id,
     )?;
     wait::refresh_child_pending_tasks::<Defect>(

@@ -108,6 +108,12 @@ impl LoadWaitContext<Claim> for PendingTaskParent {
     }
 }
 
+impl LoadWaitContext<Claim> for civic::ground::Ground {
+    fn load(tx: &mut Tx<'_>, claim: &Claim) -> Result<Self> {
+        Ok(crate::build::project::get_without_budget(tx, claim.project)?.ground)
+    }
+}
+
 impl LoadWaitContext<Claim> for civic::money::Fen {
     fn load(tx: &mut Tx<'_>, one: &Claim) -> Result<Self> {
         // Payments can exceed the award only after the award was recalculated (a settlement).

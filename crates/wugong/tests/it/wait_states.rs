@@ -100,7 +100,11 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("bill", 0) => ask(&(), |one: &mut civic::cash::bill::Bill| one.state = token(state)),
         ("card", 0) => ask(&(), |one: &mut Card| one.state = token(state)),
         ("case", 0) => ask(&parent, |one: &mut CaseStudy| one.state = token(state)),
-        ("claim", 0) => ask(&(parent, civic::money::Fen::default()), |one: &mut Claim| one.state = token(state)),
+        ("claim", 0) => {
+            ask(&(parent, (civic::ground::Ground::Holds, civic::money::Fen::default())), |one: &mut Claim| {
+                one.state = token(state)
+            })
+        }
         ("claim", 1) => ask(&parent, |one: &mut Payment| one.state = token(state)),
         ("contribution", 0) => ask(&parent, |one: &mut Contribution| one.state = token(state)),
         ("conversation", 0) => ask(&StatementBacklog::default(), |one: &mut Conversation| one.state = token(state)),

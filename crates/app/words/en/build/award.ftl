@@ -246,3 +246,4 @@ upkeep-award-reason = Reason for refusing
 upkeep-award-refuse = Refuse
 upkeep-award-amount = Sum received (yuan)
 upkeep-award-day = Day received
+payment-overturned = This project's resolution no longer holds. Pay nothing until it is passed again. Record here only money that has already been paid or returned.

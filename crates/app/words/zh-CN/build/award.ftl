@@ -246,3 +246,4 @@ upkeep-award-reason = 不同意的理由
 upkeep-award-refuse = 不同意
 upkeep-award-amount = 到账金额（元）
 upkeep-award-day = 到账日期
+payment-overturned = 这个项目依据的决议已失效，再次通过以前请不要拨款。这里只记已经拨出或退回的钱。

@@ -11,14 +11,15 @@ mod payment;
 mod settlement;
 
 pub use payment::{
-    Payment, PaymentForm, award_payable_by_today, confirmed_total, create_payment, undisputed_payments_total,
-    unfunded_cost, used_award_amount,
+    Payment, PaymentForm, PaymentStep, award_payable_by_today, confirmed_total, create_payment, may_precede_fall,
+    undisputed_payments_total, unfunded_cost, used_award_amount,
 };
 pub use settlement::{RecalculatedAward, Settlement, recalculate_claims, settle_claim};
 
 use crate::build::award::{AwardCalculation, AwardInputs, UnmetCondition, remaining_amount};
 use crate::build::contribution::{ReceivingAccountKind, contains_account_like_number};
 use crate::build::project::{Project, ProjectState};
+use crate::ground::{Ground, GroundRefusal, InForce};
 use crate::id::{AccountId, ClaimId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
@@ -29,6 +30,7 @@ use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
 use crate::rules::award::{AwardRequirement, AwardScheme, can_combine_award_schemes};
 use crate::rules::{RuleRef, ValueWithRuleRef};
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -127,7 +129,7 @@ impl HasPersonalData for Claim {
 
 refusals! {
     pub enum ClaimRefusal {
-        /// The project is unpublished or abandoned.
+        /// The project is unpublished.
         Project { state: ProjectState } => Conflict("refusal-claim-project").values(state),
         /// A condition of the scheme does not hold.
         Gap(gap: UnmetCondition) => Conflict(unmet_condition_message_key(gap))
@@ -183,6 +185,7 @@ refusals! {
     } wraps {
         /// A text field is invalid.
         Text(TextFieldError),
+        Ground(GroundRefusal),
     }
 }
 
@@ -214,14 +217,14 @@ pub struct ClaimForm<'a> {
 
 /// Creates a claim for a calculated award. `before` are the project's earlier claims: each scheme pays only once.
 pub fn create_claim(
-    (project, village): (&Project, PlaceId),
+    (project, village): (&InForce<'_, Project>, PlaceId),
     (scheme, reckoned, known): (&RuleRef, &AwardCalculation, &AwardInputs),
     form: &ClaimForm<'_>,
     before: &[Claim],
     (id, by, now, today): (ClaimId, Option<AccountId>, Timestamp, Day),
 ) -> Result<Claim, Vec<ClaimRefusal>> {
     let mut faults = ValidationErrors::<ClaimRefusal>::default();
-    if !project.is_public() || project.state == ProjectState::Stopped {
+    if !project.is_public() {
         faults.add(ClaimRefusal::Project { state: project.state });
     }
     let same = |one: &&Claim| one.scheme.pack == scheme.pack && one.scheme.id == scheme.id;
@@ -287,52 +290,98 @@ impl Claim {
     pub fn settled_or_claimed_award(&self) -> Fen {
         self.settled.unwrap_or(self.award)
     }
+    pub const fn on_ground(&self, ground: Ground) -> ClaimOnGround<'_> {
+        ClaimOnGround { claim: self, ground }
+    }
+
+    /// Claimant, reviewer and decider are three people, even if one of them holds two roles.
+    pub fn check_second_person(&self, by: AccountId) -> Result<(), ClaimRefusal> {
+        if self.entered_by == Some(by) {
+            Err(ClaimRefusal::ClaimedByYou)
+        } else if self.review.as_ref().is_some_and(|review| review.by == by) {
+            Err(ClaimRefusal::ReviewedByYou)
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// A claim's steps depend on the ground of its project.
+#[derive(Clone, Copy, Debug)]
+pub struct ClaimOnGround<'a> {
+    claim: &'a Claim,
+    ground: Ground,
+}
+
+crate::steps! {
+    impl Steps for ClaimOnGround<'_> as ClaimStep, |it| {
+        Review: ReviewAward => it.ground.holds() && it.claim.state == ClaimState::Claimed && it.claim.township_first,
+        Approve: DecideAward => it.ground.holds() && it.claim.state == ClaimState::Claimed && !it.claim.township_first,
+        ApproveReviewed: ApproveAward => it.ground.holds() && it.claim.state == ClaimState::Reviewed,
+        /// Either office may refuse without a review.
+        Refuse: DecideAward => it.claim.state == ClaimState::Claimed,
+        RefuseReviewed: ApproveAward => it.claim.state == ClaimState::Reviewed,
+        Settle: DecideAward => it.claim.state == ClaimState::Approved,
+        /// It records a transfer that was made, and so needs no ground.
+        Pay: DecideAward => it.claim.state == ClaimState::Approved,
+    }
+}
+
+impl ClaimOnGround<'_> {
+    fn check_step(&self, step: ClaimStep) -> Result<(), ClaimRefusal> {
+        match self.claim.state {
+            _ if self.allows(step) => Ok(()),
+            _ if self.claim.on_ground(Ground::Holds).allows(step) => {
+                Err(GroundRefusal::Fallen { state: self.ground }.into())
+            }
+            ClaimState::Claimed if step == ClaimStep::Approve => Err(ClaimRefusal::TownshipFirst),
+            state => Err(ClaimRefusal::State { state }),
+        }
+    }
+
     fn record_decision(
         &self,
         state: ClaimState,
         (by, role): (AccountId, StaffRole),
         reason: Option<String>,
         today: Day,
-    ) -> Result<Self, ClaimRefusal> {
-        match self.state {
-            ClaimState::Reviewed if role != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
-            // Only approval needs the township's review; either office may refuse at once.
-            ClaimState::Claimed if self.township_first && state == ClaimState::Approved => {
-                return Err(ClaimRefusal::TownshipFirst);
-            }
-            ClaimState::Claimed | ClaimState::Reviewed => {}
-            state => return Err(ClaimRefusal::State { state }),
+    ) -> Result<Claim, ClaimRefusal> {
+        let is_reviewed = self.claim.state == ClaimState::Reviewed;
+        if is_reviewed && role != StaffRole::County {
+            return Err(ClaimRefusal::CountyDecides);
         }
-        if self.entered_by == Some(by) {
-            return Err(ClaimRefusal::ClaimedByYou);
-        }
-        // Four-eyes rule: a person who holds both roles cannot both review and decide.
-        if self.review.as_ref().is_some_and(|review| review.by == by) {
-            return Err(ClaimRefusal::ReviewedByYou);
-        }
-        Ok(Self { state, decided_by: Some((by, role)), decided_on: Some(today), reason, ..self.clone() })
+
+        self.check_step(match (state, is_reviewed) {
+            (ClaimState::Approved, false) => ClaimStep::Approve,
+            (ClaimState::Approved, true) => ClaimStep::ApproveReviewed,
+            (_, false) => ClaimStep::Refuse,
+            (_, true) => ClaimStep::RefuseReviewed,
+        })?;
+        self.claim.check_second_person(by)?;
+
+        Ok(Claim { state, decided_by: Some((by, role)), decided_on: Some(today), reason, ..self.claim.clone() })
     }
+
     /// Records the township's endorsement and passes the claim to the county, if the scheme requires both.
-    pub fn record_township_review(&self, by: AccountId, opinion: &str, today: Day) -> Result<Self, ClaimRefusal> {
+    pub fn record_township_review(&self, by: AccountId, opinion: &str, today: Day) -> Result<Claim, ClaimRefusal> {
         let opinion = text::parse_optional_multiline_text(opinion, CLAIM_TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("note"))?;
-        if self.state != ClaimState::Claimed || !self.township_first {
-            return Err(ClaimRefusal::State { state: self.state });
-        }
-        if self.entered_by == Some(by) {
-            return Err(ClaimRefusal::ClaimedByYou);
-        }
+        self.check_step(ClaimStep::Review)?;
+        self.claim.check_second_person(by)?;
+
         let review = Some(TownshipClaimReview { by, on: today, opinion });
-        Ok(Self { state: ClaimState::Reviewed, review, ..self.clone() })
+        Ok(Claim { state: ClaimState::Reviewed, review, ..self.claim.clone() })
     }
+
     /// Approves the award as calculated. `by` must not be the claimant.
-    pub fn approve(&self, by: (AccountId, StaffRole), reason: &str, today: Day) -> Result<Self, ClaimRefusal> {
+    pub fn approve(&self, by: (AccountId, StaffRole), reason: &str, today: Day) -> Result<Claim, ClaimRefusal> {
         let reason = text::parse_optional_multiline_text(reason, CLAIM_TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("reason"))?;
         self.record_decision(ClaimState::Approved, by, reason, today)
     }
+
     /// Refuses the claim with a reason. The award can be claimed again.
-    pub fn reject(&self, by: (AccountId, StaffRole), reason: &str, today: Day) -> Result<Self, ClaimRefusal> {
+    pub fn reject(&self, by: (AccountId, StaffRole), reason: &str, today: Day) -> Result<Claim, ClaimRefusal> {
         let reason =
             text::parse_multiline_text(reason, CLAIM_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         self.record_decision(ClaimState::Refused, by, Some(reason), today)
@@ -340,26 +389,35 @@ impl Claim {
 }
 
 impl Waits for Claim {
-    /// The claim's project, and the sum of the claim's undisputed payments.
-    type Known = (PendingTaskParent, Fen);
-    fn waits(&self, (project, entered): &(PendingTaskParent, Fen)) -> Vec<PendingTask> {
-        let kind = match self.state {
-            ClaimState::Claimed if self.township_first => PendingTaskKind::ClaimReview,
-            ClaimState::Claimed => PendingTaskKind::ClaimDecide,
-            ClaimState::Reviewed => PendingTaskKind::ClaimApprove,
-            ClaimState::Approved => {
-                let duty = |kind| PendingTask::new_staff_task(kind, project.place).with_matter(self.matter);
-                let over = remaining_amount(*entered, self.settled_or_claimed_award());
-                let mut waits =
-                    duty(PendingTaskKind::ClaimSettle).into_vec_if(self.provisional && project.day.is_some());
-                waits.extend(
-                    PendingTask { amount: Some(over), ..duty(PendingTaskKind::AwardReturn) }
-                        .into_vec_if(over > Fen::default()),
-                );
-                return waits;
-            }
-            ClaimState::Refused => return Vec::new(),
-        };
+    /// The claim's project with its ground, and the sum of the claim's undisputed payments.
+    type Known = (PendingTaskParent, (Ground, Fen));
+    fn waits(&self, (project, (ground, entered)): &Self::Known) -> Vec<PendingTask> {
+        let steps = self.on_ground(*ground);
+        if steps.allows(ClaimStep::Settle) {
+            let duty = |kind| PendingTask::new_staff_task(kind, project.place).with_matter(self.matter);
+            let over = remaining_amount(*entered, self.settled_or_claimed_award());
+            let mut waits = duty(PendingTaskKind::ClaimSettle).into_vec_if(self.provisional && project.day.is_some());
+            waits.extend(
+                PendingTask { amount: Some(over), ..duty(PendingTaskKind::AwardReturn) }
+                    .into_vec_if(over > Fen::default()),
+            );
+            return waits;
+        }
+
+        // An overturn may be mended by a new vote. A stop is for good, and leaves the office to refuse the claim.
+        let has_stopped = *ground == Ground::Stopped;
+        let refusals = [
+            (ClaimStep::Refuse, PendingTaskKind::ClaimDecide),
+            (ClaimStep::RefuseReviewed, PendingTaskKind::ClaimApprove),
+        ];
+        let approvals = [
+            (ClaimStep::Review, PendingTaskKind::ClaimReview),
+            (ClaimStep::Approve, PendingTaskKind::ClaimDecide),
+            (ClaimStep::ApproveReviewed, PendingTaskKind::ClaimApprove),
+        ];
+        let next = if has_stopped { steps.find_first_allowed(refusals) } else { steps.find_first_allowed(approvals) };
+        let Some(kind) = next else { return Vec::new() };
+
         let (since, by) =
             self.review.as_ref().map_or((self.claimed_on, self.entered_by), |review| (review.on, Some(review.by)));
         vec![PendingTask {

@@ -1,10 +1,12 @@
 //! Payments of an approved claim: the amount due, the entry by the paying office, and the confirmation by the village.
 
 use super::{
-    CLAIM_PAYMENTS_MAX, CLAIM_TEXT_CHARS_MAX, Claim, ClaimRefusal, ClaimState, PaymentKind, PaymentState,
+    CLAIM_PAYMENTS_MAX, CLAIM_TEXT_CHARS_MAX, Claim, ClaimRefusal, ClaimStep, PaymentKind, PaymentState,
     validate_single_line,
 };
 use crate::build::award::{AwardInputs, NonAwardFunding, split_into_instalments};
+use crate::build::project::Project;
+use crate::ground::Ground;
 use crate::id::{AccountId, ClaimId, MatterId, PaymentId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
@@ -13,6 +15,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::award::{AwardScheme, InstalmentPaymentTrigger};
+use crate::steps::Steps;
 use crate::text;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
@@ -136,6 +139,15 @@ pub struct PaymentForm<'a> {
     pub reason: &'a str,
 }
 
+/// Whether a transfer of `paid_on` may have left before the project's ground fell. The fall must not keep it out of the books.
+pub fn may_precede_fall(project: &Project, paid_on: Option<Day>) -> bool {
+    match project.ground {
+        Ground::Holds => false,
+        Ground::Overturned => true,
+        Ground::Stopped => paid_on <= project.ended_on,
+    }
+}
+
 /// Creates a payment, or a return that corrects an earlier one. `due` is the total payable by now (`award_payable_by_today`);
 /// `before` are the claim's earlier payments.
 pub fn create_payment(
@@ -146,9 +158,7 @@ pub fn create_payment(
     (id, by, now, today): (PaymentId, Option<AccountId>, Timestamp, Day),
 ) -> Result<Payment, Vec<ClaimRefusal>> {
     let mut faults = ValidationErrors::<ClaimRefusal>::default();
-    if claim.state != ClaimState::Approved {
-        faults.add(ClaimRefusal::State { state: claim.state });
-    }
+    faults.take_value_or_add_error(claim.on_ground(Ground::Holds).check_step(ClaimStep::Pay));
     if before.len() >= CLAIM_PAYMENTS_MAX {
         faults.add(ClaimRefusal::TooMany { max: i64::try_from(CLAIM_PAYMENTS_MAX).unwrap_or(i64::MAX) });
     }
@@ -236,6 +246,13 @@ pub fn create_payment(
     faults.into_result(made)
 }
 
+crate::steps! {
+    impl Steps for Payment as PaymentStep, |payment| {
+        ConfirmOrDispute: ConfirmAward => payment.state == PaymentState::Entered,
+    }
+    else ClaimRefusal::Payment { state: payment.state }
+}
+
 impl Payment {
     /// Rejects a new payment above `unfunded_cost`. This is needed although the recalculated awards together fit the
     /// cost, because another claim may have been overpaid and not yet refunded.
@@ -252,9 +269,7 @@ impl Payment {
         refused_because: Option<String>,
         today: Day,
     ) -> Result<Self, ClaimRefusal> {
-        if self.state != PaymentState::Entered {
-            return Err(ClaimRefusal::Payment { state: self.state });
-        }
+        self.check_step(PaymentStep::ConfirmOrDispute)?;
         if self.entered_by == Some(by) {
             return Err(ClaimRefusal::EnteredByYou);
         }
@@ -280,7 +295,7 @@ impl Waits for Payment {
             .with_page(self.claim)
             .with_pending_since_day(self.paid_on)
             .with_excluded_account(self.entered_by);
-        PendingTask { amount: Some(self.amount), ..duty }.into_vec_if(self.state == PaymentState::Entered)
+        PendingTask { amount: Some(self.amount), ..duty }.into_vec_if(self.allows(PaymentStep::ConfirmOrDispute))
     }
 }
 

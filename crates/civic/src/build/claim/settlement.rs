@@ -21,6 +21,10 @@ pub struct RecalculatedAward {
 }
 
 impl AwardCalculation {
+    pub fn is_claimable(&self) -> bool {
+        self.gaps.is_empty() && self.award > Fen::default()
+    }
+
     /// The recalculated award, capped at `claimed`; zero while a condition of the scheme is not met.
     pub fn award_capped_at_claimed_amount(&self, claimed: Fen) -> Fen {
         if self.gaps.is_empty() { self.award.min(claimed) } else { Fen::default() }

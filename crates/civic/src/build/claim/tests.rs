@@ -1,6 +1,7 @@
 use super::super::project::tests::{id, planned};
 use super::*;
 use crate::build::award::calculate_award;
+use crate::ground::Grounded;
 use crate::lifecycle::matter::tests::day;
 use crate::refusal::Refuse;
 use crate::rules::ThresholdFraction;
@@ -55,13 +56,13 @@ fn with(n: u128) -> (ClaimId, Option<AccountId>, Timestamp, Day) {
 fn try_claim(known: &AwardInputs, form: &ClaimForm<'_>, before: &[Claim]) -> Result<Claim, Vec<ClaimRefusal>> {
     let project = Project { state: ProjectState::Accepted, published_on: Some(day("2026-05-01")), ..planned() };
     let reckoned = calculate_award(&scheme(), known);
-    create_claim((&project, id(3)), (&rule(), &reckoned, known), form, before, with(40))
+    create_claim((&project.in_force().unwrap(), id(3)), (&rule(), &reckoned, known), form, before, with(40))
 }
 fn claimed() -> Claim {
     try_claim(&known(), &form(), &[]).unwrap()
 }
 fn approved() -> Claim {
-    claimed().approve(officer(), "", day("2026-07-02")).unwrap()
+    claimed().on_ground(Ground::Holds).approve(officer(), "", day("2026-07-02")).unwrap()
 }
 fn money(amount: &str) -> PaymentForm<'_> {
     PaymentForm {
@@ -96,7 +97,7 @@ fn a_claim_freezes_what_it_was_reckoned_from_and_a_scheme_gives_once() {
     let again = try_claim(&known(), &form(), std::slice::from_ref(&one)).unwrap_err();
     assert_eq!(again, [ClaimRefusal::Before { on: day("2026-07-01") }]);
     // After a refusal it may be claimed again; the same scheme in a later version is still the same scheme.
-    let no = one.reject(officer(), "缺票据", day("2026-07-02")).unwrap();
+    let no = one.on_ground(Ground::Holds).reject(officer(), "缺票据", day("2026-07-02")).unwrap();
     assert!(try_claim(&known(), &form(), &[no]).is_ok());
     let older = Claim { scheme: RuleRef { version: 9, ..rule() }, ..one };
     assert!(try_claim(&known(), &form(), &[older]).is_err());
@@ -134,7 +135,7 @@ fn each_condition_of_the_scheme_is_refused_in_its_own_words() {
 
 #[test]
 fn whoever_claims_does_not_approve_and_whoever_pays_does_not_confirm() {
-    let own = claimed().approve((id(7), StaffRole::Township), "", day("2026-07-02"));
+    let own = claimed().on_ground(Ground::Holds).approve((id(7), StaffRole::Township), "", day("2026-07-02"));
     assert_eq!(own, Err(ClaimRefusal::ClaimedByYou));
     let one = try_pay(&approved(), &money("1000"), &[]).unwrap();
     assert_eq!(one.confirm((id(OFFICER), StaffRole::Committee), day("2026-07-06")), Err(ClaimRefusal::EnteredByYou));
@@ -146,17 +147,23 @@ fn where_the_scheme_asks_for_two_offices_the_township_looks_first_and_the_county
     let today = day("2026-07-02");
     let (township, county) = (officer(), (id(10), StaffRole::County));
     let one = Claim { township_first: true, ..claimed() };
-    assert_eq!(one.approve(county, "", today), Err(ClaimRefusal::TownshipFirst));
-    assert_eq!(one.record_township_review(id(7), "", today), Err(ClaimRefusal::ClaimedByYou));
-    assert!(one.reject(township, "缺票据", today).is_ok() && one.reject(county, "缺票据", today).is_ok());
-    let seen = one.record_township_review(township.0, "现场看过", today).unwrap();
-    assert_eq!(seen.approve(township, "", today), Err(ClaimRefusal::CountyDecides));
-    assert_eq!(seen.approve((township.0, StaffRole::County), "", today), Err(ClaimRefusal::ReviewedByYou));
-    assert_eq!(seen.approve(county, "", today).unwrap().state, ClaimState::Approved);
+    assert_eq!(one.on_ground(Ground::Holds).approve(county, "", today), Err(ClaimRefusal::TownshipFirst));
+    assert_eq!(one.on_ground(Ground::Holds).record_township_review(id(7), "", today), Err(ClaimRefusal::ClaimedByYou));
+    assert!(
+        one.on_ground(Ground::Holds).reject(township, "缺票据", today).is_ok()
+            && one.on_ground(Ground::Holds).reject(county, "缺票据", today).is_ok()
+    );
+    let seen = one.on_ground(Ground::Holds).record_township_review(township.0, "现场看过", today).unwrap();
+    assert_eq!(seen.on_ground(Ground::Holds).approve(township, "", today), Err(ClaimRefusal::CountyDecides));
+    assert_eq!(
+        seen.on_ground(Ground::Holds).approve((township.0, StaffRole::County), "", today),
+        Err(ClaimRefusal::ReviewedByYou)
+    );
+    assert_eq!(seen.on_ground(Ground::Holds).approve(county, "", today).unwrap().state, ClaimState::Approved);
     // Where one office decides there is nothing to look at first.
     assert!(
-        claimed().record_township_review(township.0, "", today).is_err()
-            && claimed().approve(township, "", today).is_ok()
+        claimed().on_ground(Ground::Holds).record_township_review(township.0, "", today).is_err()
+            && claimed().on_ground(Ground::Holds).approve(township, "", today).is_ok()
     );
 }
 
@@ -255,7 +262,10 @@ fn a_settlement_follows_the_cost_up_to_the_claim_and_older_claims_come_first() {
     assert_eq!(try_pay(&settled, &money("65000.01"), &[]).unwrap_err(), [ClaimRefusal::TooMuch { left: yuan(65_000) }]);
     let project = PendingTaskParent { place: id(3), title: None, day: Some(day("2026-06-22")), open: true };
     let waits = |one: &Claim| {
-        one.waits(&(project.clone(), yuan(71_250))).into_iter().map(|wait| (wait.kind, wait.amount)).collect::<Vec<_>>()
+        one.waits(&(project.clone(), (Ground::Holds, yuan(71_250))))
+            .into_iter()
+            .map(|wait| (wait.kind, wait.amount))
+            .collect::<Vec<_>>()
     };
     assert_eq!(waits(&approved()), [(PendingTaskKind::ClaimSettle, None)]);
     assert_eq!(waits(&settled), [(PendingTaskKind::AwardReturn, Some(yuan(6_250)))]);
@@ -325,11 +335,18 @@ fn the_diagrams_draw_what_claims_and_payments_can_do() {
     let steps = states::collect_transitions(
         ClaimState::ALL,
         &[
-            &|s| Claim { state: s, ..claimed() }.approve(county, "", today).map(|one| one.state),
-            &|s| Claim { state: s, ..claimed() }.reject(county, "缺票据", today).map(|one| one.state),
+            &|s| {
+                Claim { state: s, ..claimed() }.on_ground(Ground::Holds).approve(county, "", today).map(|one| one.state)
+            },
+            &|s| {
+                Claim { state: s, ..claimed() }
+                    .on_ground(Ground::Holds)
+                    .reject(county, "缺票据", today)
+                    .map(|one| one.state)
+            },
             &|s| {
                 let one = Claim { state: s, township_first: true, ..claimed() };
-                one.record_township_review(id(OFFICER), "", today).map(|one| one.state)
+                one.on_ground(Ground::Holds).record_township_review(id(OFFICER), "", today).map(|one| one.state)
             },
         ],
     );

@@ -10,6 +10,7 @@ use axum::response::Response;
 use civic::build::award::{AwardInputs, calculate_award};
 use civic::build::claim::{self as law, ClaimForm};
 use civic::build::contribution::ReceivingAccountKind;
+use civic::ground::Grounded;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::rules::award::AwardScheme;
@@ -95,7 +96,8 @@ fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, form: F
 
 /// Shows the claim form, prefilled with figures from the project's books.
 pub(super) async fn show_claim_form(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let Some(asked) = load_form_context(&ctx, &id, &form).await? else {
+    let Some(asked) = load_form_context(&ctx, &id, &form).await?.filter(|asked| asked.loaded.project.ground.holds())
+    else {
         return Ok(redirect_see_other(&format!("/projects/{}/award", parse_project_id(&id)?)));
     };
     let (mut known, project) = (FormState::empty(&ctx.app), parse_project_id(&id)?);
@@ -114,6 +116,7 @@ pub(super) async fn create_claim(ctx: RequestContext, Path(id): Path<String>, f:
     let written = idempotent_write(&ctx, asked.role, &f, move |uow| {
         // Reload inside the transaction, so that two concurrent claims cannot exceed a cap.
         let loaded = load_project_data(uow.tx, of)?;
+        let project = loaded.project.in_force().refuse()?;
         let village = village_for_yearly_claim_cap(&loaded);
         recalculate_project_claims(uow, &rules, of)?;
         let figures = load_award_calculation_data(uow.tx, &loaded, &rules, None)?;
@@ -126,8 +129,7 @@ pub(super) async fn create_claim(ctx: RequestContext, Path(id): Path<String>, f:
         };
         let before = claim::list_by_project(uow.tx, of)?;
         let with = (uow.new_id(), uow.actor.account, uow.now, uow.today);
-        let one =
-            law::create_claim((&loaded.project, village), (&ruled.rule, &reckoned, &known), &form, &before, with)?;
+        let one = law::create_claim((&project, village), (&ruled.rule, &reckoned, &known), &form, &before, with)?;
         store::cash::follow::check_claim_account(uow, &one)?.refuse()?;
         uow.insert(&one, AuditVerb::Create)?;
         uow.touch_matter_last_activity(one.matter)?;

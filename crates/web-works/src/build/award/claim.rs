@@ -11,15 +11,17 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::award::{calculate_award, remaining_amount};
 use civic::build::claim::{
-    self as law, Claim, ClaimRefusal, ClaimState, Payment, PaymentKind, PaymentState, Settlement,
+    self as law, Claim, ClaimOnGround, ClaimRefusal, ClaimStep, Payment, PaymentKind, PaymentStep, Settlement,
 };
 use civic::build::project::{Project, ProjectState};
+use civic::ground::Grounded;
 use civic::id::{AccountId, ClaimId};
 use civic::money::Fen;
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::rules::Rules;
 use civic::rules::award::AwardScheme;
+use civic::steps::Steps;
 use civic::time::Day;
 use std::sync::Arc;
 use store::build::{claim, settlement};
@@ -54,10 +56,11 @@ pub(super) fn award_amount_payable_by_today(
 
 impl ClaimData {
     /// The award calculated with today's figures. It limits payments, because recording a payment first recalculates
-    /// (settles) the claim.
+    /// (settles) the claim, unless its resolution is overturned.
     pub(super) fn recalculated_award_amount(&self) -> Fen {
         self.figures
             .recalculation_for_claim(self.claim.id)
+            .filter(|_| !self.loaded.project.ground.is_overturned())
             .map_or(self.claim.settled_or_claimed_award(), |now| now.award)
     }
 }
@@ -113,7 +116,7 @@ struct ClaimPage {
     scheme: String,
     scheme_href: String,
     reason: Option<String>,
-    /// Warnings above the formula: the award is an advance, or money must be returned.
+    /// Warnings above the formula: the ground fell, somebody else must decide, the award is an advance, or money must be returned.
     alerts: Vec<String>,
     /// The heading and formula of the award recalculated with today's figures, if it differs from the last recorded
     /// calculation.
@@ -170,15 +173,13 @@ fn build_claim_detail_rows(found: &ClaimData, w: &Locale, today: Day) -> Vec<(St
 pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: FormState) -> Result<Response> {
     let (w, today, path) = (ctx.locale(), ctx.today, found.loaded.place_path());
     let one = &found.claim;
-    let could = |action: Action| ctx.is_allowed(action, &path);
-    let (decides, confirms) = (could(Action::DecideAward), could(Action::ConfirmAward));
-    let (review, decide) = match one.state {
-        ClaimState::Claimed if one.township_first => (could(Action::ReviewAward), false),
-        ClaimState::Claimed => (false, decides),
-        ClaimState::Reviewed => (false, could(Action::ApproveAward)),
-        _ => (false, false),
-    };
-    let approved = one.state == ClaimState::Approved;
+    let project = &found.loaded.project;
+    let reader = ctx.account().ok();
+    let steps = one.on_ground(project.ground).list_steps(|action| ctx.is_allowed(action, &path));
+    let may_refuse = steps.contains(&ClaimStep::Refuse) || steps.contains(&ClaimStep::RefuseReviewed);
+    let own_part = reader.filter(|_| may_refuse).and_then(|by| one.check_second_person(by).err());
+    let offers = |step| own_part.is_none() && steps.contains(&step);
+
     let lines = found
         .scheme
         .as_ref()
@@ -195,7 +196,10 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
     if let (Some(day), Some((_, role))) = (one.decided_on, one.decided_by) {
         all.push((w.t("claim-decided"), w.join_list(&[&w.format_day(&day, &today), &w.enum_label(role)])));
     }
-    let waits = |payment: &&Payment| confirms && payment.state == PaymentState::Entered;
+    let waits = |payment: &&Payment| {
+        payment.entered_by != reader
+            && payment.list_steps(|action| ctx.is_allowed(action, &path)).contains(&PaymentStep::ConfirmOrDispute)
+    };
     let again = |known: &civic::build::award::AwardInputs| {
         found
             .scheme
@@ -205,7 +209,9 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
     };
     let (now, over) =
         (found.figures.recalculation_for_claim(one.id), remaining_amount(has, one.settled_or_claimed_award()));
-    let mut alerts = Vec::new();
+    let mut alerts = Vec::from_iter(project.in_force().err().map(|fall| w.refusal_message(&fall, &today)));
+    alerts.extend(project.ground.is_overturned().then(|| w.t("project-overturned")));
+    alerts.extend(own_part.as_ref().map(|refusal| w.refusal_message(refusal, &today)));
     alerts.extend((over > Fen::default()).then(|| w.t1("claim-over", "money", w.format_money(&over))));
     alerts.extend((one.provisional && now.is_some()).then(|| w.t("claim-provisional")));
     let settled = |each: &Settlement| {
@@ -225,7 +231,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
         afresh: now
             .filter(|now| now.requires_settlement_of(one))
             .map(|now| (w.t1("claim-afresh", "money", w.format_money(&now.award)), again(&now.known))),
-        settles: decides && approved,
+        settles: offers(ClaimStep::Settle),
         settlements: found.settlements.iter().map(settled).collect(),
         cut: u32::try_from(found.settlements.len()) == Ok(settlement::SHOWN_SETTLEMENTS_MAX),
         sources: now.map(|_| build_sources_view(&w, &found.loaded, &found.figures, Some(one.id))),
@@ -240,9 +246,9 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
         scheme: format!("{}/{}", one.scheme.pack, one.scheme.id),
         scheme_href: rule_href(&one.scheme),
         reason: one.reason.clone(),
-        review,
-        decide,
-        refuse: review || decide || (decides && one.state == ClaimState::Claimed),
+        review: offers(ClaimStep::Review),
+        decide: offers(ClaimStep::Approve) || offers(ClaimStep::ApproveReviewed),
+        refuse: may_refuse && own_part.is_none(),
         payments: found
             .payments
             .iter()
@@ -265,7 +271,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
             found.recalculated_award_amount(),
             law::used_award_amount(&found.payments),
         )),
-        pay: decides && approved,
+        pay: offers(ClaimStep::Pay),
         dispute: found
             .payments
             .iter()
@@ -298,14 +304,16 @@ async fn transition_claim<F>(
     step: F,
 ) -> Result<Response>
 where
-    F: Fn(&Claim, (AccountId, StaffRole), Day) -> std::result::Result<Claim, ClaimRefusal> + Send + 'static,
+    F: Fn(ClaimOnGround<'_>, (AccountId, StaffRole), Day) -> std::result::Result<Claim, ClaimRefusal> + Send + 'static,
 {
     let found = load_claim_data(ctx, id).await?;
     let role = ctx.authorise(&found.loaded.place_path(), found.loaded.visibility())?;
     let by = (ctx.account()?, role.ok_or(Error::Forbidden)?);
     let (id, rules) = (found.claim.id, found.rules.clone());
     let written = idempotent_write(ctx, role, &form, move |uow| {
-        let after = step(&uow.get(id)?, by, uow.today).refuse()?;
+        let before = uow.get(id)?;
+        let ground = uow.get(before.project)?.ground;
+        let after = step(before.on_ground(ground), by, uow.today).refuse()?;
         uow.update(&after, verb)?;
         recalculate_project_claims(uow, &rules, after.project)?;
         uow.touch_matter_last_activity(after.matter)?;

@@ -212,7 +212,7 @@ pub(super) fn load_award_calculation_data(
             money: sum_amounts(sources.iter().filter_map(|row| row.amount)),
             awards: Fen::default(),
         }),
-        came: cause.and(turnout),
+        came: turnout,
         content: last.and_then(|one| one.public_satisfaction_counts()),
         there,
         ..AwardInputs::default()

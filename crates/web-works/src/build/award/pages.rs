@@ -181,8 +181,10 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
             check_schemes_combinable(ruled, &figures.claims).err().map(|apart| w.refusal_message(&apart, &today)),
         );
         let href = format!("/projects/{id}/award/claim?scheme={}", scheme_url_key(&ruled.rule));
+        let is_claimable =
+            closed.is_empty() && loaded.project.ground.holds() && calculate_award(&ruled.value, known).is_claimable();
         SchemeView {
-            claim: (claims_it && closed.is_empty() && loaded.project.ground.holds()).then_some(href),
+            claim: (claims_it && is_claimable).then_some(href),
             closed,
             ..build_scheme_view(&w, &rules, ruled, known)
         }

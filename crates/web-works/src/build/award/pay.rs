@@ -9,6 +9,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::award::remaining_amount;
 use civic::build::claim::{self as law, ClaimRefusal, Payment, PaymentForm, PaymentKind, PaymentState};
+use civic::ground::Ground;
 use civic::id::AccountId;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
@@ -51,7 +52,11 @@ fn build_payment_page(ctx: &RequestContext, found: &ClaimData, form: FormState) 
         title: found.loaded.project.plan.title.clone(),
         back: format!("/claims/{id}"),
         action: format!("/claims/{id}/pay"),
-        due: w.t1("payment-due", "money", w.format_money(&rest)),
+        due: if found.loaded.project.ground.is_overturned() {
+            w.t("payment-overturned")
+        } else {
+            w.t1("payment-due", "money", w.format_money(&rest))
+        },
         kinds: PaymentKind::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         entries: found
             .payments
@@ -87,8 +92,13 @@ pub(super) async fn record_payment(ctx: RequestContext, Path(id): Path<String>, 
         let (typed, id, of) = (f.clone(), found.claim.id, found.claim.project);
         let (scheme, rules) = (found.scheme.clone(), found.rules.clone());
         let written = idempotent_write(&ctx, role, &f, move |uow| {
-            recalculate_project_claims(uow, &rules, of)?;
-            let (one, project) = (uow.get(id)?, uow.get(of)?);
+            let project = uow.get(of)?;
+            let is_from_before_fall = law::may_precede_fall(&project, Day::parse(typed.value("day")));
+            if !is_from_before_fall {
+                recalculate_project_claims(uow, &rules, of)?;
+            }
+
+            let one = uow.get(id)?;
             let due =
                 award_amount_payable_by_today(scheme.as_ref(), one.settled_or_claimed_award(), &project, uow.today);
             let before = claim::list_payments(uow.tx, id)?;
@@ -103,10 +113,18 @@ pub(super) async fn record_payment(ctx: RequestContext, Path(id): Path<String>, 
             };
             let with = (uow.new_id(), uow.actor.account, uow.now, uow.today);
             let made = law::create_payment(&one, &form, &before, due, with)?;
-            let loaded = load_project_data(uow.tx, of)?;
-            let now = load_award_calculation_data(uow.tx, &loaded, &rules, None)?.known;
-            made.check_within_unfunded_cost(&now, &claim::list_project_payments(uow.tx, of)?).refuse()?;
-            uow.insert(&made, AuditVerb::Create)?;
+
+            if is_from_before_fall && project.ground == Ground::Stopped {
+                // The settlement then asks back what the stopped works did not earn.
+                uow.insert(&made, AuditVerb::Create)?;
+                recalculate_project_claims(uow, &rules, of)?;
+            } else {
+                let loaded = load_project_data(uow.tx, of)?;
+                let now = load_award_calculation_data(uow.tx, &loaded, &rules, None)?.known;
+                made.check_within_unfunded_cost(&now, &claim::list_project_payments(uow.tx, of)?).refuse()?;
+                uow.insert(&made, AuditVerb::Create)?;
+            }
+
             uow.touch_matter_last_activity(made.matter)?;
             Ok(format!("/claims/{id}"))
         })

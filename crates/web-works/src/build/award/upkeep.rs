@@ -3,7 +3,7 @@
 use super::labels::{describe_formula, describe_unmet_condition};
 use super::pages::scheme_url_key;
 use crate::manage::facility::load_authorised_facility;
-use accounting::upkeep_award::UpkeepAward;
+use accounting::upkeep_award::{UpkeepAward, UpkeepAwardStep};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -21,6 +21,7 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::rules::award::{AwardCalculationBase, AwardRequirement, AwardScheme};
 use civic::rules::{Rules, ValueWithRuleRef};
+use civic::steps::Steps;
 use civic::time::Day;
 use store::cash::{self, upkeep_award};
 use web::parts::facility::{FacilityData, load_facility_data_by_id};
@@ -52,7 +53,7 @@ fn list_offers(
     );
     let met = data.project.iter().flat_map(|it| {
         [
-            it.resolution.map(|_| AwardRequirement::Resolution),
+            it.resolution.filter(|_| it.ground.holds()).map(|_| AwardRequirement::Resolution),
             (it.state == civic::build::project::ProjectState::Accepted).then_some(AwardRequirement::Acceptance),
             it.plan.upkeep.as_ref().map(|_| AwardRequirement::Upkeep),
         ]
@@ -143,11 +144,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, form: FormState) 
                 .into_iter()
                 .chain(found.gaps.iter().map(|gap| describe_unmet_condition(&w, scheme, *gap))),
         );
-        (
-            scheme.document.clone(),
-            lines,
-            (claims && found.gaps.is_empty() && found.award > Fen::default()).then(|| scheme_url_key(&ruled.rule)),
-        )
+        (scheme.document.clone(), lines, (claims && found.is_claimable()).then(|| scheme_url_key(&ruled.rule)))
     };
     let state = |one: &UpkeepAward| {
         w.join_list(&[
@@ -168,7 +165,7 @@ async fn build_page(ctx: &RequestContext, data: &FacilityData, form: FormState) 
             .iter()
             .rfind(|one| decides && !claims && (*one).clone().decide(role, None, today).is_ok())
             .map(|one| one.id),
-        to_receive: stored.iter().rfind(|one| claims && one.outstanding() > Fen::default()).map(|one| one.id),
+        to_receive: stored.iter().rfind(|one| claims && one.allows(UpkeepAwardStep::Receive)).map(|one| one.id),
     }))
 }
 
@@ -202,7 +199,7 @@ pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>,
             .find(|(ruled, _)| scheme_url_key(&ruled.rule) == key);
         let (ruled, known) = offer.ok_or_else(|| Error::invalid("upkeep-award-none", None))?;
         let found = calculate_award(&ruled.value, &known);
-        if !found.gaps.is_empty() || found.award == Fen::default() {
+        if !found.is_claimable() {
             return Err(Error::refused(
                 &found.gaps.first().map_or(ClaimRefusal::Nothing, |gap| ClaimRefusal::Gap(*gap)),
             ));
