@@ -4,7 +4,7 @@
 //! entered the numbers cannot confirm them. A conditional acceptance passes once every defect is repaired and rechecked
 //! by another person. States and what is left out: `docs/states/acceptance.md`.
 
-use super::project::{BudgetLine, BudgetResourceKind, Project, ProjectState};
+use super::project::{BudgetLine, BudgetResourceKind, Project, ProjectState, ProjectStep};
 use super::sealed_amount;
 use super::workday::Workdays;
 use crate::build::project::ProjectRefusal;
@@ -14,6 +14,7 @@ use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::token::StrEnum;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
@@ -240,11 +241,10 @@ pub fn create_acceptance_with_defects(
     fresh: &mut dyn FnMut() -> DefectId,
 ) -> Result<(Acceptance, Vec<Defect>), Vec<AcceptanceRefusal>> {
     let mut faults = ValidationErrors::<AcceptanceRefusal>::default();
-    // An accepted project is allowed too, because a higher level of government may inspect it again.
-    if !matches!(project.state, ProjectState::Built | ProjectState::Accepted) {
+    if !project.allows(ProjectStep::Accept) {
         faults.add(AcceptanceRefusal::Project { state: project.state });
     }
-    if before.iter().any(|one| one.state == AcceptanceState::Entered) {
+    if before.iter().any(|one| one.allows(AcceptanceStep::ConfirmOrRefuse)) {
         faults.add(AcceptanceRefusal::Waiting);
     }
     let held_on = faults.take_value_or_add_error(form.held_on.ok_or(AcceptanceRefusal::DayMissing { field: "day" }));
@@ -361,6 +361,15 @@ pub fn create_acceptance_with_defects(
     faults.into_result(made)
 }
 
+crate::steps! {
+    impl Steps for Acceptance as AcceptanceStep, |acceptance| {
+        ConfirmOrRefuse: ConfirmWorks => acceptance.state == AcceptanceState::Entered,
+        /// Every step of one of its defects needs this one too.
+        MendDefects: KeepWorks => acceptance.state == AcceptanceState::Confirmed,
+    }
+    else AcceptanceRefusal::State { state: acceptance.state }
+}
+
 impl Acceptance {
     /// Once confirmed, it makes finished works accepted if it passed, and resumes them if it failed.
     pub fn apply_to_project(&self, project: &Project, today: Day) -> Result<Project, ProjectRefusal> {
@@ -383,10 +392,8 @@ impl Acceptance {
     pub fn public_satisfaction_counts(&self) -> Option<(u32, u32)> {
         self.opinion.and_then(small_counts::publishable_ratio)
     }
-    fn check_second_person_may_review(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
-        if self.state != AcceptanceState::Entered {
-            return Err(AcceptanceRefusal::State { state: self.state });
-        }
+    pub fn check_second_person_may_review(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
+        self.check_step(AcceptanceStep::ConfirmOrRefuse)?;
         if by.is_some() && by == self.entered_by {
             return Err(AcceptanceRefusal::EnteredByYou);
         }
@@ -433,17 +440,22 @@ impl Acceptance {
     }
 }
 
-impl Defect {
-    fn check_state(&self, state: DefectState) -> Result<(), AcceptanceRefusal> {
-        if self.state == state { Ok(()) } else { Err(AcceptanceRefusal::Defect { state: self.state }) }
+crate::steps! {
+    impl Steps for Defect as DefectStep, |defect| {
+        Mend: KeepWorks => defect.state == DefectState::Open,
+        Recheck: ConfirmWorks => defect.state == DefectState::Mended,
     }
+    else AcceptanceRefusal::Defect { state: defect.state }
+}
+
+impl Defect {
     pub fn mark_repaired(&self, by: Option<AccountId>, today: Day) -> Result<Self, AcceptanceRefusal> {
-        self.check_state(DefectState::Open)?;
+        self.check_step(DefectStep::Mend)?;
         Ok(Self { state: DefectState::Mended, mended_on: Some(today), mended_by: by, ..self.clone() })
     }
     /// Confirms the repair. `by` must differ from the account that reported it.
     pub fn confirm_repair(&self, by: Option<AccountId>, today: Day) -> Result<Self, AcceptanceRefusal> {
-        self.check_state(DefectState::Mended)?;
+        self.check_step(DefectStep::Recheck)?;
         if by.is_some() && by == self.mended_by {
             return Err(AcceptanceRefusal::MendedByYou);
         }
@@ -451,7 +463,7 @@ impl Defect {
     }
     /// Reopens the defect after its recheck failed.
     pub fn reopen(&self) -> Result<Self, AcceptanceRefusal> {
-        self.check_state(DefectState::Mended)?;
+        self.check_step(DefectStep::Recheck)?;
         Ok(Self { state: DefectState::Open, mended_on: None, mended_by: None, ..self.clone() })
     }
 }
@@ -471,7 +483,7 @@ impl Waits for Acceptance {
             .with_title(&project.title)
             .with_pending_since_day(self.held_on)
             .with_excluded_account(self.entered_by)
-            .into_vec_if(self.state == AcceptanceState::Entered && project.open)
+            .into_vec_if(self.allows(AcceptanceStep::ConfirmOrRefuse) && project.open)
     }
 }
 
@@ -526,6 +538,7 @@ impl Public for Acceptance {
 }
 
 impl Waits for Defect {
+    /// The project, which counts as open if it was not stopped and the defect's acceptance is confirmed.
     type Known = PendingTaskParent;
     fn waits(&self, project: &PendingTaskParent) -> Vec<PendingTask> {
         let duty = |kind| {
@@ -534,14 +547,15 @@ impl Waits for Defect {
                 .with_page(self.project)
                 .with_detail(&self.what)
         };
-        match self.state {
-            DefectState::Open => duty(PendingTaskKind::DefectMend).with_due_day(self.due_on).into_vec_if(project.open),
-            DefectState::Mended => duty(PendingTaskKind::DefectRecheck)
-                .with_pending_since_day(self.mended_on)
-                .with_excluded_account(self.mended_by)
-                .into_vec_if(project.open),
-            DefectState::Rechecked => Vec::new(),
-        }
+
+        let mend = duty(PendingTaskKind::DefectMend).with_due_day(self.due_on);
+        let recheck = duty(PendingTaskKind::DefectRecheck)
+            .with_pending_since_day(self.mended_on)
+            .with_excluded_account(self.mended_by);
+        Vec::from_iter(
+            self.find_first_allowed([(DefectStep::Mend, mend), (DefectStep::Recheck, recheck)])
+                .filter(|_| project.open),
+        )
     }
 }
 

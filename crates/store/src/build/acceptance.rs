@@ -93,6 +93,9 @@ impl Entity for Acceptance {
             uow.follow(&project, |project| self.apply_to_project(project, today).ok())?;
         }
 
+        if verb != AuditVerb::Create {
+            refresh_defect_tasks(uow.tx, self.project)?;
+        }
         wait::refresh_pending_tasks(uow.tx, self.project)
     }
 }
@@ -210,4 +213,10 @@ pub fn list_defects(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Defect>> 
         ),
         args![project],
     )
+}
+
+pub(super) fn refresh_defect_tasks(tx: &mut Tx<'_>, project: ProjectId) -> Result<()> {
+    let ids =
+        sql!("SELECT id FROM defect WHERE county_id = $1 AND project_id = $2 AND state <> 'rechecked' LIMIT 10000");
+    wait::refresh_child_pending_tasks::<Defect>(tx, ids, project)
 }

@@ -4,7 +4,7 @@ use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
 use civic::build::acceptance::Acceptance;
-use civic::build::acceptance::Defect;
+
 use civic::build::final_account::FinalAccount;
 use civic::build::project::{Budget, BudgetLine, FundingSource, Project, ProjectPlan, ProjectState};
 use civic::build::workday::Workdays;
@@ -318,11 +318,7 @@ pub(crate) fn update_parts(uow: &mut UnitOfWork<'_, '_>, project: &Project) -> R
         sql!("SELECT id FROM claim WHERE county_id = $1 AND project_id = $2 LIMIT 10000"),
         project.id,
     )?;
-    wait::refresh_child_pending_tasks::<Defect>(
-        tx,
-        sql!("SELECT id FROM defect WHERE county_id = $1 AND project_id = $2 AND state <> 'rechecked' LIMIT 10000"),
-        project.id,
-    )?;
+    super::acceptance::refresh_defect_tasks(tx, project.id)?;
     wait::refresh_child_pending_tasks::<FinalAccount>(
         tx,
         sql!("SELECT id FROM final_account WHERE county_id = $1 AND project_id = $2 AND state = 'entered' LIMIT 10000"),

@@ -1,7 +1,8 @@
 //! Loads the data from other rows that an entity needs to list its pending tasks (`waits()`).
 
+use crate::entity::Entity;
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::build::acceptance::{Acceptance, Defect};
+use civic::build::acceptance::{Acceptance, AcceptanceStep, Defect};
 use civic::build::claim::{Claim, Payment};
 use civic::build::contribution::Contribution;
 use civic::build::final_account::FinalAccount;
@@ -31,6 +32,7 @@ use civic::people::place::{Place, PlaceBacklog};
 use civic::programme::question::{Question, QuestionSubject};
 use civic::programme::work_plan::Task;
 use civic::share::case::CaseStudy;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::wait::PendingTaskParent;
 
@@ -98,7 +100,10 @@ impl LoadWaitContext<Acceptance> for PendingTaskParent {
 
 impl LoadWaitContext<Defect> for PendingTaskParent {
     fn load(tx: &mut Tx<'_>, one: &Defect) -> Result<Self> {
-        load_project_parent(tx, one.project)
+        let acceptance: Acceptance = tx.fetch_one(Acceptance::SELECT_BY_ID, args![one.acceptance])?;
+        let project = load_project_parent(tx, one.project)?;
+
+        Ok(Self { open: project.open && acceptance.allows(AcceptanceStep::MendDefects), ..project })
     }
 }
 

@@ -89,7 +89,8 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
 
     for project in &progress.projects {
         let Some(one) = acceptance::list_by_project(tx, project.id)?.pop() else { continue };
-        let is_plain = one.verdict == AcceptanceVerdict::Pass && one.confirm(ctx.account().ok(), ctx.today).is_ok();
+        let is_plain =
+            one.verdict == AcceptanceVerdict::Pass && one.check_second_person_may_review(ctx.account().ok()).is_ok();
         checks.push(CheckView {
             heading: w.t("noun-acceptance"),
             lines: vec![

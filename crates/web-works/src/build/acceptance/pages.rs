@@ -8,11 +8,14 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{Acceptance, AcceptanceState, AcceptanceVerdict, Defect, DefectState};
-use civic::build::project::{BudgetResourceKind, ProjectState};
+use civic::build::acceptance::{
+    Acceptance, AcceptanceRefusal, AcceptanceState, AcceptanceStep, AcceptanceVerdict, Defect, DefectState, DefectStep,
+};
+use civic::build::project::{BudgetResourceKind, ProjectStep};
 use civic::id::{AcceptanceId, ProjectId};
 use civic::people::standing::Action;
-use civic::time::Day;
+use civic::steps::Steps;
+
 use civic::token::StrEnum;
 use paper::chart::{self, BarChart, BarChartRow, BarFill};
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
@@ -33,6 +36,8 @@ struct DefectView {
     state: String,
     mend: bool,
     recheck: bool,
+    /// Why the reader must leave the recheck to somebody else.
+    not_you: Option<String>,
     action: String,
 }
 
@@ -53,6 +58,8 @@ struct AcceptanceView {
     print: String,
     /// Base URL of the confirm and reject forms, if the current user may use them.
     confirm: Option<String>,
+    /// Why the reader must leave the confirmation to somebody else.
+    not_you: Option<String>,
     /// Whether the next signature makes the works accepted.
     is_last_step: bool,
 }
@@ -112,7 +119,11 @@ fn render_cost_chart(one: &Acceptance, w: &Locale) -> Option<String> {
     }))
 }
 
-fn build_defect_view(one: &Defect, w: &Locale, today: Day, (mends, checks): (bool, bool)) -> DefectView {
+fn build_defect_view(ctx: &RequestContext, one: &Defect, steps: &[DefectStep]) -> DefectView {
+    let w = ctx.locale();
+    let today = ctx.today;
+    let recheck = steps.contains(&DefectStep::Recheck).then(|| one.confirm_repair(ctx.account().ok(), today));
+
     let due = w.format_day(&one.due_on, &today);
     DefectView {
         id: format!("defect-{}", one.id),
@@ -121,8 +132,9 @@ fn build_defect_view(one: &Defect, w: &Locale, today: Day, (mends, checks): (boo
         late: one.is_late(today),
         due: if one.is_late(today) { w.t1("defect-late", "day", due) } else { w.t1("defect-due", "day", due) },
         state: w.enum_label(one.state),
-        mend: mends && one.state == DefectState::Open,
-        recheck: checks && one.state == DefectState::Mended,
+        mend: steps.contains(&DefectStep::Mend),
+        recheck: recheck.as_ref().is_some_and(|tried| tried.is_ok()),
+        not_you: recheck.and_then(|tried| tried.err()).map(|refusal| w.refusal_message(&refusal, &today)),
         action: format!("/defects/{}", one.id),
     }
 }
@@ -160,7 +172,10 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
         .await?;
     let view = |one: &Acceptance| {
         let own = defects.iter().filter(|defect| defect.acceptance == one.id);
-        let confirmed = one.state == AcceptanceState::Confirmed;
+        let confirmed = one.allows(AcceptanceStep::MendDefects);
+        let may =
+            |action| confirmed && if action == Action::KeepWorks { repairs } else { ctx.is_allowed(action, &path) };
+        let review = one.check_second_person_may_review(ctx.account().ok());
         let unchecked = own.clone().filter(|defect| defect.state != DefectState::Rechecked).count();
 
         AcceptanceView {
@@ -176,19 +191,22 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
             quality: one.quality.clone(),
             members: one.members.clone(),
             opinion: describe_residents_opinion(one, &w),
-            defects: own
-                .map(|defect| build_defect_view(defect, &w, today, (repairs && confirmed, checks && confirmed)))
-                .collect(),
+            defects: own.map(|defect| build_defect_view(ctx, defect, &defect.list_steps(may))).collect(),
             papers: if checks {
                 (1..=one.papers.len()).map(|n| format!("/acceptances/{}/paper/{n}", one.id)).collect()
             } else {
                 Vec::new()
             },
             print: format!("/acceptances/{}/print", one.id),
-            confirm: (checks && one.state == AcceptanceState::Entered).then(|| format!("/acceptances/{}", one.id)),
+            confirm: (checks && review.is_ok()).then(|| format!("/acceptances/{}", one.id)),
+            not_you: review
+                .err()
+                .filter(|refusal| *refusal == AcceptanceRefusal::EnteredByYou)
+                .map(|refusal| w.refusal_message(&refusal, &today)),
         }
     };
-    let ready = matches!(loaded.project.state, ProjectState::Built | ProjectState::Accepted);
+    let ready = loaded.list_steps(ctx).contains(&ProjectStep::Accept)
+        && !list.iter().any(|one| one.allows(AcceptanceStep::ConfirmOrRefuse));
     let again = !form.errors().is_empty();
     let page = AcceptancesPage {
         others: load_other_promises(ctx, checks.then_some(loaded.matter.id)).await?,
@@ -202,7 +220,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
             .filter(|one| one.state != AcceptanceState::Entered || checks || mends)
             .map(view)
             .collect(),
-        enter: (ready && ctx.is_allowed(Action::AcceptWorks, &path)).then(|| format!("/projects/{id}/acceptance/new")),
+        enter: ready.then(|| format!("/projects/{id}/acceptance/new")),
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };

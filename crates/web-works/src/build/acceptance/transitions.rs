@@ -5,7 +5,9 @@ use app::decide::promise::settle::settle_promises;
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::acceptance::{Acceptance, AcceptanceRefusal, AcceptanceState, AcceptanceVerdict, Defect};
+use civic::build::acceptance::{
+    Acceptance, AcceptanceRefusal, AcceptanceState, AcceptanceStep, AcceptanceVerdict, Defect,
+};
 use civic::id::{DefectId, ProjectId, PromiseId};
 use civic::record::AuditVerb;
 use civic::stage::StageCondition;
@@ -102,10 +104,7 @@ where
     let written = idempotent_write(ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let judged = uow.get(before.acceptance)?;
-        // A defect can change state only once its acceptance is confirmed.
-        if judged.state != AcceptanceState::Confirmed {
-            return Err(AcceptanceRefusal::State { state: judged.state }).refuse();
-        }
+        judged.check_step(AcceptanceStep::MendDefects).refuse()?;
         let after = step(&before).refuse()?;
         uow.update(&after, verb)?;
         let all = acceptance::list_defects(uow.tx, after.project)?;
