@@ -107,6 +107,15 @@ pub struct ConfirmedProjectTotals {
     pub levy: crate::cash::levy::LevyTotals,
 }
 
+impl ConfirmedProjectTotals {
+    /// Finished works can cost nothing, with lent machines and given stone. More often their bills are still missing.
+    pub fn lacks_spending_of(&self, project: &Project) -> bool {
+        project.state != ProjectState::Stopped
+            && project.budget.total_money() > Fen::default()
+            && self.cash.as_ref().is_some_and(|cash| cash.spent <= Fen::default())
+    }
+}
+
 /// A project's final statement of income and spending. Its figures never change once entered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FinalAccount {
@@ -116,7 +125,7 @@ pub struct FinalAccount {
     pub income: Vec<IncomeLine>,
     /// Spending, in the order of the budget.
     pub lines: Vec<SpendingLine>,
-    /// How a surplus is used or who covers a deficit; set only if income and spending differ.
+    /// How a surplus is used, who covers a deficit, or why the works cost nothing.
     pub rest_use: Option<String>,
     /// The resolution on the use of the surplus.
     pub resolution: Option<ResolutionId>,
@@ -173,8 +182,8 @@ refusals! {
         Givers { money: Fen } => Invalid("refusal-final-account-givers").field("givers").values(money),
         EarlierResolution => Invalid("refusal-final-account-earlier-resolution").field("resolution"),
         GiversNotAsked => Invalid("refusal-final-account-givers-not-asked").field("givers_agreed"),
-        /// The project needed money, but the cash book has no spending for it.
-        NoSpending => Conflict("refusal-final-account-no-spending"),
+        /// The budget needed money, the cash book has no spending, and the account does not say why.
+        NoSpending => Invalid("refusal-final-account-no-spending").field("rest_use"),
         /// The account's state does not allow this action.
         State { state: FinalAccountState } => Conflict("refusal-final-account-state").values(state),
         /// The officer who entered the final account cannot check it.
@@ -288,11 +297,7 @@ pub fn create_account(
         let typed = form.income.get(at).copied().unwrap_or_default();
         row.amount = faults.take_value_or_add_error(Fen::parse_yuan(typed).ok_or(FinalAccountRefusal::Came { n }));
     }
-    if books.cash.as_ref().is_some_and(|cash| {
-        !is_stopped && cash.spent <= Fen::default() && project.budget.total_money() > Fen::default()
-    }) {
-        faults.add(FinalAccountRefusal::NoSpending);
-    }
+
     let (booked, unassigned) =
         books.cash.as_ref().map(|cash| cash.spending_per_budget_line(&project.budget)).unwrap_or_default();
     let mut lines = Vec::new();
@@ -330,6 +335,11 @@ pub fn create_account(
         text::parse_optional_multiline_text(form.rest_use, ACCOUNT_TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("rest_use")),
     );
+    let has_spent_nothing = books.lacks_spending_of(project);
+    if has_spent_nothing && rest_use == Some(None) {
+        faults.add(FinalAccountRefusal::NoSpending);
+    }
+
     let whole =
         lines.len() == project.budget.lines.len() && came.iter().all(|one| one.from_books || one.amount.is_some());
     lines.extend(unassigned);
@@ -367,8 +377,7 @@ pub fn create_account(
             matter: project.matter,
             income: came,
             lines,
-            // A balanced account needs no explanation.
-            rest_use: rest_use?.filter(|_| rest != 0),
+            rest_use: rest_use?.filter(|_| rest != 0 || has_spent_nothing),
             resolution: decided.filter(|_| rest > 0).map(|one| one.id),
             givers: None,
             state: FinalAccountState::Entered,
@@ -772,8 +781,10 @@ mod tests {
         assert_eq!(super::super::closing::list_final_account_mismatches(&one, &project, &later, 0).len(), 1);
         let helped = made(&project, &with(ProjectCashTotals { own: yuan(300), ..cash }), &form(), &[]).unwrap();
         assert_eq!(helped.total_income(), yuan(75_300));
-        let empty = made(&project, &with(ProjectCashTotals::default()), &form(), &[]).unwrap_err();
-        assert_eq!(empty, [FinalAccountRefusal::NoSpending]);
+        let unspent = with(ProjectCashTotals::default());
+        let unexplained = made(&project, &unspent, &FinalAccountForm { rest_use: "", ..form() }, &[]).unwrap_err();
+        assert!(unexplained.contains(&FinalAccountRefusal::NoSpending));
+        assert_eq!(made(&project, &unspent, &form(), &[]).unwrap().total_spent(), Fen::default());
     }
 
     #[test]

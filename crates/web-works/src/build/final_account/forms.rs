@@ -48,6 +48,7 @@ struct IncomeFormRow {
 #[template(path = "build/final_account/new.html")]
 pub(super) struct NewFinalAccountPage {
     is_stopped: bool,
+    has_spent_nothing: bool,
     layout: PageLayout,
     form: FormState,
     about: String,
@@ -156,6 +157,7 @@ pub(super) fn build_form_page(
     resolutions.extend(known.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())));
     Page(NewFinalAccountPage {
         is_stopped: known.loaded.project.state == ProjectState::Stopped,
+        has_spent_nothing: known.books.lacks_spending_of(&loaded.project),
         about: loaded.matter_caption(&w),
         title: loaded.project.plan.title.clone(),
         back: format!("/projects/{}/account", loaded.project.id),
