@@ -286,7 +286,7 @@ pub fn create_account(
     if !project.allows(ProjectStep::Account) {
         faults.add(FinalAccountRefusal::Project { state: project.state });
     }
-    if before.iter().any(|one| one.state == FinalAccountState::Entered) {
+    if before.iter().any(|one| one.allows(FinalAccountStep::CheckOrRefuse)) {
         faults.add(FinalAccountRefusal::Waiting);
     }
     let mut came = build_income_lines(&project.budget, books);
@@ -396,6 +396,16 @@ pub fn create_account(
     faults.into_result(made)
 }
 
+crate::steps! {
+    impl Steps for FinalAccount as FinalAccountStep, |account| {
+        CheckOrRefuse: CheckAccount => account.state == FinalAccountState::Entered,
+        Object: ReadPublic => matches!(account.state, FinalAccountState::Checked | FinalAccountState::Disputed),
+        Dispute: AnswerObjection => account.state == FinalAccountState::Checked,
+        Replace: CheckAccount => matches!(account.state, FinalAccountState::Checked | FinalAccountState::Disputed),
+    }
+    else FinalAccountRefusal::State { state: account.state }
+}
+
 impl FinalAccount {
     pub fn total_income(&self) -> Fen {
         sum_amounts(self.income.iter().map(|one| &one.amount))
@@ -451,10 +461,8 @@ impl FinalAccount {
         self.state == FinalAccountState::Checked && (has_consent || project.state == ProjectState::Accepted)
     }
 
-    fn check_reviewable_by(&self, by: AccountId) -> Result<(), FinalAccountRefusal> {
-        if self.state != FinalAccountState::Entered {
-            return Err(FinalAccountRefusal::State { state: self.state });
-        }
+    pub fn check_reviewable_by(&self, by: AccountId) -> Result<(), FinalAccountRefusal> {
+        self.check_step(FinalAccountStep::CheckOrRefuse)?;
         if self.entered_by == Some(by) { Err(FinalAccountRefusal::EnteredByYou) } else { Ok(()) }
     }
     /// Records the supervision committee's approval, and posts the account from today for the period that the rules
@@ -513,19 +521,13 @@ impl FinalAccount {
     /// Marks the account as wrong after an upheld objection. The project has no valid account until a new one is
     /// checked.
     pub fn mark_disputed(&self) -> Result<Self, FinalAccountRefusal> {
-        match self.state {
-            FinalAccountState::Checked => Ok(Self { state: FinalAccountState::Disputed, ..self.clone() }),
-            state => Err(FinalAccountRefusal::State { state }),
-        }
+        self.check_step(FinalAccountStep::Dispute)?;
+        Ok(Self { state: FinalAccountState::Disputed, ..self.clone() })
     }
     /// Marks the account as replaced by a later checked one. It stays readable.
     pub fn mark_replaced(&self) -> Result<Self, FinalAccountRefusal> {
-        match self.state {
-            FinalAccountState::Checked | FinalAccountState::Disputed => {
-                Ok(Self { state: FinalAccountState::Replaced, ..self.clone() })
-            }
-            state => Err(FinalAccountRefusal::State { state }),
-        }
+        self.check_step(FinalAccountStep::Replace)?;
+        Ok(Self { state: FinalAccountState::Replaced, ..self.clone() })
     }
     fn format_spending_lines(&self) -> String {
         let mut out = String::new();
@@ -582,7 +584,7 @@ impl Waits for FinalAccount {
         let duty =
             |kind| PendingTask::new_staff_task(kind, project.place).with_matter(self.matter).with_page(self.project);
         match self.state {
-            FinalAccountState::Entered => {
+            _ if self.allows(FinalAccountStep::CheckOrRefuse) => {
                 vec![
                     duty(PendingTaskKind::AccountCheck)
                         .with_pending_since_day(project.day)
@@ -602,7 +604,7 @@ impl Waits for FinalAccount {
             FinalAccountState::Disputed => {
                 duty(PendingTaskKind::AccountAnew).with_pending_since_day(self.posted_on).into_vec_if(project.open)
             }
-            FinalAccountState::Refused | FinalAccountState::Replaced => Vec::new(),
+            _ => Vec::new(),
         }
     }
 }

@@ -84,6 +84,10 @@ impl Entity for Claim {
     fn put(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
         entity::insert(tx, self, args![self.scheme.pack.as_str(), self.scheme.id.as_str()])
     }
+
+    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, _: civic::record::AuditVerb) -> Result<()> {
+        self.settled.map_or(Ok(()), |_| crate::cash::rest::refresh_wind_up_by_id(uow.tx, self.project))
+    }
 }
 
 entity_table! {
@@ -120,6 +124,7 @@ impl Entity for Payment {
 
     fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, _: civic::record::AuditVerb) -> Result<()> {
         wait::refresh_pending_tasks(uow.tx, self.claim)?;
+        crate::cash::rest::refresh_wind_up_by_id(uow.tx, self.project)?;
 
         crate::cash::follow::convert_refusal_to_error(crate::cash::follow::book_award_payment(uow, self))?;
         crate::cash::follow::convert_refusal_to_error(crate::cash::bridge::repay_financing_on_award_payment(uow, self))

@@ -1,9 +1,11 @@
 //! Reads what an ended project has cost and what it still holds.
 
-use super::{bill, cashbook, debt, sums};
-use crate::build::{final_account, tender};
+use super::{bill, cashbook, debt, levy, sums};
+use crate::build::{claim, final_account, tender};
 use crate::{Result, RowWithExtraColumn, Tx, args, sql, wait};
 use civic::build::award::remaining_amount;
+use civic::build::claim::confirmed_total;
+use civic::build::closing::ProjectClosingRefusal;
 use civic::build::contribution::{Contribution, ContributionContent};
 use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::project::{Project, ProjectState, ProjectWaitContext};
@@ -62,6 +64,35 @@ pub fn find_return_obstacle(tx: &mut Tx<'_>, project: &Project, gift: &Contribut
     Ok(check_whole_return(&sums::sum_by_project(tx, project.id)?).err())
 }
 
+/// The levy of stopped works must end and go back first, because its refund would outdate the account.
+pub fn find_account_obstacle(tx: &mut Tx<'_>, project: &Project) -> Result<Option<ProjectClosingRefusal>> {
+    Ok(if project.state == ProjectState::Stopped { levy::list_closing_blockers(tx, project.id)?.pop() } else { None })
+}
+
+/// Gifts and subsidies go back only after a checked account, and once all debts are paid.
+pub fn check_account_stands(tx: &mut Tx<'_>, project: ProjectId) -> Result<std::result::Result<(), RestRefusal>> {
+    let checked =
+        sql!("SELECT COUNT(*) FROM final_account WHERE county_id = $1 AND project_id = $2 AND state = 'checked'");
+    let is_settled = tx.fetch_number(checked, args![project])? > 0
+        && bill::count_unpaid(tx, project)? == 0
+        && debt::sum_by_project(tx, project)? == Fen::default();
+
+    Ok(if is_settled { Ok(()) } else { Err(RestRefusal::NoAccount) })
+}
+
+/// What offices have paid above the awards. Taking it back is their task.
+fn sum_overpaid_awards(tx: &mut Tx<'_>, project: ProjectId) -> Result<Fen> {
+    let mut overpaid = Vec::new();
+    for claim in claim::list_by_project(tx, project)? {
+        overpaid.push(remaining_amount(
+            confirmed_total(&claim::list_payments(tx, claim.id)?),
+            claim.settled_or_claimed_award(),
+        ));
+    }
+
+    Ok(sum_amounts(overpaid))
+}
+
 pub(crate) fn load_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<ProjectWaitContext> {
     let (accounts, checked, has_money): (i64, i64, bool) = tx.fetch_one(sql!("SELECT COUNT(*), COUNT(CASE WHEN state = 'checked' THEN 1 END),
                  EXISTS (SELECT 1 FROM movement WHERE county_id = $1 AND project_id = $2)
@@ -71,24 +102,30 @@ pub(crate) fn load_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<Project
     if checked == 0 {
         // An unpaid bill has its own task, and no account passes before it.
         let has_bills = bill::count_unpaid(tx, project.id)? > 0;
-        let taken_up = accounts > 0 || (project.begun_on.is_none() && !has_money) || has_bills;
-
-        // The levy goes back first, because its refund would outdate the account.
-        let purses = if !has_bills && project.state == ProjectState::Stopped {
-            list_purses(tx, project.id)?
-        } else {
-            Vec::new()
+        let obstacle = find_account_obstacle(tx, project)?;
+        let is_levy_open = obstacle == Some(ProjectClosingRefusal::LevyOpen);
+        let taken_up = accounts > 0 || (project.begun_on.is_none() && !has_money) || has_bills || is_levy_open;
+        let rest = match obstacle {
+            Some(ProjectClosingRefusal::LevyRest { money }) if !has_bills => money,
+            _ => Fen::default(),
         };
-        let rest = sum_amounts(purses.iter().filter(|row| row.0.earmark.kind() == FundKind::Levy).map(|row| row.1));
         return Ok(ProjectWaitContext { taken_up, rest });
     }
 
     let held = sum_amounts(list_purses(tx, project.id)?.iter().map(|row| row.1));
-    Ok(ProjectWaitContext { taken_up: true, rest: remaining_amount(held, debt::sum_by_project(tx, project.id)?) })
+    let may_go_back = held > Fen::default() && check_account_stands(tx, project.id)?.is_ok();
+    let rest = if may_go_back { remaining_amount(held, sum_overpaid_awards(tx, project.id)?) } else { Fen::default() };
+
+    Ok(ProjectWaitContext { taken_up: true, rest })
 }
 
 pub(crate) fn refresh_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
     if project.has_ended() { wait::replace_pending_tasks(tx, project) } else { Ok(()) }
+}
+
+pub(crate) fn refresh_wind_up_by_id(tx: &mut Tx<'_>, id: ProjectId) -> Result<()> {
+    let project = crate::build::project::get_without_budget(tx, id)?;
+    refresh_wind_up(tx, &project)
 }
 
 /// Sums payments, open bills and contract debts. A project without a cash book uses its checked final account.

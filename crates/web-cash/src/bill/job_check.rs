@@ -8,7 +8,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::AcceptanceVerdict;
 use civic::build::doorstep::HouseholdWorksState;
-use civic::build::final_account::FinalAccountState;
+
 use civic::cash::bill::{BillState, SignerRole};
 use civic::rules::Rules;
 use civic::stage::MatterProgress;
@@ -156,7 +156,7 @@ fn list_money_checks(
                 .collect(),
             warnings: gaps.iter().map(|gap| w.refusal_message(gap, &ctx.today)).collect(),
             href: format!("/projects/{}/account", project.id),
-            action: (one.state == FinalAccountState::Entered && gaps.is_empty())
+            action: (one.check_reviewable_by(ctx.account()?).is_ok() && gaps.is_empty())
                 .then(|| format!("/final-accounts/{}/check", one.id)),
             button: "final-account-check",
             ..CheckView::default()

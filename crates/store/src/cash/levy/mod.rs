@@ -110,6 +110,10 @@ entity_table! {
 impl Entity for Levy {
     type Id = LevyId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, _: civic::record::AuditVerb) -> Result<()> {
+        self.project.map_or(Ok(()), |id| super::rest::refresh_wind_up_by_id(uow.tx, id))
+    }
 }
 
 /// Loads the levy data that its dependent entities need for their pending tasks.

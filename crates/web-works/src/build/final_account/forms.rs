@@ -7,9 +7,9 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::{Acceptance, AcceptanceState};
+use civic::build::closing::ProjectClosingRefusal;
 use civic::build::final_account::{
-    self as law, ConfirmedProjectTotals, FinalAccount, FinalAccountForm, FinalAccountState, SpendingLineForm,
-    build_income_lines,
+    self as law, ConfirmedProjectTotals, FinalAccountForm, SpendingLineForm, build_income_lines,
 };
 use civic::build::project::{BudgetResourceKind, ProjectState};
 use civic::decide::resolution::Resolution;
@@ -56,6 +56,8 @@ pub(super) struct NewFinalAccountPage {
     back: String,
     action: String,
     unconfirmed: Option<String>,
+    /// Shown in the place of the form.
+    obstacle: Option<String>,
     income: Vec<IncomeFormRow>,
     lines: Vec<SpendingFormRow>,
     /// Sentences about the cash book's figures; empty if the account is entered by hand.
@@ -67,6 +69,7 @@ pub(super) struct FinalAccountFormData {
     pub(super) loaded: ProjectData,
     pub(super) books: ConfirmedProjectTotals,
     unconfirmed: i64,
+    obstacle: Option<ProjectClosingRefusal>,
     passed: Option<Acceptance>,
     resolutions: Vec<Resolution>,
 }
@@ -86,6 +89,7 @@ pub(super) async fn load_form_data(
                 .find(|one| one.state == AcceptanceState::Confirmed && one.passed_on.is_some());
             let resolutions = store::effect::list_valid_resolutions(tx, loaded.matter.id)?;
             Ok(FinalAccountFormData {
+                obstacle: store::cash::rest::find_account_obstacle(tx, &loaded.project)?,
                 loaded,
                 books,
                 unconfirmed: final_account::count_unconfirmed_income_entries(tx, id)?,
@@ -163,6 +167,7 @@ pub(super) fn build_form_page(
         back: format!("/projects/{}/account", loaded.project.id),
         action: format!("/projects/{}/account/new", loaded.project.id),
         income: rows,
+        obstacle: known.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         unconfirmed: (known.unconfirmed > 0).then(|| w.t1("final-account-confirm-first", "n", known.unconfirmed)),
         lines,
         cash,
@@ -201,9 +206,7 @@ pub(super) async fn create_final_account(
     let decided = known.resolutions.iter().find(|one| Some(one.id) == chosen).cloned();
     let written = idempotent_write(&ctx, role, &f, move |uow| {
         let built = uow.get(of)?;
-        if built.state == ProjectState::Stopped {
-            store::cash::levy::list_closing_blockers(uow.tx, of)?.pop().map_or(Ok(()), Err).refuse()?;
-        }
+        store::cash::rest::find_account_obstacle(uow.tx, &built)?.map_or(Ok(()), Err).refuse()?;
 
         let books = final_account::load_confirmed_project_totals(uow.tx, of)?;
         let before = final_account::list_by_project(uow.tx, of)?;
@@ -258,10 +261,9 @@ pub(super) async fn approve_final_account(
         if !gaps.is_empty() {
             return Err(Error::from_refusals(&gaps));
         }
-        let standing =
-            |one: &FinalAccount| matches!(one.state, FinalAccountState::Checked | FinalAccountState::Disputed);
-        for before in final_account::list_by_project(uow.tx, of)?.into_iter().filter(standing) {
-            let replaced = before.mark_replaced().refuse()?;
+        for replaced in
+            final_account::list_by_project(uow.tx, of)?.iter().filter_map(|before| before.mark_replaced().ok())
+        {
             uow.update(&replaced, AuditVerb::End)?;
         }
         uow.update(&after, AuditVerb::Certify)?;

@@ -9,11 +9,12 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::closing::ProjectClosingRefusal;
-use civic::build::final_account::{FinalAccount, FinalAccountState, IncomeLine};
+use civic::build::final_account::{FinalAccount, FinalAccountState, FinalAccountStep, IncomeLine};
 use civic::build::project::{BudgetResourceKind, ProjectStep};
 use civic::decide::objection::{Objection, ObjectionState, ObjectionTarget};
 use civic::id::{FinalAccountId, ProjectId};
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use pdf::document::{DocumentPart, PrintableDocument};
@@ -165,7 +166,7 @@ pub(super) async fn render_final_accounts(
         let rows: Vec<_> = editions.flat_map(|(n, one)| super::export::build_rows(one, n, &w)).collect();
         return export_list(&w, file, "final-account", super::export::COLUMN_HEADER_KEYS, rows).await;
     }
-    let checks = ctx.is_allowed(Action::CheckAccount, &path);
+    let checker = ctx.account().ok().filter(|_| ctx.is_allowed(Action::CheckAccount, &path));
     let (records, handles) =
         (ctx.is_allowed(Action::RecordObjection, &path), ctx.is_allowed(Action::AnswerObjection, &path));
     let view =
@@ -180,10 +181,12 @@ pub(super) async fn render_final_accounts(
             resolution: one.resolution.map(|id| format!("/r/{id}")),
             opinion: one.opinion.clone(),
             print: format!("/final-accounts/{}/print", one.id),
-            judge: (checks && one.state == FinalAccountState::Entered).then(|| format!("/final-accounts/{}", one.id)),
+            judge: checker
+                .filter(|by| one.check_reviewable_by(*by).is_ok())
+                .map(|_| format!("/final-accounts/{}", one.id)),
             object: one
                 .objection_period()
-                .filter(|hanging| one.state != FinalAccountState::Replaced && hanging.accepts_objections_on(today))
+                .filter(|hanging| one.allows(FinalAccountStep::Object) && hanging.accepts_objections_on(today))
                 .map(|hanging| {
                     let until = w.t1("posting-object-until", "day", w.format_day(&hanging.until, &today));
                     (format!("/final-accounts/{}/object", one.id), until)
@@ -199,7 +202,7 @@ pub(super) async fn render_final_accounts(
                 .then(|| format!("/final-accounts/{}/answers", one.id)),
         };
     let again = !form.errors().is_empty();
-    let waits = list.iter().any(|one| one.state == FinalAccountState::Entered);
+    let waits = list.iter().any(|one| one.allows(FinalAccountStep::CheckOrRefuse));
     let ready = loaded.list_steps(ctx).contains(&ProjectStep::Account) && !waits;
     let counts =
         |one: &&FinalAccount| one.state != FinalAccountState::Refused && is_visible_to_current_user(ctx, one, &loaded);

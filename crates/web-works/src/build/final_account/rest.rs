@@ -6,7 +6,7 @@ use app::{Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::final_account::FinalAccountState;
+
 use civic::build::project::Project;
 use civic::cash::CashRefusal;
 use civic::cash::movement::{REFERENCE_CHARS_MAX, Voucher};
@@ -14,7 +14,7 @@ use civic::cash::purse::{FundKind, Purse};
 use civic::cash::rest::{RestRefusal, RestShare};
 use civic::id::{ProjectId, TillId};
 use civic::money::Fen;
-use store::build::final_account;
+
 use store::cash::rest;
 use store::{RowWithExtraColumn, Tx};
 use web::parts::project::ProjectData;
@@ -35,15 +35,6 @@ struct RestPage {
     obstacle: Option<String>,
     shares: Vec<(String, String)>,
     tills: Vec<(String, String)>,
-}
-
-fn check_account_stands(tx: &mut Tx<'_>, project: &Project) -> Result<std::result::Result<(), RestRefusal>> {
-    let checked =
-        final_account::list_by_project(tx, project.id)?.iter().any(|one| one.state == FinalAccountState::Checked);
-    let is_settled = checked
-        && store::cash::bill::count_unpaid(tx, project.id)? == 0
-        && store::cash::debt::sum_by_project(tx, project.id)? == Fen::default();
-    Ok(if is_settled { Ok(()) } else { Err(RestRefusal::NoAccount) })
 }
 
 /// The receipt's number tells whom to pay, so a giver who wants no name shown gets none here either.
@@ -105,7 +96,9 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
             form: form.clone(),
             project: project.clone(),
             purses: links,
-            obstacle: check_account_stands(tx, project)?.err().map(|why| w.refusal_message(&why, &reader.today)),
+            obstacle: rest::check_account_stands(tx, project.id)?
+                .err()
+                .map(|why| w.refusal_message(&why, &reader.today)),
             shares,
             tills: open_tills
                 .map(|one| (one.id.to_string(), app::cash::names::account_display_name(&w, one)))
@@ -129,7 +122,7 @@ pub(super) async fn return_rest(ctx: RequestContext, Path(id): Path<String>, mut
         let project = loaded.project.clone();
         let typed = form.clone();
         let written = idempotent_write(&ctx, role, &form, move |uow| {
-            check_account_stands(uow.tx, &project)?.refuse()?;
+            rest::check_account_stands(uow.tx, project.id)?.refuse()?;
             let till = TillId::parse(typed.value("till")).ok_or(CashRefusal::Choose { field: "till" }).refuse()?;
 
             let mut shares = rest::list_shares(uow.tx, project.id)?;
