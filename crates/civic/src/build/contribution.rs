@@ -20,6 +20,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -516,11 +517,18 @@ pub struct ContributionConfirmer<'a> {
     pub households: &'a [HouseholdId],
 }
 
-impl Contribution {
-    fn check_state(&self, states: &[ContributionState]) -> Result<(), ContributionRefusal> {
-        if states.contains(&self.state) { Ok(()) } else { Err(ContributionRefusal::State { state: self.state }) }
+crate::steps! {
+    impl Steps for Contribution as ContributionStep, |gift| {
+        Receive: KeepBook => gift.state == ContributionState::Pledged,
+        TakeBack: OwnThings => gift.state == ContributionState::Pledged,
+        Confirm: ConfirmContribution => gift.state == ContributionState::Entered,
+        Strike: KeepBook => matches!(gift.state, ContributionState::Pledged | ContributionState::Entered),
+        Return: KeepBook => gift.state == ContributionState::Confirmed && gift.contributed.kind() != ContributionKind::Labour,
     }
+    else ContributionRefusal::State { state: gift.state }
+}
 
+impl Contribution {
     /// Records the arrival of a pledged contribution, which then awaits a second person's confirmation.
     pub fn record_pledge_received(
         &self,
@@ -529,7 +537,7 @@ impl Contribution {
         today: Day,
     ) -> Result<Self, Vec<ContributionRefusal>> {
         let mut faults = ValidationErrors::<ContributionRefusal>::default();
-        faults.take_value_or_add_error(self.check_state(&[ContributionState::Pledged]));
+        faults.take_value_or_add_error(self.check_step(ContributionStep::Receive));
         let day = faults.take_value_or_add_error(form.day.ok_or(ContributionRefusal::DayMissing));
         if let Some(day) = day {
             if day > today {
@@ -577,21 +585,25 @@ impl Contribution {
         }))
     }
 
-    /// Confirms the contribution. `second` must not be the giver, a member of the giving household, or the account that
-    /// entered it.
+    /// The second person is not the giver, a member of the giving household, or the account that entered the contribution.
+    pub fn check_second_person(
+        &self,
+        account: AccountId,
+        residents: &[ResidentId],
+        households: &[HouseholdId],
+    ) -> Result<(), ContributionRefusal> {
+        match &self.giver {
+            Giver::Resident(resident) if residents.contains(resident) => Err(ContributionRefusal::Own),
+            Giver::Household(household) if households.contains(household) => Err(ContributionRefusal::Own),
+            _ if self.entered_by == Some(account) => Err(ContributionRefusal::EnteredByYou),
+            _ => Ok(()),
+        }
+    }
+
     pub fn confirm(&self, second: &ContributionConfirmer<'_>, today: Day) -> Result<Self, ContributionRefusal> {
-        self.check_state(&[ContributionState::Entered])?;
-        let own = match &self.giver {
-            Giver::Resident(resident) => second.residents.contains(resident),
-            Giver::Household(household) => second.households.contains(household),
-            Giver::Organisation(_) | Giver::Unnamed => false,
-        };
-        if own {
-            return Err(ContributionRefusal::Own);
-        }
-        if self.entered_by == Some(second.account) {
-            return Err(ContributionRefusal::EnteredByYou);
-        }
+        self.check_step(ContributionStep::Confirm)?;
+        self.check_second_person(second.account, second.residents, second.households)?;
+
         Ok(Self {
             state: ContributionState::Confirmed,
             confirmed_by: Some((second.account, second.role)),
@@ -602,13 +614,13 @@ impl Contribution {
 
     /// The giver withdraws a pledge; no reason is required.
     pub fn withdraw_pledge(&self, today: Day) -> Result<Self, ContributionRefusal> {
-        self.check_state(&[ContributionState::Pledged])?;
+        self.check_step(ContributionStep::TakeBack)?;
         Ok(Self { state: ContributionState::Withdrawn, ended_on: Some(today), ..self.clone() })
     }
 
     /// Cancels a wrong entry or a pledge that will not arrive. Staff must give a reason.
     pub fn cancel_with_reason(&self, reason: &str, today: Day) -> Result<Self, ContributionRefusal> {
-        self.check_state(&[ContributionState::Pledged, ContributionState::Entered])?;
+        self.check_step(ContributionStep::Strike)?;
         let reason =
             text::parse_multiline_text(reason, GIFT_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: ContributionState::Withdrawn, reason: Some(reason), ended_on: Some(today), ..self.clone() })
@@ -617,9 +629,10 @@ impl Contribution {
     /// Records that money or a lent thing was given back.
     pub fn record_return(&self, reason: &str, on: Option<Day>, today: Day) -> Result<Self, Vec<ContributionRefusal>> {
         let mut faults = ValidationErrors::<ContributionRefusal>::default();
-        faults.take_value_or_add_error(self.check_state(&[ContributionState::Confirmed]));
-        if matches!(self.contributed, ContributionContent::Labour { .. }) {
+        if self.contributed.kind() == ContributionKind::Labour {
             faults.add(ContributionRefusal::NotReturned);
+        } else {
+            faults.take_value_or_add_error(self.check_step(ContributionStep::Return));
         }
         let reason = faults.take_value_or_add_error(
             text::parse_multiline_text(reason, GIFT_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason")),
@@ -706,7 +719,7 @@ impl Waits for Contribution {
             .with_detail(about)
             .with_pending_since_day(self.given_on)
             .with_excluded_account(self.entered_by);
-        PendingTask { amount, ..duty }.into_vec_if(self.state == ContributionState::Entered)
+        PendingTask { amount, ..duty }.into_vec_if(self.allows(ContributionStep::Confirm))
     }
 }
 

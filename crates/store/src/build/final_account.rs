@@ -185,19 +185,28 @@ fn load_spending_and_income_lines(
     Ok(read)
 }
 
-/// The final accounts of a project, oldest first.
-pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalAccount>> {
-    let read: Vec<FinalAccount> = tx.fetch_all(
+fn list_without_lines(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalAccount>> {
+    tx.fetch_all(
         sql!(
             FinalAccount,
             "SELECT {} FROM final_account WHERE county_id = $1 AND project_id = $2 ORDER BY id LIMIT 30"
         ),
         args![project],
-    )?;
+    )
+}
+
+/// The final accounts of a project, oldest first.
+pub fn list_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<FinalAccount>> {
+    let read = list_without_lines(tx, project)?;
     match read.first().map(|one| one.matter) {
         Some(matter) => load_spending_and_income_lines(tx, matter, read),
         None => Ok(read),
     }
+}
+
+/// Why nothing more can be entered for a project, if its final account is posted.
+pub fn find_closure(tx: &mut Tx<'_>, project: ProjectId) -> Result<Option<ProjectClosingRefusal>> {
+    Ok(closing::check_no_final_account_published(&list_without_lines(tx, project)?).err())
 }
 
 /// Lists the final accounts of a matter and of the matters merged into it, with their lines, for the timeline and the

@@ -71,9 +71,7 @@ pub fn find_account_obstacle(tx: &mut Tx<'_>, project: &Project) -> Result<Optio
 
 /// Gifts and subsidies go back only after a checked account, and once all debts are paid.
 pub fn check_account_stands(tx: &mut Tx<'_>, project: ProjectId) -> Result<std::result::Result<(), RestRefusal>> {
-    let checked =
-        sql!("SELECT COUNT(*) FROM final_account WHERE county_id = $1 AND project_id = $2 AND state = 'checked'");
-    let is_settled = tx.fetch_number(checked, args![project])? > 0
+    let is_settled = final_account::find_closure(tx, project)?.is_some()
         && bill::count_unpaid(tx, project)? == 0
         && debt::sum_by_project(tx, project)? == Fen::default();
 

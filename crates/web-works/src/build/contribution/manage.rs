@@ -9,10 +9,11 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::closing;
+use civic::steps::Steps;
+
 use civic::build::contribution::{
     self as law, Contribution, ContributionChannel, ContributionConfirmer, ContributionContent,
-    ContributionEntryMetadata, ContributionKind, ContributionReceivedForm, ContributionRefusal, ContributionState,
+    ContributionEntryMetadata, ContributionKind, ContributionReceivedForm, ContributionRefusal, ContributionStep,
     Giver, GiverKind, InKindGiftKind, ReceivingAccountKind,
 };
 use civic::cash::rest::RestRefusal;
@@ -20,7 +21,7 @@ use civic::ground::Grounded;
 use civic::id::{AccountId, ContributionId, HouseholdId, ResidentId};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::{Place, find_village};
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::text;
 use civic::time::Day;
@@ -55,6 +56,9 @@ struct PendingContributionsPage {
     here: String,
     book: String,
     kinds: Vec<(String, String)>,
+    /// Why nothing more can be entered.
+    closure: Option<String>,
+    takes_pledges: bool,
     items: Vec<PendingContributionView>,
     full: bool,
 }
@@ -67,7 +71,7 @@ fn build_item_view(shown: &ContributionWithDonorName, w: &Locale, today: Day) ->
         what: w.join_list(&[&describe_contributed_item(&one.contributed, w), &format_amount(&one.contributed, w)]),
         who: w.join_list(&[&staff_giver_label(shown, w), &day]),
         state: w.enum_label(one.state),
-        turn: one.state == ContributionState::Entered,
+        turn: one.allows(ContributionStep::Confirm),
     }
 }
 
@@ -80,7 +84,11 @@ pub(super) async fn list_pending_contributions(
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let (id, file) = (loaded.project.id, ExportFormat::from_query(&asked));
     let rows_max = query_row_limit(file, PENDING_CONTRIBUTIONS_MAX);
-    let mut rows = ctx.read_transaction(move |tx| Ok(contribution::list_pending(tx, id, rows_max)?)).await?;
+    let (mut rows, closure) = ctx
+        .read_transaction(move |tx| {
+            Ok((contribution::list_pending(tx, id, rows_max)?, final_account::find_closure(tx, id)?))
+        })
+        .await?;
     ctx.set_access_log_subjects(rows.iter().filter_map(|one| one.contribution.giver.resident_or_household_id()));
     let w = ctx.locale();
     if let Some(file) = file {
@@ -93,6 +101,8 @@ pub(super) async fn list_pending_contributions(
         back: format!("/projects/{id}"),
         here: format!("/projects/{id}/gifts"),
         book: format!("/projects/{id}/book"),
+        closure: closure.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
+        takes_pledges: loaded.project.takes_help(),
         kinds: ContributionKind::ALL
             .iter()
             .map(|kind| (format!("/projects/{id}/gifts/new?kind={}", kind.as_str()), w.enum_label(*kind)))
@@ -142,10 +152,9 @@ fn build_entry_page(
             .map(|one| (one.as_str().to_owned(), w.t(&format!("giver-is-{}", one.as_str()))))
             .collect(),
         accounts: receiving_account_options(&w),
-        stages: vec![
-            ("arrived".to_owned(), w.t(&format!("gift-arrived-{}", kind.as_str()))),
-            ("pledged".to_owned(), w.t("gift-only-pledged")),
-        ],
+        stages: std::iter::once(("arrived".to_owned(), w.t(&format!("gift-arrived-{}", kind.as_str()))))
+            .chain(loaded.project.takes_help().then(|| ("pledged".to_owned(), w.t("gift-only-pledged"))))
+            .collect(),
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
@@ -164,6 +173,11 @@ pub(super) async fn default_form_state(ctx: &RequestContext, project: civic::id:
 /// Shows the form for a contribution made on paper or in person.
 pub(super) async fn show_entry_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
+    let project = loaded.project.id;
+    if ctx.read_transaction(move |tx| Ok(final_account::find_closure(tx, project)?)).await?.is_some() {
+        return Ok(web::redirect_see_other(&format!("/projects/{project}/gifts")));
+    }
+
     let kind = ContributionKind::parse(asked.value("kind")).unwrap_or(ContributionKind::Cash);
     let form = default_form_state(&ctx, loaded.project.id)
         .await?
@@ -235,8 +249,7 @@ pub(super) async fn create_contribution(
         let ancestors = loaded.ancestors.clone();
         let written = idempotent_write(&ctx, role, &f, move |uow| {
             let planned = uow.get(id)?;
-            closing::check_no_final_account_published(&final_account::list_by_project(uow.tx, id)?)
-                .map_err(|late| vec![late])?;
+            final_account::find_closure(uow.tx, id)?.map_or(Ok(()), Err).refuse()?;
             let day = on.unwrap_or(uow.today).min(uow.today);
             let giver = resolve_giver(uow.tx, &ancestors, who, sent.value("giver"), [day, uow.today])?;
             let named = sent.has_value("named", "1");
@@ -279,6 +292,8 @@ pub(super) async fn create_contribution(
 
 struct ContributionData {
     return_obstacle: Option<RestRefusal>,
+    /// Whether the reader neither gave nor entered it.
+    is_second_person: bool,
     shown: ContributionWithDonorName,
     loaded: ProjectData,
     role: Option<StaffRole>,
@@ -286,17 +301,26 @@ struct ContributionData {
 
 async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<ContributionData> {
     let id = ContributionId::parse(id).ok_or(Error::NotFound)?;
-    let (shown, loaded, return_obstacle) = ctx
+    let reader = ctx.account().ok();
+    let today = ctx.today;
+    let (shown, loaded, return_obstacle, is_second_person) = ctx
         .read_transaction(move |tx| {
             let shown = contribution::get_with_donor_name(tx, id)?;
             let loaded = load_project_data(tx, shown.contribution.project)?;
             let obstacle = store::cash::rest::find_return_obstacle(tx, &loaded.project, &shown.contribution)?;
-            Ok((shown, loaded, obstacle))
+            let is_second_person = match reader.filter(|_| shown.contribution.allows(ContributionStep::Confirm)) {
+                Some(account) => {
+                    let (residents, households) = load_user_residents_and_households(tx, account, today)?;
+                    shown.contribution.check_second_person(account, &residents, &households).is_ok()
+                }
+                None => false,
+            };
+            Ok((shown, loaded, obstacle, is_second_person))
         })
         .await?;
     let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     ctx.set_access_log_subjects(shown.contribution.giver.resident_or_household_id());
-    Ok(ContributionData { return_obstacle, shown, loaded, role })
+    Ok(ContributionData { return_obstacle, is_second_person, shown, loaded, role })
 }
 
 #[derive(Template)]
@@ -362,10 +386,11 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form:
     let w = ctx.locale();
     let one = &found.shown.contribution;
     let at = |part: &str| format!("/gifts/{}/{part}", one.id);
-    let entered = one.state == ContributionState::Entered;
-    let mine = one.entered_by.is_some() && one.entered_by == ctx.signed.as_deref().map(|signed| signed.account);
-    let confirms = ctx.is_allowed(Action::ConfirmContribution, &found.loaded.place_path());
-    let returnable = !matches!(one.contributed, ContributionContent::Labour { .. });
+    let path = found.loaded.place_path();
+    let steps = one.list_steps(|action| ctx.is_allowed(action, &path));
+    let offer = |step, part| steps.contains(&step).then(|| at(part));
+    let confirm = offer(ContributionStep::Confirm, "confirm").filter(|_| found.is_second_person);
+
     Page(ContributionPage {
         about: found.loaded.matter_caption(&w),
         project: found.loaded.project.plan.title.clone(),
@@ -375,12 +400,11 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form:
         facts: build_contribution_detail_rows(found, &w, ctx.today),
         cash: matches!(one.contributed, ContributionContent::Cash(_)),
         land: matches!(one.contributed, ContributionContent::Thing { sort: InKindGiftKind::Land, .. }),
-        receive: (one.state == ContributionState::Pledged).then(|| at("receive")),
-        confirm: (entered && confirms && !mine).then(|| at("confirm")),
-        not_you: (entered && (mine || !confirms)).then(|| w.t("gift-not-you")),
-        strike: matches!(one.state, ContributionState::Pledged | ContributionState::Entered).then(|| at("strike")),
-        give_back: (one.state == ContributionState::Confirmed && returnable && found.return_obstacle.is_none())
-            .then(|| at("return")),
+        receive: offer(ContributionStep::Receive, "receive"),
+        not_you: (one.allows(ContributionStep::Confirm) && confirm.is_none()).then(|| w.t("gift-not-you")),
+        confirm,
+        strike: offer(ContributionStep::Strike, "strike"),
+        give_back: offer(ContributionStep::Return, "return").filter(|_| found.return_obstacle.is_none()),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         form,

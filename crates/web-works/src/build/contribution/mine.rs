@@ -6,10 +6,11 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::contribution::{Contribution, ContributionState, Giver};
+use civic::build::contribution::{Contribution, ContributionStep, Giver};
 use civic::id::{ContributionId, ResidentId};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::build::contribution;
 use store::lifecycle::matter;
 use store::{RowWithExtraColumn, Tx};
@@ -88,8 +89,7 @@ async fn build_list_page(ctx: &RequestContext, form: FormState) -> Result<Page<O
                 state: w.join_list(&[&w.enum_label(one.state), &format_entry_footnote(&one, &w)]),
                 named: one.named,
                 name: format!("/mine/gifts/{}/name", one.id),
-                take_back: (one.state == ContributionState::Pledged)
-                    .then(|| format!("/mine/gifts/{}/take-back", one.id)),
+                take_back: one.allows(ContributionStep::TakeBack).then(|| format!("/mine/gifts/{}/take-back", one.id)),
                 project,
             }
         })

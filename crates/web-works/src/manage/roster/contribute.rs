@@ -38,6 +38,10 @@ fn list_shifts_without_contribution(
     today: Day,
 ) -> Result<Vec<RosterShift>> {
     let (Some(project), Some(who)) = (ground.site.project(), who) else { return Ok(Vec::new()) };
+    if final_account::find_closure(tx, project)?.is_some() {
+        return Ok(Vec::new());
+    }
+
     let (mut slots, gifts) =
         (roster::list_started_shifts_of_resident(tx, id, who, today)?, list_own_contributions(tx, who)?);
     slots.retain(|slot| !law::is_shift_recorded_as_contribution(project, slot, &gifts));
