@@ -39,6 +39,7 @@ impl Entity for Appraisal {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, _: AuditVerb) -> Result<()> {
+        super::procedure::refresh_waits(uow.tx, self.project)?;
         wait::refresh_pending_tasks(uow.tx, self.project)
     }
 }

@@ -99,6 +99,14 @@ impl LoadWaitContext<Tender> for PendingTaskParent {
     }
 }
 
+impl LoadWaitContext<Tender> for bool {
+    fn load(tx: &mut Tx<'_>, tender: &Tender) -> Result<Self> {
+        Ok(super::appraisal::list_by_project(tx, tender.project)?
+            .iter()
+            .any(|appraisal| appraisal.pending_office().is_some()))
+    }
+}
+
 fn insert_offers(tx: &mut Tx<'_>, tender: &Tender) -> Result<()> {
     for (position, one) in (1_i64..).zip(&tender.offers) {
         let (settled_on, earned) = one.settled.unzip();

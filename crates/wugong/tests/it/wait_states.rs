@@ -132,7 +132,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
             |one: &mut Project| one.state = token(state),
         ),
         ("appraisal", 0) => ask(&parent, |one: &mut Appraisal| one.state = token(state)),
-        ("tender", 0) => ask(&(parent, None), |one: &mut Tender| one.state = token(state)),
+        ("tender", 0) => ask(&(parent, (None, false)), |one: &mut Tender| one.state = token(state)),
         ("doorstep", 0) => ask(&false, |one: &mut civic::build::doorstep::HouseholdWorksJob| one.state = token(state)),
         ("promise", 0) => ask(&false, |one: &mut Promise| one.state = token(state)),
         ("question", 0) => ask(&parent, |one: &mut Question| one.state = token(state)),

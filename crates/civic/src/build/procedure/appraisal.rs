@@ -11,6 +11,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::TextFieldError;
 use crate::rules::RuleRef;
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -73,9 +74,24 @@ refusals! {
         State { state: AppraisalState } => Conflict("refusal-appraisal-state").values(state),
         /// The project is abandoned or finished.
         Over => Conflict("refusal-procedure-over"),
+        Overturned => Conflict("project-overturned"),
     } wraps {
         /// A text field is invalid.
         Text(TextFieldError),
+    }
+}
+
+/// An office approves a budget only while the project `takes_help`.
+#[derive(Clone, Copy, Debug)]
+pub struct AppraisalOfProject<'a> {
+    pub appraisal: &'a Appraisal,
+    pub is_project_open: bool,
+}
+
+crate::steps! {
+    impl Steps for AppraisalOfProject<'_> as AppraisalStep, |it| {
+        Review: ReviewProject => it.is_project_open && it.appraisal.state == AppraisalState::Township,
+        Approve: ApproveProject => it.is_project_open && it.appraisal.state == AppraisalState::County,
     }
 }
 
@@ -124,9 +140,16 @@ impl Appraisal {
         if self.pending_office() != Some(by) {
             return Err(AppraisalRefusal::State { state: self.state });
         }
-        if !project.is_planned_or_under_way() {
-            return Err(AppraisalRefusal::Over);
+
+        let step = if by == StaffRole::Township { AppraisalStep::Review } else { AppraisalStep::Approve };
+        if !(AppraisalOfProject { appraisal: self, is_project_open: project.takes_help() }).allows(step) {
+            return Err(if project.ground.is_overturned() {
+                AppraisalRefusal::Overturned
+            } else {
+                AppraisalRefusal::Over
+            });
         }
+
         let words = if agrees {
             text::parse_optional_multiline_text(typed, PROCEDURE_TEXT_CHARS_MAX)
         } else {
@@ -155,18 +178,20 @@ impl Waits for Appraisal {
     /// The appraisal's project, which counts as open while it is planned or being built.
     type Known = PendingTaskParent;
     fn waits(&self, project: &PendingTaskParent) -> Vec<PendingTask> {
-        let kind = match self.state {
-            AppraisalState::Township => PendingTaskKind::ProjectReview,
-            AppraisalState::County => PendingTaskKind::ProjectApprove,
-            _ => return Vec::new(),
-        };
+        let next = AppraisalOfProject { appraisal: self, is_project_open: project.open }.find_first_allowed([
+            (AppraisalStep::Review, PendingTaskKind::ProjectReview),
+            (AppraisalStep::Approve, PendingTaskKind::ProjectApprove),
+        ]);
+        let Some(kind) = next else { return Vec::new() };
+
         let duty = PendingTask::new_staff_task(kind, project.place)
             .with_matter(self.matter)
             .with_page(self.project)
             .with_title(project.title.as_ref());
-        PendingTask { amount: Some(self.sum), ..duty }
-            .with_pending_since_day(self.answered_on().unwrap_or(self.asked_on))
-            .into_vec_if(project.open)
+        vec![
+            PendingTask { amount: Some(self.sum), ..duty }
+                .with_pending_since_day(self.answered_on().unwrap_or(self.asked_on)),
+        ]
     }
 }
 

@@ -190,7 +190,7 @@ impl ProjectProcedureContext {
         let most = self.limit.map_or(Fen::MAX, room);
         let grows = project.begun_on.is_some() && most > project.budget.total_money();
         let needs = grows && rule.is_some_and(|rule| self.required_steps_for_sum(project, most, rule, today).township);
-        project.is_planned_or_under_way() && (needs || !self.appraisals.is_empty())
+        project.takes_help() && (needs || !self.appraisals.is_empty())
     }
 
     /// Builds the committee's request to approve the amount `typed`, in yuan. Used after a request was sent back, or
@@ -205,6 +205,10 @@ impl ProjectProcedureContext {
         if !project.is_planned_or_under_way() {
             return Err(ProcedureRefusal::State { state: project.state });
         }
+        if project.ground.is_overturned() {
+            return Err(ProcedureRefusal::Overturned);
+        }
+
         let least = project.budget.total_money();
         let sum = Fen::parse_yuan(typed).filter(|sum| *sum >= least).ok_or(ProcedureRefusal::Sum { least })?;
         let reason = crate::text::parse_multiline_text(reason, PROCEDURE_TEXT_CHARS_MAX)

@@ -14,6 +14,7 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::thresholds::ProjectCostThresholds;
 use crate::rules::{RuleRef, ValueWithRuleRef};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -127,6 +128,7 @@ refusals! {
         State { state: TenderState } => Conflict("refusal-tender-state").values(state),
         /// The project was abandoned.
         Over => Conflict("refusal-procedure-over"),
+        Overturned => Conflict("project-overturned"),
         Settlement { least: Fen, most: Fen } => Invalid("refusal-tender-settlement").field("earned").values(least, most),
         /// The field is not a valid amount, or is zero where that is not allowed.
         Amount { field: &'static str } => Invalid("refusal-project-amount").field(*field),
@@ -224,6 +226,28 @@ impl Contract {
     }
 }
 
+/// A tender's steps depend on its project.
+#[derive(Clone, Copy, Debug)]
+pub struct TenderOfProject<'a> {
+    tender: &'a Tender,
+    may_choose: bool,
+    /// Finished works keep their contract, and with it the retention.
+    is_finished: bool,
+}
+
+crate::steps! {
+    impl Steps for TenderOfProject<'_> as TenderStep, |it| {
+        Offer: PlanProject => it.may_choose && it.tender.state == TenderState::Open,
+        Strike: PlanProject => it.may_choose && it.tender.state != TenderState::Signed,
+        AllowFewer: ReviewProject => it.allows(TenderStep::Offer) && it.tender.needs_more_offers(),
+        Choose: PlanProject => it.allows(TenderStep::Offer)
+            && !it.tender.needs_more_offers()
+            && it.tender.valid_offers().next().is_some(),
+        Sign: PlanProject => it.may_choose && it.tender.state == TenderState::Chosen,
+        End: PlanProject => !it.is_finished && it.tender.state == TenderState::Signed,
+    }
+}
+
 impl Tender {
     /// Opens a tender without offers.
     pub fn open(id: TenderId, project: &Project, least: ValueWithRuleRef<u16>, today: Day) -> Self {
@@ -261,9 +285,14 @@ impl Tender {
     }
 
     /// Works that have begun choose again only after a contract has ended.
-    pub fn can_choose_for(&self, project: &Project) -> bool {
-        project.takes_help()
-            && (project.state == ProjectState::Planned || self.offers.iter().any(|one| one.settled.is_some()))
+    pub fn of_project(&self, project: &Project) -> TenderOfProject<'_> {
+        let may_choose = project.takes_help()
+            && (project.state == ProjectState::Planned || self.offers.iter().any(|one| one.settled.is_some()));
+        TenderOfProject {
+            tender: self,
+            may_choose,
+            is_finished: matches!(project.state, ProjectState::Built | ProjectState::Accepted),
+        }
     }
 
     /// The running contract comes first.
@@ -284,11 +313,6 @@ impl Tender {
         remaining_amount(project.budget.total_money(), sum_amounts(self.list_claims().iter().map(|one| one.sum)))
     }
 
-    /// Finished works keep their contract, and with it the retention.
-    pub fn can_end_contract(&self, project: &Project) -> bool {
-        self.contract.is_some() && !matches!(project.state, ProjectState::Built | ProjectState::Accepted)
-    }
-
     /// Ends the contract early and opens the choice again. `earned` includes what `bills` have paid already.
     pub fn end_contract(
         &self,
@@ -298,7 +322,8 @@ impl Tender {
         reason: &str,
         today: Day,
     ) -> Result<Self, TenderRefusal> {
-        let running = self.contract.zip(self.chosen_offer()).filter(|_| self.can_end_contract(project));
+        let running =
+            self.contract.zip(self.chosen_offer()).filter(|_| self.of_project(project).allows(TenderStep::End));
         let (contract, chosen) = running.ok_or(TenderRefusal::State { state: self.state })?;
 
         let least = crate::cash::bill::sum_approved_to(&chosen.bidder, bills);
@@ -314,11 +339,17 @@ impl Tender {
         Ok(Self { state: TenderState::Open, choice: None, contract: None, offers, ..self.clone() })
     }
 
-    fn check_state(&self, project: &Project, states: &[TenderState]) -> Result<(), TenderRefusal> {
-        if !states.contains(&self.state) {
-            return Err(TenderRefusal::State { state: self.state });
+    fn check_step(&self, project: &Project, step: TenderStep) -> Result<(), TenderRefusal> {
+        let steps = self.of_project(project);
+        if steps.allows(step) {
+            Ok(())
+        } else if !(TenderOfProject { may_choose: true, ..steps }).allows(step) {
+            Err(TenderRefusal::State { state: self.state })
+        } else if project.ground.is_overturned() {
+            Err(TenderRefusal::Overturned)
+        } else {
+            Err(TenderRefusal::Over)
         }
-        if self.can_choose_for(project) { Ok(()) } else { Err(TenderRefusal::Over) }
     }
 
     fn find_offer(&self, field: &'static str, typed: &str) -> Result<(u32, &Offer), TenderRefusal> {
@@ -326,7 +357,7 @@ impl Tender {
     }
 
     pub fn add_offer(&self, project: &Project, form: &OfferForm<'_>, today: Day) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_state(project, &[TenderState::Open]).map_err(|refusal| vec![refusal])?;
+        self.check_step(project, TenderStep::Offer).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<TenderRefusal>::default();
         let bidder = faults.take_value_or_add_error(
             text::parse_line(form.bidder, BIDDER_NAME_CHARS_MAX).map_err(TextFieldError::for_field("bidder")),
@@ -364,7 +395,7 @@ impl Tender {
     /// Cancels an offer that was mistyped or withdrawn; it stays readable. Cancelling the chosen offer reopens the
     /// tender.
     pub fn cancel_offer(&self, project: &Project, position: &str, reason: &str) -> Result<Self, TenderRefusal> {
-        self.check_state(project, &[TenderState::Open, TenderState::Chosen])?;
+        self.check_step(project, TenderStep::Strike)?;
         let (position, _) = self.find_offer("struck", position)?;
         let reason =
             text::parse_line(reason, OFFER_NOTE_CHARS_MAX).map_err(TextFieldError::for_field("struck_because"))?;
@@ -381,8 +412,8 @@ impl Tender {
 
     /// The township allows a choice among fewer offers, with a public reason.
     pub fn allow_fewer_offers(&self, project: &Project, reason: &str) -> Result<Self, TenderRefusal> {
-        self.check_state(project, &[TenderState::Open])?;
-        if !self.needs_more_offers() {
+        self.check_step(project, TenderStep::Offer)?;
+        if !self.of_project(project).allows(TenderStep::AllowFewer) {
             return Err(TenderRefusal::Enough);
         }
         let reason =
@@ -397,7 +428,7 @@ impl Tender {
         form: &ChooseOfferForm<'_>,
         today: Day,
     ) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_state(project, &[TenderState::Open]).map_err(|refusal| vec![refusal])?;
+        self.check_step(project, TenderStep::Offer).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<TenderRefusal>::default();
         if self.needs_more_offers() {
             faults.add(TenderRefusal::Few {
@@ -436,7 +467,7 @@ impl Tender {
         (rule, approved): (Option<&ProjectCostThresholds>, Option<Day>),
         today: Day,
     ) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_state(project, &[TenderState::Chosen]).map_err(|refusal| vec![refusal])?;
+        self.check_step(project, TenderStep::Sign).map_err(|refusal| vec![refusal])?;
         self.with_contract(project, form, (rule, approved), today)
     }
 
@@ -513,9 +544,9 @@ impl Tender {
 
 impl Waits for Tender {
     /// The tender's project, which counts as open while it is planned or being built, and what is owed with its day.
-    /// The project's day is that of its stop.
-    type Known = (PendingTaskParent, Option<(Fen, Day)>);
-    fn waits(&self, (project, debt): &Self::Known) -> Vec<PendingTask> {
+    /// The project's day is that of its stop. The flag says that an office has yet to answer an appraisal.
+    type Known = (PendingTaskParent, (Option<(Fen, Day)>, bool));
+    fn waits(&self, (project, (debt, awaits_appraisal)): &Self::Known) -> Vec<PendingTask> {
         let duty = |kind| {
             PendingTask::new_staff_task(kind, project.place)
                 .with_matter(self.matter)
@@ -523,17 +554,13 @@ impl Waits for Tender {
                 .with_title(project.title.as_ref())
         };
         let since = self.choice.as_ref().map_or(self.opened_on, |choice| choice.on);
-        let mut waits = match self.state {
-            TenderState::Open => {
-                duty(PendingTaskKind::TenderChoose).with_pending_since_day(since).into_vec_if(project.open)
-            }
-            TenderState::Chosen => {
-                duty(PendingTaskKind::TenderSign).with_pending_since_day(since).into_vec_if(project.open)
-            }
-            TenderState::Signed => duty(PendingTaskKind::ContractEnd)
-                .with_pending_since_day(project.day)
-                .into_vec_if(project.day.is_some()),
-        };
+        let steps = TenderOfProject { tender: self, may_choose: project.open, is_finished: false };
+        let next = steps.find_first_allowed([
+            (TenderStep::Offer, Some((PendingTaskKind::TenderChoose, since))),
+            (TenderStep::Sign, (!awaits_appraisal).then_some((PendingTaskKind::TenderSign, since))),
+            (TenderStep::End, project.day.map(|stopped_on| (PendingTaskKind::ContractEnd, stopped_on))),
+        ]);
+        let mut waits = Vec::from_iter(next.flatten().map(|(kind, since)| duty(kind).with_pending_since_day(since)));
 
         let kind = if self.offers.iter().any(|one| one.settled.is_some()) {
             PendingTaskKind::ContractPay

@@ -7,11 +7,12 @@ use app::{Locale, Result, cells};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::procedure::appraisal::Appraisal;
-use civic::build::procedure::tender::{Contract, Tender, TenderState};
+use civic::build::procedure::appraisal::{Appraisal, AppraisalOfProject, AppraisalStep};
+use civic::build::procedure::tender::{Contract, Tender, TenderStep};
 use civic::build::project::{Project, ProjectState};
 use civic::money::Fen;
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
 use web::parts::procedure::{ApprovalProcedureData, load_procedure_data};
 use web::parts::project::parse_project_id;
@@ -170,14 +171,14 @@ fn can_see_bids(ctx: &RequestContext, known: &ApprovalProcedureData, one: &Tende
 
 fn build_tender_view(ctx: &RequestContext, known: &ApprovalProcedureData, one: &Tender) -> TenderView {
     let (w, today, path, project) = (ctx.locale(), ctx.today, known.loaded.place_path(), &known.loaded.project);
-    let planned = one.can_choose_for(project);
-    let (plans, open) = (planned && ctx.is_allowed(Action::PlanProject, &path), one.state == TenderState::Open);
+    let steps = one.of_project(project).list_steps(|action| ctx.is_allowed(action, &path));
     let options: Vec<(String, String)> = one
         .valid_offers()
         .map(|(n, offer)| (n.to_string(), w.join_list(&[&offer.bidder, &w.format_money(&offer.price)])))
         .collect();
     let chosen = one.choice.as_ref().map(|choice| choice.offer.to_string());
-    let may_strike = |n: &String| plans && one.contract.is_none() && chosen.as_ref().is_none_or(|chosen| chosen == n);
+    let may_strike =
+        |n: &String| steps.contains(&TenderStep::Strike) && chosen.as_ref().is_none_or(|chosen| chosen == n);
     TenderView {
         offers: if can_see_bids(ctx, known, one) { build_bid_views(one, &w, today) } else { Vec::new() },
         sealed: !one.disclosed,
@@ -185,11 +186,11 @@ fn build_tender_view(ctx: &RequestContext, known: &ApprovalProcedureData, one: &
         choice: build_winning_bid_rows(one, &w, today),
         contract: one.contract.map(|contract| build_contract_rows(&contract, project, &w, today)).unwrap_or_default(),
         strikable: options.iter().filter(|(n, _)| may_strike(n)).cloned().collect(),
-        collects: plans && open,
-        ends: one.can_end_contract(project) && ctx.is_allowed(Action::PlanProject, &path),
-        chooses: plans && open && !one.needs_more_offers() && !options.is_empty(),
-        signs: plans && one.state == TenderState::Chosen && known.procedure.require_approval(project).is_ok(),
-        allows: planned && open && one.needs_more_offers() && ctx.is_allowed(Action::ReviewProject, &path),
+        collects: steps.contains(&TenderStep::Offer),
+        ends: steps.contains(&TenderStep::End),
+        chooses: steps.contains(&TenderStep::Choose),
+        signs: steps.contains(&TenderStep::Sign) && known.procedure.require_approval(project).is_ok(),
+        allows: steps.contains(&TenderStep::AllowFewer),
         options,
     }
 }
@@ -228,12 +229,11 @@ pub(super) fn build_procedure_page(
     let (w, today, path) = (ctx.locale(), ctx.today, known.loaded.place_path());
     let (one, procedure) = (&known.loaded.project, &known.procedure);
     let project = format!("/projects/{}", one.id);
-    let answer = procedure.appraisals.last().filter(|_| one.is_planned_or_under_way()).and_then(|last| {
-        let (action, end) = match last.pending_office()? {
-            StaffRole::Township => (Action::ReviewProject, "review"),
-            _ => (Action::ApproveProject, "approve"),
-        };
-        ctx.is_allowed(action, &path).then(|| (format!("{project}/{end}"), last.id.to_string()))
+    let answer = procedure.appraisals.last().and_then(|appraisal| {
+        let steps = AppraisalOfProject { appraisal, is_project_open: one.takes_help() }
+            .list_steps(|action| ctx.is_allowed(action, &path));
+        let end = if *steps.first()? == AppraisalStep::Review { "review" } else { "approve" };
+        Some((format!("{project}/{end}"), appraisal.id.to_string()))
     });
     let may_ask = procedure.can_request_appraisal(one, known.rule.as_ref().map(|rule| &rule.value), today);
     let parts = known.split.iter().flat_map(|split| &split.parts);
@@ -242,7 +242,13 @@ pub(super) fn build_procedure_page(
         title: one.plan.title.clone(),
         here: format!("{project}/procedure"),
         budget: w.format_money(&one.budget.total_money()),
-        standing: describe_step_states(procedure, &w),
+        standing: one
+            .ground
+            .is_overturned()
+            .then(|| w.t("project-overturned"))
+            .into_iter()
+            .chain(describe_step_states(procedure, &w))
+            .collect(),
         limit: describe_cost_limit(procedure, &w),
         others: procedure
             .others
