@@ -18,6 +18,7 @@ use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKi
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::thresholds::ProjectCostThresholds;
 use crate::rules::{RuleRef, ValueWithRuleRef};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
 use crate::{refusals, str_enum, text};
@@ -247,6 +248,15 @@ pub fn create_household_works_job(
     faults.into_result(job)
 }
 
+crate::steps! {
+    impl Steps for HouseholdWorksJob as JobStep, |job| {
+        Report: KeepWorks => matches!(job.state, HouseholdWorksState::Agreed | HouseholdWorksState::Queried),
+        Inspect: CheckAccount => job.state == HouseholdWorksState::Done,
+        Abandon: KeepWorks => job.state == HouseholdWorksState::Agreed,
+    }
+    else HouseholdWorksRefusal::State { state: job.state }
+}
+
 impl HouseholdWorksJob {
     /// Refuses a job that takes its matter past the cap. `others` is what `sum_recent_jobs` gives for that matter.
     pub fn check_cap_with(&self, others: Fen) -> Result<(), HouseholdWorksRefusal> {
@@ -328,11 +338,6 @@ impl HouseholdWorksJob {
         SplitDetectionFields { title: &self.title, spot: &self.spot, on: self.opened_on }
     }
 
-    /// Whether the job can be reported as done.
-    pub const fn is_in_progress(&self) -> bool {
-        matches!(self.state, HouseholdWorksState::Agreed | HouseholdWorksState::Queried)
-    }
-
     /// Reports the job as done or fixed. The date must be between the approval date `agreed` and today. An existing
     /// photo is kept; only a correction replaces it.
     pub fn report_done(
@@ -341,9 +346,7 @@ impl HouseholdWorksJob {
         agreed: Day,
         today: Day,
     ) -> Result<Self, Vec<HouseholdWorksRefusal>> {
-        if !self.is_in_progress() {
-            return Err(vec![HouseholdWorksRefusal::State { state: self.state }]);
-        }
+        self.check_step(JobStep::Report).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<HouseholdWorksRefusal>::default();
         let ended_on = faults.take_value_or_add_error(require_day_between(
             "day",
@@ -378,9 +381,7 @@ impl HouseholdWorksJob {
 
     /// Records the supervision committee's inspection. A failed inspection requires a text.
     pub fn record_inspection(&self, in_order: bool, typed: &str, today: Day) -> Result<Self, HouseholdWorksRefusal> {
-        if self.state != HouseholdWorksState::Done {
-            return Err(HouseholdWorksRefusal::State { state: self.state });
-        }
+        self.check_step(JobStep::Inspect)?;
         let (state, opinion) = if in_order {
             (HouseholdWorksState::Checked, text::parse_optional_multiline_text(typed, JOB_TEXT_CHARS_MAX))
         } else {
@@ -396,9 +397,7 @@ impl HouseholdWorksJob {
 
     /// Abandons an unfinished job.
     pub fn abandon(&self, reason: &str, today: Day) -> Result<Self, HouseholdWorksRefusal> {
-        if self.state != HouseholdWorksState::Agreed {
-            return Err(HouseholdWorksRefusal::State { state: self.state });
-        }
+        self.check_step(JobStep::Abandon)?;
         let note =
             Some(text::parse_multiline_text(reason, JOB_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?);
         Ok(Self { state: HouseholdWorksState::Dropped, ended_on: Some(today), note, ..self.clone() })
@@ -417,14 +416,13 @@ impl Waits for HouseholdWorksJob {
             None => duty(PendingTaskKind::DoorstepDo),
         };
 
-        let step = match self.state {
-            HouseholdWorksState::Agreed => Some(work.with_due_day(self.due).with_pending_since_day(self.opened_on)),
-            HouseholdWorksState::Queried => Some(work.with_pending_since_day(self.looked_on)),
-            HouseholdWorksState::Done => {
-                Some(duty(PendingTaskKind::DoorstepLook).with_pending_since_day(self.ended_on))
-            }
-            HouseholdWorksState::Checked | HouseholdWorksState::Dropped => None,
+        let work = match self.state {
+            HouseholdWorksState::Queried => work.with_pending_since_day(self.looked_on),
+            _ => work.with_due_day(self.due).with_pending_since_day(self.opened_on),
         };
+        let look = duty(PendingTaskKind::DoorstepLook).with_pending_since_day(self.ended_on);
+
+        let step = self.find_first_allowed([(JobStep::Report, work), (JobStep::Inspect, look)]);
         let bill = owes_bill.then(|| duty(PendingTaskKind::DoorstepBill).with_pending_since_day(self.ended_on));
 
         step.into_iter().chain(bill).collect()

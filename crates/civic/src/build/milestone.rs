@@ -4,10 +4,12 @@
 
 use super::project::{Project, ProjectState};
 use super::works::WorksDiaryNote;
+use crate::ground::{GroundRefusal, Grounded};
 use crate::id::{MatterId, MilestoneId, OrganisationId, ProjectId, WorksId};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -74,10 +76,11 @@ refusals! {
         /// The milestone belongs to another project.
         Elsewhere => Invalid("field-choose").field("milestone"),
         /// The builders cannot check their own work.
-        Own => Conflict("refusal-milestone-own"),
+        Own => Forbidden("refusal-milestone-own"),
     } wraps {
         /// A text field is invalid.
         Text(TextFieldError),
+        Ground(GroundRefusal),
     }
 }
 
@@ -98,6 +101,8 @@ pub fn plan_milestone(
     let mut faults = ValidationErrors::<MilestoneRefusal>::default();
     if !project.is_planned_or_under_way() {
         faults.add(MilestoneRefusal::Project { state: project.state });
+    } else {
+        faults.take_value_or_add_error(project.in_force());
     }
     if others.len() >= MILESTONES_MAX {
         faults.add(MilestoneRefusal::TooMany { max: MILESTONES_MAX });
@@ -127,14 +132,19 @@ pub fn plan_milestone(
     }))
 }
 
-impl Milestone {
-    fn check_state(&self, state: MilestoneState) -> Result<(), MilestoneRefusal> {
-        if self.state == state { Ok(()) } else { Err(MilestoneRefusal::State { state: self.state }) }
+crate::steps! {
+    impl Steps for Milestone as MilestoneStep, |milestone| {
+        Reach: KeepWorks => milestone.state == MilestoneState::Planned,
+        MoveOrDrop: KeepWorks => milestone.state == MilestoneState::Planned,
+        Check: ConfirmWorks => milestone.state == MilestoneState::Reached,
     }
+    else MilestoneRefusal::State { state: milestone.state }
+}
 
+impl Milestone {
     /// Changes the due day, with a public reason.
     pub fn reschedule(&self, day: Day, reason: &str, today: Day) -> Result<Self, MilestoneRefusal> {
-        self.check_state(MilestoneState::Planned)?;
+        self.check_step(MilestoneStep::MoveOrDrop)?;
         let reason = text::parse_multiline_text(reason, MILESTONE_REMARK_CHARS_MAX)
             .map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { due_on: require_day_in_range(day, today, today)?, reason: Some(reason), ..self.clone() })
@@ -142,7 +152,7 @@ impl Milestone {
 
     /// Removes the milestone from the plan, with a public reason. The monitors' demand for rework stays visible.
     pub fn drop_from_plan(&self, reason: &str) -> Result<Self, MilestoneRefusal> {
-        self.check_state(MilestoneState::Planned)?;
+        self.check_step(MilestoneStep::MoveOrDrop)?;
         let reason =
             text::parse_multiline_text(reason, MILESTONE_REMARK_CHARS_MAX).map_err(TextFieldError::for_field("why"))?;
         Ok(Self { state: MilestoneState::Dropped, reason: Some(reason), ..self.clone() })
@@ -153,7 +163,7 @@ impl Milestone {
         if note.project != self.project {
             return Err(MilestoneRefusal::Elsewhere);
         }
-        self.check_state(MilestoneState::Planned)?;
+        self.check_step(MilestoneStep::Reach)?;
         Ok(Self { state: MilestoneState::Reached, note: Some(note.id), reached_on: Some(note.on), ..self.clone() })
     }
 
@@ -166,7 +176,7 @@ impl Milestone {
         checker: Option<OrganisationId>,
         today: Day,
     ) -> Result<Self, MilestoneRefusal> {
-        self.check_state(MilestoneState::Reached)?;
+        self.check_step(MilestoneStep::Check)?;
         let remark = if sound {
             text::parse_optional_multiline_text(remark, MILESTONE_REMARK_CHARS_MAX)
         } else {
@@ -215,15 +225,12 @@ impl Waits for Milestone {
                 .with_page(self.project)
                 .with_detail(&self.what)
         };
-        match self.state {
-            MilestoneState::Planned => {
-                duty(PendingTaskKind::MilestoneReach).with_due_day(self.due_on).into_vec_if(project.open)
-            }
-            MilestoneState::Reached => {
-                duty(PendingTaskKind::MilestoneCheck).with_pending_since_day(self.reached_on).into_vec_if(project.open)
-            }
-            MilestoneState::Checked | MilestoneState::Dropped => Vec::new(),
-        }
+
+        let next = self.find_first_allowed([
+            (MilestoneStep::Reach, duty(PendingTaskKind::MilestoneReach).with_due_day(self.due_on)),
+            (MilestoneStep::Check, duty(PendingTaskKind::MilestoneCheck).with_pending_since_day(self.reached_on)),
+        ]);
+        Vec::from_iter(next.filter(|_| project.open))
     }
 }
 

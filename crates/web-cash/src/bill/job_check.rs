@@ -7,7 +7,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::AcceptanceVerdict;
-use civic::build::doorstep::HouseholdWorksState;
+use civic::build::doorstep::JobStep;
+use civic::steps::Steps;
 
 use civic::cash::bill::{BillState, SignerRole};
 use civic::rules::Rules;
@@ -77,7 +78,7 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
                 )
                 .chain(job.note.clone())
                 .collect(),
-            action: (job.state == HouseholdWorksState::Done).then(|| format!("{href}/look")),
+            action: job.allows(JobStep::Inspect).then(|| format!("{href}/look")),
             hidden: Some(("verdict", "agree".to_owned())),
             button: "doorstep-in-order",
             warnings: owes_bill.then(|| w.t("job-unbilled")).into_iter().collect(),

@@ -7,7 +7,7 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksState};
+use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksState, JobStep};
 use civic::cash::bill::BillSubjectKind;
 use civic::decide::promise::source::PromiseSource;
 use civic::id::DoorstepId;
@@ -16,6 +16,7 @@ use civic::people::place::find_village;
 use civic::people::place::shorten_place_name;
 use civic::people::standing::{Action, Visibility};
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::RowWithExtraColumn;
 use store::build::doorstep;
@@ -136,8 +137,9 @@ pub(super) async fn build_household_works_page(
     let sides = [(1, one.before, "doorstep-before"), (2, one.after, "doorstep-after")];
     let keeps = ctx.is_allowed(Action::KeepWorks, &path);
     let reports =
-        one.is_in_progress() && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
-    let looks = one.state == HouseholdWorksState::Done && ctx.is_allowed(Action::CheckAccount, &path);
+        one.allows(JobStep::Report) && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
+    let steps = one.list_steps(|action| ctx.is_allowed(action, &path));
+    let looks = steps.contains(&JobStep::Inspect);
     let target = BillChargeTarget::Subject(BillSubjectKind::Job, id.uuid());
 
     Ok(Page(HouseholdWorksPage {
@@ -183,7 +185,7 @@ pub(super) async fn build_household_works_page(
         asks_before: one.before.is_none() && loaded.matter.as_ref().is_none_or(|matter| matter.before.is_none()),
         asks_after: one.after.is_none(),
         asks_cost: loaded.cashbook.is_none(),
-        drops: keeps && one.state == HouseholdWorksState::Agreed,
+        drops: steps.contains(&JobStep::Abandon),
         looks,
         owes_bill,
         frees: owes_bill && keeps,

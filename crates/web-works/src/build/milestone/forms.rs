@@ -5,11 +5,12 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::milestone::{Milestone, MilestoneRefusal, MilestoneState};
+use civic::build::milestone::{Milestone, MilestoneRefusal, MilestoneStep};
 use civic::build::works::has_works_diary;
 use civic::id::MilestoneId;
 use civic::people::standing::{Action, StaffRole};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::build::milestone::{self, MilestoneDetails};
 use web::parts::matrix_permissions;
@@ -66,8 +67,8 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormS
         id: one.id,
         one: build_milestone_view(&found.row, found.loaded.project.ended_on.is_none(), &w, ctx.today),
         has_diary: has_works_diary(&found.loaded.project),
-        open: !checks && one.state == MilestoneState::Planned,
-        verdicts: if checks && one.state == MilestoneState::Reached { verdicts.into() } else { Vec::new() },
+        open: !checks && one.allows(MilestoneStep::MoveOrDrop),
+        verdicts: if checks && one.allows(MilestoneStep::Check) { verdicts.into() } else { Vec::new() },
         form,
         layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
     })

@@ -5,11 +5,12 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::milestone::{self as law, Milestone, MilestoneState};
+use civic::build::milestone::{self as law, Milestone, MilestoneState, MilestoneStep};
 use civic::manage::roster::{Roster, RosterState};
 use civic::people::responsibility::{ResponsibilityRole, ResponsibilitySubjectKind};
 use civic::people::standing::Action;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::RowWithExtraColumn;
 use store::build::milestone::{self, MilestoneDetails};
@@ -124,14 +125,11 @@ async fn build_list_page(
     let (project, running) = (format!("/projects/{id}"), loaded.project.ended_on.is_none());
     let step = |row: &MilestoneDetails| {
         let (mut view, own) = (build_milestone_view(row, running, &w, today), row.milestone.id);
-        match row.milestone.state {
-            MilestoneState::Planned if builds && running => {
-                view.links.push((format!("/milestones/{own}"), w.t("milestone-handle")))
-            }
-            MilestoneState::Reached if checks => {
-                view.links.push((format!("/milestones/{own}/check"), w.t("milestone-check")))
-            }
-            _ => {}
+        if builds && running && row.milestone.allows(MilestoneStep::MoveOrDrop) {
+            view.links.push((format!("/milestones/{own}"), w.t("milestone-handle")));
+        }
+        if checks && row.milestone.allows(MilestoneStep::Check) {
+            view.links.push((format!("/milestones/{own}/check"), w.t("milestone-check")));
         }
         view
     };

@@ -7,12 +7,13 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::closing;
-use civic::build::milestone::{MilestoneRefusal, MilestoneState};
+use civic::build::milestone::{MilestoneRefusal, MilestoneStep};
 use civic::build::works::{self as law, DiaryNoteForm, NOTE_PHOTOS_MAX, WorksDiaryNote};
 use civic::id::{FileId, MilestoneId, WorksId};
 use civic::people::standing::Action;
 use civic::record::AuditVerb;
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::build::{final_account, milestone, works};
 use store::files::{self, FileKind};
@@ -199,7 +200,7 @@ async fn list_completable_milestones(ctx: &RequestContext, loaded: &ProjectData)
     let all = ctx.read_transaction(move |tx| Ok(milestone::list_by_project(tx, id)?)).await?;
     Ok(all
         .into_iter()
-        .filter(|one| one.state == MilestoneState::Planned)
+        .filter(|one| one.allows(MilestoneStep::Reach))
         .map(|one| (one.id.to_string(), one.what))
         .collect())
 }
