@@ -17,6 +17,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
@@ -320,9 +321,7 @@ pub fn create_shifts(
     ids: &mut dyn FnMut() -> SlotId,
 ) -> Result<Vec<RosterShift>, Vec<RosterRefusal>> {
     let mut faults = ValidationErrors::<RosterRefusal>::default();
-    if roster.state == RosterState::Closed {
-        faults.add(RosterRefusal::Closed);
-    }
+    faults.take_value_or_add_error(roster.check_step(RosterStep::AddShifts));
     let task = faults.take_value_or_add_error(
         text::parse_line(form.task, ROSTER_TITLE_CHARS_MAX).map_err(TextFieldError::for_field("task")),
     );
@@ -370,12 +369,28 @@ pub fn create_shifts(
     faults.into_result(made)
 }
 
+// A project's rosters close when its ground falls.
+crate::steps! {
+    impl Steps for Roster as RosterStep, |roster| {
+        SignUp: SignUp => roster.state == RosterState::Open,
+        AddShifts: KeepFacility => roster.state == RosterState::Open,
+        Close: KeepFacility => roster.state == RosterState::Open,
+    }
+    else RosterRefusal::Closed
+}
+
+crate::steps! {
+    impl Steps for RosterShift as ShiftStep, |shift| {
+        Take: SignUp => shift.state == ShiftState::Open,
+        CallOff: KeepFacility => shift.state == ShiftState::Open,
+    }
+    else RosterRefusal::CalledOff
+}
+
 impl Roster {
     /// Closes the roster to further sign-ups.
     pub fn close(&self) -> Result<Self, RosterRefusal> {
-        if self.state == RosterState::Closed {
-            return Err(RosterRefusal::Closed);
-        }
+        self.check_step(RosterStep::Close)?;
         Ok(Self { state: RosterState::Closed, ..self.clone() })
     }
 }
@@ -383,14 +398,12 @@ impl Roster {
 impl RosterShift {
     /// Cancels a shift that is not over.
     pub fn cancel(&self, today: Day) -> Result<Self, RosterRefusal> {
-        self.check_not_cancelled_or_over(today)?;
+        self.check_step_in_time(ShiftStep::CallOff, today)?;
         Ok(Self { state: ShiftState::CalledOff, ..self.clone() })
     }
 
-    fn check_not_cancelled_or_over(&self, today: Day) -> Result<(), RosterRefusal> {
-        if self.state == ShiftState::CalledOff {
-            return Err(RosterRefusal::CalledOff);
-        }
+    fn check_step_in_time(&self, step: ShiftStep, today: Day) -> Result<(), RosterRefusal> {
+        self.check_step(step)?;
         if self.until < today { Err(RosterRefusal::Over) } else { Ok(()) }
     }
 }
@@ -447,10 +460,8 @@ fn check_can_sign_up(
     village: PlaceId,
     today: Day,
 ) -> Result<(), RosterRefusal> {
-    if roster.state == RosterState::Closed {
-        return Err(RosterRefusal::Closed);
-    }
-    slot.check_not_cancelled_or_over(today)?;
+    roster.check_step(RosterStep::SignUp)?;
+    slot.check_step_in_time(ShiftStep::Take, today)?;
     if !taker.home.contains(&village) {
         return Err(RosterRefusal::NoResident);
     }
@@ -534,7 +545,7 @@ impl Waits for RosterShift {
         .with_detail(&self.task)
         .with_pending_since_day(self.from)
         .with_first_shown_day(self.from.plus_days(-DAYS_PER_WEEK))
-        .into_vec_if(self.state == ShiftState::Open && roster.open)
+        .into_vec_if(self.allows(ShiftStep::Take) && roster.open)
     }
 }
 

@@ -13,6 +13,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::thresholds::ProjectCostThresholds;
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -143,6 +144,14 @@ pub fn create_work_order(
     }))
 }
 
+crate::steps! {
+    impl Steps for WorkOrder as WorkOrderStep, |order| {
+        FinishOrCancel: KeepFacility => order.state == WorkOrderState::Open,
+        Bill: WriteBill => order.cost > Some(Fen::default()),
+    }
+    else WorkOrderRefusal::State { state: order.state }
+}
+
 impl WorkOrder {
     /// Work that costs enough for an office's approval or a tender must be a project.
     pub fn check_cost(&self, rule: Option<&ProjectCostThresholds>) -> Result<(), WorkOrderRefusal> {
@@ -152,15 +161,11 @@ impl WorkOrder {
         if self.cost > Some(max) { Err(WorkOrderRefusal::Cost { max }) } else { Ok(()) }
     }
 
-    fn check_open(&self) -> Result<(), WorkOrderRefusal> {
-        if self.state == WorkOrderState::Open { Ok(()) } else { Err(WorkOrderRefusal::State { state: self.state }) }
-    }
-
     /// Records that the job was done on `on`. `cost` is raw input in yuan; a free job needs an explicit `0`, because an
     /// empty field may be an oversight.
     pub fn finish(&self, on: Day, cost: &str, result: &str, today: Day) -> Result<Self, Vec<WorkOrderRefusal>> {
         let mut faults = ValidationErrors::<WorkOrderRefusal>::default();
-        faults.take_value_or_add_error(self.check_open());
+        faults.take_value_or_add_error(self.check_step(WorkOrderStep::FinishOrCancel));
         let ended_on = faults.take_value_or_add_error(check_day_within(on, self.ordered_on, today));
         let cost = Fen::parse_yuan(cost).filter(|cost| *cost <= WORK_ORDER_COST_FEN_MAX);
         let cost = faults.take_value_or_add_error(cost.ok_or(WorkOrderRefusal::Cost { max: WORK_ORDER_COST_FEN_MAX }));
@@ -178,7 +183,7 @@ impl WorkOrder {
 
     /// Cancels the order. Its fault report stays open.
     pub fn cancel(&self, reason: &str, today: Day) -> Result<Self, WorkOrderRefusal> {
-        self.check_open()?;
+        self.check_step(WorkOrderStep::FinishOrCancel)?;
         let reason =
             text::parse_multiline_text(reason, ORDER_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: WorkOrderState::Cancelled, ended_on: Some(today), result: Some(reason), ..self.clone() })
@@ -196,7 +201,7 @@ impl Waits for WorkOrder {
             .with_detail(&self.what)
             .with_pending_since_day(self.ordered_on)
             .with_due_day(self.due_on)
-            .into_vec_if(self.state == WorkOrderState::Open && facility.open)
+            .into_vec_if(self.allows(WorkOrderStep::FinishOrCancel) && facility.open)
     }
 }
 

@@ -6,8 +6,9 @@ use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::cash::bill::{Bill, NewBillContext};
 use civic::cash::movement::CashCategory;
 use civic::id::{FacilityId, WorkOrderId};
-use civic::manage::work_order::WorkOrder;
+use civic::manage::work_order::{WorkOrder, WorkOrderStep};
 use civic::money::Fen;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::wait::PendingTaskParent;
 
@@ -103,7 +104,7 @@ pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: WorkOrderId, base: NewBillC
     }
     let bills = crate::cash::bill::list_by_job_or_work_order(tx, id.uuid())?;
     Ok(NewBillContext {
-        open: one.cost > Some(Fen::default()),
+        open: one.allows(WorkOrderStep::Bill),
         left: Some(one.unbilled_cost(bills.iter().map(Bill::paid_or_requested_amount))),
         title: Some(one.what),
         facility: Some(one.facility),

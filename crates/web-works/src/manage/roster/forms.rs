@@ -11,9 +11,10 @@ use axum::response::Response;
 use civic::ground::Grounded;
 use civic::id::{RosterId, SlotId};
 use civic::manage::facility::FacilityState;
-use civic::manage::roster::{self as law, RosterShift, RosterSite, RosterState, ShiftLength, ShiftSeriesForm};
+use civic::manage::roster::{self as law, RosterShift, RosterSite, RosterStep, ShiftLength, ShiftSeriesForm};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::manage::roster;
@@ -208,7 +209,7 @@ async fn save_new_roster(
 
 pub(super) async fn show_add_shifts_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = load_authorised_roster(&ctx, &id).await?;
-    if found.roster.state == RosterState::Closed {
+    if !found.roster.allows(RosterStep::AddShifts) {
         return Ok(redirect_see_other(&format!("/rosters/{id}")));
     }
     let mut form = default_form_state(&ctx, found.loaded.is_for_project());

@@ -7,8 +7,9 @@ use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
 use civic::id::{ResidentId, RosterId};
-use civic::manage::roster::{Roster, RosterShift, RosterState, ShiftState, extract_given_name};
+use civic::manage::roster::{Roster, RosterShift, RosterStep, ShiftState, ShiftStep, extract_given_name};
 use civic::people::standing::{Action, Visibility};
+use civic::steps::Steps;
 use civic::time::Day;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
 use store::Tx;
@@ -117,7 +118,7 @@ fn build_shift_view(
     let left = slot.people.saturating_sub(there);
     let own = me.and_then(|me| taken.iter().find(|one| one.sign_up.resident == me));
     let off = slot.state == ShiftState::CalledOff;
-    let live = !off && found.roster.state == RosterState::Open;
+    let live = slot.allows(ShiftStep::Take) && found.roster.allows(RosterStep::SignUp);
     let offered = taken.iter().any(|one| one.sign_up.offered);
     let at = |part: &str| format!("/rosters/{}/slots/{}/{part}", found.roster.id, slot.id);
     let free = live && me.is_some() && own.is_none();
@@ -142,7 +143,7 @@ fn build_shift_view(
         over: (free && offered).then(|| at("over")),
         leave: own.map(|_| at("leave")),
         offer: own.filter(|_| live).map(|_| at("offer")),
-        call_off: (keeps && live).then(|| at("off")),
+        call_off: (keeps && live && slot.allows(ShiftStep::CallOff)).then(|| at("off")),
     }
 }
 
@@ -161,7 +162,7 @@ fn build_roster_page(
     let keeps = staff || organises;
     let me = current_resident_id(ctx);
     let on = is_signed_up(ctx, found);
-    let open = found.roster.state == RosterState::Open;
+
     let id = found.roster.id;
     Page(RosterPage {
         facility: (found.loaded.href.clone(), found.loaded.caption(&w)),
@@ -173,13 +174,15 @@ fn build_roster_page(
             .iter()
             .map(|slot| build_shift_view(found, slot, &w, today, me, staff || on, keeps))
             .collect(),
-        joins: me.is_some() && open,
+        joins: me.is_some() && found.roster.allows(RosterStep::SignUp),
         named: me.is_some(),
         sign_in: ctx.signed.is_none().then(|| format!("/sign-in?back=%2Frosters%2F{id}")),
         keeps,
         print: format!("/rosters/{id}/print"),
-        more: (keeps && open).then(|| format!("/rosters/{id}/slots")).filter(|href| ctx.is_link_target_active(href)),
-        close: (keeps && open).then(|| format!("/rosters/{id}/close")),
+        more: (keeps && found.roster.allows(RosterStep::AddShifts))
+            .then(|| format!("/rosters/{id}/slots"))
+            .filter(|href| ctx.is_link_target_active(href)),
+        close: (keeps && found.roster.allows(RosterStep::Close)).then(|| format!("/rosters/{id}/close")),
         works: found.loaded.is_for_project(),
         worked: (found.loaded.is_for_project() && me.is_some()).then(|| format!("/rosters/{id}/worked")),
         note,

@@ -12,11 +12,12 @@ use civic::cash::bill::{Bill, BillSubjectKind};
 use civic::id::{InspectionId, WorkOrderId};
 use civic::intake::referral::HandlingParty;
 use civic::manage::inspection::Inspection;
-use civic::manage::work_order::{self as law, WorkOrder, WorkOrderForm, WorkOrderRefusal};
+use civic::manage::work_order::{self as law, WorkOrder, WorkOrderForm, WorkOrderRefusal, WorkOrderStep};
 use civic::money::Fen;
 use civic::people::standing::{Action, StaffRole};
 use civic::record::AuditVerb;
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use store::cash::bill::BillChargeTarget;
 use store::manage::{inspection, work_order};
 use web::parts::facility::FacilityData;
@@ -134,7 +135,7 @@ struct WorkOrderPage {
     mends: bool,
     /// The order's fault report; set only for the committee.
     fault: Option<InspectionId>,
-    keeps: bool,
+    can_end: bool,
     bills: Vec<ListItemLinkView>,
     /// A notice that part of the order's cost has no bill yet, and the URL of the form for creating that bill.
     unbilled: Option<(String, String)>,
@@ -161,7 +162,7 @@ async fn build_order_page(
         )
         .await?;
     Ok(Page(WorkOrderPage {
-        keeps,
+        can_end: keeps && one.allows(WorkOrderStep::FinishOrCancel),
         bills: bill::build_bill_items(ctx, &path, &bills),
         unbilled: book.map(|book| {
             (

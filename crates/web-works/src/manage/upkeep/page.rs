@@ -10,9 +10,10 @@ use civic::cash::movement::Movement;
 use civic::manage::facility::FacilityState;
 use civic::manage::inspection_plan::InspectionPlan;
 use civic::manage::upkeep_account::YearlyUpkeepStatement;
-use civic::manage::work_order::{WorkOrder, WorkOrderState};
+use civic::manage::work_order::{WorkOrder, WorkOrderState, WorkOrderStep};
 use civic::money::Fen;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::RowWithExtraColumn;
 use store::manage::{inspection_plan, upkeep_account, work_order};
@@ -182,7 +183,7 @@ pub(super) async fn show_upkeep(ctx: RequestContext, Path(number): Path<String>,
     let done = |RowWithExtraColumn(one, back): &RowWithExtraColumn<WorkOrder, bool>| {
         let mut view = build_work_order_view(one, &w, today);
         view.notes.extend(back.then(|| w.t("work-order-back")));
-        let billed = money.is_some() && one.cost > Some(Fen::default());
+        let billed = money.is_some() && one.allows(WorkOrderStep::Bill);
         view.handle = billed.then(|| (format!("/work-orders/{}", one.id), w.t("work-order-bills")));
         view
     };
