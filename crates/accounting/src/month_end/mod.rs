@@ -40,6 +40,7 @@ use civic::persons::{HasPersonalData, PersonalDataColumns};
 use civic::public::{Public, SearchListing};
 use civic::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use civic::refusal::{TextFieldError, ValidationErrors};
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use civic::wait::{PendingTask, PendingTaskKind, PendingTaskVisibility, Waits};
@@ -260,6 +261,16 @@ pub struct MissingBankLineForm {
     pub words: String,
 }
 
+civic::steps! {
+    impl Steps for MonthEnd as MonthEndStep, |end| {
+        /// It covers balances, statements and differences, and closing once they agree.
+        Reconcile: KeepCash => end.state == MonthEndState::Open,
+        Check: CheckAccount => end.state == MonthEndState::Closed,
+        Disclose: Post => end.state == MonthEndState::Checked,
+        Review: OverseeCash => end.awaits_review(),
+    }
+}
+
 impl MonthEnd {
     /// The bank's figures or the cash count of an account (till), if any were entered.
     pub fn statement_for_account(&self, till: TillId) -> Option<&AccountStatement> {
@@ -272,7 +283,7 @@ impl MonthEnd {
     }
 
     fn check_open(&self) -> Result<(), MonthEndRefusal> {
-        if self.state == MonthEndState::Open { Ok(()) } else { Err(MonthEndRefusal::Closed) }
+        if self.allows(MonthEndStep::Reconcile) { Ok(()) } else { Err(MonthEndRefusal::Closed) }
     }
 
     fn with_statement(&self, stated: AccountStatement) -> Self {
@@ -432,17 +443,20 @@ impl MonthEnd {
         Ok((Self { state: MonthEndState::Closed, closing: Some(closing), ..self.clone() }, book))
     }
 
+    /// Neither the book's reporter nor the person who closed the month checks it.
+    pub fn check_checker(&self, book: &Cashbook, by: Option<AccountId>) -> Result<(), MonthEndRefusal> {
+        let closing = self.closing.filter(|_| self.allows(MonthEndStep::Check)).ok_or(MonthEndRefusal::NotToCheck)?;
+        if by == closing.by || by == Some(book.reporter) { Err(MonthEndRefusal::OwnWork) } else { Ok(()) }
+    }
+
     /// Records the verdict of the supervision committee. A doubt requires a remark.
     pub fn record_supervision_verdict(
         &self,
         book: &Cashbook,
         mut check: SupervisionCheck,
     ) -> Result<Self, MonthEndRefusal> {
-        let closing =
-            self.closing.filter(|_| self.state == MonthEndState::Closed).ok_or(MonthEndRefusal::NotToCheck)?;
-        if check.by == closing.by || check.by == Some(book.reporter) {
-            return Err(MonthEndRefusal::OwnWork);
-        }
+        self.check_checker(book, check.by)?;
+
         let typed = check.remark.take().unwrap_or_default();
         let remark = match check.verdict {
             SupervisionVerdict::Agreed => text::parse_optional_multiline_text(&typed, CHECK_REMARK_CHARS_MAX),
@@ -479,8 +493,8 @@ impl Waits for MonthEnd {
                 .with_detail(&month)
                 .with_visibility(PendingTaskVisibility::Staff)
         };
-        let own = match (self.state, self.closing) {
-            (MonthEndState::Open, _) => {
+        let own = match self.closing {
+            _ if self.allows(MonthEndStep::Reconcile) => {
                 vec![
                     duty(PendingTaskKind::MonthClose)
                         .with_first_shown_day(last.plus_days(1))
@@ -488,7 +502,7 @@ impl Waits for MonthEnd {
                         .with_due_day(last.period_end(CLOSING_DEADLINE_DAY_OF_MONTH)),
                 ]
             }
-            (MonthEndState::Closed, Some(MonthClosing { on, by, .. })) => {
+            Some(MonthClosing { on, by, .. }) if self.allows(MonthEndStep::Check) => {
                 vec![
                     duty(PendingTaskKind::MonthCheck)
                         .with_pending_since_day(on)

@@ -1,10 +1,11 @@
 //! A doubt or a lasting difference goes to the township, and then to the county, until one of them publishes what it found.
 
 use super::difference::ExplainedDifference;
-use super::{CHECK_REMARK_CHARS_MAX, MonthEnd, MonthEndRefusal, SupervisionVerdict};
+use super::{CHECK_REMARK_CHARS_MAX, MonthEnd, MonthEndRefusal, MonthEndStep, SupervisionVerdict};
 use civic::money::sum_amounts;
 use civic::people::standing::StaffRole;
 use civic::refusal::TextFieldError;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility};
 
@@ -29,14 +30,14 @@ impl MonthEnd {
         self.differences.iter().filter(|one| one.movement.is_none() || one.day < self.month.first_day())
     }
 
-    pub fn awaits_review(&self) -> bool {
+    pub(super) fn awaits_review(&self) -> bool {
         self.closing.is_some()
             && self.review.is_none()
             && (self.find_doubt_day().is_some() || self.list_lasting_differences().next().is_some())
     }
 
     pub fn record_review(self, finding: &str, role: StaffRole, on: Day) -> Result<Self, MonthEndRefusal> {
-        if !self.awaits_review() {
+        if !self.allows(MonthEndStep::Review) {
             return Err(MonthEndRefusal::NothingToReview);
         }
         let finding = civic::text::parse_multiline_text(finding, CHECK_REMARK_CHARS_MAX)
@@ -58,7 +59,7 @@ impl MonthEnd {
         ];
         let mut tasks = Vec::new();
         for (kind, since, days, amount) in causes {
-            let Some(since) = since.filter(|_| self.awaits_review()) else { continue };
+            let Some(since) = since.filter(|_| self.allows(MonthEndStep::Review)) else { continue };
             let task = PendingTask { amount, ..PendingTask::new_staff_task(kind, self.village) }
                 .with_detail(&self.month.to_string())
                 .with_visibility(PendingTaskVisibility::Staff)

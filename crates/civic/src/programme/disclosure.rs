@@ -179,8 +179,9 @@ impl Disclosure {
 }
 
 impl Waits for Disclosure {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<PendingTask> {
+    /// Whether a month that it covers is unchecked. Closing and checking that month are tasks of their own.
+    type Known = bool;
+    fn waits(&self, awaits_month: &bool) -> Vec<PendingTask> {
         let kind = match self.kind {
             DisclosureKind::General => PendingTaskKind::DiscloseGeneral,
             DisclosureKind::Finance => PendingTaskKind::DiscloseFinance,
@@ -188,7 +189,7 @@ impl Waits for Disclosure {
         PendingTask::new_staff_task(kind, self.village)
             .with_due_day(self.period.due)
             .with_pending_since_day(self.period.until)
-            .into_vec_if(self.state == DisclosureState::Owed)
+            .into_vec_if(self.state == DisclosureState::Owed && !awaits_month)
     }
 }
 

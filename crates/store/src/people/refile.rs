@@ -69,6 +69,7 @@ pub(super) fn refile_village(tx: &mut Tx<'_>, one: &Place) -> Result<()> {
     adjust_counts(tx, &matters, &needs, 1)?;
     crate::search::refresh_village(tx, one.id)?;
     wait::refresh_tasks_of_place(tx, one.id)?;
+    crate::cash::month_end::disclosure::refresh_disclosure_tasks(tx, one.id)?;
     village.map_or(Ok(()), |id| wait::refresh_pending_tasks(tx, id))
 }
 

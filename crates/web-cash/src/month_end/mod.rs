@@ -9,13 +9,14 @@ pub(crate) mod sheet;
 mod till;
 
 use accounting::month_end::comparison::AccountReconciliation;
-use accounting::month_end::{MonthEnd, MonthEndState, SupervisionVerdict};
+use accounting::month_end::{MonthEnd, MonthEndStep, SupervisionVerdict};
 use app::cash::load::CashbookWithPlace;
 use app::{Error, Locale, Result};
 use civic::cash::till::CashOrBankKind;
 use civic::id::{MonthEndId, TillId};
 use civic::money::Fen;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::steps::Steps;
 use civic::time::Day;
 use store::cash::month_end;
 use web::{MenuEntry, RequestContext, Route};
@@ -78,7 +79,8 @@ struct MonthEndData<T> {
 impl<T> MonthEndData<T> {
     /// Whether the current user may change the month, which must be open.
     fn can_edit(&self, ctx: &RequestContext) -> bool {
-        self.end.state == MonthEndState::Open && ctx.is_allowed(Action::KeepCash, &self.loaded.place_and_ancestor_ids())
+        self.end.allows(MonthEndStep::Reconcile)
+            && ctx.is_allowed(Action::KeepCash, &self.loaded.place_and_ancestor_ids())
     }
 }
 

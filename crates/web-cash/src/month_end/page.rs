@@ -4,7 +4,7 @@ use super::{
     MonthEndData, ReconciliationView, build_reconciliation_view, describe_state, load_authorised_month, month_end_href,
 };
 use accounting::month_end::comparison::AccountReconciliation;
-use accounting::month_end::{CHECK_REMARK_CHARS_MAX, MonthEnd, MonthEndState, SupervisionVerdict};
+use accounting::month_end::{CHECK_REMARK_CHARS_MAX, MonthEnd, MonthEndState, MonthEndStep, SupervisionVerdict};
 use app::OrRefuse;
 use app::cash::month_end::monthly_statement_url;
 use app::cash::names::month_name;
@@ -13,7 +13,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::bill::{Bill, BillState};
-use civic::people::standing::Action;
+use civic::steps::Steps;
+
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::Tx;
@@ -75,20 +76,19 @@ fn build_month_page(
     let (book, path, open) = (
         app::cash::names::cashbook_href(end.cashbook),
         loaded.place_and_ancestor_ids(),
-        end.state == MonthEndState::Open,
+        end.allows(MonthEndStep::Reconcile),
     );
+    let steps = end.list_steps(|action| ctx.is_allowed(action, &path));
     let obstacles = if open { end.reasons_month_cannot_close(compared, today) } else { Vec::new() };
     let mut links = vec![(format!("{book}/journal?month={}", end.month), w.t("cash-journal-month"))];
     links.push((cash::bill::bill_list_url(end.cashbook), w.t("month-all-bills")));
     links.extend((!open).then(|| (monthly_statement_url(end.id), w.t("month-sheet-link"))));
-    if end.state == MonthEndState::Checked && ctx.is_allowed(Action::Post, &path) {
+    if steps.contains(&MonthEndStep::Disclose) {
         links.extend(
             loaded.ancestors.first().map(|place| (format!("/disclosures?at={}", place.code), w.t("month-disclose"))),
         );
     }
-    let closer = end.closing.and_then(|closing| closing.by);
-    let own = [closer, Some(loaded.book.reporter)].contains(&ctx.account().ok());
-    let checks = end.state == MonthEndState::Closed && !own && ctx.is_allowed(Action::CheckAccount, &path);
+    let checks = steps.contains(&MonthEndStep::Check) && end.check_checker(&loaded.book, ctx.account().ok()).is_ok();
     let verdicts =
         SupervisionVerdict::ALL.iter().filter(|_| checks).map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     let shown = compared.iter().filter(|one| !one.idle || (open && one.till.is_open()));
@@ -120,7 +120,7 @@ fn build_month_page(
             .chain(app::cash::month_end::describe_review(end, &w))
             .chain(bills.iter().any(Bill::is_paid_before_approval).then(|| w.t("month-approved-late")))
             .collect(),
-        can_review: end.awaits_review() && ctx.is_allowed(Action::OverseeCash, &path),
+        can_review: steps.contains(&MonthEndStep::Review),
         remark_max: CHECK_REMARK_CHARS_MAX,
         links,
         form,

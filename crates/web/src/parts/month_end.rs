@@ -1,11 +1,11 @@
 //! Builds the links from a village's public disclosure to the monthly cash statements that it covers.
 
-use app::cash::month_end::disclosure::load_months_in_disclosure;
 use app::cash::month_end::monthly_statement_url;
 use app::cash::names::month_name;
 use app::{Locale, Result};
 use civic::programme::disclosure::Disclosure;
 use store::Tx;
+use store::cash::month_end::disclosure::load_months_in_disclosure;
 
 /// Lists the links from a village's disclosure to the monthly cash statements that it covers.
 pub fn list_monthly_sheet_links(tx: &mut Tx<'_>, w: &Locale, one: &Disclosure) -> Result<Vec<(String, String)>> {

@@ -108,7 +108,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("claim", 1) => ask(&parent, |one: &mut Payment| one.state = token(state)),
         ("contribution", 0) => ask(&parent, |one: &mut Contribution| one.state = token(state)),
         ("conversation", 0) => ask(&StatementBacklog::default(), |one: &mut Conversation| one.state = token(state)),
-        ("disclosure", 0) => ask(&(), |one: &mut Disclosure| one.state = token(state)),
+        ("disclosure", 0) => ask(&false, |one: &mut Disclosure| one.state = token(state)),
         ("facility", 0) => ask(&(), |one: &mut Facility| one.state = token(state)),
         ("final_account", 0) => ask(&parent, |one: &mut FinalAccount| one.state = token(state)),
         ("honour", 0) => ask(&(), |one: &mut Honour| one.state = token(state)),

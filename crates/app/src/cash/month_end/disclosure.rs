@@ -5,51 +5,13 @@ use super::sheet::MonthlyStatementData;
 use crate::cash::month_end::sheet;
 use crate::cash::names::month_name;
 use crate::{Locale, Result};
-use accounting::month_end::{MonthEnd, MonthEndState};
-use civic::cash::Month;
-use civic::programme::disclosure::{Disclosure, DisclosureKind};
+use accounting::month_end::MonthEnd;
+
 use store::Tx;
-use store::cash::{cashbook, month_end};
+use store::cash::month_end;
 
 /// Maximum number of statement lines loaded per month; more than fit on the notice board.
 const STATEMENT_LINES_PER_MONTH_MAX: u32 = 200;
-
-/// The months of a village's books that a disclosure covers.
-#[derive(Default)]
-pub struct MonthsInDisclosure {
-    /// The months that are already checked.
-    pub checked: Vec<MonthEnd>,
-    /// The first unchecked month, which blocks the disclosure, and the URL of its cash book's month list.
-    pub waiting: Option<(Month, String)>,
-}
-
-/// Loads the months that a financial disclosure covers. A book created after the disclosure was opened does not block
-/// it.
-pub fn load_months_in_disclosure(tx: &mut Tx<'_>, one: &Disclosure) -> Result<MonthsInDisclosure> {
-    let mut covered = MonthsInDisclosure::default();
-    if one.kind != DisclosureKind::Finance {
-        return Ok(covered);
-    }
-    for store::RowWithExtraColumn(book, _) in
-        cashbook::list_within_place(tx, one.village, None, cashbook::BOOKS_PER_VILLAGE_MAX)?
-    {
-        let (first, last) = (Month::from_day(one.period.from.max(book.opened_on)), Month::from_day(one.period.until));
-        let ends = month_end::list_by_book(tx, book.id, Some(last.next()), 12)?;
-        let months = std::iter::successors(Some(first), |month| Some(month.next())).take(12);
-        for month in months.filter(|month| *month <= last) {
-            match ends.iter().find(|end| end.month == month && end.state == MonthEndState::Checked) {
-                Some(end) => covered.checked.push(end.clone()),
-                None if book.created_at > one.opened_at => {}
-                None => {
-                    covered
-                        .waiting
-                        .get_or_insert((month, format!("{}/months", crate::cash::names::cashbook_href(book.id))));
-                }
-            }
-        }
-    }
-    Ok(covered)
-}
 
 /// The disclosure text for one month of one cash book.
 pub(crate) struct MonthDisclosureText {

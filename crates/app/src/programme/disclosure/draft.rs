@@ -2,7 +2,7 @@
 //! the system does not hold, and posts it.
 
 use super::format_disclosure_title;
-use crate::cash::month_end::disclosure::{MonthDisclosureText, load_month_disclosure_texts, load_months_in_disclosure};
+use crate::cash::month_end::disclosure::{MonthDisclosureText, load_month_disclosure_texts};
 use crate::decide::promise::format_status_line;
 use crate::{Lang, Locale, Result};
 use civic::build::workday::Workdays;
@@ -14,6 +14,7 @@ use civic::programme::announcement::{ORIGINAL_TEXT_CHARS_MAX, PLAIN_TEXT_CHARS_M
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
 use std::collections::BTreeMap;
 use store::Tx;
+use store::cash::month_end::disclosure::load_months_in_disclosure;
 use store::programme::disclosure::{self, ContributionSummary, DisclosurePeriodData, MatterAmount};
 
 /// The number of characters that a generated draft leaves free for the village committee's own additions.
@@ -80,8 +81,9 @@ pub fn build_disclosure_draft(tx: &mut Tx<'_>, w: &Locale, one: &Disclosure) -> 
     let outside = |number: &String| !books.iter().any(|part| part.matters.contains(number));
     told.given.retain(|given| outside(&given.number));
     told.awards.retain(|moved| outside(&moved.number));
-    let mut draft =
-        DisclosureDraft { waiting: covered.waiting, ..compose_draft(w, one.kind, one.period, &told, &books) };
+    let waiting =
+        covered.waiting.map(|(month, book)| (month, format!("{}/months", crate::cash::names::cashbook_href(book))));
+    let mut draft = DisclosureDraft { waiting, ..compose_draft(w, one.kind, one.period, &told, &books) };
     let village = tx.get(one.village)?;
     if village.became.is_some() {
         draft.plain.insert_str(0, &w.t1("disclosure-after-merger", "place", village.name));

@@ -1,5 +1,6 @@
 //! Storage of month ends, and the operations that reconcile, close and check a month.
 
+pub mod disclosure;
 pub mod sheet;
 pub mod status;
 
@@ -133,6 +134,12 @@ impl Entity for MonthEnd {
             args![self.id],
         )?;
         Ok(Self { tills, differences, ..self })
+    }
+
+    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
+        // A new book's first month can block a disclosure, and a check can free it.
+        let is_reconciling = self.closing.is_none() && verb != AuditVerb::Open;
+        if is_reconciling { Ok(()) } else { disclosure::refresh_disclosure_tasks(uow.tx, self.village) }
     }
 }
 
