@@ -11,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::levy::{
     self as law, HouseholdLevyDue, HouseholdMember, LevyExemptionCode, LevyRefusal, LevyReliefKind, LevyReliefRequest,
-    LevyState, LevyStep, MoneyAndDays, Receipt, ReceiptForm, ReceiptState,
+    LevyState, LevyStep, MoneyAndDays, Receipt, ReceiptForm, ReceiptStep,
 };
 use civic::id::{FileId, HouseholdId, LevyId, MeetingId, TillId};
 use civic::money::Fen;
@@ -270,10 +270,7 @@ fn void_receipt_or_decide_relief(
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
     let papers = HouseholdLevyData::load(uow.tx, &loaded.levy, household)?;
     if let Some(one) = papers.receipts.iter().find(|one| form.has_value("step", &one.id.to_string())) {
-        // Only the supervision committee may void a confirmed receipt.
-        if one.state != ReceiptState::Entered {
-            return Err(Error::refused(&LevyRefusal::Settled));
-        }
+        one.check_step(ReceiptStep::Strike).refuse()?;
         return operations::void_receipt(uow, one, form.value("reason"));
     }
     let one = papers

@@ -9,6 +9,7 @@ use civic::cash::levy::{
     ReceiptPayment,
 };
 use civic::money::Fen;
+use civic::steps::Steps;
 use civic::time::Day;
 
 fn format_days(w: &Locale, days: Workdays) -> String {
@@ -143,7 +144,7 @@ pub(super) fn build_receipt_view(w: &Locale, one: &Receipt, today: Day) -> Recei
             one.reason.as_deref().unwrap_or_default(),
         ]),
         photo: one.photo.map(|_| format!("/receipts/{}/photo", one.id)),
-        waits: one.state == civic::cash::levy::ReceiptState::Entered,
+        waits: one.allows(civic::cash::levy::ReceiptStep::Confirm),
     }
 }
 
@@ -159,6 +160,6 @@ pub(super) fn build_relief_view(w: &Locale, one: &LevyReliefRequest, today: Day)
         ]),
         state: w.join_list(&[&w.format_day(&one.asked_on, &today), &w.enum_label(one.state)]),
         photo: one.photo.map(|_| format!("/reliefs/{}/photo", one.id)),
-        waits: one.state == civic::cash::levy::ReliefState::Asked,
+        waits: one.allows(civic::cash::levy::ReliefStep::DecideOrWithdraw),
     }
 }

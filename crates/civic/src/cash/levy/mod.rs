@@ -21,11 +21,11 @@ pub use plan::{
     LevyPlan, LevyPlanForm, LevyProposerKind, LevyPurpose, OTHER_FUNDING_SOURCES, VillageHeadcount, parse_levy_plan,
 };
 pub use receipt::{
-    RECEIPT_NUMBER_CHARS_MAX, Receipt, ReceiptForm, ReceiptPayment, ReceiptState, normalise_receipt_number,
-    sum_receipts,
+    RECEIPT_NUMBER_CHARS_MAX, Receipt, ReceiptForm, ReceiptPayment, ReceiptState, ReceiptStep,
+    normalise_receipt_number, sum_receipts,
 };
 pub use refusal::LevyRefusal;
-pub use relief::{LevyReliefKind, LevyReliefRequest, ReliefState};
+pub use relief::{LevyReliefKind, LevyReliefRequest, ReliefState, ReliefStep};
 pub use steps::{AdoptionVote, require_levy_terms};
 
 use crate::build::workday::Workdays;

@@ -9,6 +9,7 @@ use crate::money::Fen;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, PendingTaskVisibility, Waits};
 use crate::{str_enum, text};
@@ -80,6 +81,16 @@ pub fn normalise_receipt_number(typed: &str) -> Result<String, TextFieldError> {
     text::parse_line(bare, RECEIPT_NUMBER_CHARS_MAX).map_err(TextFieldError::for_field("number"))
 }
 
+crate::steps! {
+    impl Steps for Receipt as ReceiptStep, |receipt| {
+        Confirm: CheckLevy => receipt.state == ReceiptState::Entered,
+        /// Only the supervision committee may void a confirmed receipt.
+        Strike: KeepLevy => receipt.state == ReceiptState::Entered,
+        Void: CheckLevy => receipt.state != ReceiptState::Void,
+    }
+    else LevyRefusal::Settled
+}
+
 impl Receipt {
     /// Validates and creates a receipt. `before` holds the household's earlier receipts.
     pub fn from_form(
@@ -149,9 +160,7 @@ impl Receipt {
 
     /// Records that a second person has verified the paper receipt or the work done (R-L-17).
     pub fn confirm(&self, by: AccountId) -> Result<Self, LevyRefusal> {
-        if self.state != ReceiptState::Entered {
-            return Err(LevyRefusal::Settled);
-        }
+        self.check_step(ReceiptStep::Confirm)?;
         if by == self.entered_by {
             return Err(LevyRefusal::EnteredByYou);
         }
@@ -161,9 +170,7 @@ impl Receipt {
     /// Voids a wrong receipt during collection. Its number can then be reused.
     pub fn mark_void(&self, levy: &Levy, reason: &str) -> Result<Self, LevyRefusal> {
         levy.check_state(&[LevyState::Collecting])?;
-        if self.state == ReceiptState::Void {
-            return Err(LevyRefusal::Settled);
-        }
+        self.check_step(ReceiptStep::Void)?;
         let reason = text::parse_line(reason, LEVY_LINE_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: ReceiptState::Void, reason: Some(reason), ..self.clone() })
     }
@@ -187,7 +194,7 @@ impl Waits for Receipt {
             .with_pending_since_day(self.on);
         let wait =
             wait.with_detail(self.number().map(str::to_owned).as_ref()).with_excluded_account(Some(self.entered_by));
-        wait.with_visibility(PendingTaskVisibility::Staff).into_vec_if(self.state == ReceiptState::Entered)
+        wait.with_visibility(PendingTaskVisibility::Staff).into_vec_if(self.allows(ReceiptStep::Confirm))
     }
 }
 

@@ -7,6 +7,7 @@ use crate::id::{DueId, FileId, LevyId, MatterId, MeetingId, PlaceId, ReliefId};
 use crate::money::Fen;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::rules::levy::LevyTerms;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::time::Day;
 use crate::token::StrEnum;
@@ -53,6 +54,13 @@ pub struct LevyReliefRequest {
 
 const LEVY_STATES_ALLOWING_RELIEF: [LevyState; 5] =
     [LevyState::Posted, LevyState::Adopted, LevyState::Reviewed, LevyState::Approved, LevyState::Collecting];
+
+crate::steps! {
+    impl Steps for LevyReliefRequest as ReliefStep, |request| {
+        DecideOrWithdraw: KeepLevy => request.state == ReliefState::Asked,
+    }
+    else LevyRefusal::Settled
+}
 
 impl LevyReliefRequest {
     /// Validates and creates a request. `before` holds the household's earlier requests, `paid` is the sum of its
@@ -124,9 +132,7 @@ impl LevyReliefRequest {
 
     /// Withdraws a pending request.
     pub fn withdraw(&self) -> Result<Self, LevyRefusal> {
-        if self.state != ReliefState::Asked {
-            return Err(LevyRefusal::Settled);
-        }
+        self.check_step(ReliefStep::DecideOrWithdraw)?;
         Ok(Self { state: ReliefState::Withdrawn, ..self.clone() })
     }
 }
@@ -147,7 +153,7 @@ impl Waits for LevyReliefRequest {
             .with_page(self.levy);
         wait.with_visibility(PendingTaskVisibility::Committee)
             .with_pending_since_day(self.asked_on)
-            .into_vec_if(self.state == ReliefState::Asked)
+            .into_vec_if(self.allows(ReliefStep::DecideOrWithdraw))
     }
 }
 
