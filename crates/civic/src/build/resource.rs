@@ -9,6 +9,7 @@ use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, Ret
 use crate::programme::evidence::join_ids_with_commas;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::TextFieldError;
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::token::StrEnum;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
@@ -97,9 +98,16 @@ pub struct Introduction {
     pub until: Day,
 }
 
+crate::steps! {
+    impl Steps for Introduction as IntroductionStep, |introduction| {
+        Answer: Contribute => introduction.state == IntroductionState::Asked,
+        Deliver: PlanProject => introduction.state == IntroductionState::Agreed,
+    }
+}
+
 impl Introduction {
     pub fn awaits_answer(&self, today: Day) -> bool {
-        self.state == IntroductionState::Asked && today <= self.until
+        self.allows(IntroductionStep::Answer) && today <= self.until
     }
 
     pub const fn is_agreed(&self) -> bool {
@@ -348,7 +356,7 @@ impl Resource {
         let agreed = after
             .introductions
             .iter_mut()
-            .find(|one| one.want == want.id && one.state == IntroductionState::Agreed && want.project.is_none());
+            .find(|one| one.want == want.id && one.allows(IntroductionStep::Deliver) && want.project.is_none());
         agreed.ok_or(ResourceRefusal::NotAsked)?.state = IntroductionState::Delivered;
         Ok(after)
     }
@@ -402,8 +410,9 @@ impl HasPersonalData for Resource {
 }
 
 impl Waits for Resource {
-    type Known = ();
-    fn waits(&self, (): &()) -> Vec<PendingTask> {
+    /// The units of a want whose delivery is confirmed.
+    type Known = i64;
+    fn waits(&self, delivered: &i64) -> Vec<PendingTask> {
         if self.side == ResourceSide::Want {
             let owner = self.organisation.map_or(PendingTaskAddressee::Office, PendingTaskAddressee::Organisation);
             let notice = |day: Day| {
@@ -416,7 +425,7 @@ impl Waits for Resource {
                 .with_matter(self.matter)
                 .with_visibility(PendingTaskVisibility::Committee)
             };
-            return Vec::from_iter(self.agreed_on.map(notice));
+            return Vec::from_iter(self.agreed_on.filter(|_| *delivered < self.agreed).map(notice));
         }
         let Some(whom) = self
             .resident
@@ -428,7 +437,7 @@ impl Waits for Resource {
         let asked = self
             .introductions
             .iter()
-            .filter(|one| one.state == IntroductionState::Asked && self.agreed < self.units)
+            .filter(|one| one.allows(IntroductionStep::Answer) && self.agreed < self.units)
             .map(|one| {
                 PendingTask::new_participation_opportunity(PendingTaskKind::OfferAnswer, whom, self.place, one.until)
                     .with_visibility(PendingTaskVisibility::Addressee)

@@ -89,8 +89,8 @@ impl Entity for Contribution {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: civic::record::AuditVerb) -> Result<()> {
-        if self.state == ContributionState::Withdrawn {
-            super::resource::release_pledge(uow, self.id)?;
+        if self.pledged_on.is_some() && self.state != ContributionState::Pledged {
+            super::resource::follow_pledge(uow, self)?;
         }
         if self.confirmed_on.is_some() && crate::build::project::get_without_budget(uow.tx, self.project)?.has_ended() {
             crate::wait::refresh_pending_tasks(uow.tx, self.project)?;

@@ -4,8 +4,12 @@ use crate::UnitOfWork;
 use crate::entity::{Entity, entity_table};
 use crate::people::place::read_short_name;
 use crate::people::place::shorten_names;
+use crate::wait::{self, LoadWaitContext};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::build::resource::{Introduction, IntroductionState, Resource, decode_introductions, encode_introductions};
+use civic::build::contribution::{Contribution, ContributionState};
+use civic::build::resource::{
+    Introduction, IntroductionState, Resource, ResourceSide, decode_introductions, encode_introductions,
+};
 use civic::id::{ContributionId, OrganisationId};
 use civic::id::{PlaceId, ProjectId, ResidentId, ResourceId};
 use civic::lifecycle::matter::Matter;
@@ -45,6 +49,42 @@ entity_table! {
 impl Entity for Resource {
     type Id = ResourceId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, _: AuditVerb) -> Result<()> {
+        let mut delivered = self.introductions.iter().filter(|one| one.state == IntroductionState::Delivered);
+        delivered.try_for_each(|one| wait::refresh_pending_tasks(uow.tx, one.want))
+    }
+}
+
+impl LoadWaitContext<Resource> for i64 {
+    fn load(tx: &mut Tx<'_>, want: &Resource) -> Result<Self> {
+        if want.agreed_on.is_none() || want.side == ResourceSide::Offer {
+            return Ok(0);
+        }
+
+        if let Some(project) = want.project {
+            let confirmed = sql!(
+                "SELECT COALESCE(CAST(SUM(p.units) AS BIGINT), 0) FROM contribution c CROSS JOIN resource_pledge p
+                 WHERE c.county_id = $1 AND c.project_id = $2 AND c.state IN ('confirmed', 'returned')
+                 AND p.county_id = $1 AND p.contribution_id = c.id AND p.want_id = $3"
+            );
+            return tx.fetch_number(confirmed, args![project, want.id]);
+        }
+
+        // A withdrawn offer ends on the day before.
+        let offers: Vec<Resource> = tx.fetch_whole(
+            sql!(
+                Resource,
+                "SELECT {} FROM resource WHERE county_id = $1 AND until_on >= $2 AND introductions LIKE $3 LIMIT 10000"
+            ),
+            args![want.posted.plus_days(-1), format!("%{}%", want.id)],
+        )?;
+        let introductions = offers.iter().flat_map(|offer| &offer.introductions);
+        Ok(introductions
+            .filter(|one| one.want == want.id && one.state == IntroductionState::Delivered)
+            .map(|one| one.units)
+            .sum())
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -137,14 +177,19 @@ pub fn release_units(uow: &mut UnitOfWork<'_, '_>, (offer, want): (ResourceId, R
     Ok(())
 }
 
-/// Puts the units of a withdrawn pledge back on the lists, if an agreement made it.
-pub(super) fn release_pledge(uow: &mut UnitOfWork<'_, '_>, pledge: ContributionId) -> Result<()> {
-    let found = uow.tx.fetch_optional(
+/// Lets a want follow a pledge that an agreement made. The units of a withdrawn one go back on the lists.
+pub(super) fn follow_pledge(uow: &mut UnitOfWork<'_, '_>, pledge: &Contribution) -> Result<()> {
+    let found: Option<(ResourceId, ResourceId, i64)> = uow.tx.fetch_optional(
         sql!("SELECT offer_id, want_id, units FROM resource_pledge WHERE county_id = $1 AND contribution_id = $2"),
-        args![pledge],
+        args![pledge.id],
     )?;
     let Some((offer, want, units)) = found else { return Ok(()) };
-    uow.tx.execute(sql!("DELETE FROM resource_pledge WHERE county_id = $1 AND contribution_id = $2"), args![pledge])?;
+    if pledge.state != ContributionState::Withdrawn {
+        return wait::refresh_pending_tasks(uow.tx, want);
+    }
+
+    uow.tx
+        .execute(sql!("DELETE FROM resource_pledge WHERE county_id = $1 AND contribution_id = $2"), args![pledge.id])?;
     release_units(uow, (offer, want), units)
 }
 

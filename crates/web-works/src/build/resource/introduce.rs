@@ -6,10 +6,11 @@ use app::{App, Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::resource::{IntroductionState, Resource, ResourceRefusal, ResourceSide};
+use civic::build::resource::{IntroductionStep, Resource, ResourceRefusal, ResourceSide};
 use civic::id::{ResidentId, ResourceId};
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::build::resource;
 use store::build::resource::ListedResource;
 use store::{Tx, UnitOfWork};
@@ -73,7 +74,7 @@ fn list_agreements(
                 offer: offer.one.id,
                 text,
                 awaits_delivery: want.project.is_none()
-                    && agreed.state == IntroductionState::Agreed
+                    && agreed.allows(IntroductionStep::Deliver)
                     && owns_want(ctx, loaded),
             });
         }
