@@ -147,7 +147,9 @@ fn whoever_entered_or_mended_does_not_confirm_and_every_gap_of_the_form_is_named
         assert_eq!(kept.form_ending("/acceptance/new").value("quality"), Some("好"));
 
         said(new()).set("verdict", "pass").set("content", "9").set("asked", "9").send().is(303);
-        township.get(&page).ok().form_ending("/confirm").send().is(422).says("这是您自己记的");
+        let confirm = supervision.get(&page).ok().form_ending("/confirm").action;
+        township.get(&page).ok().says("这是您自己记的").hides(&confirm);
+        crate::stage::by_hand(town, &township, &confirm, &[]).is(422).says("这是您自己记的");
         let refuse = supervision.get(&page).ok().form_ending("/refuse").set("reason", "第一项少算了两车料");
         refuse.send().is(303);
         let anybody = town.visitor();

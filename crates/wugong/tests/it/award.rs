@@ -98,14 +98,9 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         // Built, but nothing was given, accepted or written in the diary.
         let shown = anybody.get(&page).ok().says("没有这个数：村民自筹").says("还不能申报").says("要验收合格");
         shown.says("要记施工日志").says("演示用，编的").says("本网站不收钱也不付钱");
-        who.get(&page)
-            .ok()
-            .click("按这个办法申报")
-            .ok()
-            .form_ending("/claim")
-            .send()
-            .is(422)
-            .says("村民自筹的不够，不能申报");
+        who.get(&page).ok().hides("按这个办法申报");
+        let form = who.get(&format!("{page}/claim?scheme=demo-county/1/X-award")).ok().form_ending("/claim");
+        form.send().is(422).says("村民自筹的不够，不能申报");
         accepted(&who, &supervision, &project, "75000");
         let shown =
             anybody.get(&page).ok().says("照这个办法能奖73,000.50元").says("村民自筹：75,000元").says("75,000元，全算");

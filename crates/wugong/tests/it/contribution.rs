@@ -142,11 +142,8 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
         for (kind, name) in [("household", "葛守田家"), ("resident", "葛守田")] {
             let form = receipted(paper(&who, &project, "cash")).set("amount", "500");
             let contribution = form.set("giver_kind", kind).set("giver", name).send().is(303).location().to_owned();
-            giver
-                .get(&contribution)
-                .ok()
-                .form_ending("/confirm")
-                .send()
+            giver.get(&contribution).ok().says("等另一个人核对").hides(&format!("{contribution}/confirm"));
+            crate::stage::by_hand(town, &giver, &format!("{contribution}/confirm"), &[])
                 .is(422)
                 .says("这是您自己或者您家给的，要请另一个人核对");
             // Two other people press at the same moment: one confirmation, and a sentence for the second.
@@ -181,10 +178,10 @@ fn whoever_is_called_as_the_giver_lets_somebody_else_confirm() {
         town.villager(town.hamlet, household, name);
         let form = receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "resident");
         let contribution = form.set("giver", name).send().is(303).location().to_owned();
-        second.get(&contribution).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
+        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[]).is(422).says("要请另一个人核对");
         let form = receipted(paper(&who, &project, "cash")).set("amount", "300").set("giver_kind", "household");
         let contribution = form.set("giver", "柳家").send().is(303).location().to_owned();
-        second.get(&contribution).ok().form_ending("/confirm").send().is(422).says("要请另一个人核对");
+        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[]).is(422).says("要请另一个人核对");
     });
 }
 

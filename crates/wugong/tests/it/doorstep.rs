@@ -24,11 +24,11 @@ pub fn held(who: &Visitor) -> String {
     sent.location().split('?').next().unwrap().to_owned()
 }
 
-fn agree(who: &Visitor, talk: &str) {
+pub fn agree(who: &Visitor, talk: &str) {
     who.get(&format!("{talk}/end")).ok().form_ending("/end").press("agreed", "1").is(303);
 }
 
-fn opening(who: &Visitor, talk: &str, title: &str, estimate: &str) -> Form {
+pub fn opening(who: &Visitor, talk: &str, title: &str, estimate: &str) -> Form {
     let form = who.get(&format!("{talk}/doorstep")).ok().form_ending("/doorstep");
     form.set("title", title).set("spot", "塘边").forge("doer", "理事会").set("estimate", estimate)
 }

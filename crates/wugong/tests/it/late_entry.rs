@@ -33,6 +33,7 @@ fn what_came_before_the_acceptance_is_entered_until_the_final_account_is_posted(
         for sent in &forms("2026-06-22").map(|form| form.send().is(303))[..3] {
             confirm(&supervision, sent.location());
         }
+        let opened_earlier = forms("2026-06-21");
         account::form(&who, &project).send().is(303);
         supervision
             .get(&format!("{project}/account"))
@@ -41,7 +42,7 @@ fn what_came_before_the_acceptance_is_entered_until_the_final_account_is_posted(
             .follow()
             .says("石板8块")
             .hides("又有变动");
-        for form in forms("2026-06-21") {
+        for form in opened_earlier {
             form.send().is(422).says("决算已经公示");
         }
         assert_eq!(town.verify().problems, []);

@@ -110,9 +110,11 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         let owed = || reporter.get("/disclosures?at=429990101201").ok().click("2026年5月财务公开").ok();
         assert!(owed().says("监委会核对了，才能公开").forms().iter().all(|form| !form.action.ends_with("/hang-out")));
         assert!(supervisor.get("/work?tab=all").ok().html().contains(&month));
+        assert!(crate::wind_up::list_tasks(&reporter, "disclose_finance").is_empty());
         let check = supervisor.get(&month).ok().form_ending("/check").set("verdict", "doubted");
         check.clone().send().is(422);
         assert_eq!(check.set("remark", "电费比上月多").send().is(303).location(), sheet);
+        crate::wind_up::take_task(&reporter, "disclose_finance").form_ending("/hang-out");
         let page =
             anybody.get(&cash.path()).click("月结").click("2026年5月").ok().says("12,345.67元").says("17,135.17元");
         let page = page.says("收入7,000元").says("支出3,210.50元").says("支票还没进账").says("电费比上月多");

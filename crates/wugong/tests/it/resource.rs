@@ -68,7 +68,10 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         chamber.get("/offers/own").hides("行，我答应");
         chamber.get("/work/organisation").hides("想请您帮忙");
         staff.get("/work").says("有人答应帮忙了");
-        staff.get(&format!("{project}/book")).click("登记和核对").says("挖掘机");
+        let pledge = staff.get(&format!("{project}/book")).click("登记和核对").click("挖掘机");
+        let gift = pledge.form_ending("/receive").send().is(303);
+        crate::contribution::confirm(&town.staff(StaffRole::Supervision, town.village), gift.location());
+        staff.get("/work").hides("有人答应帮忙了");
         town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
         assert_eq!(town.verify().problems, []);
     });
@@ -100,7 +103,10 @@ fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
         );
         electrician.get("/mine/gifts").form_ending("/take-back").send().is(303);
         staff.get(&road).says("已说定1个工");
+        let count_notices = || crate::wind_up::list_tasks(&staff, "offer_agreed").len();
+        let before = count_notices();
         staff.get(&lamps).says("喻红霞").form(&lamps).press("step", "delivered").is(303);
+        assert_eq!(count_notices(), before - 1);
         town.visitor().get(&lamps).says("已经到位").hides("喻红霞");
         town.at("2026-07-31 9:00");
         crate::proposal::pass_night(town);

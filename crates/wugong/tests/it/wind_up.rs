@@ -20,6 +20,7 @@ pub struct Works<'t> {
     pub number: String,
     pub path: String,
     pub posting: String,
+    pub passed: crate::passed::Passed,
 }
 
 pub fn uphold(town: &Town, posting: &str) {
@@ -62,7 +63,8 @@ impl<'t> Works<'t> {
             gifts: first("SELECT id FROM purse WHERE county_id = $1 AND kind = 'gifts'").into(),
             posting: format!("/postings/{}", first("SELECT id FROM posting WHERE county_id = $1")),
             township: town.staff(StaffRole::Township, town.township),
-            number: passed.number,
+            number: passed.number.clone(),
+            passed,
             town,
             clerk,
             cash,
