@@ -103,7 +103,7 @@ refusals! {
         /// The meeting already has `JOBS_PER_INFORMAL_MEETING_MAX` jobs.
         Full => Conflict("refusal-doorstep-full").values(max = JOBS_PER_INFORMAL_MEETING_MAX),
         /// The meeting already has a job with the same title and location.
-        Twice => Conflict("refusal-doorstep-twice").field("title"),
+        Twice => Invalid("refusal-doorstep-twice").field("title"),
         /// The matter was not discussed at the approving meeting.
         OtherMatter => Invalid("field-choose").field("matter"),
         /// The field is not a valid amount.

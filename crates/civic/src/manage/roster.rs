@@ -162,7 +162,7 @@ refusals! {
         /// The number of shifts is not between 1 and `max`.
         Times { max: i64 } => Invalid("refusal-roster-times").field("times").values(max),
         /// The roster would exceed the maximum number of upcoming shifts.
-        TooMany { max: i64 } => Conflict("refusal-roster-too-many").field("times").values(max),
+        TooMany { max: i64 } => Invalid("refusal-roster-too-many").field("times").values(max),
         /// The roster is closed.
         Closed => Conflict("refusal-roster-closed"),
         /// The shift is cancelled.

@@ -141,7 +141,7 @@ refusals! {
         /// The day is before that of the preceding step.
         TooEarly { field: &'static str, day: Day } => Invalid("refusal-project-too-early").field(*field).values(day),
         /// This bidder already has a valid offer.
-        Twice => Conflict("refusal-tender-twice").field("bidder"),
+        Twice => Invalid("refusal-tender-twice").field("bidder"),
         /// The tender already has `OFFERS_MAX` offers.
         Full => Conflict("refusal-tender-full").field("bidder").values(max = OFFERS_MAX),
         /// The field does not refer to a valid offer.
@@ -152,7 +152,7 @@ refusals! {
         /// given.
         Enough => Conflict("refusal-tender-enough").field("fewer"),
         /// The price is above the budget.
-        AboveBudget { field: &'static str, most: Fen } => Conflict("refusal-tender-above-budget").field(*field).values(most),
+        AboveBudget { field: &'static str, most: Fen } => Invalid("refusal-tender-above-budget").field(*field).values(most),
         /// The contract sum exceeds the chosen offer.
         AboveOffer { most: Fen } => Invalid("refusal-tender-above-offer").field("contract_sum").values(most),
         /// The amount held back from the contractor exceeds what the rule allows, or the whole contract sum.

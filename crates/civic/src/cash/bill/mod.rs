@@ -238,9 +238,9 @@ refusals! {
         /// The bill was rewritten after the signer opened it.
         Changed => Conflict("refusal-bill-changed"),
         /// The signer has signed in another role.
-        Twice { role: SignerRole } => Conflict("refusal-bill-twice").values(role),
+        Twice { role: SignerRole } => Forbidden("refusal-bill-twice").values(role),
         /// The payee is the signer, or a member of the signer's household.
-        Own => Conflict("refusal-bill-own"),
+        Own => Forbidden("refusal-bill-own"),
         /// The witness who signed the invoice is also the handler or the payee.
         Witness => Invalid("refusal-bill-witness").field("witness"),
         /// A body whose agreement is required for a bill of this amount has not agreed.
