@@ -22,9 +22,11 @@ pub trait Steps {
     }
 }
 
-/// Defines the enum of a noun's steps and implements [`Steps`]. A row reads `Step: Permission => condition`.
+/// Declares a noun's table of steps. A row names steps with their permissions, and then each obstacle with its refusal.
+/// A row that `needs` another step has that step's obstacles too, after its own.
 ///
-/// The `else` line adds `check_step`, which refuses a step that the table does not allow.
+/// It makes the enum of the steps, `Steps` for pages and tasks, and `check_step` for the rules. They belong to the noun,
+/// or to a view of it where the steps depend on more than its row: `for PollOnDay = Poll::on(poll, today: Day)`.
 #[macro_export]
 macro_rules! steps {
     (
@@ -58,5 +60,55 @@ macro_rules! steps {
                 if $crate::steps::Steps::allows($it, step) { Ok(()) } else { Err($refusal::$variant $({ $($field: $value),* })?) }
             }
         })?
+    };
+    ($steps:ident for $noun:ident($it:ident) -> $refusal:ident; $($rows:tt)+) => {
+        $crate::steps!(@table $steps, $noun, $refusal, $it => $($rows)+);
+    };
+    ($steps:ident for $view:ident = $noun:ident::$make:ident($it:ident, $known:ident: $kind:ty) -> $refusal:ident; $($rows:tt)+) => {
+        #[derive(Clone, Copy, Debug)]
+        pub struct $view<'a>(&'a $noun, $kind);
+
+        impl $noun {
+            pub const fn $make(&self, $known: $kind) -> $view<'_> {
+                $view(self, $known)
+            }
+        }
+
+        $crate::steps!(@table $steps, $view<'_>, $refusal, &$view($it, $known) => $($rows)+);
+    };
+    (@table $steps:ident, $owner:ty, $refusal:ident, $parts:pat => $(
+        $($step:ident($action:ident))|+ $(needs $other:ident)?: $(if $obstacle:expr => $why:ident $({ $($values:tt)* })?),+;
+    )+) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum $steps {
+            $($($step,)+)+
+        }
+
+        impl $owner {
+            pub fn check_step(&self, step: $steps) -> ::std::result::Result<(), $refusal> {
+                let $parts = self;
+
+                match step {
+                    $($($steps::$step)|+ => {
+                        $(if $obstacle {
+                            return Err($refusal::$why $({ $($values)* })?);
+                        })+
+                        $(self.check_step($steps::$other)?;)?
+                    })+
+                }
+                Ok(())
+            }
+        }
+
+        impl $crate::steps::Steps for $owner {
+            type Step = $steps;
+
+            const STEPS: &'static [($steps, $crate::people::standing::Action)] =
+                &[$($(($steps::$step, $crate::people::standing::Action::$action),)+)+];
+
+            fn allows(&self, step: $steps) -> bool {
+                self.check_step(step).is_ok()
+            }
+        }
     };
 }

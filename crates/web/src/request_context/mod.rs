@@ -21,6 +21,7 @@ use civic::people::organisation::Organisation;
 use civic::people::sign_in::hmac_length_prefixed_parts;
 use civic::people::standing::{AccessDecision, Action, Principal, StaffRole, Visibility, decide_access};
 use civic::record::Actor;
+use civic::steps::Steps;
 use civic::time::{CountyTimeZone, Day, Timestamp};
 use sha2::{Digest, Sha256};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -189,6 +190,11 @@ impl RequestContext {
     /// Whether the current user may perform `action` at `path`. For showing a button, not for access control.
     pub fn is_allowed(&self, action: Action, path: &[PlaceId]) -> bool {
         matches!(decide_access(&self.principal(), action, path, Visibility::Public, self.today), AccessDecision::Yes(_))
+    }
+
+    /// Whether `thing` allows the step now, and the user has the step's permission at `path`.
+    pub fn may_take<S: Steps<Step: PartialEq>>(&self, thing: &S, step: S::Step, path: &[PlaceId]) -> bool {
+        thing.list_steps(|action| self.is_allowed(action, path)).contains(&step)
     }
 
     /// Whether to show a button: true if the user is allowed to perform `action`, or is not signed in yet.

@@ -204,6 +204,17 @@ impl Page {
         );
         self
     }
+    /// No form that writes has an action with this end.
+    #[track_caller]
+    pub fn offers_no(self, end: &str) -> Self {
+        assert!(
+            !self.forms().iter().any(|form| form.writes() && form.action.ends_with(end)),
+            "{} offers {end}",
+            self.path
+        );
+        self
+    }
+
     /// Goes where it leads (303), once.
     #[track_caller]
     pub fn follow(&self) -> Self {
