@@ -7,9 +7,10 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::PlaceId;
-use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::matter::{Matter, MatterStep};
 use civic::people::place::Place;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
 use web::parts::matter::load_authorised_matter;
 use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
@@ -51,7 +52,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
         number,
         title: about.title(),
         hamlets,
-        is_open: about.matter.plan < DecisionStageState::Decided,
+        is_open: about.matter.allows(MatterStep::Propose),
     })
     .render_ok()
 }

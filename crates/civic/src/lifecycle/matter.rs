@@ -10,6 +10,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::{MatterKind, MatterProgress, Stage, StageCondition, StageState, StageStates};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskKind, Waits};
 use crate::{refusals, str_enum, text, token};
@@ -145,6 +146,23 @@ refusals! {
         /// A text field is invalid.
         Text(TextFieldError),
     }
+}
+
+crate::steps! {
+    MatterStep for Matter(matter) -> MatterRefusal;
+    // A closed matter must first be taken up again as a topic.
+    Discuss(Convene) | Consult(KeepPoll):
+        if matter.merged_into.is_some() => Merged,
+        if matter.plan == DecisionStageState::Closed => OutOfOrder { from: matter.plan, to: DecisionStageState::Deliberated };
+    Propose(SayWeToo): if matter.plan >= DecisionStageState::Decided => TooLate { at: matter.plan };
+    Merge(HandleNeeds):
+        if matter.merged_into.is_some() => MergedElsewhere,
+        if matter.is_private() || matter.private_number.is_some() => Private,
+        if matter.plan > DecisionStageState::Topic => TooLate { at: matter.plan };
+    Absorb(HandleNeeds):
+        if matter.merged_into.is_some() => SurvivorMerged,
+        if matter.is_private() => Private,
+        if matter.plan == DecisionStageState::Closed => SurvivorClosed;
 }
 
 /// Creates the non-public matter for a new need.
@@ -336,27 +354,8 @@ pub fn merge_matters(from: &Matter, into: &Matter, under: &[Matter]) -> Result<M
     if from.id == into.id || from.merged_into == Some(into.id) || into.merged_into == Some(from.id) {
         return Err(MatterRefusal::AlreadyOne);
     }
-    if from.merged_into.is_some() {
-        return Err(MatterRefusal::MergedElsewhere);
-    }
-    if into.merged_into.is_some() {
-        return Err(MatterRefusal::SurvivorMerged);
-    }
-    if from.is_private() || into.is_private() || from.private_number.is_some() {
-        return Err(MatterRefusal::Private);
-    }
-    if !matches!(
-        from.plan,
-        DecisionStageState::Raised
-            | DecisionStageState::Sorted
-            | DecisionStageState::Answered
-            | DecisionStageState::Topic
-    ) {
-        return Err(MatterRefusal::TooLate { at: from.plan });
-    }
-    if into.plan == DecisionStageState::Closed {
-        return Err(MatterRefusal::SurvivorClosed);
-    }
+    from.check_step(MatterStep::Merge)?;
+    into.check_step(MatterStep::Absorb)?;
     if from.is_public() && !into.is_public() {
         return Err(MatterRefusal::SurvivorNotPublic);
     }
@@ -383,7 +382,7 @@ impl Waits for Matter {
             _ if self.is_small => return Vec::new(),
             (DecisionStageState::Topic, _) => PendingTaskKind::MatterTalk,
             (DecisionStageState::Deliberated, _) => PendingTaskKind::MatterDecide,
-            (DecisionStageState::Closed, _) => return Vec::new(),
+
             // The project or the promise holds the duty.
             _ if !self.ground.holds() => return Vec::new(),
             (DecisionStageState::Disclosed, None) | (_, Some((Stage::Build, StageState::Open))) => {
@@ -404,7 +403,7 @@ impl Waits for Matter {
             .filter(|_| kind == PendingTaskKind::MatterEvaluate && asks(StageCondition::Tried));
         PendingTask { from, ..PendingTask::new_staff_task(kind, self.place) }
             .with_matter(self.id)
-            .into_vec_if(self.is_public() && self.merged_into.is_none())
+            .into_vec_if(self.is_public() && self.allows(MatterStep::Discuss))
     }
 }
 

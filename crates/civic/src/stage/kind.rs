@@ -1,6 +1,6 @@
 //! The kinds of matter, and the conditions that `rules/stages.toml` sets for each.
 
-use super::{Stage, StageCondition, StageRefusal, StageState, StageStates, check_matter_public_and_unmerged};
+use super::{Stage, StageCondition, StageRefusal, StageState, StageStates, StageStep};
 use crate::build::project::{Project, ProjectState};
 use crate::decide::resolution::Resolution;
 use crate::lifecycle::matter::Matter;
@@ -134,7 +134,7 @@ impl Matter {
         resolutions: &[Resolution],
         projects: &[Project],
     ) -> Result<Self, ChangeKindRefusal> {
-        check_matter_public_and_unmerged(self)?;
+        self.in_stage(Stage::Decide).check_step(StageStep::ChangeKind)?;
         if kind == self.kind {
             return Err(ChangeKindRefusal::Same);
         }

@@ -187,6 +187,21 @@ refusals! {
     }
 }
 
+crate::steps! {
+    StageStep for MatterInStage = Matter::in_stage(matter, stage: Stage) -> StageRefusal;
+    Open(OpenStage):
+        if !matter.has_stages() => NotHere,
+        if matter.stages.get(stage) == StageState::Open => IsOpen;
+    Waive(Waive):
+        if !matter.has_stages() => NotHere,
+        if matter.stages.get(stage) != StageState::Ahead => IsOpen;
+    Work(OpenStage):
+        if !matter.has_stages() => NotHere,
+        if matter.stages.get(stage) != StageState::Open => NotOpen;
+    ChangeKind(ChangeKind): if !matter.has_stages() => NotHere;
+    Finish(OpenStage) needs Work: if stage == Stage::Decide => NotOpen;
+}
+
 /// Lists each entry condition of a stage with its status: met, waived or missing.
 pub fn evaluate_entry_conditions<'w>(
     kind: MatterKind,
@@ -239,10 +254,7 @@ pub fn waive_condition(
     let reason = faults.take_value_or_add_error(
         text::parse_multiline_text(form.reason, WAIVER_REASON_CHARS_MAX).map_err(TextFieldError::for_field("reason")),
     );
-    faults.take_value_or_add_error(check_matter_public_and_unmerged(matter));
-    if matter.stages.get(form.stage) != StageState::Ahead {
-        faults.add(StageRefusal::IsOpen);
-    }
+    faults.take_value_or_add_error(matter.in_stage(form.stage).check_step(StageStep::Waive));
     match evaluate_entry_conditions(matter.kind, form.stage, met, before)
         .into_iter()
         .find(|(condition, _)| *condition == form.condition)
@@ -268,11 +280,11 @@ pub fn waive_condition(
     faults.into_result(waiver)
 }
 
-fn check_matter_public_and_unmerged(matter: &Matter) -> Result<(), StageRefusal> {
-    if matter.merged_into.is_some() || !matter.is_public() { Err(StageRefusal::NotHere) } else { Ok(()) }
-}
-
 impl Matter {
+    fn has_stages(&self) -> bool {
+        self.is_public() && self.merged_into.is_none()
+    }
+
     /// Opens a stage if every condition is met or was waived. A finished stage reopens without checking its conditions,
     /// since more work may come (a defect, another survey).
     pub fn open_stage(
@@ -281,15 +293,11 @@ impl Matter {
         met: &[StageCondition],
         waivers: &[StageConditionWaiver],
     ) -> Result<Self, StageRefusal> {
-        check_matter_public_and_unmerged(self)?;
-        match self.stages.get(stage) {
-            StageState::Open => return Err(StageRefusal::IsOpen),
-            StageState::Done => return Ok(self.with_stage_state(stage, StageState::Open)),
-            StageState::Ahead if self.is_small && self.is_work_done() => {
-                return Ok(self.with_stage_state(stage, StageState::Open));
-            }
-            StageState::Ahead => {}
+        self.in_stage(stage).check_step(StageStep::Open)?;
+        if self.stages.get(stage) == StageState::Done || (self.is_small && self.is_work_done()) {
+            return Ok(self.with_stage_state(stage, StageState::Open));
         }
+
         let missing = evaluate_entry_conditions(self.kind, stage, met, waivers)
             .into_iter()
             .filter(|(_, passed)| *passed == ConditionStatus::Missing);
@@ -336,17 +344,13 @@ impl Matter {
 
     /// Marks a stage as done. Callers check first that no work of the stage is left.
     pub fn finish_stage(&self, stage: Stage) -> Result<Self, StageRefusal> {
-        check_matter_public_and_unmerged(self)?;
-        if stage == Stage::Decide || self.stages.get(stage) != StageState::Open {
-            return Err(StageRefusal::NotOpen);
-        }
+        self.in_stage(stage).check_step(StageStep::Finish)?;
         Ok(self.with_stage_state(stage, StageState::Done))
     }
 
     /// Fails unless the stage is open. The stage's entities call this before they write.
     pub fn check_stage_open(&self, stage: Stage) -> Result<(), StageRefusal> {
-        check_matter_public_and_unmerged(self)?;
-        if self.stages.get(stage) == StageState::Open { Ok(()) } else { Err(StageRefusal::NotOpen) }
+        self.in_stage(stage).check_step(StageStep::Work)
     }
 
     fn with_stage_state(&self, stage: Stage, state: StageState) -> Self {

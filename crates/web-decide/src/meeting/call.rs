@@ -20,7 +20,7 @@ use civic::decide::meeting::{
 };
 use civic::id::{ConvocationId, MatterId, MeetingId, PlaceId};
 use civic::lifecycle::code::PublicNumber;
-use civic::lifecycle::matter::{DecisionStageState, Matter, MatterRefusal};
+use civic::lifecycle::matter::{Matter, MatterStep};
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
@@ -442,7 +442,7 @@ pub(super) fn check_agenda_matter(
     id: MatterId,
 ) -> Result<()> {
     let matter = uow.get(id)?;
-    check_matter_open(&matter)?;
+    matter.check_step(MatterStep::Discuss).refuse()?;
     if matter.place != meeting.place && !place::ancestor_ids(uow.tx, matter.place)?.contains(&meeting.place) {
         return Err(Error::refused(&AgendaRefusal::Elsewhere { title: matter.title.unwrap_or_default() }));
     }
@@ -576,19 +576,6 @@ pub(super) async fn new(
         }
     }
     build_call_meeting_page(&ctx, build_new_meeting_context(&w, &heard, &choices), form).await?.render_unprocessable()
-}
-
-/// Refuses a merged or closed matter. A closed one must first be reopened as a topic.
-fn check_matter_open(matter: &Matter) -> Result<()> {
-    if matter.merged_into.is_some() {
-        return Err(Error::refused(&MatterRefusal::Merged));
-    }
-    if matter.plan == DecisionStageState::Closed {
-        let refusal =
-            MatterRefusal::OutOfOrder { from: DecisionStageState::Closed, to: DecisionStageState::Deliberated };
-        return Err(Error::refused(&refusal));
-    }
-    Ok(())
 }
 
 /// Chooses the audit log verb: `Convene`, or `Close` if the meeting was closed at once because its notice period was

@@ -8,8 +8,9 @@ use axum::response::Response;
 use civic::decide::option::{AdviserNote, Feasibility, OPTION_TEXT_CHARS_MAX, TopicOption};
 use civic::decide::topic::{Topic, TopicState};
 use civic::id::{MatterId, OptionId};
-use civic::lifecycle::matter::DecisionStageState;
+use civic::lifecycle::matter::MatterStep;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::Tx;
 use store::decide::option;
@@ -72,7 +73,7 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, form: FormSta
         options,
         own_words: proposals.iter().filter_map(|(idea, one)| Some((idea.option?, one.words.clone()))).collect(),
         proposals: build_proposal_items(&proposals, ctx),
-        may_propose: about.matter.plan < DecisionStageState::Decided
+        may_propose: about.matter.allows(MatterStep::Propose)
             && ctx.should_show_button(Action::SayWeToo, &[about.matter.place]),
         verdicts: ctx.locale().enum_select_options(Feasibility::ALL),
     }))

@@ -15,12 +15,13 @@ use civic::id::{MatterId, OptionId, PlaceId};
 use civic::intake::need::Need;
 use civic::intake::proposal::ProposalRefusal;
 use civic::lifecycle::code::PublicNumber;
-use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::matter::{DecisionStageState, Matter, MatterStep};
 use civic::people::place::{Place, PlaceLevel, find_village};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::revision::RevisionRefusal;
 use civic::rules::{DecisionBody, PreliminaryStepBody};
+use civic::steps::Steps;
 use civic::text;
 use civic::token::StrEnum;
 use store::Tx;
@@ -147,7 +148,7 @@ fn list_related_matters(tx: &mut Tx<'_>, own: &Matter, ancestors: &[Place]) -> R
         found.extend(listed.into_iter().map(|one| one.matter));
     }
     let mut seen = std::collections::BTreeSet::from([own.id]);
-    found.retain(|one| one.merged_into.is_none() && one.plan < DecisionStageState::Decided && seen.insert(one.id));
+    found.retain(|one| one.merged_into.is_none() && one.allows(MatterStep::Propose) && seen.insert(one.id));
     Ok(found)
 }
 

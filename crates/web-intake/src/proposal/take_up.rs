@@ -13,8 +13,9 @@ use civic::intake::idea::{IdeaLinks, IdeaRefusal};
 use civic::intake::need::{AdoptionDecision, AnswerForm, NeedState, TriageDecision, TriageForm};
 use civic::intake::proposal::{Proposal, ProposalKind};
 use civic::intake::referral::HandlingParty;
-use civic::lifecycle::matter::{Category, DecisionStageState, Matter, MatterRefusal, create_public_matter};
+use civic::lifecycle::matter::{Category, DecisionStageState, Matter, MatterRefusal, MatterStep, create_public_matter};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::UnitOfWork;
 use store::decide::{option, topic};
@@ -33,7 +34,7 @@ fn get_or_create_matter(uow: &mut UnitOfWork<'_, '_>, loaded: &PlacedProposal) -
         // A merge must not carry the proposal to a place where its supporters have no vote.
         if loaded.place_path().contains(&own.place)
             && own.is_public()
-            && own.plan < DecisionStageState::Decided
+            && own.allows(MatterStep::Propose)
             && !is_voted_on
         {
             return Ok(own);

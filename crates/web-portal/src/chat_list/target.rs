@@ -13,13 +13,14 @@ use civic::decide::option::TopicOption;
 use civic::decide::sounding::StrawPollSubject;
 use civic::ground::Grounded;
 use civic::id::{MeetingId, MotionId, PlaceId, ResidentId};
-use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::matter::{Matter, MatterStep};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::{Place, find_village};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::public::Public;
 use civic::record::AuditVerb;
 use civic::rules::{Rules, RulesInForce, VoteCountingMode};
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use importers::chat_list::{
@@ -300,7 +301,7 @@ impl ChatListTarget {
 
 /// Whether a matter accepts an informal poll (sounding) from a chat list.
 pub(super) fn accepts_informal_poll(matter: &Matter) -> bool {
-    matter.is_public() && matter.merge_target_or_own_id() == matter.id && matter.plan != DecisionStageState::Closed
+    matter.is_public() && matter.allows(MatterStep::Consult)
 }
 
 /// Saves the list's pledges with their givers' names hidden, because a chat message is not consent to be named in the

@@ -9,6 +9,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::project::ProjectState;
+use civic::decide::promise::PromiseStep;
 use civic::decide::resolution::Resolution;
 use civic::id::PlaceId;
 use civic::lifecycle::code::PublicNumber;
@@ -18,8 +19,9 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::stage::{
     self as law, ChangeKindRefusal, ConditionStatus, MatterKind, MatterProgress, Stage, StageCondition,
-    StageConditionWaiver, StageState, WaiverForm,
+    StageConditionWaiver, StageState, StageStep, WaiverForm,
 };
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::build::project;
 use store::decide::resolution;
@@ -132,7 +134,7 @@ fn build_action_links(
     let owed = loaded
         .progress
         .resolution_promises()
-        .filter(|one| one.can_be_marked_done())
+        .filter(|one| one.on(ctx.today).allows(PromiseStep::MarkDone))
         .min_by_key(|one| !one.is_open())
         .map(|one| format!("/promises/{}/done", one.id));
     let survey = loaded.progress.surveys.is_empty().then(|| at("survey"));
@@ -241,7 +243,8 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         state: state_css_class(state),
         state_words: w.enum_label(state),
         waivable: missing.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        waive: (ahead && !missing.is_empty() && ctx.is_allowed(Action::Waive, &path)).then(|| format!("{here}/waive")),
+        waive: (!missing.is_empty() && ctx.may_take(&loaded.matter.in_stage(stage), StageStep::Waive, &path))
+            .then(|| format!("{here}/waive")),
         is_small: loaded.matter.is_small,
         missing: ahead && !missing.is_empty(),
         conditions,

@@ -5,7 +5,7 @@ use app::Result;
 use app::lifecycle::matter::page_data::MatterPageData;
 use civic::cash::serving::BookSubject;
 use civic::ground::Ground;
-use civic::lifecycle::matter::{DISCUSSION_STATES, DecisionStageState};
+use civic::lifecycle::matter::{DISCUSSION_STATES, MatterStep};
 use civic::people::place::PlaceKind;
 use civic::people::standing::Action;
 use civic::stage::{MatterKind, Stage, StageState};
@@ -47,7 +47,7 @@ pub(super) async fn list_actions(
         (is_works || matter.kind == MatterKind::Service) && (matter.stages.manage == StageState::Open || is_built);
     let plans =
         is_works && may(Action::PlanProject) && !super::pages::load_valid_resolutions(ctx, loaded).await?.is_empty();
-    let consults = matter.plan != DecisionStageState::Closed && may(Action::KeepPoll);
+    let consults = ctx.may_take(matter, MatterStep::Consult, &path);
     let has_levy = levies.iter().any(|levy| levy.is_public());
     let may_levy =
         is_works && may(Action::KeepLevy) && loaded.ancestors.iter().any(|one| one.kind == PlaceKind::Village);
