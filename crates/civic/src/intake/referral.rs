@@ -8,12 +8,13 @@ use crate::id::{FileId, InspectionId, MatterId, NeedId, OrganisationId, PlaceId,
 use crate::intake::complaint::GovernmentLevel;
 use crate::intake::need::{Need, NeedEntryPoint, NeedRefusal, NeedState, TriageDecision};
 use crate::lifecycle::matter::Matter;
-use crate::manage::inspection::Inspection;
+use crate::manage::inspection::{Inspection, InspectionStep};
 use crate::people::organisation::{Organisation, OrganisationState};
 use crate::people::place::PlaceLevel;
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::TextFieldError;
 use crate::rules::{RuleRef, RulesInForce};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, never_waits};
 use crate::{refusals, str_enum, text};
@@ -167,7 +168,7 @@ impl Ticket {
         Self {
             subject: fault.id.uuid(),
             place: fault.place,
-            open: fault.is_open(),
+            open: fault.allows(InspectionStep::Refer),
             public: false,
             due: fault.due_on,
             last,

@@ -6,14 +6,16 @@
 //!
 //! States and omissions: `docs/states/convention.md`.
 
-use super::facility::{Facility, FacilityState};
+use super::facility::Facility;
 use crate::decide::meeting::{Meeting, MeetingKind, MeetingState};
 use crate::id::{ConventionId, FacilityId, MatterId, MeetingId, PlaceId};
+use crate::manage::facility::FacilityStep;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
 use crate::rules::DecisionBody;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -117,6 +119,14 @@ refusals! {
     }
 }
 
+crate::steps! {
+    ConventionStep for UpkeepAgreement(agreement) -> UpkeepAgreementRefusal;
+    Edit(KeepFacility) | Adopt(KeepFacility):
+        if agreement.state != UpkeepAgreementState::Draft => State { state: agreement.state };
+    Replace(KeepFacility) | End(KeepFacility):
+        if agreement.state != UpkeepAgreementState::InForce => State { state: agreement.state };
+}
+
 /// Form input for a convention.
 #[derive(Clone, Copy, Debug)]
 pub struct UpkeepAgreementForm<'a> {
@@ -205,13 +215,13 @@ pub fn create_draft_agreement(
     before: Option<(&UpkeepAgreement, &str)>,
     (id, now): (ConventionId, Timestamp),
 ) -> Result<UpkeepAgreement, UpkeepAgreementRefusal> {
-    if facility.state == FacilityState::Removed {
+    if !facility.allows(FacilityStep::Arrange) {
         return Err(UpkeepAgreementRefusal::Gone);
     }
     let (replaces, reason) = match before {
         None => (None, None),
         Some((before, reason)) => {
-            if before.state != UpkeepAgreementState::InForce || before.facility != facility.id {
+            if !before.allows(ConventionStep::Replace) || before.facility != facility.id {
                 return Err(UpkeepAgreementRefusal::Replaced);
             }
             (
@@ -241,13 +251,9 @@ pub fn create_draft_agreement(
 }
 
 impl UpkeepAgreement {
-    fn check_state(&self, state: UpkeepAgreementState) -> Result<(), UpkeepAgreementRefusal> {
-        if self.state == state { Ok(()) } else { Err(UpkeepAgreementRefusal::State { state: self.state }) }
-    }
-
     /// Replaces the terms of a draft.
     pub fn edit_terms(&self, terms: UpkeepAgreementTerms) -> Result<Self, UpkeepAgreementRefusal> {
-        self.check_state(UpkeepAgreementState::Draft)?;
+        self.check_step(ConventionStep::Edit)?;
         Ok(Self { terms, ..self.clone() })
     }
 
@@ -260,7 +266,7 @@ impl UpkeepAgreement {
         today: Day,
     ) -> Result<Self, Vec<UpkeepAgreementRefusal>> {
         let mut faults = ValidationErrors::<UpkeepAgreementRefusal>::default();
-        faults.take_value_or_add_error(self.check_state(UpkeepAgreementState::Draft));
+        faults.take_value_or_add_error(self.check_step(ConventionStep::Adopt));
         if self.terms.meeting.is_none() && self.terms.agreed_by.is_none() {
             faults.add(UpkeepAgreementRefusal::NobodyAgreed);
         }
@@ -295,7 +301,7 @@ impl UpkeepAgreement {
 
     /// Ends the convention because `by` replaces it.
     pub fn mark_replaced(&self, by: &UpkeepAgreement, today: Day) -> Result<Self, UpkeepAgreementRefusal> {
-        self.check_state(UpkeepAgreementState::InForce)?;
+        self.check_step(ConventionStep::Replace)?;
         if by.replaces != Some(self.id) {
             return Err(UpkeepAgreementRefusal::Replaced);
         }
@@ -309,7 +315,7 @@ impl UpkeepAgreement {
 
     /// Ends the convention with a reason.
     pub fn end(&self, reason: &str, today: Day) -> Result<Self, UpkeepAgreementRefusal> {
-        self.check_state(UpkeepAgreementState::InForce)?;
+        self.check_step(ConventionStep::End)?;
         let reason = text::parse_multiline_text(reason, AGREEMENT_TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("reason"))?;
         Ok(Self {
@@ -331,11 +337,11 @@ impl Waits for UpkeepAgreement {
     fn waits(&self, facility: &PendingTaskParent) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&facility.title);
-        match (self.state, self.terms.until) {
-            (UpkeepAgreementState::Draft, _) => duty(PendingTaskKind::ConventionAdopt)
+        match self.terms.until {
+            _ if self.allows(ConventionStep::Adopt) => duty(PendingTaskKind::ConventionAdopt)
                 .with_visibility(PendingTaskVisibility::Committee)
                 .into_vec_if(facility.open),
-            (UpkeepAgreementState::InForce, Some(until)) => {
+            Some(until) if self.allows(ConventionStep::End) => {
                 vec![
                     duty(PendingTaskKind::ConventionEnd)
                         .with_first_shown_day(until.plus_days(-UPCOMING_WINDOW_DAYS))
@@ -343,7 +349,7 @@ impl Waits for UpkeepAgreement {
                         .with_pending_since_day(self.in_force_on),
                 ]
             }
-            (UpkeepAgreementState::InForce, None) | (UpkeepAgreementState::Ended, _) => Vec::new(),
+            _ => Vec::new(),
         }
     }
 }

@@ -146,6 +146,15 @@ refusals! {
     }
 }
 
+crate::steps! {
+    FacilityStep for Facility(facility) -> FacilityRefusal;
+    // `Arrange` adds something to it: an agreement, a roster, a plan, an order, or something to book.
+    Edit(KeepFacility) | Arrange(KeepFacility) | Remove(KeepFacility) | Report(ReportFault):
+        if facility.state == FacilityState::Removed => State { state: facility.state };
+    Close(KeepFacility) needs Edit: if facility.state == FacilityState::Closed => State { state: facility.state };
+    Reopen(KeepFacility): if facility.state != FacilityState::Closed => State { state: facility.state };
+}
+
 /// Form input for a facility.
 #[derive(Clone, Copy, Debug)]
 pub struct FacilityForm<'a> {
@@ -307,19 +316,15 @@ pub fn register_facility(
 }
 
 impl Facility {
-    fn check_state_not_in(&self, refused: &[FacilityState]) -> Result<(), FacilityRefusal> {
-        if refused.contains(&self.state) { Err(FacilityRefusal::State { state: self.state }) } else { Ok(()) }
-    }
-
     /// Replaces the facility's details. The previous values stay in the audit log.
     pub fn edit(&self, sheet: FacilityDetails) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::Removed])?;
+        self.check_step(FacilityStep::Edit)?;
         Ok(Self { sheet, ..self.clone() })
     }
 
     /// Adds photos, up to `FACILITY_PHOTOS_MAX`.
     pub fn add_photos(&self, more: &[FileId]) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::Removed])?;
+        self.check_step(FacilityStep::Edit)?;
         let photos: Vec<FileId> = self.photos.iter().chain(more).copied().collect();
         if photos.len() > FACILITY_PHOTOS_MAX {
             return Err(FacilityRefusal::TooManyPhotos { max: i64::try_from(FACILITY_PHOTOS_MAX).unwrap_or(i64::MAX) });
@@ -330,7 +335,7 @@ impl Facility {
     /// Marks the facility as faulty after a defect report. A closed facility stays closed, since people are already
     /// kept away.
     pub fn mark_faulty(&self) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::Removed])?;
+        self.check_step(FacilityStep::Report)?;
         let state = if self.state == FacilityState::Closed { FacilityState::Closed } else { FacilityState::Faulty };
         Ok(Self { state, ..self.clone() })
     }
@@ -343,7 +348,7 @@ impl Facility {
 
     /// Closes the facility temporarily, with a reason.
     pub fn close_temporarily(&self, reason: &str) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::Closed, FacilityState::Removed])?;
+        self.check_step(FacilityStep::Close)?;
         let reason =
             text::parse_multiline_text(reason, FACILITY_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: FacilityState::Closed, state_reason: Some(reason), ..self.clone() })
@@ -351,14 +356,14 @@ impl Facility {
 
     /// Reopens a closed facility. With open defects it becomes faulty.
     pub fn reopen(&self, faults: i64) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::InService, FacilityState::Faulty, FacilityState::Removed])?;
+        self.check_step(FacilityStep::Reopen)?;
         let state = if faults > 0 { FacilityState::Faulty } else { FacilityState::InService };
         Ok(Self { state, state_reason: None, ..self.clone() })
     }
 
     /// Marks the facility as removed. Its page stays and shows the reason.
     pub fn mark_removed(&self, reason: &str) -> Result<Self, FacilityRefusal> {
-        self.check_state_not_in(&[FacilityState::Removed])?;
+        self.check_step(FacilityStep::Remove)?;
         let reason =
             text::parse_multiline_text(reason, FACILITY_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: FacilityState::Removed, state_reason: Some(reason), ..self.clone() })

@@ -15,6 +15,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::TextFieldError;
 use crate::rules::{RuleRef, RulesInForce};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -119,6 +120,13 @@ refusals! {
     }
 }
 
+crate::steps! {
+    InspectionStep for Inspection(note) -> InspectionRefusal;
+    Answer(KeepFacility) | Settle(KeepFacility) | Refer(KeepFacility): if !note.is_open() => State { state: note.state };
+    // A danger's clock measures the time until the first answer.
+    MarkDanger(KeepFacility): if note.state != InspectionState::Open => State { state: note.state };
+}
+
 /// Form input for an inspection note.
 #[derive(Clone, Copy, Debug)]
 pub struct InspectionForm<'a> {
@@ -185,14 +193,10 @@ impl Inspection {
         matches!(self.state, InspectionState::Open | InspectionState::Answered)
     }
 
-    fn check_open(&self) -> Result<(), InspectionRefusal> {
-        if self.is_open() { Ok(()) } else { Err(InspectionRefusal::State { state: self.state }) }
-    }
-
     /// Records how and by which day the defect will be mended. A second answer replaces the first, which stays in the
     /// audit log.
     pub fn record_answer(&self, answer: &str, promised: Option<Day>, today: Day) -> Result<Self, InspectionRefusal> {
-        self.check_open()?;
+        self.check_step(InspectionStep::Answer)?;
         let answer =
             text::parse_multiline_text(answer, REPORT_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("answer"))?;
         if promised.is_some_and(|day| day < today) {
@@ -225,7 +229,7 @@ impl Inspection {
         on: Day,
         today: Day,
     ) -> Result<Self, InspectionRefusal> {
-        self.check_open()?;
+        self.check_step(InspectionStep::Settle)?;
         let answer =
             text::parse_multiline_text(answer, REPORT_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("answer"))?;
         if on > today {
@@ -290,7 +294,7 @@ impl Waits for Inspection {
             .with_detail(&self.answer)
             .with_due_day(self.due_on)
             .with_pending_since_day(self.noted_on)
-            .into_vec_if(matches!(self.state, InspectionState::Open | InspectionState::Answered));
+            .into_vec_if(self.allows(InspectionStep::Settle));
         referral::assign_pending_tasks_to_office(duties, last.as_ref())
     }
 }

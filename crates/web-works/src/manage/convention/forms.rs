@@ -9,10 +9,11 @@ use axum::response::Response;
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::id::{ConventionId, MeetingId};
 use civic::manage::convention::{
-    self as law, UpkeepAgreement, UpkeepAgreementForm, UpkeepAgreementState, UpkeepAgreementTerms,
+    self as law, ConventionStep, UpkeepAgreement, UpkeepAgreementForm, UpkeepAgreementTerms,
 };
-use civic::manage::facility::FacilityState;
+use civic::manage::facility::FacilityStep;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::decide::meeting;
 use store::manage::convention;
 use web::parts::facility::FacilityData;
@@ -147,7 +148,7 @@ pub(super) async fn show_new_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    if loaded.facility.state == FacilityState::Removed {
+    if !loaded.facility.allows(FacilityStep::Arrange) {
         return Ok(redirect_see_other(&loaded.href()));
     }
     let mut form = FormState::empty(&ctx.app);
@@ -209,7 +210,7 @@ pub(super) async fn create_convention(
 
 pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = load_authorised_convention(&ctx, &id).await?;
-    if found.one.state != UpkeepAgreementState::Draft {
+    if !found.one.allows(ConventionStep::Edit) {
         return Ok(redirect_see_other(&format!("/conventions/{}", found.one.id)));
     }
     let form = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
@@ -290,7 +291,7 @@ fn build_end_convention_page(ctx: &RequestContext, found: &ConventionData, form:
 
 pub(super) async fn show_end_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = load_authorised_convention(&ctx, &id).await?;
-    if found.one.state != UpkeepAgreementState::InForce {
+    if !found.one.allows(ConventionStep::End) {
         return Ok(redirect_see_other(&format!("/conventions/{id}")));
     }
     build_end_convention_page(&ctx, &found, FormState::empty(&ctx.app)).render_ok()

@@ -6,8 +6,10 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::meeting::Meeting;
 use civic::id::ConventionId;
-use civic::manage::convention::{UpkeepAgreement, UpkeepAgreementState};
-use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::manage::convention::{ConventionStep, UpkeepAgreement, UpkeepAgreementState};
+use civic::manage::facility::FacilityStep;
+use civic::people::standing::{StaffRole, Visibility};
+use civic::steps::Steps;
 use civic::time::Day;
 use pdf::document::{DocumentPart, PrintableDocument};
 use store::manage::convention;
@@ -118,13 +120,13 @@ struct ConventionPage {
 pub(super) async fn show_convention(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (found, _) = load_authorised_convention(&ctx, &id).await?;
     let (one, id) = (&found.one, found.one.id);
-    let keeps = ctx.is_allowed(Action::KeepFacility, &found.loaded.place_path());
-    if keeps && found.one.state == UpkeepAgreementState::Draft {
+    let may = |step| ctx.may_take(one, step, &found.loaded.place_path());
+    if may(ConventionStep::Edit) {
         return Ok(redirect_see_other(&format!("/conventions/{id}/edit")));
     }
     let (w, today) = (ctx.locale(), ctx.today);
     let (adopted, adopted_href) = describe_adoption(&found, &w, today);
-    let stands = one.state == UpkeepAgreementState::InForce;
+
     let ended = one.ended_on.map(|on| {
         let because = one.ended_because.clone().unwrap_or_default();
         w.t2("convention-ended", "day", w.format_full_day(&on), "reason", because)
@@ -150,8 +152,9 @@ pub(super) async fn show_convention(ctx: RequestContext, Path(id): Path<String>)
             })
             .collect(),
         print: format!("/conventions/{id}/print"),
-        correct: (keeps && stands).then(|| format!("{}/convention?replaces={id}", found.loaded.href())),
-        end: (keeps && stands).then(|| format!("/conventions/{id}/end")),
+        correct: (may(ConventionStep::Replace) && found.loaded.facility.allows(FacilityStep::Arrange))
+            .then(|| format!("{}/convention?replaces={id}", found.loaded.href())),
+        end: may(ConventionStep::End).then(|| format!("/conventions/{id}/end")),
         layout: found.loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

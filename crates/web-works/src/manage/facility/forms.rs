@@ -14,13 +14,14 @@ use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::{
     self as law, FACILITY_PHOTOS_MAX, Facility, FacilityDetails, FacilityForm, FacilityKind, FacilityOrigin,
-    FacilityState, UpkeepMode,
+    FacilityStep, UpkeepMode,
 };
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::point::{GeoPoint, GeodeticDatum};
 use civic::record::AuditVerb;
 use civic::stage::{MatterKind, Stage};
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::UnitOfWork;
@@ -299,8 +300,7 @@ async fn save_new_facility(
 fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState) -> Page<FacilityFormPage> {
     let w = ctx.locale();
     let href = loaded.href();
-    let state = loaded.facility.state;
-    let gone = state == FacilityState::Removed;
+
     let at = |part: &str| format!("{href}/{part}");
     Page(FacilityFormPage {
         about: loaded.caption(&w),
@@ -315,9 +315,10 @@ fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState)
         own: Some(FacilityActionsView {
             photos: at("photos"),
             photos_max: FACILITY_PHOTOS_MAX.saturating_sub(loaded.facility.photos.len()),
-            close: (!gone && state != FacilityState::Closed).then(|| at("close")),
-            reopen: (state == FacilityState::Closed).then(|| at("reopen")),
-            remove: (!gone && ctx.acting_organisation().is_none()).then(|| at("remove")),
+            close: loaded.facility.allows(FacilityStep::Close).then(|| at("close")),
+            reopen: loaded.facility.allows(FacilityStep::Reopen).then(|| at("reopen")),
+            remove: (loaded.facility.allows(FacilityStep::Remove) && ctx.acting_organisation().is_none())
+                .then(|| at("remove")),
         }),
         gate: None,
         form,
@@ -345,7 +346,7 @@ fn prefill_from_details(ctx: &RequestContext, sheet: &FacilityDetails) -> FormSt
 
 pub(super) async fn show_edit_form(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    if loaded.facility.state == FacilityState::Removed {
+    if !loaded.facility.allows(FacilityStep::Edit) {
         return Ok(redirect_see_other(&loaded.href()));
     }
     let form = prefill_from_details(&ctx, &loaded.facility.sheet);

@@ -7,13 +7,14 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::RosterId;
 use civic::intake::need::Need;
-use civic::manage::convention::{UpkeepAgreement, UpkeepAgreementState};
-use civic::manage::facility::FacilityState;
+use civic::manage::convention::{ConventionStep, UpkeepAgreement};
+use civic::manage::facility::{FacilityState, FacilityStep};
 use civic::manage::inspection::{Inspection, InspectionFinding, InspectionState};
 use civic::manage::roster::{Roster, RosterState};
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use civic::time::Day;
 use pdf::document::{DocumentPart, PrintableDocument};
 use store::files;
@@ -225,10 +226,10 @@ pub(super) async fn show_facility(
     )
     .await?;
     let href = loaded.href();
-    let gone = one.state == FacilityState::Removed;
+    let arranges = keeps && one.allows(FacilityStep::Arrange);
     let public = around.conventions.iter().filter(|one| keeps || one.is_public());
     let convention_link = |one: &UpkeepAgreement| {
-        let edit = if one.state == UpkeepAgreementState::Draft { "/edit" } else { "" };
+        let edit = if one.allows(ConventionStep::Edit) { "/edit" } else { "" };
         let until =
             one.terms.until.map(|day| w.t1("convention-until-is", "day", w.format_full_day(&day))).unwrap_or_default();
         let text = one.terms.what.chars().take(60).collect();
@@ -248,7 +249,8 @@ pub(super) async fn show_facility(
         },
     };
     let well = around.notes.iter().find(|note| note.finding == InspectionFinding::Well);
-    let map = web::map::figure::render_small_map(&ctx, one.sheet.at.filter(|_| !gone)).await?;
+    let map =
+        web::map::figure::render_small_map(&ctx, one.sheet.at.filter(|_| one.state != FacilityState::Removed)).await?;
     let page = FacilityPage {
         map,
         matrix,
@@ -262,7 +264,7 @@ pub(super) async fn show_facility(
         stopped: one.state_reason.clone().map(|reason| (w.enum_label(one.state), reason)),
         manager: one.sheet.manager.clone(),
         contact: one.sheet.contact.clone(),
-        report: (!gone).then(|| format!("{href}/report")),
+        report: one.allows(FacilityStep::Report).then(|| format!("{href}/report")),
         plate: format!("{href}/plate"),
         facts: build_facility_detail_rows(loaded, &w, today),
         photos: (1..=one.photos.len())
@@ -278,17 +280,15 @@ pub(super) async fn show_facility(
         conventions: public.map(convention_link).collect(),
         rosters: around.rosters.iter().map(roster_link).collect(),
         back: build_origin_links(&around, &w, today),
-        edit: (keeps && !gone).then(|| format!("{href}/edit")),
-        convention: (keeps && !gone)
-            .then(|| format!("{href}/convention"))
-            .filter(|href| ctx.is_link_target_active(href)),
-        roster: (keeps && !gone).then(|| format!("{href}/roster")).filter(|href| ctx.is_link_target_active(href)),
+        edit: (keeps && one.allows(FacilityStep::Edit)).then(|| format!("{href}/edit")),
+        convention: arranges.then(|| format!("{href}/convention")).filter(|href| ctx.is_link_target_active(href)),
+        roster: arranges.then(|| format!("{href}/roster")).filter(|href| ctx.is_link_target_active(href)),
         bookables: around
             .bookables
             .iter()
             .map(|own| crate::manage::booking::build_bookable_item(own, one, &w))
             .collect(),
-        bookable: (keeps && !gone).then(|| format!("{href}/bookable")).filter(|href| ctx.is_link_target_active(href)),
+        bookable: arranges.then(|| format!("{href}/bookable")).filter(|href| ctx.is_link_target_active(href)),
         layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

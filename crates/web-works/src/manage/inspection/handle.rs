@@ -8,9 +8,10 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use civic::id::InspectionId;
 use civic::intake::referral::HandlingParty;
-use civic::manage::inspection::{Inspection, REPORT_TEXT_CHARS_MAX};
+use civic::manage::inspection::{Inspection, InspectionStep, REPORT_TEXT_CHARS_MAX};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use web::parts::facility::{FacilityData, load_facility_data_by_id};
 use web::parts::{referral, voice_note};
@@ -103,9 +104,10 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) ->
         due: due.map(|due| w.t1("inspection-due", "day", w.format_day(&due, &today))),
         left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
-        waits: note.is_open(),
+        waits: note.allows(InspectionStep::Answer),
         danger: found.danger.0.clone(),
-        refer: (note.is_open() && ctx.acting_organisation().is_none()).then(|| format!("/referrals/{}", note.id)),
+        refer: (note.allows(InspectionStep::Refer) && ctx.acting_organisation().is_none())
+            .then(|| format!("/referrals/{}", note.id)),
         order: format!("{}/work-order?fault={}", found.loaded.href(), note.id.public_alias()),
         max: REPORT_TEXT_CHARS_MAX,
         href,

@@ -8,10 +8,11 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::intake::danger::HazardKind;
 use civic::lifecycle::code::ReceiptCode;
-use civic::manage::facility::FacilityState;
+use civic::manage::facility::FacilityStep;
 use civic::manage::inspection::{self as law, InspectionFinding, InspectionForm, REPORT_TEXT_CHARS_MAX};
 use civic::people::standing::Visibility;
 use civic::record::{Actor, AuditVerb};
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::files::FileKind;
 use store::intake::referral::{TicketId, route_to_office};
@@ -58,7 +59,7 @@ fn build_report_page(ctx: &RequestContext, loaded: &FacilityData, form: FormStat
         hazards: list_hazard_options(&w, Some("danger-fault-none")),
         names: resident.is_some_and(|one| one.own),
         helped: resident.filter(|one| !one.own).and_then(|one| one.name.clone()),
-        gone: loaded.facility.state == FacilityState::Removed,
+        gone: !loaded.facility.allows(FacilityStep::Report),
         max: REPORT_TEXT_CHARS_MAX,
         form,
         layout: loaded.page_layout(ctx),

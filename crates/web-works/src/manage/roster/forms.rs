@@ -10,8 +10,8 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::ground::Grounded;
 use civic::id::{RosterId, SlotId};
-use civic::manage::facility::FacilityState;
-use civic::manage::roster::{self as law, RosterShift, RosterSite, RosterStep, ShiftLength, ShiftSeriesForm};
+use civic::manage::facility::{FacilityStep};
+use civic::manage::roster::{RosterShift, RosterSite, RosterStep, ShiftLength, ShiftSeriesForm, self as law};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::steps::Steps;
@@ -129,7 +129,7 @@ pub(super) async fn show_facility_roster_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
-    if loaded.facility.state == FacilityState::Removed {
+    if !loaded.facility.allows(FacilityStep::Arrange) {
         return Ok(redirect_see_other(&loaded.href()));
     }
     let mut form = default_form_state(&ctx, false);

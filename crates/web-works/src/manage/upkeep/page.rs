@@ -7,7 +7,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::movement::Movement;
-use civic::manage::facility::FacilityState;
+use civic::manage::facility::FacilityStep;
 use civic::manage::inspection_plan::InspectionPlan;
 use civic::manage::upkeep_account::YearlyUpkeepStatement;
 use civic::manage::work_order::{WorkOrder, WorkOrderState, WorkOrderStep};
@@ -163,7 +163,7 @@ pub(super) async fn show_upkeep(ctx: RequestContext, Path(number): Path<String>,
     let mut money = read.await?;
     let more_money = money.as_mut().is_some_and(|(.., movements)| truncate_to_page(movements, ENDED_WORK_ORDERS_MAX));
     let more = truncate_to_page(&mut ended, ENDED_WORK_ORDERS_MAX);
-    let gone = one.state == FacilityState::Removed;
+    let gone = !one.allows(FacilityStep::Arrange);
     let keeps = ctx.is_allowed(Action::KeepFacility, &loaded.place_path())
         || matrix_permissions::has_responsibility_role(
             &ctx,
