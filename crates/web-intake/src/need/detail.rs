@@ -20,7 +20,7 @@ use civic::decide::promise::Promise;
 use civic::id::{AccountId, NeedId, PlaceId, SurveyId};
 use civic::intake::answer::AnswerDelivery;
 use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep};
-use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::matter::{Matter, MatterStep};
 use civic::people::organisation::Organisation;
 use civic::people::place::{Place, find_village, format_full_place_name};
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -122,7 +122,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 LookAlikes::default()
             };
             alikes.matters.retain(|one| {
-                one.plan != DecisionStageState::Closed
+                one.allows(MatterStep::Absorb)
                     && one.id != living.id
                     && same.as_ref().is_none_or(|same| same.id != one.id)
             });
@@ -173,17 +173,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
 fn can_merge(need: &Need, own: &Matter) -> bool {
     let (_, own) = need.undo_household_triage(own);
 
-    own.merged_into.is_none()
-        && own.private_number.is_none()
-        && !own.is_private()
-        && !need.needs_own_answer()
-        && matches!(
-            own.plan,
-            DecisionStageState::Raised
-                | DecisionStageState::Sorted
-                | DecisionStageState::Answered
-                | DecisionStageState::Topic
-        )
+    own.allows(MatterStep::Merge) && !need.needs_own_answer()
 }
 
 /// Whether the user may read what only some of the village's staff may: a confidential case, or a private answer.
@@ -455,7 +445,7 @@ fn build_need_page(
         idea: String::new(),
         others: describe_other_promises(&loaded.promises_to_settle, &w),
         progress_href: (handles && loaded.danger.is_danger_open()).then(|| format!("/referrals/{}", need.id)),
-        marks: (handles && (!outcomes.is_empty() || loaded.danger.is_danger_open()) && !private)
+        marks: (handles && (need.allows(NeedStep::MarkDanger) || loaded.danger.is_danger_open()) && !private)
             .then(|| format!("/referrals/{}#danger", need.id)),
         refer: (handles && !outcomes.is_empty() && !loaded.offices.is_empty())
             .then(|| format!("/referrals/{}", need.id)),

@@ -7,12 +7,14 @@ use app::{Error, Result};
 use civic::decide::promise::Promise;
 use civic::id::FileId;
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::need::{NeedEntryPoint, NeedState};
+use civic::intake::need::{NeedEntryPoint, NeedState, NeedStep};
 use civic::intake::referral::{HandlingParty, Ticket};
+use civic::manage::inspection::InspectionStep;
 use civic::people::organisation::Organisation;
 use civic::people::place::Place;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::point::GeoPoint;
+use civic::steps::Steps;
 use store::Tx;
 use store::intake::referral::TicketId;
 use store::intake::remit;
@@ -44,6 +46,7 @@ pub(super) struct TicketDetails {
     /// Whether its answer must come with a public title.
     pub(super) must_become_public: bool,
     pub(super) has_come_back: bool,
+    pub(super) can_become_danger: bool,
     /// The promises that a repair would settle.
     pub(super) promises: Vec<Promise>,
     pub(super) report: OriginalResidentReport,
@@ -79,6 +82,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
             let answer = need.answer_with_reason();
 
             Ok(TicketDetails {
+                can_become_danger: need.allows(NeedStep::MarkDanger),
                 promises: if living.is_public() { list_promises_to_settle(tx, living.id)? } else { Vec::new() },
                 must_become_public: need.must_become_public(),
                 has_come_back: need.needs_own_answer(),
@@ -103,6 +107,7 @@ pub(super) fn load_ticket_details(tx: &mut Tx<'_>, about: TicketId) -> Result<Ti
             let danger = DangerDeadlineCountdown::load(tx, about)?;
             let voice = fault.audio.filter(|_| danger.is_danger_open() && fault.words.is_none());
             Ok(TicketDetails {
+                can_become_danger: fault.allows(InspectionStep::MarkDanger),
                 trail: ReferralHistory::load_for_fault(tx, &fault)?,
                 danger,
                 report: OriginalResidentReport {

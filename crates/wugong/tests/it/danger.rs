@@ -291,6 +291,24 @@ fn a_handler_marks_a_need_hands_it_on_and_finds_it_false() {
 }
 
 #[test]
+fn an_answered_need_is_not_offered_as_a_danger() {
+    on_both(|town| {
+        let (who, need) = (committee(town), wire(town, &town.visitor()));
+        open(&who, &need).form_ending("/danger").send().is(303);
+        let left_open = open(&who, &need).form_ending("/danger").set("hazard", "wire");
+
+        crate::need_work::sort(&who, &need, "电线松了", "电线松了").is(303);
+        answer(&who, &need, "接好了。").is(303);
+
+        let township = town.staff(StaffRole::Township, town.township);
+        for reader in [&who, &township] {
+            open(reader, &need).offers_no("/danger");
+        }
+        left_open.send().is(409).says("已经答复");
+    });
+}
+
+#[test]
 fn a_withdrawn_danger_alerts_nobody() {
     on_both(|town| {
         desks(town);

@@ -55,6 +55,7 @@ danger-fault-none = No danger
 danger-fault-hint = For a danger, the people on duty are alerted at once. The township and the county can read it too
 danger-mark-title = Is this a danger?
 danger-mark-hint = Its clock then runs in hours, and duty phones are alerted. The office, the township and the county can read the raiser's words
+danger-mark-answered = It has been answered, so it cannot be marked as a danger any more. If there is a danger now, report it anew.
 danger-mark = Mark as a danger
 danger-lower-title = No danger after all?
 danger-lower-hint = It still needs an answer, by the usual day. The raiser sees which body changed it.

@@ -55,6 +55,7 @@ danger-fault-none = 没有危险
 danger-fault-hint = 有危险的，马上通知值班的人；乡镇和县里也看得到
 danger-mark-title = 这件事有危险？
 danger-mark-hint = 改按小时算期限，通知值班电话。管的单位、乡镇和县里都看得到原话
+danger-mark-answered = 这件事已经答复，不能再改按危险办。现在有危险的，请另行报告险情。
 danger-mark = 按危险办
 danger-lower-title = 看过了，没有危险？
 danger-lower-hint = 改了还要答复，期限按天算。反映的人看得到是哪个单位改的。

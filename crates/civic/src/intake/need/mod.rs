@@ -354,6 +354,7 @@ pub enum NeedStep {
     Sort,
     Answer,
     Withdraw,
+    MarkDanger,
 }
 
 impl Steps for Need {
@@ -363,11 +364,13 @@ impl Steps for Need {
         (NeedStep::Sort, Action::HandleNeeds),
         (NeedStep::Answer, Action::HandleNeeds),
         (NeedStep::Withdraw, Action::RaiseNeed),
+        (NeedStep::MarkDanger, Action::HandleNeeds),
     ];
 
     fn allows(&self, step: NeedStep) -> bool {
         match step {
             NeedStep::Sort | NeedStep::Withdraw => self.state == NeedState::Raised,
+            NeedStep::MarkDanger => self.is_open(),
             NeedStep::Answer => matches!(self.state, NeedState::Sorted | NeedState::Merged),
         }
     }

@@ -7,11 +7,12 @@ use crate::{Error, Result, Tx, UnitOfWork};
 use civic::id::{DangerId, NeedId};
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::danger::{Danger, DangerRefusal, HazardKind, TicketProgress};
-use civic::intake::need::{Need, NeedEntryPoint, NeedState, ReplyDeadline};
+use civic::intake::need::{Need, NeedEntryPoint, NeedState, NeedStep, ReplyDeadline};
 use civic::intake::referral::{HandlingParty, ReferralStep, ReferralStepKind, Ticket, TicketId};
-use civic::manage::inspection::{Inspection, InspectionState};
+use civic::manage::inspection::{Inspection, InspectionStep};
 use civic::record::{Actor, AuditVerb};
 use civic::rules::{RuleRef, Rules};
+use civic::steps::Steps;
 use civic::time::CountyTimeZone;
 use civic::token::StrEnum;
 
@@ -22,7 +23,7 @@ fn load_ticket_progress(tx: &mut Tx<'_>, about: TicketId, ticket: &Ticket) -> Re
         TicketId::Need(_) if ticket.open => TicketProgress::Unanswered,
         TicketId::Need(id) => {
             let need = tx.get(id)?;
-            if need.is_open() && need.is_confidential() {
+            if need.allows(NeedStep::MarkDanger) {
                 TicketProgress::Unanswered
             } else if need.state == NeedState::Answered && !need.is_confidential() {
                 TicketProgress::Answered
@@ -30,9 +31,9 @@ fn load_ticket_progress(tx: &mut Tx<'_>, about: TicketId, ticket: &Ticket) -> Re
                 TicketProgress::Settled
             }
         }
-        TicketId::Fault(id) => match tx.get(id)?.state {
-            InspectionState::Open => TicketProgress::Unanswered,
-            InspectionState::Answered => TicketProgress::Answered,
+        TicketId::Fault(id) => match tx.get(id)? {
+            fault if fault.allows(InspectionStep::MarkDanger) => TicketProgress::Unanswered,
+            fault if fault.is_open() => TicketProgress::Answered,
             _ => TicketProgress::Settled,
         },
     })
