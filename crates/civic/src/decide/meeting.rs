@@ -346,6 +346,18 @@ pub fn mark_improperly_announced(meeting: &Meeting, reason: String) -> Result<Me
     transition_with_reason(meeting, MeetingState::FailedNotice, reason)
 }
 
+/// Returns the meeting's day, if it can be opened today.
+pub fn check_can_open(meeting: &Meeting, today: Day) -> Result<Day, MeetingRefusal> {
+    check_is_formal(meeting)?;
+    check_step(meeting, MeetingStep::Open)?;
+
+    let held_on = meeting.held_on.ok_or(MeetingRefusal::State { state: meeting.state })?;
+    if today < held_on {
+        return Err(MeetingRefusal::TooEarly { held_on });
+    }
+    if meeting.roll.is_none() { Err(MeetingRefusal::NoRoll) } else { Ok(held_on) }
+}
+
 /// Opens a formal meeting. If opened after its date, it counts as recorded on paper and keeps that date.
 pub fn open_meeting(
     meeting: &Meeting,
@@ -354,16 +366,7 @@ pub fn open_meeting(
     today: Day,
     now: Timestamp,
 ) -> Result<Meeting, MeetingRefusal> {
-    check_is_formal(meeting)?;
-    check_step(meeting, MeetingStep::Open)?;
-
-    let held_on = meeting.held_on.ok_or(MeetingRefusal::State { state: meeting.state })?;
-    if today < held_on {
-        return Err(MeetingRefusal::TooEarly { held_on });
-    }
-    if meeting.roll.is_none() {
-        return Err(MeetingRefusal::NoRoll);
-    }
+    let held_on = check_can_open(meeting, today)?;
     let on_paper = meeting.on_paper || today > held_on;
     Ok(Meeting {
         state: MeetingState::Open,

@@ -88,6 +88,8 @@ struct AttendancePage {
     state: String,
     open: bool,
     can_open: bool,
+    /// What the opening still waits for.
+    open_obstacle: Option<String>,
     tally: String,
     missing: String,
     enough: bool,
@@ -278,6 +280,8 @@ async fn render_attendance_page(
         None => (None, None),
     };
     let can_open = loaded.meeting.allows(MeetingStep::Open);
+    let open_obstacle =
+        civic::decide::meeting::check_can_open(&loaded.meeting, ctx.today).err().filter(|_| open_form.is_none());
     let open_form = open_form.unwrap_or_else(|| {
         let name = ctx.signed.as_ref().and_then(|s| s.shown_name.clone()).unwrap_or_default();
         FormState::empty(&ctx.app).with_value("recorder", name)
@@ -317,6 +321,7 @@ async fn render_attendance_page(
         close_form: ctx.new_idempotency_key(),
         open,
         can_open,
+        open_obstacle: open_obstacle.map(|why| w.refusal_message(&why, &ctx.today)),
         tally,
         missing,
         enough,
