@@ -5,9 +5,10 @@ use app::list_limits::truncate_to_page;
 use app::{Locale, Result, cells};
 use askama::Template;
 use axum::response::Response;
-use civic::decide::promise::PromiseState;
+use civic::decide::promise::{PromiseState, PromiseStep};
 use civic::people::place::find_village;
 use civic::people::standing::Visibility;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::decide::promise;
 use store::decide::promise::list::{
@@ -77,7 +78,7 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
             .unwrap_or_default()
         {
             if one.state == PromiseState::Done
-                && one.accepts_verdict_on(today)
+                && one.on(today).allows(PromiseStep::Judge)
                 && super::verdict::find_verdict_actor(tx, &one, &reader)?.is_some()
             {
                 return Ok((parts, Some(one)));

@@ -5,11 +5,12 @@ use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::promise::Promise;
 use civic::decide::promise::source::PromiseSource;
+use civic::decide::promise::{Promise, PromiseStep};
 use civic::id::PlaceId;
 use civic::people::place::find_village;
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use store::decide::promise;
 use store::files;
 use store::lifecycle::matter;
@@ -86,8 +87,8 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         reminder_audience_place(&placed),
         reminders,
     );
-    view.reports |=
-        one.can_be_marked_done() && web::parts::matrix_permissions::can_report_promise_progress(&ctx, one).await?;
+    view.reports |= one.on(ctx.today).allows(PromiseStep::MarkDone)
+        && web::parts::matrix_permissions::can_report_promise_progress(&ctx, one).await?;
     let is_given = one.organisation.is_some_and(|id| one.was_given_to(id));
     let links = [
         super::report::can_hand_back(one, &ctx)

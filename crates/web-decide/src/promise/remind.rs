@@ -5,6 +5,7 @@ use super::page::reminder_audience_place;
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
+use civic::decide::promise::PromiseStep;
 use civic::people::standing::Visibility;
 use store::UnauditedWriteReason;
 use store::decide::promise;
@@ -17,7 +18,7 @@ pub(super) async fn send_reminder(ctx: RequestContext, Path(id): Path<String>, _
     let placed = load_promise(&ctx, &id).await?;
     ctx.authorise(&[reminder_audience_place(&placed)], Visibility::Public)?;
     let (id, resident) = (placed.noun.id, ctx.signed_in_resident_id()?.ok_or(Error::Forbidden)?);
-    placed.noun.check_accepts_reminder(ctx.today).refuse()?;
+    placed.noun.on(ctx.today).check_step(PromiseStep::Remind).refuse()?;
     let reminded = ctx.app.get_or_init_extension::<ReminderSenderTracker>();
     if reminded.insert_hash(&ctx, (id, resident))? {
         let counted = ctx

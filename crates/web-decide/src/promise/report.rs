@@ -8,11 +8,12 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::doorstep::HouseholdWorksJob;
 use civic::decide::promise::source::PromiseSource;
-use civic::decide::promise::{PROMISE_NOTE_CHARS_MAX, Promise, PromiseState};
+use civic::decide::promise::{PROMISE_NOTE_CHARS_MAX, Promise, PromiseStep};
 use civic::id::NeedId;
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::UnitOfWork;
 use store::files::FileKind;
 use store::intake::need;
@@ -33,9 +34,7 @@ struct PromiseReportPage {
     origin: String,
     promise: PromiseView,
     gives_up: bool,
-    /// Whether the promise was given up, so that only the "done" form is offered. False while a rejected form is shown
-    /// with its error.
-    dropped: bool,
+    postpones: bool,
     hands_back: bool,
     reports: bool,
     /// The task behind the promise, which needs evidence first.
@@ -49,7 +48,7 @@ struct PromiseReportPage {
 
 pub(super) fn can_hand_back(one: &Promise, ctx: &RequestContext) -> bool {
     (one.is_open() || !one.is_reported_on_its_job())
-        && one.can_be_handed_back()
+        && one.on(ctx.today).allows(PromiseStep::HandBack)
         && ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id))
 }
 
@@ -105,9 +104,14 @@ impl PromiseWithResponsibleRole {
 
     fn build_page(&self, ctx: &RequestContext, form: FormState) -> Page<PromiseReportPage> {
         let one = &self.placed.noun;
-        let dropped = one.state == PromiseState::GivenUp
-            && ["due", "why", "reason"].iter().all(|field| form.error_for(field).is_none());
-        let gives_up = !matches!(one.source, PromiseSource::Task(_)) && self.made_it() && !one.is_reported_on_its_job();
+        // A form that was refused stays, so that its error has a place.
+        let offers = |step, field| {
+            (one.on(ctx.today).allows(step) || form.error_for(field).is_some()) && !one.is_reported_on_its_job()
+        };
+        let reports = offers(PromiseStep::MarkDone, "note");
+        let postpones = offers(PromiseStep::Postpone, "why");
+        let gives_up = offers(PromiseStep::GiveUp, "reason") && self.made_it();
+
         Page(PromiseReportPage {
             layout: self.placed.page_layout(ctx),
             form,
@@ -124,8 +128,8 @@ impl PromiseWithResponsibleRole {
                 .as_ref()
                 .filter(|_| one.source == PromiseSource::Answer && self.role == StaffRole::Committee)
                 .and_then(|matter| Some(format!("/m/{}/job", matter.number.as_ref()?))),
-            reports: one.can_be_marked_done() && !one.is_reported_on_its_job(),
-            dropped,
+            reports,
+            postpones,
         })
     }
 
@@ -171,7 +175,7 @@ pub(super) async fn show_report_form(ctx: RequestContext, Path(id): Path<String>
     {
         return Ok(redirect_see_other(&format!("/doorstep/{job}")));
     }
-    if !owed.placed.noun.can_be_marked_done() && !can_hand_back(&owed.placed.noun, &ctx) {
+    if !owed.placed.noun.on(ctx.today).allows(PromiseStep::MarkDone) && !can_hand_back(&owed.placed.noun, &ctx) {
         return Ok(redirect_see_other(&format!("/promises/{}", owed.placed.noun.id)));
     }
     owed.build_page(&ctx, FormState::empty(&ctx.app)).render_ok()
@@ -258,7 +262,7 @@ pub(super) async fn hand_promise_back(
             let job = HouseholdWorksJob { doer: holder.clone(), organisation: None, ..uow.get(id)? };
             uow.update(&job, AuditVerb::Change)?;
         }
-        one.hand_back(note.clone()).refuse()
+        one.hand_back(note.clone(), uow.today).refuse()
     })
     .await
 }

@@ -12,6 +12,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, AuditVerb, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{self, PublishedCountKind};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
@@ -120,6 +121,21 @@ refusals! {
     }
 }
 
+crate::steps! {
+    PromiseStep for PromiseOnDay = Promise::on(promise, today: Day) -> PromiseRefusal;
+    // A resolution binds until a meeting says otherwise, so its promise can be kept after it was given up.
+    MarkDone(KeepPromise): if !promise.is_open() && !promise.is_abandoned_resolution() => NotOpen { state: promise.state };
+    Postpone(KeepPromise): if !promise.is_open() => NotOpen { state: promise.state };
+    GiveUp(KeepPromise):
+        if !promise.is_open() => NotOpen { state: promise.state },
+        if matches!(promise.source, PromiseSource::Task(_)) => Task;
+    // The post that gave the promise away may also have reported it as done or given up.
+    HandBack(ActForOrganisation):
+        if matches!(promise.state, PromiseState::Confirmed | PromiseState::Void) => NotOpen { state: promise.state };
+    Judge(OwnThings): if promise.confirmation_deadline().is_none_or(|last| last < today) => NotAsked;
+    Remind(Remind): if !promise.is_late(today) => NotLate;
+}
+
 /// Accepts a date between `from` and `DUE_YEARS_AHEAD_MAX` years later.
 pub fn validate_promised_day(day: Day, from: Day) -> Result<Day, PromiseRefusal> {
     let until = from.plus_years(DUE_YEARS_AHEAD_MAX);
@@ -179,10 +195,6 @@ impl Promise {
         self.ended.filter(|_| self.is_fulfilled()).map(|day| day.period_end(RESIDENT_CONFIRMATION_WINDOW_DAYS))
     }
 
-    pub fn accepts_verdict_on(&self, today: Day) -> bool {
-        self.confirmation_deadline().is_some_and(|last| today <= last)
-    }
-
     /// The pending task that asks one resident whether the promise is done. It belongs to the resident's need, so it
     /// disappears when the need is anonymised.
     pub(crate) fn confirmation_task_for_resident(&self, raiser: ResidentId) -> Option<PendingTask> {
@@ -216,19 +228,13 @@ impl Promise {
                 && matches!(self.source, PromiseSource::Point(_) | PromiseSource::Job(_)))
     }
 
-    /// Whether the promise can be reported done. A promise from a resolution can even after staff gave it up, because
-    /// the resolution stays valid.
-    pub fn can_be_marked_done(&self) -> bool {
-        self.is_open() || (self.state == PromiseState::GivenUp && self.source.kind() == PromiseSourceKind::Resolution)
-    }
-
     /// A doorstep job has its own report, with photo and receipt. Only a resident's "not yet" is answered on the promise.
     pub fn is_reported_on_its_job(&self) -> bool {
         matches!(self.source, PromiseSource::Job(Some(_))) && self.disputed.is_none()
     }
 
-    fn check_open(&self) -> Result<(), PromiseRefusal> {
-        if self.is_open() { Ok(()) } else { Err(PromiseRefusal::NotOpen { state: self.state }) }
+    fn is_abandoned_resolution(&self) -> bool {
+        self.state == PromiseState::GivenUp && self.source.kind() == PromiseSourceKind::Resolution
     }
 
     fn end_with_state(&self, state: PromiseState, note: Option<String>, today: Day) -> Self {
@@ -237,9 +243,7 @@ impl Promise {
 
     /// Reports the promise as done, with a note, a photo or both.
     pub fn mark_done(&self, note: &str, photo: Option<FileId>, today: Day) -> Result<Self, PromiseRefusal> {
-        if !self.can_be_marked_done() {
-            return Err(PromiseRefusal::NotOpen { state: self.state });
-        }
+        self.on(today).check_step(PromiseStep::MarkDone)?;
         let note =
             text::parse_optional_line(note, PROMISE_NOTE_CHARS_MAX).map_err(TextFieldError::for_field("note"))?;
         if note.is_none() && photo.is_none() {
@@ -250,7 +254,7 @@ impl Promise {
 
     /// Announces a later date. The promised date is unchanged, so the promise still becomes late.
     pub fn announce_delay(&self, expected: Day, why: &str, today: Day) -> Result<Self, Vec<PromiseRefusal>> {
-        self.check_open().map_err(|refusal| vec![refusal])?;
+        self.on(today).check_step(PromiseStep::Postpone).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<PromiseRefusal>::default();
         let expected = faults.take_value_or_add_error(validate_promised_day(
             expected,
@@ -264,10 +268,7 @@ impl Promise {
 
     /// Abandons the promise. It stays on the public list, marked as not kept.
     pub fn abandon(&self, reason: &str, today: Day) -> Result<Self, PromiseRefusal> {
-        self.check_open()?;
-        if matches!(self.source, PromiseSource::Task(_)) {
-            return Err(PromiseRefusal::Task);
-        }
+        self.on(today).check_step(PromiseStep::GiveUp)?;
         let reason = text::parse_line(reason, PROMISE_NOTE_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(self.end_with_state(PromiseState::GivenUp, Some(reason), today))
     }
@@ -277,16 +278,9 @@ impl Promise {
         self.organisation == Some(organisation) && self.role != StaffRole::Organisation
     }
 
-    /// The post that gave the promise away may also have reported it as done or given up.
-    pub fn can_be_handed_back(&self) -> bool {
-        !matches!(self.state, PromiseState::Confirmed | PromiseState::Void)
-    }
-
     /// Returns the promise, open, to the post that gave it away. Its day stays.
-    pub fn hand_back(&self, note: String) -> Result<Self, PromiseRefusal> {
-        if !self.can_be_handed_back() {
-            return Err(PromiseRefusal::NotOpen { state: self.state });
-        }
+    pub fn hand_back(&self, note: String, today: Day) -> Result<Self, PromiseRefusal> {
+        self.on(today).check_step(PromiseStep::HandBack)?;
         Ok(Self {
             state: PromiseState::Open,
             ended: None,
@@ -302,17 +296,14 @@ impl Promise {
     /// Records a resident's verdict. Several residents can have raised one matter, and a confirmation by one does not
     /// stop the others from disputing.
     pub fn record_verdict(&self, verdict: ResidentVerdictOnPromise, today: Day) -> Result<Self, PromiseRefusal> {
+        self.on(today).check_step(PromiseStep::Judge)?;
+
         match verdict {
-            _ if !self.accepts_verdict_on(today) => Err(PromiseRefusal::NotAsked),
             ResidentVerdictOnPromise::Done => Ok(Self { state: PromiseState::Confirmed, ..self.clone() }),
             ResidentVerdictOnPromise::NotYet => {
                 Ok(Self { state: PromiseState::Open, ended: None, disputed: Some(today), ..self.clone() })
             }
         }
-    }
-
-    pub fn check_accepts_reminder(&self, today: Day) -> Result<(), PromiseRefusal> {
-        if self.is_late(today) { Ok(()) } else { Err(PromiseRefusal::NotLate) }
     }
 
     pub fn check_report(&self, after: &Self) -> Result<(), PromiseRefusal> {
@@ -345,7 +336,7 @@ impl Waits for Promise {
         } else {
             Some(duty)
         };
-        duty.filter(|_| self.is_open() && !listed).into_iter().collect()
+        duty.filter(|_| self.on(self.made).allows(PromiseStep::Postpone) && !listed).into_iter().collect()
     }
 }
 

@@ -1,13 +1,14 @@
 //! The sources of a promise: a resolution, an answer to a need, a meeting's point, an open difference, and a work plan
 //! task. Each yields `PromiseTerms`, which create the promise and keep it in sync with the source.
 
-use super::{Promise, PromiseRefusal, PromiseState, validate_promised_day};
+use super::{Promise, PromiseRefusal, PromiseState, PromiseStep, validate_promised_day};
 use crate::build::doorstep::{HouseholdWorksJob, HouseholdWorksState};
 use crate::build::job::Job;
 use crate::build::project::{Project, ProjectState};
 use crate::decide::conversation::Conversation;
 use crate::decide::meeting::{Meeting, MeetingState};
 use crate::decide::point::{self, DiscussionPoint, DiscussionPointOutcome};
+
 use crate::decide::resolution::Resolution;
 use crate::decide::talk::InformalMeetingHostKind;
 use crate::id::{DifferenceId, DoorstepId, MatterId, PlaceId, PointId, PromiseId, ResolutionId, TaskId};
@@ -16,6 +17,7 @@ use crate::lifecycle::matter::Matter;
 use crate::people::standing::{StaffRole, role_representing_place_level};
 use crate::programme::programme::Programme;
 use crate::programme::work_plan::{NamedOwner, Task, TaskState};
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::time::Day;
 use uuid::Uuid;
@@ -284,8 +286,8 @@ impl PromiseTerms {
     /// Returns `promise` marked done or void to match its finished source; `None` if nothing changes.
     pub fn end_promise_to_match_source(&self, promise: &Promise, today: Day) -> Option<Promise> {
         let ends = match self.state {
-            PromiseState::Done => promise.can_be_marked_done(),
-            PromiseState::Void => promise.can_be_marked_done() || promise.is_fulfilled(),
+            PromiseState::Done => promise.on(today).allows(PromiseStep::MarkDone),
+            PromiseState::Void => promise.on(today).allows(PromiseStep::MarkDone) || promise.is_fulfilled(),
             _ => false,
         };
         ends.then(|| promise.end_with_state(self.state, self.note.clone(), today))

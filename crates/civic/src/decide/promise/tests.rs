@@ -32,8 +32,8 @@ fn gravel() -> Promise {
 fn it_is_late_after_its_day_even_if_a_later_day_was_announced() {
     assert!(gravel().announce_delay(may(10), "下雨", may(9)).is_err());
     for one in [gravel(), gravel().announce_delay(may(11), "下雨", may(9)).unwrap()] {
-        assert_eq!(one.check_accepts_reminder(may(10)), Err(PromiseRefusal::NotLate));
-        assert_eq!(one.check_accepts_reminder(may(11)), Ok(()));
+        assert_eq!(one.on(may(10)).check_step(PromiseStep::Remind), Err(PromiseRefusal::NotLate));
+        assert_eq!(one.on(may(11)).check_step(PromiseStep::Remind), Ok(()));
     }
 }
 

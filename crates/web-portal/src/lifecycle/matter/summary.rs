@@ -7,13 +7,14 @@ use civic::build::doorstep::HouseholdWorksState;
 use civic::build::job::sum_spent;
 use civic::build::procedure::is_budget_committed;
 use civic::build::project::Project;
-use civic::decide::promise::{Promise, PromiseState};
+use civic::decide::promise::{Promise, PromiseState, PromiseStep};
 use civic::intake::need::NeedOutcome;
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::FacilityState;
 use civic::money::{Fen, sum_amounts};
 use civic::people::standing::Action;
 use civic::stage::{Stage, StageState};
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use web::RequestContext;
@@ -121,7 +122,7 @@ fn choose_verdict_key(matter: &Matter, work: Option<&Promise>, today: Day) -> &'
         (StageState::Open, _) => "matter-next-evaluate",
         (_, Some(one)) if one.state == PromiseState::Confirmed => "summary-confirmed",
         (StageState::Done, _) => "summary-surveyed",
-        (_, Some(one)) if one.accepts_verdict_on(today) => "summary-ask",
+        (_, Some(one)) if one.on(today).allows(PromiseStep::Judge) => "summary-ask",
         _ => "summary-unjudged",
     }
 }

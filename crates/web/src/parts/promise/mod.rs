@@ -2,6 +2,7 @@
 //! (docs/decisions/0170-promises.md).
 
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
+use civic::steps::Steps;
 use std::hash::BuildHasher;
 pub mod settle;
 pub mod view;
@@ -9,7 +10,7 @@ pub mod view;
 use crate::RequestContext;
 use crate::parts::place::EntityWithPlace;
 use app::{Error, Result};
-use civic::decide::promise::Promise;
+use civic::decide::promise::{Promise, PromiseStep};
 use civic::id::{CountyId, PlaceId, PromiseId};
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::{Appointment, StaffRole, Visibility};
@@ -120,7 +121,7 @@ impl SlipPromises {
             living.private_number.is_some() || raised.receipt_holder_view(&living, ctx.today).matter.is_some();
         let promises = if is_shown { promise::list_by_matter(tx, living.id)? } else { Vec::new() };
 
-        let is_asked = promises.iter().any(|promise| promise.accepts_verdict_on(ctx.today));
+        let is_asked = promises.iter().any(|promise| promise.on(ctx.today).allows(PromiseStep::Judge));
         let staff = ctx.signed.as_ref().filter(|signed| is_asked && !signed.standings.is_empty());
         let posts = staff.map(|signed| need::list_posts_in_village(tx, signed.account, raised.place, ctx.today));
         Ok(Self {

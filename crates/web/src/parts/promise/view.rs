@@ -5,10 +5,11 @@ use super::SlipPromises;
 use crate::RequestContext;
 use app::Locale;
 use app::decide::promise::format_status_line;
-use civic::decide::promise::{self as law, Promise, PromiseState};
+use civic::decide::promise::{self as law, Promise, PromiseState, PromiseStep};
 use civic::id::PlaceId;
 use civic::people::standing::{Action, StaffRole};
 use civic::small_counts::PublishedCountKind;
+use civic::steps::Steps;
 
 /// The staff role in which the current user is responsible for fulfilling the promise. Only appointments at a place in
 /// `path` count.
@@ -92,7 +93,8 @@ impl PromiseView {
             note: one.note.as_ref().map(|note| w.t1("promise-note-is", "note", note)),
             photo: one.photo.is_some(),
             confirmed: one.state == PromiseState::Confirmed,
-            reports: one.can_be_marked_done() && find_role_responsible_for_promise(one, ctx, path).is_some(),
+            reports: one.on(ctx.today).allows(PromiseStep::MarkDone)
+                && find_role_responsible_for_promise(one, ctx, path).is_some(),
             ..Self::default()
         }
     }
@@ -123,7 +125,7 @@ impl PromiseView {
             None => format!("/promises/{}/verdict", one.id),
         };
         Self {
-            verdict: one.accepts_verdict_on(ctx.today).then_some(action),
+            verdict: one.on(ctx.today).allows(PromiseStep::Judge).then_some(action),
             confirms: can_confirm_promise_done(one, ctx, slip),
             form: ctx.new_idempotency_key(),
             ..self
