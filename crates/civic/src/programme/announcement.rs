@@ -120,6 +120,13 @@ refusals! {
     }
 }
 
+crate::steps! {
+    AnnouncementStep for AnnouncementOnDay = Announcement::on(announcement, today: Day) -> AnnouncementRefusal;
+    Correct(Announce) | End(Announce):
+        if announcement.state == AnnouncementState::Ended => Ended { on: announcement.ended.unwrap_or(today) },
+        if announcement.until < today => Over { until: announcement.until };
+}
+
 #[derive(Clone, Debug)]
 pub struct NewAnnouncementInput {
     /// The issuing place.
@@ -257,15 +264,6 @@ impl Announcement {
         self.happens.filter(|day| asked <= *day && self.is_valid_on(asked)).map(|day| day.plus_days(-1).max(asked))
     }
 
-    /// Fails if the announcement has expired or was ended.
-    fn check_active(&self, today: Day) -> Result<(), AnnouncementRefusal> {
-        match self.ended {
-            Some(on) => Err(AnnouncementRefusal::Ended { on }),
-            None if self.until < today => Err(AnnouncementRefusal::Over { until: self.until }),
-            None => Ok(()),
-        }
-    }
-
     /// Corrects the text or dates. Also returns the correction, which preserves the old values.
     pub fn apply_correction(
         &self,
@@ -274,7 +272,7 @@ impl Announcement {
         today: Day,
         now: Timestamp,
     ) -> Result<(Self, AnnouncementCorrection), Vec<AnnouncementRefusal>> {
-        self.check_active(today).map_err(|refusal| vec![refusal])?;
+        self.on(today).check_step(AnnouncementStep::Correct).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<AnnouncementRefusal>::default();
         let after = faults.take_value_or_add_error(validate_plain_language_text(&typed.plain));
         let until = faults.take_value_or_add_error(check_expiry_day(typed.until, self.published, today));
@@ -314,7 +312,7 @@ impl Announcement {
 
     /// Ends the announcement early, with a reason. Its page and questions stay.
     pub fn end_early(&self, reason: &str, today: Day) -> Result<Self, AnnouncementRefusal> {
-        self.check_active(today)?;
+        self.on(today).check_step(AnnouncementStep::End)?;
         let reason = text::parse_line(reason, REASON_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: AnnouncementState::Ended, ended: Some(today), reason: Some(reason), ..self.clone() })
     }

@@ -10,6 +10,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusals;
 use crate::rules::{RuleRef, ValueWithRuleRef};
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskKind, Waits};
@@ -110,6 +111,11 @@ refusals! {
     }
 }
 
+crate::steps! {
+    DisclosureStep for Disclosure(disclosure) -> DisclosureRefusal;
+    Post(Post): if disclosure.state != DisclosureState::Owed => Disclosed { on: disclosure.disclosed.unwrap_or(disclosure.period.due) };
+}
+
 /// Creates the outstanding disclosure for a completed period.
 pub fn create_outstanding_disclosure(
     id: DisclosureId,
@@ -143,9 +149,7 @@ impl Disclosure {
         by: &Announcement,
         days: ValueWithRuleRef<u16>,
     ) -> Result<Self, DisclosureRefusal> {
-        if let Some(on) = self.disclosed {
-            return Err(DisclosureRefusal::Disclosed { on });
-        }
+        self.check_step(DisclosureStep::Post)?;
         let until = by.published.period_end(days.value);
         if by.until < until {
             return Err(DisclosureRefusal::TooShort { until });
@@ -189,7 +193,7 @@ impl Waits for Disclosure {
         PendingTask::new_staff_task(kind, self.village)
             .with_due_day(self.period.due)
             .with_pending_since_day(self.period.until)
-            .into_vec_if(self.state == DisclosureState::Owed && !awaits_month)
+            .into_vec_if(self.allows(DisclosureStep::Post) && !awaits_month)
     }
 }
 

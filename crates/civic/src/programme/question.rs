@@ -13,6 +13,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::{RuleRef, RulesInForce};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{
     PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskParent, PendingTaskVisibility, Waits,
@@ -111,6 +112,14 @@ refusals! {
     } wraps {
         Text(TextFieldError),
     }
+}
+
+crate::steps! {
+    QuestionStep for Question(question) -> QuestionRefusal;
+    Answer(Announce) | Withdraw(AskQuestion):
+        if question.state == QuestionState::Answered => Answered,
+        if question.state == QuestionState::Withdrawn => Withdrawn;
+    Tell(Announce): if question.state != QuestionState::Answered || question.phone.is_none() => NothingToTell;
 }
 
 #[derive(Clone, Debug)]
@@ -229,18 +238,10 @@ fn validate_and_build_question(
 }
 
 impl Question {
-    fn check_pending(&self) -> Result<(), QuestionRefusal> {
-        match self.state {
-            QuestionState::Waiting => Ok(()),
-            QuestionState::Answered => Err(QuestionRefusal::Answered),
-            QuestionState::Withdrawn => Err(QuestionRefusal::Withdrawn),
-        }
-    }
-
     /// Publishes the answer with `public_text`, the public version of the question. A late answer is accepted and shown
     /// as late.
     pub fn publish_answer(&self, public_text: &str, answer: &str, today: Day) -> Result<Self, Vec<QuestionRefusal>> {
-        self.check_pending().map_err(|refusal| vec![refusal])?;
+        self.check_step(QuestionStep::Answer).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<QuestionRefusal>::default();
         let public_text = faults.take_value_or_add_error(
             text::parse_multiline_text(public_text, QUESTION_CHARS_MAX)
@@ -265,21 +266,19 @@ impl Question {
     /// nothing changes. A deadline is never postponed.
     pub fn bring_deadline_forward(&self, about: &Announcement, today: Day) -> Option<Self> {
         let day = about.question_answer_deadline(today).filter(|day| self.due.is_none_or(|due| *day < due))?;
-        (self.state == QuestionState::Waiting).then(|| Self { due: Some(day), answer_rule: None, ..self.clone() })
+        self.allows(QuestionStep::Answer).then(|| Self { due: Some(day), answer_rule: None, ..self.clone() })
     }
 
     /// Records that the answer was given by phone, and erases the number.
     pub fn record_answered_by_phone(&self, today: Day) -> Result<Self, QuestionRefusal> {
-        if self.state != QuestionState::Answered || self.phone.is_none() {
-            return Err(QuestionRefusal::NothingToTell);
-        }
+        self.check_step(QuestionStep::Tell)?;
         Ok(Self { phone: None, told: Some(today), ..self.clone() })
     }
 
     /// Withdraws an unanswered question, erasing its text, voice note and phone number. Allowed for whoever holds the
     /// receipt code.
     pub fn withdraw(&self) -> Result<Self, QuestionRefusal> {
-        self.check_pending()?;
+        self.check_step(QuestionStep::Withdraw)?;
         // Lists every field instead of using `..`, so that adding a field fails to compile until somebody decides
         // whether to erase it.
         Ok(Self {
@@ -324,15 +323,10 @@ impl Waits for Question {
                 .with_title(&about.title)
                 .with_visibility(PendingTaskVisibility::Staff)
         };
-        match self.state {
-            QuestionState::Waiting => {
-                vec![duty(PendingTaskKind::QuestionAnswer).with_due_day(self.due).with_pending_since_day(self.received)]
-            }
-            QuestionState::Answered => duty(PendingTaskKind::QuestionTell)
-                .with_pending_since_day(self.answered)
-                .into_vec_if(self.phone.is_some()),
-            QuestionState::Withdrawn => Vec::new(),
-        }
+        let answer = duty(PendingTaskKind::QuestionAnswer).with_due_day(self.due).with_pending_since_day(self.received);
+        let tell = duty(PendingTaskKind::QuestionTell).with_pending_since_day(self.answered);
+
+        Vec::from_iter(self.find_first_allowed([(QuestionStep::Answer, answer), (QuestionStep::Tell, tell)]))
     }
 }
 

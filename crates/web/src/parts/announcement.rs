@@ -1,7 +1,8 @@
 //! This module builds the public view of a question about an announcement.
 
 use app::Locale;
-use civic::programme::question::{Question, QuestionState};
+use civic::programme::question::{Question, QuestionStep};
+use civic::steps::Steps;
 use civic::time::Day;
 
 /// The public view of a question.
@@ -20,7 +21,7 @@ pub struct QuestionView {
 /// Builds the public view of a question. If the user may answer it (`handles`), the view includes a link to the answer
 /// form.
 pub fn build_question_view(one: &Question, w: &Locale, today: Day, handles: bool) -> QuestionView {
-    let waits = one.state == QuestionState::Waiting;
+    let waits = one.allows(QuestionStep::Answer);
     let over = one.is_overdue(today);
     let due = one.due.filter(|_| waits);
     QuestionView {
@@ -38,8 +39,6 @@ pub fn build_question_view(one: &Question, w: &Locale, today: Day, handles: bool
         }),
         left: due.map(|due| w.format_days_left(today.days_until(due))),
         over,
-        // Show staff the link to the answer form while the question is unanswered or the asker still has to be called
-        // back.
-        handle: (handles && (waits || one.phone.is_some())).then(|| format!("/questions/{}", one.id)),
+        handle: (handles && (waits || one.allows(QuestionStep::Tell))).then(|| format!("/questions/{}", one.id)),
     }
 }

@@ -7,9 +7,12 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::PlaceCode;
 use civic::people::standing::{StaffRole, Visibility, role_representing_place_level};
-use civic::programme::announcement::{self as law, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX};
+use civic::programme::announcement::{
+    self as law, AnnouncementStep, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX,
+};
 use civic::programme::attachment::{ATTACHMENTS_MAX, Attachments};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::files::FileKind;
 use store::people::place;
 use store::programme::{disclosure, question};
@@ -161,7 +164,7 @@ fn build_correction_page(
 /// Shows the correction form, prefilled with the current values.
 pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_for_author(&ctx, &id).await?;
-    if !loaded.noun.is_valid_on(ctx.today) {
+    if !loaded.noun.on(ctx.today).allows(AnnouncementStep::Correct) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
     let one = &loaded.noun;
@@ -240,7 +243,7 @@ fn build_end_announcement_page(
 
 pub(super) async fn show_end_announcement_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_for_author(&ctx, &id).await?;
-    if !loaded.noun.is_valid_on(ctx.today) {
+    if !loaded.noun.on(ctx.today).allows(AnnouncementStep::End) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
     let form = FormState::empty(&ctx.app);

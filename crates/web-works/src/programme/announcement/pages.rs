@@ -7,9 +7,10 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{AnnouncementId, PlaceId, QuestionId};
 use civic::people::standing::{Action, Visibility};
-use civic::programme::announcement::{Announcement, AnnouncementCorrection};
+use civic::programme::announcement::{Announcement, AnnouncementCorrection, AnnouncementStep};
 use civic::programme::attachment::Attachments;
 use civic::revision::RevisablePageKind;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::Tx;
 use store::programme::{announcement, disclosure, question};
@@ -177,8 +178,8 @@ pub(super) async fn show_announcement(
         print: at("print"),
         loud: at("loud"),
         ask_for: ctx.is_allowed(Action::RecordQuestion, &anywhere).then(|| at("ask-for")),
-        correct: (edits && alive).then(|| at("correct")),
-        end: (edits && alive && hangs.is_none()).then(|| at("end")),
+        correct: (edits && one.on(today).allows(AnnouncementStep::Correct)).then(|| at("correct")),
+        end: (edits && one.on(today).allows(AnnouncementStep::End) && hangs.is_none()).then(|| at("end")),
         original_title: w.t(if disclosed.is_some() { "disclosure-details" } else { "announcement-original" }),
         disclosed: disclosed.is_some(),
         hangs: hangs.map(|until| w.t1("disclosure-hangs", "day", w.format_day(&until, &today))),

@@ -12,11 +12,12 @@ use civic::id::QuestionId;
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::question::{
-    self as law, ANSWER_CHARS_MAX, QUESTION_CHARS_MAX, Question, QuestionChannel, QuestionInput, QuestionState,
+    self as law, ANSWER_CHARS_MAX, QUESTION_CHARS_MAX, Question, QuestionChannel, QuestionInput, QuestionStep,
     QuestionSubject,
 };
 use civic::record::{Actor, AuditVerb};
 use civic::rules::Rules;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::people::{erasure, place};
 use store::programme::question;
@@ -291,7 +292,8 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, form: Form
     let (w, today) = (ctx.locale(), ctx.today);
     let one = &answering.question;
     let over = one.is_overdue(today);
-    let waits = one.state == QuestionState::Waiting;
+    let waits = one.allows(QuestionStep::Answer);
+    let tells = one.allows(QuestionStep::Tell) && !answering.names_user;
     let due = one.due.filter(|_| waits);
     Page(AnswerPage {
         about: answering.loaded.noun.title.clone(),
@@ -308,9 +310,8 @@ fn build_answer_page(ctx: &RequestContext, answering: &AnswerContext, form: Form
         over,
         waits,
         names_user: answering.names_user,
-        phone: one.phone.clone().filter(|_| one.state == QuestionState::Answered && !answering.names_user),
-        tell: (one.state == QuestionState::Answered && one.phone.is_some() && !answering.names_user)
-            .then(|| format!("/questions/{}/told", one.id)),
+        phone: one.phone.clone().filter(|_| tells),
+        tell: tells.then(|| format!("/questions/{}/told", one.id)),
         answer: one.answer.clone(),
         question_max: QUESTION_CHARS_MAX,
         answer_max: ANSWER_CHARS_MAX,
@@ -445,7 +446,7 @@ fn build_question_receipt_page(
     let (w, today) = (ctx.locale(), ctx.today);
     let to = web::slip_address::build_printed_url(ctx, question.code);
     let qr = paper::qr::render_svg(&to, &w.t("question-qr")).map_err(|error| Error::Internal(error.to_string()))?;
-    let waits = question.state == QuestionState::Waiting;
+    let waits = question.allows(QuestionStep::Withdraw);
     let over = question.is_overdue(today);
     let due = question.due.filter(|_| waits);
     Ok(Page(QuestionReceiptPage {

@@ -8,7 +8,9 @@ use axum::response::Response;
 use civic::id::DisclosureId;
 use civic::people::place::PlaceLevel;
 use civic::people::standing::{Action, Visibility};
+use civic::programme::disclosure::DisclosureStep;
 use civic::rules::DutyTopic;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::lifecycle::matter::PlaceListScope;
 use store::programme::disclosure::{self, ListedDisclosure};
@@ -55,7 +57,7 @@ fn build_disclosure_row(
         name: format_disclosure_title(w, one.kind, one.period),
         href: match one.announcement {
             Some(by) => Some(format!("/announcements/{by}")),
-            None => writes.then(|| format!("/disclosures/{}/hang-out", one.id)),
+            None => (writes && one.allows(DisclosureStep::Post)).then(|| format!("/disclosures/{}/hang-out", one.id)),
         },
         text: w.join_list(&[village, &stands]),
         late: one.is_overdue(today).then(|| w.t1("days-over", "n", one.period.due.days_until(today))),
