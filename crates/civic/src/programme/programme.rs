@@ -6,6 +6,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
@@ -81,6 +82,12 @@ refusals! {
     } wraps {
         Text(TextFieldError),
     }
+}
+
+crate::steps! {
+    ProgrammeStep for Programme(programme) -> ProgrammeRefusal;
+    Plan(KeepProgramme) | Join(KeepProgramme) | Close(KeepProgramme):
+        if programme.state != ProgrammeState::Open => Closed { on: programme.closed.unwrap_or(programme.until) };
 }
 
 #[derive(Clone, Debug)]
@@ -164,16 +171,9 @@ impl Programme {
         self.closed.map_or(self.until, |closed| closed.min(self.until))
     }
 
-    pub fn check_open(&self) -> Result<(), ProgrammeRefusal> {
-        match self.closed {
-            Some(on) => Err(ProgrammeRefusal::Closed { on }),
-            None => Ok(()),
-        }
-    }
-
     /// Closes the programme with its outcome, including what did not work.
     pub fn close(&self, outcome: &str, today: Day) -> Result<Self, ProgrammeRefusal> {
-        self.check_open()?;
+        self.check_step(ProgrammeStep::Close)?;
         let outcome =
             text::parse_multiline_text(outcome, GOALS_CHARS_MAX).map_err(TextFieldError::for_field("outcome"))?;
         Ok(Self { state: ProgrammeState::Closed, outcome: Some(outcome), closed: Some(today), ..self.clone() })
@@ -188,7 +188,7 @@ impl Programme {
         others: &[ParticipatingPlace],
         today: Day,
     ) -> Result<ParticipatingPlace, ProgrammeRefusal> {
-        self.check_open()?;
+        self.check_step(ProgrammeStep::Join)?;
         if others.iter().any(|other| other.place == place) {
             return Err(ProgrammeRefusal::TakesPart);
         }
@@ -218,7 +218,7 @@ impl Waits for Programme {
             .with_title(&self.name)
             .with_first_shown_day(self.until.plus_days(1))
             .with_pending_since_day(self.until)
-            .into_vec_if(self.state == ProgrammeState::Open)
+            .into_vec_if(self.allows(ProgrammeStep::Close))
     }
 }
 

@@ -6,11 +6,13 @@ use super::programme::{Programme, ProgrammeRefusal};
 use crate::id::{MatterId, OrganisationId, ProgrammeId, TaskId};
 use crate::people::doer::Doer;
 use crate::people::place::{Place, PlaceLevel};
+use crate::programme::programme::ProgrammeStep;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
 use crate::stage::Stage;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
@@ -153,6 +155,12 @@ refusals! {
     }
 }
 
+crate::steps! {
+    TaskStep for Task(task) -> TaskRefusal;
+    Show(KeepProgramme) | Drop(KeepProgramme): if task.state != TaskState::Open => OutOfOrder { from: task.state };
+    Reopen(KeepProgramme): if task.state != TaskState::Done => OutOfOrder { from: task.state };
+}
+
 #[derive(Clone, Debug)]
 pub struct TaskForm {
     pub goal: String,
@@ -182,7 +190,7 @@ fn find_named_stage(goal: &str) -> Option<Stage> {
 }
 
 pub fn create_work_plan_task(id: TaskId, programme: &Programme, form: &TaskForm) -> Result<Task, Vec<TaskRefusal>> {
-    programme.check_open().map_err(|refusal| vec![refusal.into()])?;
+    programme.check_step(ProgrammeStep::Plan).map_err(|refusal| vec![refusal.into()])?;
     let mut faults = ValidationErrors::<TaskRefusal>::default();
     let goal = faults.take_value_or_add_error(
         text::parse_line(&form.goal, GOAL_CHARS_MAX).map_err(TextFieldError::for_field("goal")),
@@ -236,10 +244,6 @@ pub fn create_work_plan_task(id: TaskId, programme: &Programme, form: &TaskForm)
 }
 
 impl Task {
-    fn check_open(&self) -> Result<(), TaskRefusal> {
-        if self.state == TaskState::Open { Ok(()) } else { Err(TaskRefusal::OutOfOrder { from: self.state }) }
-    }
-
     /// The day of its entry. A plan that was entered after the deadline says nothing about when its work began.
     pub fn first_day(&self, programme: &Programme) -> Day {
         Some(self.id.creation_day()).filter(|day| *day < self.due).unwrap_or(programme.from)
@@ -247,7 +251,7 @@ impl Task {
 
     /// Records evidence of progress. With `done`, also completes the task as of `day_done`.
     pub fn record_evidence(&self, evidence: &[EvidenceLink], done: bool, day_done: Day) -> Result<Self, TaskRefusal> {
-        self.check_open()?;
+        self.check_step(TaskStep::Show)?;
         if evidence.len() > evidence::EVIDENCE_LINKS_MAX {
             return Err(TaskRefusal::TooMuchEvidence { max: evidence::EVIDENCE_LINKS_MAX });
         }
@@ -262,14 +266,12 @@ impl Task {
 
     /// Reopens a task that the assigning office does not accept as done.
     pub(crate) fn reopen(&self) -> Result<Self, TaskRefusal> {
-        match self.state {
-            TaskState::Done => Ok(Self { state: TaskState::Open, ended: None, ..self.clone() }),
-            from => Err(TaskRefusal::OutOfOrder { from }),
-        }
+        self.check_step(TaskStep::Reopen)?;
+        Ok(Self { state: TaskState::Open, ended: None, ..self.clone() })
     }
 
     pub fn abandon(&self, reason: &str, today: Day) -> Result<Self, TaskRefusal> {
-        self.check_open()?;
+        self.check_step(TaskStep::Drop)?;
         let reason = text::parse_line(reason, REASON_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
         Ok(Self { state: TaskState::Dropped, ended: Some(today), reason: Some(reason), ..self.clone() })
     }
@@ -303,7 +305,7 @@ impl Waits for Task {
     type Known = (PendingTaskParent, Vec<Doer>);
 
     fn waits(&self, (owner, others): &Self::Known) -> Vec<PendingTask> {
-        if self.state != TaskState::Open || !owner.open {
+        if !self.allows(TaskStep::Show) || !owner.open {
             return Vec::new();
         }
 

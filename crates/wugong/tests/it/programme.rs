@@ -93,6 +93,7 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         let other = county.get(&page).click("工作方案").click("添加佐证记录").ok().form_ending("/drop");
         other.clone().send().is(422);
         other.set("reason", "钱没有落实").send().is(303).follow().ok().says("已取消：钱没有落实");
+        county.get(&keep.path).is(303).follow().ok().says("工作方案").offers_no("/show");
         assert!(town.verify().problems.is_empty());
     });
 }

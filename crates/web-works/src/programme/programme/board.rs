@@ -22,8 +22,9 @@ use civic::people::should_build::{
     AssociationSnapshot, first_day_counted, is_active_association, is_existing_association,
 };
 use civic::people::standing::{Action, Visibility};
-use civic::programme::programme::Programme;
+use civic::programme::programme::{Programme, ProgrammeStep};
 use civic::rules::ActiveAssociationCriteria;
+use civic::steps::Steps;
 use civic::text::truncate;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -232,7 +233,7 @@ fn build_head(ctx: &RequestContext, loaded: &ProgrammeWithPlace, matrix: &[Respo
     let id = programme.id;
     let w = ctx.locale();
 
-    let is_open = programme.closed.is_none();
+    let is_open = programme.allows(ProgrammeStep::Plan);
     let keeps = ctx.is_allowed(Action::KeepProgramme, &loaded.place_path());
     let mut leads = matrix
         .iter()
@@ -250,7 +251,7 @@ fn build_head(ctx: &RequestContext, loaded: &ProgrammeWithPlace, matrix: &[Respo
         (plans && is_open, format!("/programmes/{id}/task"), "task-new"),
         (owns, "/annual-reports/new".to_owned(), "annual-new"),
         (owns || (is_lead && is_open), format!("/programmes/new?follows={id}"), "programme-continue"),
-        (keeps && is_open, format!("/programmes/{id}/keep"), "programme-keep"),
+        (keeps && programme.allows(ProgrammeStep::Close), format!("/programmes/{id}/keep"), "programme-keep"),
         (ctx.is_allowed(Action::KeepProgramme, &posts), "/programmes/new".to_owned(), "programme-new"),
     ];
     let offered = links.into_iter().filter(|(is_allowed, href, _)| *is_allowed && ctx.is_link_target_active(href));

@@ -11,9 +11,10 @@ use civic::people::responsibility::{
     ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
 };
 use civic::people::standing::{StaffRole, Visibility};
-use civic::programme::programme::{self as law, Programme, ProgrammeForm, ProgrammeState};
+use civic::programme::programme::{self as law, Programme, ProgrammeForm, ProgrammeState, ProgrammeStep};
 use civic::programme::work_plan::{self as work_plan_law, Deadline, NamedOwner, Task, TaskForm, TaskRefusal};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use importers::tasks::{TASK_COLUMNS, parse_deadline, parse_tasks, read_programme, review_tasks};
 use store::UnitOfWork;
 use store::people::responsibility;
@@ -74,7 +75,7 @@ async fn list_places_for(ctx: &RequestContext, follows: &str) -> Result<Vec<Plac
     }
 
     let (earlier, _) = load_authorised_programme(ctx, follows).await?;
-    if earlier.noun.state != ProgrammeState::Open {
+    if !earlier.noun.allows(ProgrammeStep::Plan) {
         return Err(Error::Forbidden);
     }
     Ok(earlier.ancestors.into_iter().take(1).collect())

@@ -9,8 +9,9 @@ use civic::id::TaskId;
 use civic::people::doer::Doer;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::programme::evidence::EvidenceLink;
-use civic::programme::work_plan::Task;
+use civic::programme::work_plan::{Task, TaskStep};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::people::place;
 use store::programme::{involvement, work_plan};
 use web::parts::evidence_link;
@@ -140,6 +141,10 @@ async fn prefill_form(ctx: &RequestContext, loaded: &AuthorisedTask) -> Result<F
 
 pub(super) async fn show_manage_task_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load_authorised_task(&ctx, &id).await?;
+    if !loaded.task.allows(TaskStep::Show) {
+        return Ok(web::redirect_see_other(&super::plan::format_href(loaded.task.programme)));
+    }
+
     build_page(&ctx, &loaded, prefill_form(&ctx, &loaded).await?, FormState::empty(&ctx.app)).await?.render_ok()
 }
 

@@ -10,8 +10,9 @@ use civic::id::MatterId;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::Action;
-use civic::programme::programme::Programme;
+use civic::programme::programme::{Programme, ProgrammeStep};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::lifecycle::matter;
 use store::lifecycle::matter::{PlaceListScope, ProgressFilter};
 use store::people::place;
@@ -55,7 +56,7 @@ async fn build_page(
             w.join_list(&[&number, &app::lifecycle::matter::format_state_label(one.plan, one.stages, one.ground, &w)]);
         Some(ListItemLinkView { href: format!("/m/{number}"), name: one.title?, text })
     };
-    let plans = one.closed.is_none()
+    let plans = one.allows(ProgrammeStep::Plan)
         && (ctx.is_allowed(Action::KeepProgramme, &loaded.place_path())
             || has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?);
 
@@ -109,7 +110,7 @@ pub(super) async fn add_or_remove_matter(
 
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let programme = uow.get(id)?;
-        programme.check_open().refuse()?;
+        programme.check_step(ProgrammeStep::Plan).refuse()?;
         if numbers.is_empty() {
             return Err(Error::invalid("field-choose", None));
         }

@@ -9,8 +9,9 @@ use civic::id::{ProgrammeId, TaskId};
 use civic::people::doer::Doer;
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, StaffRole};
-use civic::programme::programme::{Programme, ProgrammeState};
-use civic::programme::work_plan::{Task, TaskOwner, TaskState};
+use civic::programme::programme::{Programme, ProgrammeStep};
+use civic::programme::work_plan::{Task, TaskOwner, TaskState, TaskStep};
+use civic::steps::Steps;
 use civic::time::Day;
 use store::Tx;
 use store::programme::work_plan::TaskNames;
@@ -103,9 +104,9 @@ pub(super) async fn show_plan(
         return export_tasks(&w, file, &loaded.noun, tasks.into_iter().map(|(task, _)| task).collect(), &names).await;
     }
     let one = &loaded.noun;
-    let keeps = ctx.is_allowed(Action::KeepProgramme, &path) && one.state == ProgrammeState::Open;
-    let plans =
-        keeps || (one.state == ProgrammeState::Open && has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?);
+    let is_open = one.allows(ProgrammeStep::Plan);
+    let keeps = ctx.may_take(one, ProgrammeStep::Plan, &path);
+    let plans = keeps || (is_open && has_responsibility_role(ctx, id.uuid(), LEAD_ROLES).await?);
     let above = list_doers_above(ctx, one).await?;
 
     let mut road: Vec<(i16, i8, RoadmapMonthView)> = Vec::new();
@@ -117,15 +118,7 @@ pub(super) async fn show_plan(
                 || ctx.is_allowed(Action::KeepOrganisation, task.owner.doer.office().as_slice())
                 || (task.owner.is_for_each && above.contains(&task.owner.doer));
 
-        let mut view = build_task_view(
-            &task,
-            evidence,
-            promise,
-            &names,
-            &w,
-            today,
-            plans || (is_doer && one.state == ProgrammeState::Open),
-        );
+        let mut view = build_task_view(&task, evidence, promise, &names, &w, today, plans || (is_doer && is_open));
         if one.closed.is_some() && task.state == TaskState::Open {
             view = TaskView { state: w.t("task-unfinished"), left: None, late: false, ..view };
         }
@@ -195,7 +188,7 @@ fn build_task_view(
         (href, names.name(owner))
     };
     let late = task.is_overdue(today);
-    let open = task.state == TaskState::Open;
+    let open = task.allows(TaskStep::Show);
     TaskView {
         id: task.id,
         goal: task.goal.clone(),
