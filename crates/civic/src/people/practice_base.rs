@@ -1,7 +1,7 @@
 //! Practice bases: sites where organisations and residents work together. Each base lists the needs it serves and the
 //! consultation meetings held there, and is judged by them.
 
-use super::organisation::{Organisation, OrganisationState};
+use super::organisation::Organisation;
 use crate::id::{BaseId, MatterId, OrganisationId, PlaceId};
 use crate::programme::evidence::{self, EvidenceLink};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
@@ -90,6 +90,19 @@ refusals! {
     }
 }
 
+crate::steps! {
+    PracticeBaseStep for PracticeBase(base) -> PracticeBaseRefusal;
+    Edit(KeepOrganisation): if base.state == PracticeBaseState::Ended => Ended;
+    Run(KeepOrganisation):
+        if !matches!(base.state, PracticeBaseState::Preparing | PracticeBaseState::Paused)
+            => OutOfOrder { from: base.state, to: PracticeBaseState::Running },
+        if !base.has_matter_and_meeting_links() => ServesNobody;
+    Pause(KeepOrganisation):
+        if base.state != PracticeBaseState::Running => OutOfOrder { from: base.state, to: PracticeBaseState::Paused };
+    End(KeepOrganisation):
+        if base.state == PracticeBaseState::Ended => OutOfOrder { from: base.state, to: PracticeBaseState::Ended };
+}
+
 #[derive(Clone, Debug)]
 pub struct PracticeBaseForm {
     pub name: String,
@@ -150,7 +163,7 @@ pub fn create_practice_base(
     today: Day,
 ) -> Result<PracticeBase, Vec<PracticeBaseRefusal>> {
     let mut faults = ValidationErrors::<PracticeBaseRefusal>::default();
-    if matches!(host.state, OrganisationState::Preparing | OrganisationState::Dissolved) {
+    if !host.can_hold_activities() {
         faults.add(PracticeBaseRefusal::HostNotAtWork);
     }
     let base = validate_form(form, host.id, &mut faults).map(|written| PracticeBase {
@@ -179,9 +192,7 @@ impl PracticeBase {
 
     /// Applies an edit. A running base must keep its required links.
     pub fn update(&self, form: &PracticeBaseForm) -> Result<Self, Vec<PracticeBaseRefusal>> {
-        if self.state == PracticeBaseState::Ended {
-            return Err(vec![PracticeBaseRefusal::Ended]);
-        }
+        self.check_step(PracticeBaseStep::Edit).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<PracticeBaseRefusal>::default();
         let next = validate_form(form, self.host, &mut faults).map(|written| Self {
             name: written.name,
@@ -203,16 +214,12 @@ impl PracticeBase {
 
     /// Changes the state, effective on the day `on`.
     pub fn transition_to(&self, to: PracticeBaseState, on: Day, today: Day) -> Result<Self, PracticeBaseRefusal> {
-        use PracticeBaseState::{Ended, Paused, Preparing, Running};
-        let follows = match self.state {
-            Preparing => matches!(to, Running | Ended),
-            Running => matches!(to, Paused | Ended),
-            Paused => matches!(to, Running | Ended),
-            Ended => false,
-        };
-        if !follows {
-            return Err(PracticeBaseRefusal::OutOfOrder { from: self.state, to });
-        }
+        self.check_step(match to {
+            PracticeBaseState::Preparing => return Err(PracticeBaseRefusal::OutOfOrder { from: self.state, to }),
+            PracticeBaseState::Running => PracticeBaseStep::Run,
+            PracticeBaseState::Paused => PracticeBaseStep::Pause,
+            PracticeBaseState::Ended => PracticeBaseStep::End,
+        })?;
         if on > today {
             return Err(PracticeBaseRefusal::DayToCome);
         }
@@ -220,9 +227,7 @@ impl PracticeBase {
             return Err(PracticeBaseRefusal::TooEarly { from: self.since });
         }
         // A base counts as running only if it serves a need and has held a consultation meeting.
-        if to == Running && !self.has_matter_and_meeting_links() {
-            return Err(PracticeBaseRefusal::ServesNobody);
-        }
+
         Ok(Self { state: to, since: on, ..self.clone() })
     }
 }
@@ -265,6 +270,7 @@ mod tests {
     use super::super::organisation::{self, OrganisationForm, OrganisationKind};
     use super::*;
     use crate::id::{Id, MeetingId};
+    use crate::people::organisation::OrganisationState;
     use crate::states;
     use crate::token::StrEnum;
 

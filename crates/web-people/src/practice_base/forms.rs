@@ -7,10 +7,13 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
-use civic::people::practice_base::{self as law, PracticeBaseForm, PracticeBaseState, PracticeBaseTheme};
+use civic::people::practice_base::{
+    self as law, PracticeBaseForm, PracticeBaseState, PracticeBaseStep, PracticeBaseTheme,
+};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::evidence::EvidenceLink;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::people::organisation;
 use web::parts::evidence_link;
@@ -133,6 +136,7 @@ struct ManageBasePage {
     states: Vec<(String, String)>,
     themes: Vec<(String, String)>,
     organisations: Vec<(String, String)>,
+    lacks_links: bool,
     ended: bool,
 }
 
@@ -144,21 +148,20 @@ async fn build_manage_page(
 ) -> Result<Page<ManageBasePage>> {
     let w = ctx.locale();
     let one = &loaded.noun;
-    let follows = |to: &&PracticeBaseState| {
-        !matches!(one.transition_to(**to, ctx.today, ctx.today), Err(law::PracticeBaseRefusal::OutOfOrder { .. }))
-    };
+
     Ok(Page(ManageBasePage {
         id: one.id.to_string(),
         name: one.name.clone(),
         now: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &ctx.today)),
         states: PracticeBaseState::ALL
             .iter()
-            .filter(follows)
+            .filter(|to| one.transition_to(**to, ctx.today, ctx.today).is_ok())
             .map(|s| (s.as_str().to_owned(), w.t(&format!("base-to-{}", s.as_str()))))
             .collect(),
         themes: PracticeBaseTheme::ALL.iter().map(|t| (t.as_str().to_owned(), w.enum_label(*t))).collect(),
         organisations: load_organisation_options(ctx, &loaded.place_path()).await?,
-        ended: one.state == PracticeBaseState::Ended,
+        lacks_links: one.check_step(PracticeBaseStep::Run) == Err(law::PracticeBaseRefusal::ServesNobody),
+        ended: !one.allows(PracticeBaseStep::Edit),
         form,
         g,
         layout: loaded.page_layout(ctx),

@@ -24,7 +24,9 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
             let form = committee.get(&format!("{page}/keep")).ok().form_ending("/move");
             form.set("state", "running").set("since", "2026-04-12").send()
         };
-        start().is(422).says("至少一件帮着办的事");
+        let early = committee.get(&format!("{page}/keep")).ok().says("才能登记为运行").form_ending("/move");
+        assert_eq!(early.first("state"), "ended");
+        early.forge("state", "running").set("since", "2026-04-12").send().is(422).says("至少一件帮着办的事");
         let number = town.public_matter(town.hamlet, "果树烂根");
         crate::topic::make_topic(&committee, &number);
         let talk = crate::topic::hold_talk(&committee, &number);

@@ -42,6 +42,7 @@ refusal-base-host-not-at-work = This organisation is not set up or was dissolved
 refusal-base-host-is-partner = Who keeps it is not chosen again as a partner
 refusal-base-too-many = { $max } partners at most
 refusal-base-serves-nobody = Name at least one matter that it helped with and one meeting
+base-run-waits = It can run once you name, below, at least one matter that it helped with and one meeting.
 refusal-base-out-of-order = It is { $from } now and cannot become { $to }
 refusal-base-too-early = That is too early: write { $from } or later
 refusal-base-day-to-come = That day is still to come

@@ -42,6 +42,7 @@ refusal-base-host-not-at-work = 这个组织没有成立，或者解散了，管
 refusal-base-host-is-partner = 管基地的组织不用再选成一起做的
 refusal-base-too-many = 一起做的组织最多{ $max }个
 refusal-base-serves-nobody = 要列出至少一件帮着办的事，和至少一次商量的会
+base-run-waits = 先在下面列出至少一件帮着办的事和一次商量的会，才能登记为运行。
 refusal-base-out-of-order = 它现在是“{ $from }”，不能变成“{ $to }”
 refusal-base-too-early = 日期太早了，最早写{ $from }
 refusal-base-day-to-come = 这一天还没到
