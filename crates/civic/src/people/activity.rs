@@ -9,6 +9,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::{Day, Timestamp};
@@ -117,6 +118,14 @@ refusals! {
     }
 }
 
+crate::steps! {
+    ActivityStep for ActivityOnDay = Activity::on(activity, today: Day) -> ActivityRefusal;
+    Report(KeepOrganisation):
+        if activity.state != ActivityState::Planned => OutOfOrder { from: activity.state },
+        if activity.held > today => ToCome;
+    Strike(KeepOrganisation): if activity.state == ActivityState::Struck => OutOfOrder { from: activity.state };
+}
+
 #[derive(Clone, Debug)]
 pub struct ActivityForm {
     pub kind: ActivityKind,
@@ -188,12 +197,7 @@ pub fn create_activity(
 impl Activity {
     /// Marks a planned activity as held and records its turnout.
     pub fn mark_held(&self, came: ActivityTurnout, today: Day) -> Result<Self, ActivityRefusal> {
-        if self.state != ActivityState::Planned {
-            return Err(ActivityRefusal::OutOfOrder { from: self.state });
-        }
-        if self.held > today {
-            return Err(ActivityRefusal::ToCome);
-        }
+        self.on(today).check_step(ActivityStep::Report)?;
         Ok(Self {
             state: ActivityState::Held,
             organisations: Some(came.organisations),
@@ -204,9 +208,7 @@ impl Activity {
 
     /// Cancels an activity that will not take place or was entered by mistake. It stays visible with the reason, without its files.
     pub fn cancel(&self, reason: &str) -> Result<Self, ActivityRefusal> {
-        if self.state == ActivityState::Struck {
-            return Err(ActivityRefusal::OutOfOrder { from: self.state });
-        }
+        self.on(self.held).check_step(ActivityStep::Strike)?;
         let reason = text::parse_line(reason, CANCEL_REASON_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?;
 
         let mut struck = Self { state: ActivityState::Struck, reason: Some(reason), ..self.clone() };
@@ -219,7 +221,7 @@ impl Waits for Activity {
     /// The host, and the places whose committees are invited. A committee works from its posts' list.
     type Known = (PendingTaskParent, Vec<PlaceId>);
     fn waits(&self, (organisation, committees): &Self::Known) -> Vec<PendingTask> {
-        if self.state != ActivityState::Planned || !organisation.open {
+        if !self.on(self.held).allows(ActivityStep::Report) || !organisation.open {
             return Vec::new();
         }
         let mut waits = PendingTask::new_participation_opportunity(

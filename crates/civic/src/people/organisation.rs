@@ -147,6 +147,17 @@ refusals! {
     }
 }
 
+crate::steps! {
+    OrganisationStep for Organisation(body) -> OrganisationRefusal;
+    Establish(KeepOrganisation):
+        if body.state != OrganisationState::Preparing => OutOfOrder { from: body.state, to: OrganisationState::Established };
+    Run(KeepOrganisation): if !matches!(body.state, OrganisationState::Established | OrganisationState::Dormant)
+        => OutOfOrder { from: body.state, to: OrganisationState::Running };
+    Rest(KeepOrganisation): if !body.is_at_work() => OutOfOrder { from: body.state, to: OrganisationState::Dormant };
+    Dissolve(KeepOrganisation):
+        if body.state == OrganisationState::Dissolved => OutOfOrder { from: body.state, to: OrganisationState::Dissolved };
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct OrganisationForm<'a> {
     pub kind: OrganisationKind,
@@ -270,16 +281,13 @@ impl Organisation {
 
     /// Changes the state, effective on the day `on`.
     pub fn transition_to(&self, to: OrganisationState, on: Day, today: Day) -> Result<Self, OrganisationRefusal> {
-        use OrganisationState::{Dissolved, Dormant, Established, Preparing, Running};
-        let follows = match self.state {
-            Preparing => matches!(to, Established | Dissolved),
-            Established | Dormant => matches!(to, Running | Dormant | Dissolved) && to != self.state,
-            Running => matches!(to, Dormant | Dissolved),
-            Dissolved => false,
-        };
-        if !follows {
-            return Err(OrganisationRefusal::OutOfOrder { from: self.state, to });
-        }
+        self.check_step(match to {
+            OrganisationState::Preparing => return Err(OrganisationRefusal::OutOfOrder { from: self.state, to }),
+            OrganisationState::Established => OrganisationStep::Establish,
+            OrganisationState::Running => OrganisationStep::Run,
+            OrganisationState::Dormant => OrganisationStep::Rest,
+            OrganisationState::Dissolved => OrganisationStep::Dissolve,
+        })?;
         if on > today {
             return Err(OrganisationRefusal::DayToCome);
         }

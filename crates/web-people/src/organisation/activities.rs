@@ -9,12 +9,13 @@ use axum::response::Response;
 use civic::id::{ActivityId, MatterId};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::activity::{
-    self as law, Activity, ActivityAudience, ActivityForm, ActivityKind, ActivityState, ActivityTurnout,
+    self as law, Activity, ActivityAudience, ActivityForm, ActivityKind, ActivityStep, ActivityTurnout,
     PARTICIPANTS_MAX,
 };
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::Tx;
 use store::files::FileKind;
@@ -214,8 +215,8 @@ fn build_manage_activity_page(
             &w.enum_label(activity.state),
         ]),
         back: format!("/organisations/{}", activity.organisation),
-        due: activity.state == ActivityState::Planned && activity.held <= ctx.today,
-        struck: activity.state == ActivityState::Struck,
+        due: activity.on(ctx.today).allows(ActivityStep::Report),
+        struck: !activity.on(ctx.today).allows(ActivityStep::Strike),
         form,
         g,
         layout: loaded.page_layout(ctx),

@@ -6,8 +6,9 @@ use app::{Locale, Result, cells};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{ActivityId, OrganisationId};
-use civic::people::activity::ActivityState;
+use civic::people::activity::{ActivityState, ActivityStep};
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::people::activity;
 use web::parts::matrix_permissions::find_activity_keeper;
@@ -50,7 +51,7 @@ fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, 
         matter: line.matter.as_ref().map(|(title, number)| (format!("/m/{number}"), title.clone())),
         struck: (one.state == ActivityState::Struck)
             .then(|| w.t1("activity-struck", "reason", one.reason.as_deref().unwrap_or_default())),
-        keep: (keeps && one.state != ActivityState::Struck).then(|| format!("/activities/{}", one.id)),
+        keep: (keeps && one.on(today).allows(ActivityStep::Strike)).then(|| format!("/activities/{}", one.id)),
     }
 }
 

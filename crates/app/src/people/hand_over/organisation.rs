@@ -5,10 +5,11 @@ use crate::{Locale, Result};
 use civic::decide::promise::Promise;
 use civic::id::OrganisationId;
 use civic::people::doer::Doer;
-use civic::people::organisation::{Organisation, OrganisationState};
+use civic::people::organisation::{Organisation, OrganisationState, OrganisationStep};
 use civic::people::practice_base::{PracticeBase, PracticeBaseState};
 use civic::programme::work_plan::{Task, TaskOwner, TaskState};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::people::hand_over as rows;
 use store::{Tx, UnitOfWork};
@@ -82,7 +83,7 @@ pub fn hand_over(uow: &mut UnitOfWork<'_, '_>, one: &Organisation, to: &Organisa
         uow.update(&Organisation { parent: Some(to.id), ..branch }, AuditVerb::Change)?;
     }
 
-    if one.state != OrganisationState::Dissolved {
+    if one.allows(OrganisationStep::Dissolve) {
         uow.update(&one.transition_to(OrganisationState::Dissolved, day, uow.today).refuse()?, AuditVerb::Change)?;
     }
     Ok(())
