@@ -7,6 +7,7 @@ use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, Person
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
@@ -121,6 +122,15 @@ refusals! {
     }
 }
 
+crate::steps! {
+    AccountStep for Account(account) -> AccountRefusal;
+    Confirm(KeepRoll): if account.state != AccountState::Waiting => State { at: account.state };
+    Link(KeepRoll) | Close(OwnThings): if account.state == AccountState::Closed => Closed;
+    Act(OwnThings) needs Link: if account.state == AccountState::Waiting => Waiting;
+    UsePassword(EnterSite):
+        if account.kind != AccountKind::Staff || account.state != AccountState::Active => State { at: account.state };
+}
+
 fn new_blank_account(id: AccountId, kind: AccountKind, place: PlaceId, today: Day) -> Account {
     Account {
         id,
@@ -213,43 +223,39 @@ pub fn parse_staff_user_name(typed: &str) -> Result<String, AccountRefusal> {
 impl Account {
     /// Activates a self-registered account once the village has identified the registrant.
     pub fn confirm_registration(&self) -> Result<Self, AccountRefusal> {
-        match self.state {
-            // The household register holds the name, so the self-reported name is dropped.
-            AccountState::Waiting => Ok(Self { state: AccountState::Active, name: None, ..self.clone() }),
-            at => Err(AccountRefusal::State { at }),
-        }
+        self.check_step(AccountStep::Confirm)?;
+
+        // The household register holds the name, so the self-reported name is dropped.
+        Ok(Self { state: AccountState::Active, name: None, ..self.clone() })
     }
 
     /// Closes the account and erases its phone, name and password. Done by the owner, or by the village if the
     /// registrant is unknown there.
     pub fn close(&self, today: Day) -> Result<Self, AccountRefusal> {
+        self.check_step(AccountStep::Close)?;
+
         // Lists every field instead of using `..`, so that adding a field fails to compile until somebody decides
         // whether to erase it.
-        match self.state {
-            AccountState::Closed => Err(AccountRefusal::Closed),
-            AccountState::Waiting | AccountState::Active => Ok(Self {
-                state: AccountState::Closed,
-                closed: Some(today),
-                name: None,
-                phone: None,
-                login: None,
-                password: None,
-                id: self.id,
-                kind: self.kind,
-                place: self.place,
-                created: self.created,
-                version: self.version,
-            }),
-        }
+        Ok(Self {
+            state: AccountState::Closed,
+            closed: Some(today),
+            name: None,
+            phone: None,
+            login: None,
+            password: None,
+            id: self.id,
+            kind: self.kind,
+            place: self.place,
+            created: self.created,
+            version: self.version,
+        })
     }
 
     /// Sets the password hash (an argon2 string). [`crate::people::sign_in::validate_new_password`] checks the password
     /// before it is hashed.
     pub fn with_password(&self, hash: String) -> Result<Self, AccountRefusal> {
-        match (self.kind, self.state) {
-            (AccountKind::Staff, AccountState::Active) => Ok(Self { password: Some(hash), ..self.clone() }),
-            (_, at) => Err(AccountRefusal::State { at }),
-        }
+        self.check_step(AccountStep::UsePassword)?;
+        Ok(Self { password: Some(hash), ..self.clone() })
     }
 
     /// Links a resident to the account. `links` are the account's existing links.
@@ -259,9 +265,7 @@ impl Account {
         links: &[AccountResidentLink],
         from: Day,
     ) -> Result<AccountResidentLink, AccountRefusal> {
-        if self.state == AccountState::Closed {
-            return Err(AccountRefusal::Closed);
-        }
+        self.check_step(AccountStep::Link)?;
         let now: Vec<&AccountResidentLink> =
             links.iter().filter(|l| l.account == self.id && l.is_valid_on(from)).collect();
         if now.iter().any(|link| link.resident == resident) {
@@ -282,11 +286,7 @@ impl Account {
         links: &[AccountResidentLink],
         today: Day,
     ) -> Result<ResidentId, AccountRefusal> {
-        match self.state {
-            AccountState::Closed => return Err(AccountRefusal::Closed),
-            AccountState::Waiting => return Err(AccountRefusal::Waiting),
-            AccountState::Active => {}
-        }
+        self.check_step(AccountStep::Act)?;
         let serves = |l: &AccountResidentLink| l.account == self.id && l.resident == resident && l.is_valid_on(today);
         if links.iter().any(serves) { Ok(resident) } else { Err(AccountRefusal::NotServed) }
     }
@@ -314,7 +314,7 @@ impl Waits for Account {
         PendingTask::new_staff_task(PendingTaskKind::RegistrationConfirm, self.place)
             .with_visibility(PendingTaskVisibility::Committee)
             .with_pending_since_day(self.created)
-            .into_vec_if(self.state == AccountState::Waiting)
+            .into_vec_if(self.allows(AccountStep::Confirm))
     }
 }
 

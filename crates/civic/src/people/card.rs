@@ -155,6 +155,14 @@ refusals! {
     }
 }
 
+crate::steps! {
+    CardStep for CardOnDay = Card::on(card, today: Day) -> SignInCardRefusal;
+    Redeem(EnterSite):
+        if card.state == SignInCardState::Used => Used,
+        if card.state == SignInCardState::Replaced => Replaced,
+        if today > card.until => Expired { until: card.until };
+}
+
 /// Issues a sign-in card. Also returns the resident's earlier unused cards, marked as replaced, so that a lost card
 /// stops working.
 pub fn issue_sign_in_card(
@@ -188,14 +196,8 @@ impl Card {
     /// Marks the card as used, to sign its resident in to `account` (created by this or an earlier card). Needs no
     /// helper and no consent.
     pub fn redeem(&self, account: AccountId, today: Day) -> Result<Self, SignInCardRefusal> {
-        match self.state {
-            SignInCardState::Used => Err(SignInCardRefusal::Used),
-            SignInCardState::Replaced => Err(SignInCardRefusal::Replaced),
-            SignInCardState::Issued if today > self.until => Err(SignInCardRefusal::Expired { until: self.until }),
-            SignInCardState::Issued => {
-                Ok(Self { state: SignInCardState::Used, account: Some(account), used: Some(today), ..self.clone() })
-            }
-        }
+        self.on(today).check_step(CardStep::Redeem)?;
+        Ok(Self { state: SignInCardState::Used, account: Some(account), used: Some(today), ..self.clone() })
     }
 }
 

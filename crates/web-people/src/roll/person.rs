@@ -8,8 +8,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{PlaceId, ResidentId};
-use civic::people::account::{Account, AccountKind, AccountState, create_account_for_phone};
-use civic::people::card::{Card, SignInCardState};
+use civic::people::account::{Account, AccountKind, AccountStep, create_account_for_phone};
+use civic::people::card::{Card, CardStep};
 use civic::people::departure::{Departure, DepartureKind, DepartureReason};
 use civic::people::household::LABEL_CHARS_MAX;
 use civic::people::membership::{Membership, MembershipKind, find_earliest_membership, validate_new_membership};
@@ -18,6 +18,7 @@ use civic::people::place::{Place, find_village, format_full_place_name};
 use civic::people::resident::{Resident, check_min_age, placeholder_adulthood_date};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::UnitOfWork;
@@ -164,7 +165,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         memberships,
         phone: person.accounts.iter().find_map(|a| a.phone.as_deref().map(crate::sign_in::mask_phone)),
         card,
-        card_open: person.cards.iter().any(|c| c.state == SignInCardState::Issued && ctx.today <= c.until),
+        card_open: person.cards.iter().any(|card| card.on(ctx.today).allows(CardStep::Redeem)),
         keeps: ctx.is_allowed(Action::KeepRoll, &person.place_path()) && !person.resident.name.is_empty(),
         departure: person.departure.clone(),
         reasons: w.enum_select_options(DepartureReason::ALL),
@@ -428,7 +429,7 @@ pub(super) async fn set_sign_in_phone(
         let phone = new.phone.clone().unwrap_or_default();
         let account = match account::find_by_phone(uow.tx, &phone)? {
             // This form also confirms a pending self-registration.
-            Some(known) if known.state == AccountState::Waiting => {
+            Some(known) if known.allows(AccountStep::Confirm) => {
                 uow.update(&known.confirm_registration().refuse()?, AuditVerb::Change)?
             }
             Some(known) => uow.update(&known, AuditVerb::Change)?,

@@ -5,10 +5,11 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, ResidentId};
-use civic::people::account::{Account, AccountState};
+use civic::people::account::{Account, AccountStep};
 use civic::people::household::LABEL_CHARS_MAX;
 use civic::people::notification;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::people::name_request::{self, PendingNameChangeRequest};
 use store::people::resident::{self, ResidentMatch};
 use store::people::{account, erasure, session, signed};
@@ -166,7 +167,7 @@ pub(super) async fn decide_registration(ctx: RequestContext, mut fields: FormSta
         if !store::people::place::ancestor_ids(uow.tx, before.place)?.contains(&village_id) {
             return Err(Error::NotFound);
         }
-        if before.state != AccountState::Waiting {
+        if !before.allows(AccountStep::Confirm) {
             return Err(Error::Store(store::Error::Clash));
         }
         let phone = before.phone.clone().unwrap_or_default();

@@ -14,11 +14,12 @@ use app::{Error, Locale, OrRefuse, Result};
 use axum::http::StatusCode;
 use axum::response::Response;
 use civic::id::AccountId;
-use civic::people::account::{Account, AccountState};
+use civic::people::account::{Account, AccountStep};
 use civic::people::credential::{self as law, CredentialKind, CredentialRefusal};
 use civic::people::sign_in::{SessionLifetime, SignInRefusal, hmac_length_prefixed_parts};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use data_encoding::BASE64URL_NOPAD;
 use store::people::credential::{self, CredentialKey};
 use store::people::{password_link, session};
@@ -383,8 +384,7 @@ fn link_provider_by_one_time_token(
         .redeem(uow.now)
         .refuse()?;
     let account = uow.get(one_time.account)?;
-    if account.state != AccountState::Active
-        || law::count_second_factors(&credential::list_active(uow.tx, account.id)?) > 0
+    if !account.allows(AccountStep::Act) || law::count_second_factors(&credential::list_active(uow.tx, account.id)?) > 0
     {
         return Err(Error::refused(&SignInRefusal::LinkGone));
     }

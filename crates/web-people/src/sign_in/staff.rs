@@ -8,11 +8,12 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::Entropy;
-use civic::people::account::{Account, AccountKind, AccountState, parse_staff_user_name};
+use civic::people::account::{Account, AccountKind, AccountStep, parse_staff_user_name};
 use civic::people::place::Place;
 use civic::people::sign_in::{self as law, SessionLifetime, SignInRefusal};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use std::collections::BTreeSet;
 use store::UnauditedWriteReason;
 use store::people::security_log::SignInResult;
@@ -42,7 +43,7 @@ pub(super) async fn sign_in_with_password(ctx: RequestContext, mut fields: FormS
         None => None,
         Some(login) => ctx.read_transaction(move |tx| Ok(account::find_by_login(tx, &login)?)).await?,
     };
-    let usable = |a: &Account| a.kind == AccountKind::Staff && a.state == AccountState::Active;
+    let usable = |a: &Account| a.allows(AccountStep::UsePassword);
     let found = found.filter(usable);
     if let Err(Error::TooMany) = allowed {
         log_refusal(&ctx, found.as_ref(), SignInResult::LockedOut).await?;

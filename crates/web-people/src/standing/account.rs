@@ -7,10 +7,11 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId};
-use civic::people::account::{Account, AccountKind, AccountState};
+use civic::people::account::{Account, AccountKind, AccountStep};
 use civic::people::credential::{Credential, CredentialKind, CredentialRefusal};
 use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
 use civic::people::standing::{Appointment, AppointmentRefusal, StaffRole, Visibility, can_grant_role};
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::UnauditedWriteReason;
 use store::people::{credential, erasure, password_link, place, standing};
@@ -122,7 +123,7 @@ fn build_account_page(
         id: staff.account.id.to_string(),
         name: staff.account.name.clone().unwrap_or_else(|| w.t("standing-closed")),
         login: staff.account.login.clone().unwrap_or_default(),
-        closed: staff.account.state == AccountState::Closed,
+        closed: !staff.account.allows(AccountStep::Close),
         password_set: staff.account.password.is_some(),
         in_office: has_open_appointment(ctx, staff),
         posts,
@@ -150,7 +151,7 @@ pub(super) async fn show_staff_account(
 /// needed. `FormState` is extracted only to check the form token.
 pub(super) async fn issue_password_link(ctx: RequestContext, Path(id): Path<String>, _: FormState) -> Result<Response> {
     let staff = load_authorised_staff(&ctx, &id, true).await?;
-    if staff.account.state != AccountState::Active {
+    if !staff.account.allows(AccountStep::UsePassword) {
         return Err(Error::NotFound);
     }
     let (own, id) = (ctx.clone(), staff.account.id);

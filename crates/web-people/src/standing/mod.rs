@@ -12,9 +12,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId, StandingId};
-use civic::people::account::{
-    Account, AccountKind, AccountState, LOGIN_CHARS_MAX, create_staff_account, parse_staff_user_name,
-};
+use civic::people::account::{Account, AccountStep, LOGIN_CHARS_MAX, create_staff_account, parse_staff_user_name};
 use civic::people::hand_over::HandOverPapers;
 use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::NAME_CHARS_MAX;
@@ -25,6 +23,7 @@ use civic::people::standing::{
 use civic::record::AuditVerb;
 use civic::refusal::RefusalKind;
 use civic::rules::DutyTopic;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::people::standing::{self as rows, AppointmentWithHolder};
@@ -287,7 +286,7 @@ fn find_or_create_account(uow: &mut UnitOfWork<'_, '_>, newcomer: &AppointeeInpu
             // its password.
             let same = known.name.as_deref() == Some(newcomer.name.as_str())
                 && store::people::term::find_by_account(uow.tx, known.id)?.is_none();
-            if same && known.kind == AccountKind::Staff && known.state == AccountState::Active {
+            if same && known.allows(AccountStep::UsePassword) {
                 return Ok(known);
             }
             return Err(field_error(RefusalKind::Invalid, "standing-login-taken", "login"));

@@ -8,12 +8,13 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::TermId;
-use civic::people::account::{Account, AccountState};
+use civic::people::account::{Account, AccountStep};
 use civic::people::organisation::Organisation;
 use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::people::term::{TermOfOffice, TermOfOfficeRefusal};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::UnauditedWriteReason;
 use store::people::password_link;
 use web::parts::place::EntityWithPlace;
@@ -78,7 +79,7 @@ fn build_account_term_page(ctx: &RequestContext, loaded: &AccountTermData) -> Ac
         back: format!("/organisations/{}/terms", term.organisation),
         organisation: placed.noun.name.clone(),
         name: account.name.clone().unwrap_or_else(|| w.t("standing-closed")),
-        login: account.login.clone().filter(|_| account.state == AccountState::Active),
+        login: account.login.clone().filter(|_| account.allows(AccountStep::Act)),
         days: super::format_term_period(term, &w),
         open: !term.is_over(ctx.today),
         named: placed.noun.kind.can_store_contact_person(),
@@ -102,7 +103,7 @@ pub(super) async fn show_account_term(
 /// Creates a one-time link and invalidates earlier ones. `FormState` is extracted only to check the form token.
 pub(super) async fn issue_password_link(ctx: RequestContext, Path(id): Path<String>, _: FormState) -> Result<Response> {
     let loaded = load_authorised_term(&ctx, &id).await?;
-    if loaded.term.is_over(ctx.today) || loaded.account.state != AccountState::Active {
+    if loaded.term.is_over(ctx.today) || !loaded.account.allows(AccountStep::Act) {
         return Err(Error::refused(&TermOfOfficeRefusal::Over));
     }
     let account = loaded.account.id;
