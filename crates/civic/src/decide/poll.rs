@@ -16,6 +16,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{PublishedCountKind, is_large_enough_to_publish};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
@@ -225,6 +226,19 @@ refusals! {
     }
 }
 
+crate::steps! {
+    PollStep for PollOnDay = Poll::on(poll, today: Day) -> PollRefusal;
+    Vote(CastBallot) needs TypeSheets: if poll.state != PollState::Open || today > poll.until => Over { until: poll.until };
+    // Paper ballots are typed in and checked until the count.
+    TypeSheets(KeepPoll) | CheckSheets(CheckPoll):
+        if poll.state != PollState::Open => Counted,
+        if today < poll.from => NotYet { from: poll.from };
+    Count(KeepPoll):
+        if poll.state != PollState::Open => Counted,
+        if today <= poll.until => Running { until: poll.until };
+    BreakTie(KeepPoll): if poll.state != PollState::Tied => Counted;
+}
+
 /// The form that creates a priority vote, without its options.
 #[derive(Clone, Copy, Debug)]
 pub struct PollForm<'a> {
@@ -344,14 +358,6 @@ pub fn create_poll(
 }
 
 impl Poll {
-    pub fn check_accepts_ballots(&self, today: Day) -> Result<(), PollRefusal> {
-        match self.state {
-            PollState::Open if today < self.from => Err(PollRefusal::NotYet { from: self.from }),
-            PollState::Open if today <= self.until => Ok(()),
-            _ => Err(PollRefusal::Over { until: self.until }),
-        }
-    }
-
     /// Sorts and deduplicates the picks; `None` if there are none or one is not on the ballot.
     fn normalise_selected_options(&self, mut picks: Vec<usize>) -> Option<Vec<usize>> {
         picks.sort_unstable();
@@ -368,7 +374,7 @@ impl Poll {
         (asked, part): (bool, VoterParticipation),
         today: Day,
     ) -> Result<Vec<usize>, PollRefusal> {
-        self.check_accepts_ballots(today)?;
+        self.on(today).check_step(PollStep::Vote)?;
         if !asked {
             return Err(PollRefusal::NotAsked);
         }
@@ -384,20 +390,11 @@ impl Poll {
         (asked, part): (bool, VoterParticipation),
         today: Day,
     ) -> Result<(), PollRefusal> {
-        self.check_accepts_ballots(today)?;
+        self.on(today).check_step(PollStep::Vote)?;
         match (asked, part) {
             (false, _) => Err(PollRefusal::NotAsked),
             (true, VoterParticipation::Paper) => Err(PollRefusal::OnPaper),
             (true, _) => Ok(()),
-        }
-    }
-
-    /// Checks that paper ballots can be entered: from the first day until the vote is counted.
-    pub fn check_accepts_paper_ballots(&self, today: Day) -> Result<(), PollRefusal> {
-        match self.state {
-            PollState::Open if today < self.from => Err(PollRefusal::NotYet { from: self.from }),
-            PollState::Open => Ok(()),
-            _ => Err(PollRefusal::Counted),
         }
     }
 
@@ -409,7 +406,7 @@ impl Poll {
         today: Day,
         chance: &mut dyn Entropy,
     ) -> Result<Vec<PaperBallot>, PollRefusal> {
-        self.check_accepts_paper_ballots(today)?;
+        self.on(today).check_step(PollStep::TypeSheets)?;
         let mut sheets = Vec::new();
         for (line, typed) in (1..).zip(lines.lines()).filter(|(_, line)| !line.trim().is_empty()) {
             let digits = text::to_half_width(typed);
@@ -429,15 +426,6 @@ impl Poll {
         Ok(sheets)
     }
 
-    /// Checks that voting has ended and the vote has not been counted.
-    pub fn check_can_count_ballots(&self, today: Day) -> Result<(), PollRefusal> {
-        match self.state {
-            PollState::Open if today <= self.until => Err(PollRefusal::Running { until: self.until }),
-            PollState::Open => Ok(()),
-            _ => Err(PollRefusal::Counted),
-        }
-    }
-
     /// Records the count. `found` holds ballot positions: the funded options (`Ok`) or the tied ones (`Err`). With too
     /// few ballots, no result is stored.
     pub fn record_count(
@@ -446,7 +434,7 @@ impl Poll {
         found: Result<Vec<usize>, Vec<usize>>,
         today: Day,
     ) -> Result<Self, PollRefusal> {
-        self.check_can_count_ballots(today)?;
+        self.on(today).check_step(PollStep::Count)?;
         let Turnout { pages, sheets, file, paper } = turnout;
         let nothing =
             PollOutcome { ballots: None, file: None, paper: None, chosen: Vec::new(), lot: None, closed_on: today };
@@ -470,9 +458,7 @@ impl Poll {
     /// Parses the publicly drawn tie-break number. The ballots are fixed before the draw, so that nobody can search for
     /// a convenient number.
     pub fn parse_tie_break_number(&self, typed: &str) -> Result<String, PollRefusal> {
-        if self.state != PollState::Tied {
-            return Err(PollRefusal::Counted);
-        }
+        self.on(self.until).check_step(PollStep::BreakTie)?;
         let digits: String = text::to_half_width(typed).chars().filter(|c| !c.is_whitespace()).collect();
         let good =
             (1..=TIE_BREAK_DIGITS_MAX).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit());
@@ -484,13 +470,9 @@ impl Poll {
         if !self.are_ballots_published() {
             chosen.sort_unstable();
         }
-        match (self.state, &self.outcome) {
-            (PollState::Tied, Some(outcome)) => {
-                let outcome = PollOutcome { chosen, lot: Some(lot), ..outcome.clone() };
-                Ok(Self { state: PollState::Closed, outcome: Some(outcome), ..self.clone() })
-            }
-            _ => Err(PollRefusal::Counted),
-        }
+        self.on(self.until).check_step(PollStep::BreakTie)?;
+        let outcome = PollOutcome { chosen, lot: Some(lot), ..self.outcome.clone().ok_or(PollRefusal::Counted)? };
+        Ok(Self { state: PollState::Closed, outcome: Some(outcome), ..self.clone() })
     }
 
     /// The outcome, once the vote is counted with at least `BALLOTS_TO_SHOW_RESULT_MIN` ballots.
@@ -520,36 +502,37 @@ impl Waits for Poll {
     fn waits(&self, unchecked: &bool) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.title);
-        match self.state {
-            PollState::Open => {
-                let counted_by = self.until.period_end(AUTO_COUNT_AFTER_DAYS);
-                let mut waits = vec![
-                    PendingTask::new_participation_opportunity(
-                        PendingTaskKind::PollVote,
-                        PendingTaskAddressee::Everybody,
-                        self.place,
-                        self.until,
-                    )
-                    .with_matter(self.matter)
-                    .with_title(&self.title)
-                    .with_first_shown_day(self.from),
-                    duty(PendingTaskKind::PollCount)
-                        .with_first_shown_day(self.until.plus_days(1))
-                        .with_due_day(counted_by)
-                        .with_pending_since_day(self.until),
-                    PendingTask::new_background_worker_task(self.place, counted_by.plus_days(1)),
-                ];
-                waits.extend(
-                    duty(PendingTaskKind::PollCheck)
-                        .with_visibility(PendingTaskVisibility::Staff)
-                        .with_pending_since_day(self.from)
-                        .into_vec_if(*unchecked),
-                );
-                waits
-            }
-            PollState::Tied => vec![duty(PendingTaskKind::PollLot).with_pending_since_day(self.until)],
-            PollState::Closed => Vec::new(),
+        let afterwards = self.on(self.until.plus_days(1));
+        if !afterwards.allows(PollStep::Count) {
+            return duty(PendingTaskKind::PollLot)
+                .with_pending_since_day(self.until)
+                .into_vec_if(afterwards.allows(PollStep::BreakTie));
         }
+
+        let counted_by = self.until.period_end(AUTO_COUNT_AFTER_DAYS);
+        let mut waits = vec![
+            PendingTask::new_participation_opportunity(
+                PendingTaskKind::PollVote,
+                PendingTaskAddressee::Everybody,
+                self.place,
+                self.until,
+            )
+            .with_matter(self.matter)
+            .with_title(&self.title)
+            .with_first_shown_day(self.from),
+            duty(PendingTaskKind::PollCount)
+                .with_first_shown_day(self.until.plus_days(1))
+                .with_due_day(counted_by)
+                .with_pending_since_day(self.until),
+            PendingTask::new_background_worker_task(self.place, counted_by.plus_days(1)),
+        ];
+        waits.extend(
+            duty(PendingTaskKind::PollCheck)
+                .with_visibility(PendingTaskVisibility::Staff)
+                .with_pending_since_day(self.from)
+                .into_vec_if(*unchecked),
+        );
+        waits
     }
 }
 

@@ -8,8 +8,9 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{Poll, PollRefusal, VoterParticipation};
+use civic::decide::poll::{Poll, PollRefusal, PollStep, VoterParticipation};
 use civic::evaluate::survey::SamplingFrame;
+use civic::steps::Steps;
 use store::decide::{poll, poll_paper};
 use store::evaluate::survey;
 use store::{Tx, UnauditedWriteReason};
@@ -62,7 +63,7 @@ fn build_ballot_page(
 ) -> Page<BallotPage> {
     let w = ctx.locale();
     let one = &loaded.poll;
-    let open = one.check_accepts_ballots(ctx.today).is_ok();
+    let open = one.on(ctx.today).allows(PollStep::Vote);
     Page(BallotPage {
         title: one.title.clone(),
         said: if open {
@@ -104,7 +105,7 @@ fn load_existing_ballot(tx: &mut Tx<'_>, ctx: &RequestContext, one: &Poll) -> Re
         VoterParticipation::Page => {
             let (casting, open) = (
                 BallotSubmitterComparison::load(tx, ctx, (one.id.uuid(), one.from), voter)?,
-                one.check_accepts_ballots(ctx.today).is_ok(),
+                one.on(ctx.today).allows(PollStep::Vote),
             );
             (before.locked, before.withdraw) =
                 (!casting.can_replace_existing_choice(), open && casting.can_replace_existing_choice());
@@ -131,7 +132,7 @@ pub(super) async fn show_ballot(ctx: RequestContext, Path(id): Path<String>, ask
     let (reader, one) = (ctx.clone(), loaded.poll.clone());
     let mut before = ctx.read_transaction(move |tx| load_existing_ballot(tx, &reader, &one)).await?;
     // Outside the voting period, a voter can only report that a paper ballot in their name never reached them.
-    if loaded.poll.check_accepts_ballots(ctx.today).is_err() && !before.paper {
+    if !loaded.poll.on(ctx.today).allows(PollStep::Vote) && !before.paper {
         return Ok(redirect_see_other(&loaded.href()));
     }
     if before.notes.is_empty() && asked.has_value("done", "1") {
@@ -192,7 +193,7 @@ pub(super) async fn cast_ballot(ctx: RequestContext, Path(id): Path<String>, for
 pub(super) async fn withdraw_ballot(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     apply_ballot_change(ctx, &id, form, "/ballot?done=1", |tx, (ctx, _), one, (voter, part)| {
         ctx.signed_in_resident_id()?;
-        one.check_accepts_ballots(ctx.today).refuse()?;
+        one.on(ctx.today).check_step(PollStep::Vote).refuse()?;
         if part == VoterParticipation::Paper {
             return Err(Error::refused(&PollRefusal::OnPaper));
         }

@@ -8,11 +8,12 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{Poll, PollRefusal, PollState, VoterParticipation};
+use civic::decide::poll::{Poll, PollRefusal, PollStep, VoterParticipation};
 use civic::decide::poll_paper::{BallotCounterRole, PaperBallotHandOutStep};
 use civic::id::ResidentId;
 use civic::people::notification::ActionOnBehalfKind;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::decide::{caster, poll, poll_paper};
 use store::evaluate::survey;
 use store::lifecycle::matter;
@@ -60,15 +61,15 @@ async fn build_manage_page(
         })
         .await?;
     ctx.set_access_log_subjects(found.iter().map(|one| one.id.uuid()));
-    let running = one.state == PollState::Open;
+
     Ok(Page(ManagePollPage {
         title: one.title.clone(),
         here: loaded.href(),
-        open: one.check_accepts_ballots(today).is_ok(),
-        sheets: running && one.from <= today,
-        close: one.check_can_count_ballots(today).is_ok(),
+        open: one.on(today).allows(PollStep::Vote),
+        sheets: one.on(today).allows(PollStep::TypeSheets),
+        close: one.on(today).allows(PollStep::Count),
         obstacle: papers.check_reconciled().err().map(|why| ctx.locale().refusal_message(&why, &today)),
-        tied: one.state == PollState::Tied,
+        tied: one.on(today).allows(PollStep::BreakTie),
         paper: PaperBallotsView::new(&ctx.locale(), one, &papers),
         asked: asked.to_owned(),
         searched,
@@ -182,7 +183,7 @@ pub(super) async fn close_poll(ctx: RequestContext, Path(id): Path<String>, mut 
     let today = ctx.today;
     let (one, own) = (loaded.poll.clone(), loaded.poll.id);
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, own)?)).await?;
-    if let Err(refusal) = one.check_can_count_ballots(today).and_then(|()| papers.check_reconciled()) {
+    if let Err(refusal) = one.on(today).check_step(PollStep::Count).and_then(|()| papers.check_reconciled()) {
         form.add_refusal_error(&refusal, "sheets", &ctx.locale(), &today);
         return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     }

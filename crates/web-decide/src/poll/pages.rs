@@ -7,11 +7,12 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{self as law, Poll, PollState};
+use civic::decide::poll::{self as law, Poll, PollState, PollStep};
 use civic::evaluate::survey::SamplingFrame;
 use civic::money::Fen;
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use store::decide::poll;
 use web::{FormState, Page, PageLayout, RequestContext};
 
@@ -257,7 +258,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
     let equal = one.outcome.as_ref().filter(|_| one.state == PollState::Tied);
     let bare = one.public_outcome().filter(|_| one.state == PollState::Closed && !one.are_ballots_published());
     let named = |place: &usize| Some(one.options.get(place.checked_sub(1)?)?.name.clone());
-    let open = one.check_accepts_ballots(today).is_ok();
+    let open = one.on(today).allows(PollStep::Vote);
     let here = loaded.href();
     let page = PollPage {
         number: loaded.about.number(),
@@ -272,7 +273,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
         chosen: bare.map(|outcome| outcome.chosen.iter().filter_map(named).collect()).unwrap_or_default(),
         published: one.are_ballots_published(),
         ways: describe_ballot_channels(one, &w),
-        check: one.check_accepts_paper_ballots(today).is_ok() && ctx.is_allowed(Action::CheckPoll, &path),
+        check: ctx.may_take(&one.on(today), PollStep::CheckSheets, &path),
         vote: (open && ctx.should_show_button(Action::CastBallot, &path)).then(|| format!("{here}/ballot")),
         keep: ctx.is_allowed(Action::KeepPoll, &path).then(|| format!("{here}/keep")),
         sheet: open.then(|| format!("{here}/sheet")),

@@ -6,7 +6,7 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::poll::{PAPER_BALLOTS_PER_BATCH_MAX, Poll, PollRefusal, encode_selected_options};
+use civic::decide::poll::{PAPER_BALLOTS_PER_BATCH_MAX, Poll, PollRefusal, PollStep, encode_selected_options};
 use civic::decide::poll_paper::{BallotCounterRole, PaperBallotCounts, UncountedPaperBallots};
 use civic::id::PollId;
 use civic::people::standing::StaffRole;
@@ -89,7 +89,7 @@ pub(super) fn load_poll_and_register_counter(
     teller: BallotCounterRole,
 ) -> Result<Poll> {
     let one = tx.get(id)?;
-    one.check_accepts_paper_ballots(ctx.today).refuse()?;
+    one.on(ctx.today).check_step(PollStep::TypeSheets).refuse()?;
     if poll_paper::register_vote_counter(tx, id, ctx.account()?, teller)? != teller {
         return Err(Error::refused(&PollRefusal::SamePerson));
     }
@@ -167,7 +167,8 @@ async fn build_paper_check_page(
         here: loaded.href(),
         shut: loaded
             .poll
-            .check_accepts_paper_ballots(ctx.today)
+            .on(ctx.today)
+            .check_step(PollStep::TypeSheets)
             .err()
             .map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         paper: PaperBallotsView::new(&w, &loaded.poll, &papers),

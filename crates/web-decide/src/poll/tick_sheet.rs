@@ -5,6 +5,7 @@ use super::pages::build_option_views;
 use app::Result;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::decide::poll::PollStep;
 use civic::decide::poll_paper::BallotCounterRole;
 use civic::people::place::format_full_place_name;
 use store::decide::poll_paper;
@@ -54,7 +55,8 @@ pub async fn load_poll_scan_target(ctx: &RequestContext, id: &str) -> Result<Sca
         sheet: format!("{here}/sheet"),
         by_hand: format!("{here}/keep"),
         shut: one
-            .check_accepts_paper_ballots(ctx.today)
+            .on(ctx.today)
+            .check_step(PollStep::TypeSheets)
             .err()
             .map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
         kind: ScanBatchKind::Ballots(BallotScanTarget {

@@ -5,6 +5,7 @@ use super::{ScanBatchState, check_photos_unchanged};
 use app::evaluate::survey::record_paper_sheets;
 use app::{Error, Locale, OrRefuse, Result};
 use axum::response::Response;
+use civic::decide::poll::PollStep;
 use civic::pile::{self as law, ScannedBallotCount, ScannedBatchRefusal};
 use civic::record::AuditVerb;
 use store::{UnauditedWriteReason, pile};
@@ -107,7 +108,7 @@ pub(super) async fn confirm_ballots(
             }
             MotionOrPollId::Poll(id) => {
                 let poll = uow.get(id)?;
-                poll.check_accepts_paper_ballots(uow.today).refuse()?;
+                poll.on(uow.today).check_step(PollStep::TypeSheets).refuse()?;
                 uow.update(&poll, AuditVerb::Change)?;
             }
         }

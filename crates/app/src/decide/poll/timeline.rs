@@ -3,7 +3,8 @@
 use super::describe_poll_state;
 use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
-use civic::decide::poll::Poll;
+use civic::decide::poll::{Poll, PollStep};
+use civic::steps::Steps;
 use civic::time::Day;
 
 /// Builds an event for the start of each vote, and one for its count.
@@ -14,7 +15,7 @@ pub fn build_events(polls: &[Poll], w: &Locale, today: Day) -> Vec<TimelineEvent
         events.push(TimelineEvent {
             id: format!("poll-{}", one.id),
             say: w.t2("poll-say-asked", "title", &one.title, "until", w.format_day(&one.until, &today)),
-            turn: if one.check_accepts_ballots(today).is_ok() { "act" } else { "" },
+            turn: if one.on(today).allows(PollStep::Vote) { "act" } else { "" },
             details: vec![link()],
             ..TimelineEvent::on_day(one.from, w, today)
         });
