@@ -13,6 +13,7 @@ use crate::programme::evidence::join_ids_with_commas;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
@@ -172,6 +173,22 @@ refusals! {
     }
 }
 
+crate::steps! {
+    PanelStep for PanelOnDay = Panel::on(panel, today: Day) -> PanelRefusal;
+    Volunteer(JoinPanel) | Withdraw(JoinPanel):
+        if panel.state != PanelState::Open || today > panel.until => Over { until: panel.until };
+    SeatDelegates(KeepPanel) | PutOff(KeepPanel): if panel.state != PanelState::Open => State { state: panel.state };
+    // Lists that are made on the day of the draw or later could be rigged to suit the drawn number.
+    PublishLists(KeepPanel):
+        if panel.state != PanelState::Open => State { state: panel.state },
+        if today <= panel.until => Running { until: panel.until },
+        if today >= panel.draw_on => Days;
+    Draw(KeepPanel):
+        if panel.state != PanelState::Booked => State { state: panel.state },
+        if today < panel.draw_on => NotToday { day: panel.draw_on };
+    Sit(HoldTalk) | Replace(KeepPanel) | Clear(Operate): if panel.state != PanelState::Drawn => State { state: panel.state };
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct PanelForm<'a> {
     pub title: &'a str,
@@ -248,7 +265,7 @@ pub struct PanelSitting {
 
 impl Panel {
     pub fn seat_delegates(self, delegates: Vec<OrganisationId>) -> Result<Self, PanelRefusal> {
-        self.check_state(PanelState::Open)?;
+        self.on(self.until).check_step(PanelStep::SeatDelegates)?;
         if delegates.len() >= self.seats.into() {
             return Err(PanelRefusal::Outnumbered);
         }
@@ -256,7 +273,7 @@ impl Panel {
     }
 
     pub fn hold_sitting(&self, villagers: u32, delegates: usize) -> Result<PanelSitting, PanelRefusal> {
-        self.check_state(PanelState::Drawn)?;
+        self.on(self.draw_on).check_step(PanelStep::Sit)?;
         let villagers = u16::try_from(villagers)
             .ok()
             .filter(|n| (self.seats.div_ceil(2)..=self.seats).contains(n))
@@ -265,22 +282,10 @@ impl Panel {
         Ok(PanelSitting { panel: self.id, villagers, delegates })
     }
 
-    fn check_state(&self, state: PanelState) -> Result<(), PanelRefusal> {
-        if self.state == state { Ok(()) } else { Err(PanelRefusal::State { state: self.state }) }
-    }
-
-    /// Checks that residents can still volunteer or withdraw on `today`.
-    pub fn check_accepts_volunteers(&self, today: Day) -> Result<(), PanelRefusal> {
-        match self.state {
-            PanelState::Open if today <= self.until => Ok(()),
-            _ => Err(PanelRefusal::Over { until: self.until }),
-        }
-    }
-
     /// Checks that a resident may volunteer. `asked` is true if the resident is an adult of the place, and `joined` if
     /// they already volunteered.
     pub fn check_can_volunteer(&self, (asked, joined): (bool, bool), today: Day) -> Result<(), PanelRefusal> {
-        self.check_accepts_volunteers(today)?;
+        self.on(today).check_step(PanelStep::Volunteer)?;
         match (asked, joined) {
             (false, _) => Err(PanelRefusal::NotAsked),
             (true, true) => Err(PanelRefusal::Joined),
@@ -288,14 +293,9 @@ impl Panel {
         }
     }
 
-    /// Checks that a volunteer may still withdraw. No reason is required.
-    pub fn check_volunteer_can_withdraw(&self, today: Day) -> Result<(), PanelRefusal> {
-        self.check_accepts_volunteers(today)
-    }
-
     /// Extends the volunteering period, before the lists are published.
     pub fn extend_volunteering_period(&self, until: Day, draw_on: Day, today: Day) -> Result<Self, PanelRefusal> {
-        self.check_state(PanelState::Open)?;
+        self.on(today).check_step(PanelStep::PutOff)?;
         if until <= self.until || !are_volunteer_and_draw_dates_valid(until, draw_on, today) {
             return Err(PanelRefusal::Days);
         }
@@ -305,16 +305,11 @@ impl Panel {
     /// Checks that the lists can be published: after the volunteering period, with enough volunteers, and before the
     /// day of the draw.
     pub fn check_can_publish_candidate_lists(&self, people: i64, today: Day) -> Result<(), PanelRefusal> {
-        self.check_state(PanelState::Open)?;
-        if today <= self.until {
-            return Err(PanelRefusal::Running { until: self.until });
-        }
+        self.on(today).check_step(PanelStep::PublishLists)?;
         if people < self.seats.into() {
             return Err(PanelRefusal::TooFew { people, seats: self.seats });
         }
-        // Refuse to publish the candidate lists on or after the day of the draw, because they could be rigged to suit
-        // the drawn number.
-        if today >= self.draw_on { Err(PanelRefusal::Days) } else { Ok(()) }
+        Ok(())
     }
 
     pub fn publish_candidate_lists(&self, booked: PublishedCandidateLists) -> Result<Self, PanelRefusal> {
@@ -324,10 +319,7 @@ impl Panel {
 
     /// Records the drawn number, typed as three digits: `417` or `007`.
     pub fn record_drawn_number(&self, typed: &str, today: Day) -> Result<Self, PanelRefusal> {
-        self.check_state(PanelState::Booked)?;
-        if today < self.draw_on {
-            return Err(PanelRefusal::NotToday { day: self.draw_on });
-        }
+        self.on(today).check_step(PanelStep::Draw)?;
         let digits: String = text::to_half_width(typed).chars().filter(|c| !c.is_whitespace()).collect();
         let number = Some(digits).filter(|digits| digits.len() == 3).and_then(|digits| digits.parse::<u32>().ok());
         let number = number.filter(|number| *number < CANDIDATE_LISTS_PER_LOTTERY).ok_or(PanelRefusal::Number)?;
@@ -346,7 +338,7 @@ impl Panel {
     /// Records that a member drops out. The replacement is computed from the candidate lists (`count draw --gone`), so
     /// nobody can choose them.
     pub fn replace_member(&self, list: &[i64], change: PanelMemberReplacement) -> Result<Self, PanelRefusal> {
-        self.check_state(PanelState::Drawn)?;
+        self.on(change.on).check_step(PanelStep::Replace)?;
         if !self.current_members(list).contains(&change.gone) {
             return Err(PanelRefusal::NoSeat);
         }
@@ -356,7 +348,7 @@ impl Panel {
 
     /// Marks the volunteers' data as deleted, once the retention period is over.
     pub fn mark_volunteer_data_deleted(&self, today: Day) -> Result<Self, PanelRefusal> {
-        self.check_state(PanelState::Drawn)?;
+        self.on(today).check_step(PanelStep::Clear)?;
         let until = self.drawn.map_or(self.draw_on, |(_, on)| on).period_end(VOLUNTEER_DATA_RETENTION_DAYS);
         if today <= until {
             return Err(PanelRefusal::Kept { until });
@@ -381,8 +373,9 @@ impl Waits for Panel {
     fn waits(&self, has_met: &bool) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.title);
-        let mut waits = match self.state {
-            PanelState::Open => vec![
+        let allows = |step| self.on(self.draw_on).allows(step);
+        let mut waits = if allows(PanelStep::PutOff) {
+            vec![
                 PendingTask::new_participation_opportunity(
                     PendingTaskKind::PanelJoin,
                     PendingTaskAddressee::Everybody,
@@ -395,37 +388,38 @@ impl Waits for Panel {
                     .with_first_shown_day(self.until.plus_days(1))
                     .with_due_day(self.draw_on.plus_days(-1))
                     .with_pending_since_day(self.until),
-            ],
-            PanelState::Booked => vec![duty(PendingTaskKind::PanelDraw).with_due_day(self.draw_on)],
-            PanelState::Drawn => {
-                let drawn = self.drawn.map_or(self.draw_on, |(_, on)| on);
-                let remind = |whom| {
-                    PendingTask::new_participation_opportunity(
-                        PendingTaskKind::PanelSit,
-                        whom,
-                        self.place,
-                        drawn.period_end(FIRST_SITTING_DAYS),
-                    )
-                    .with_matter(self.matter)
-                    .with_title(&self.title)
-                };
-                // A task for each member would tell a helper who was drawn.
-                let reminders = [
-                    remind(PendingTaskAddressee::Everybody),
-                    remind(PendingTaskAddressee::Post(StaffRole::Facilitator))
-                        .with_visibility(PendingTaskVisibility::Staff),
-                ];
-                let clear = PendingTask::new_background_worker_task(
+            ]
+        } else if allows(PanelStep::Draw) {
+            vec![duty(PendingTaskKind::PanelDraw).with_due_day(self.draw_on)]
+        } else if allows(PanelStep::Sit) {
+            let drawn = self.drawn.map_or(self.draw_on, |(_, on)| on);
+            let remind = |whom| {
+                PendingTask::new_participation_opportunity(
+                    PendingTaskKind::PanelSit,
+                    whom,
                     self.place,
-                    drawn.period_end(VOLUNTEER_DATA_RETENTION_DAYS).plus_days(1),
-                );
-                [clear].into_iter().chain(reminders.into_iter().filter(|_| !has_met)).collect()
-            }
-            PanelState::Cleared => Vec::new(),
+                    drawn.period_end(FIRST_SITTING_DAYS),
+                )
+                .with_matter(self.matter)
+                .with_title(&self.title)
+            };
+            // A task for each member would tell a helper who was drawn.
+            let reminders = [
+                remind(PendingTaskAddressee::Everybody),
+                remind(PendingTaskAddressee::Post(StaffRole::Facilitator))
+                    .with_visibility(PendingTaskVisibility::Staff),
+            ];
+            let clear = PendingTask::new_background_worker_task(
+                self.place,
+                drawn.period_end(VOLUNTEER_DATA_RETENTION_DAYS).plus_days(1),
+            );
+            [clear].into_iter().chain(reminders.into_iter().filter(|_| !has_met)).collect()
+        } else {
+            return Vec::new();
         };
 
         let last_day = self.drawn.map_or(self.draw_on, |(_, on)| on).period_end(FIRST_SITTING_DAYS);
-        for delegate in self.delegates.iter().filter(|_| !has_met && self.state != PanelState::Cleared) {
+        for delegate in self.delegates.iter().filter(|_| !has_met) {
             let seat = Doer::Organisation(*delegate).invite(PendingTaskKind::PanelSeat, self.place, last_day);
             waits.push(seat.with_title(&self.title));
         }
@@ -544,7 +538,7 @@ mod tests {
         assert_eq!(join((true, true), "2026-08-10"), Err(PanelRefusal::Joined));
         assert_eq!(join((false, false), "2026-08-10"), Err(PanelRefusal::NotAsked));
         assert_eq!(join((true, false), "2026-08-11"), Err(PanelRefusal::Over { until: day("2026-08-10") }));
-        assert_eq!(panel().check_volunteer_can_withdraw(day("2026-08-10")), Ok(()));
+        assert_eq!(panel().on(day("2026-08-10")).check_step(PanelStep::Withdraw), Ok(()));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{Panel, PanelRefusal, PanelState, check_room_for_advice};
+use civic::decide::panel::{Panel, PanelStep, check_room_for_advice};
 use civic::decide::point::{DiscussionPoint, POINT_TEXT_CHARS_MAX, PanelAdvice};
 use civic::id::{MatterId, PanelId};
 use civic::intake::proposal::ProposalRefusal;
@@ -145,9 +145,7 @@ pub(super) async fn object_to_point(
     form: FormState,
 ) -> Result<Response> {
     let (loaded, role, writer) = load_for_keeper(&ctx, &id).await?;
-    if loaded.panel.state != PanelState::Drawn {
-        return Err(PanelRefusal::State { state: loaded.panel.state }).refuse();
-    }
+    loaded.panel.on(ctx.today).check_step(PanelStep::Sit).refuse()?;
     idempotent_write(&writer, role, &form, move |uow| {
         let one = list_common_ground(uow.tx, loaded.panel.id, loaded.about.matter.id)?
             .into_iter()

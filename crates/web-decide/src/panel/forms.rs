@@ -7,9 +7,10 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{self as law, PanelForm, PanelRefusal, PanelState, SEAT_COUNT_BOUNDS};
+use civic::decide::panel::{self as law, PanelForm, PanelRefusal, PanelStep, SEAT_COUNT_BOUNDS};
 use civic::evaluate::survey::SamplingFrame;
 use civic::record::{Actor, AuditVerb};
+use civic::steps::Steps;
 use store::decide::panel;
 use store::evaluate::survey;
 use store::{Tx, UnauditedWriteReason};
@@ -113,7 +114,7 @@ pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, for
     let (own, today, who) = (loaded.panel.id, ctx.today, find_current_resident(&ctx).ok_or(Error::Forbidden)?);
     let reader = ctx.clone();
     ctx.read_transaction(move |tx| web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &reader)).await?;
-    if loaded.panel.state == PanelState::Drawn {
+    if loaded.panel.on(today).allows(PanelStep::Replace) {
         return idempotent_write(&ctx, None, &form, move |uow| {
             let number = panel::find_volunteer(uow.tx, own, who)?.and_then(|one| one.number).unwrap_or(0);
             uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
@@ -124,7 +125,7 @@ pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, for
     }
     let act = move |tx: &mut Tx<'_>| {
         let one = tx.get(own)?;
-        one.check_volunteer_can_withdraw(today).refuse()?;
+        one.on(today).check_step(PanelStep::Withdraw).refuse()?;
         panel::delete_volunteer(tx, own, who)?;
         Ok::<_, Error>(tx.commit_unaudited(UnauditedWriteReason::Turn, ()))
     };

@@ -8,11 +8,12 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{PanelMemberReplacement, PanelRefusal, PanelState};
+use civic::decide::panel::{PanelMemberReplacement, PanelRefusal, PanelStep};
 use civic::evaluate::survey::SamplingFrame;
 use civic::id::{PanelId, PlaceId, ResidentId};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use std::collections::HashMap;
 use store::UnitOfWork;
 use store::decide::panel;
@@ -58,7 +59,8 @@ async fn build_manage_page(
     form: FormState,
 ) -> Result<Page<ManagePanelPage>> {
     let one = &loaded.panel;
-    let (id, at, today, state) = (one.id, one.place, ctx.today, one.state);
+    let (id, at, today) = (one.id, one.place, ctx.today);
+    let replaces = one.on(today).allows(PanelStep::Replace);
     let text = resident_search::parse_search_text(asked);
     let searched = !text.is_empty();
     let ticket = one.drawn.map(|(ticket, _)| ticket);
@@ -66,7 +68,7 @@ async fn build_manage_page(
         .read_transaction(move |tx| {
             let found = resident_search::search_residents(tx, at, today, &text)?;
             let (mut named, mut book) = (Vec::new(), None);
-            if state == PanelState::Drawn {
+            if replaces {
                 (named, book) = (panel::list_numbered_volunteers(tx, id)?, panel::find_published_files(tx, id)?);
             }
             Ok((panel::count_volunteers(tx, id)?, found, named, book))
@@ -85,17 +87,22 @@ async fn build_manage_page(
     );
     let erased = |name: Option<String>| name.unwrap_or_else(|| w.t("meeting-name-erased"));
     let drawn: Vec<_> = drawn.into_iter().map(|(number, _, name, home)| (number, erased(name), home)).collect();
-    let running = one.state == PanelState::Open;
+    let put_off = one.on(today).allows(PanelStep::PutOff);
+    let obstacle = one.check_can_publish_candidate_lists(people, today).err().map(|why| match why {
+        PanelRefusal::Days => w.t("panel-lists-too-late"),
+        why => w.refusal_message(&why, &today),
+    });
+
     Ok(Page(ManagePanelPage {
         title: one.title.clone(),
         here: loaded.href(),
         said: app::decide::panel::describe_panel_state(one, &w, today),
         people: one.booked.as_ref().map_or(people, |booked| booked.people),
-        open: one.check_accepts_volunteers(today).is_ok(),
-        lists: running && today > one.until && today < one.draw_on,
-        obstacle: one.check_can_publish_candidate_lists(people, today).err().map(|why| w.refusal_message(&why, &today)),
-        put_off: running,
-        draw: one.state == PanelState::Booked && today >= one.draw_on,
+        open: one.on(today).allows(PanelStep::Volunteer),
+        lists: put_off && today > one.until,
+        obstacle,
+        put_off,
+        draw: one.on(today).allows(PanelStep::Draw),
         asked: asked.to_owned(),
         searched,
         found: found.into_iter().map(ResidentMatchView::from).collect(),

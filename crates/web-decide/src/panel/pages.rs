@@ -7,9 +7,10 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::panel::{CANDIDATE_LISTS_PER_LOTTERY, PanelMemberReplacement, PanelState};
+use civic::decide::panel::{CANDIDATE_LISTS_PER_LOTTERY, PanelMemberReplacement, PanelStep};
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use count::sortition::certificate::Pressing;
 use pdf::document::{ColumnLayout, DocumentPart, PrintableDocument};
 use store::decide::panel;
@@ -104,7 +105,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
         .await?;
     let files = load_published_files(&ctx, &loaded).await?;
     let book = files.as_ref().map(|[_, _, book]| CandidateLists::parse(book)).transpose()?;
-    let open = one.check_accepts_volunteers(today).is_ok();
+    let open = one.on(today).allows(PanelStep::Volunteer);
     let may = open && ctx.should_show_button(Action::JoinPanel, &path);
     let number = joined.as_ref().and_then(|one| one.number);
     let tickets = book.as_ref().zip(number).map(|(book, number)| {
@@ -176,7 +177,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
     let done = [("join", "panel-done-join"), ("leave", "panel-done-leave")];
     let page = PanelPage {
         delegates: super::advice::load_delegates(&ctx, one).await?,
-        keeps_talk: one.state == PanelState::Drawn
+        keeps_talk: one.on(today).allows(PanelStep::Sit)
             && (super::advice::is_facilitator(&ctx, &loaded) || super::advice::is_member(&ctx, one).await?),
         form: FormState::empty(&ctx.app),
         number: loaded.about.number(),

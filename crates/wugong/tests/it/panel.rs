@@ -162,6 +162,28 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
 }
 
 #[test]
+fn lists_that_missed_the_day_of_the_draw_wait_for_new_days() {
+    on_both(|town| {
+        let number = town.public_matter(town.hamlet, "西巷排水沟");
+        let keep = format!("{}/keep", made(&committee(town), &number));
+        let today = town.today().plus_days(30);
+        town.at(&format!("{today} 9:00"));
+
+        let who = committee(town);
+        who.get("/work?kind=panel_list").says("水沟评议小组");
+        let page = who.get(&keep).ok().says("请先在下面改期").hides("生成并公布");
+        page.form_ending("/put-off")
+            .set("until", &today.to_string())
+            .set("draw_on", &today.plus_days(3).to_string())
+            .send()
+            .is(303);
+
+        who.get(&keep).ok().hides("请先在下面改期");
+        who.get("/work?kind=panel_list").hides("水沟评议小组");
+    });
+}
+
+#[test]
 fn too_few_people_wait_for_more() {
     on_both(|town| {
         let number = town.public_matter(town.hamlet, "西巷排水沟");

@@ -3,7 +3,8 @@
 use super::describe_panel_state;
 use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
-use civic::decide::panel::Panel;
+use civic::decide::panel::{Panel, PanelStep};
+use civic::steps::Steps;
 use civic::time::{CountyTimeZone, Day};
 
 /// Builds one event for each panel, in its current state.
@@ -15,7 +16,7 @@ pub fn build_events(panels: &[Panel], w: &Locale, (today, zone): (Day, &CountyTi
             id: format!("panel-{}", one.id),
             say: w.t1("panel-say", "title", &one.title),
             figure: EventHighlightNumber { n: one.seats.to_string(), unit: w.t("panel-unit") },
-            turn: if one.check_accepts_volunteers(today).is_ok() { "act" } else { "" },
+            turn: if one.on(today).allows(PanelStep::Volunteer) { "act" } else { "" },
             details: vec![
                 EventDetail::Text(describe_panel_state(one, w, today)),
                 EventDetail::Link { href: format!("/panels/{}", one.id), text: w.t("panel-read") },

@@ -54,6 +54,7 @@ panel-draw-go = This is the number
 panel-lists = Make the lists
 panel-lists-note = The last day is over. 1000 lists are made and published, and cannot change any more.
 panel-lists-go = Make and publish them
+panel-lists-too-late = The day of the draw has come, and the lists are not published. They must come before the draw, so change the days below first.
 panel-add = Say yes for somebody
 panel-add-note = Note here who said yes by telephone or at the door.
 panel-add-who = Note a yes of { $name }

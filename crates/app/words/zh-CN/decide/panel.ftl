@@ -54,6 +54,7 @@ panel-draw-go = 确认号码
 panel-lists = 生成名单
 panel-lists-note = 报名截止了。排出1000张名单，公布出去，以后不能改。
 panel-lists-go = 生成并公布
+panel-lists-too-late = 摸号的日子已经到了，名单还没有公布。名单要在摸号之前公布，请先在下面改期。
 panel-add = 替人报名
 panel-add-note = 打电话、当面说愿意的，在这里记上。
 panel-add-who = 给{ $name }报名
