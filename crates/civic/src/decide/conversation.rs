@@ -12,6 +12,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{self, PublishedCountKind};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
@@ -159,6 +160,17 @@ refusals! {
     }
 }
 
+crate::steps! {
+    ConversationStep for ConversationOnDay = Conversation::on(conversation, today: Day) -> ConversationRefusal;
+    Answer(JoinConversation) | Review(KeepConversation):
+        if conversation.state != ConversationState::Open || today > conversation.until => Over { until: conversation.until };
+    Suggest(JoinConversation) needs Answer:
+        if (0..LAST_DAYS_WITHOUT_NEW_STATEMENTS).contains(&today.days_until(conversation.until)) => TooLate;
+    Close(Operate):
+        if conversation.state != ConversationState::Open => Over { until: conversation.until },
+        if today <= conversation.until => Running { until: conversation.until };
+}
+
 /// Creates a conversation with its initial statements, one per line.
 pub fn create_conversation(
     matter: &Matter,
@@ -211,13 +223,6 @@ pub fn create_conversation(
 }
 
 impl Conversation {
-    pub fn check_accepts_answers(&self, today: Day) -> Result<(), ConversationRefusal> {
-        match self.state {
-            ConversationState::Open if today <= self.until => Ok(()),
-            _ => Err(ConversationRefusal::Over { until: self.until }),
-        }
-    }
-
     /// Merges new answers into a resident's earlier ones, replacing those for the same statement. `asked` says whether
     /// the resident is eligible; `shown` lists the positions that can be answered.
     pub fn merge_answers(
@@ -227,7 +232,7 @@ impl Conversation {
         (asked, shown): (bool, &[i64]),
         today: Day,
     ) -> Result<Vec<(i64, StatementStance)>, ConversationRefusal> {
-        self.check_accepts_answers(today)?;
+        self.on(today).check_step(ConversationStep::Answer)?;
         if !asked {
             return Err(ConversationRefusal::NotAsked);
         }
@@ -243,6 +248,18 @@ impl Conversation {
         Ok(all)
     }
 
+    /// `all` counts the conversation's statements, and `own` those of the resident.
+    pub fn check_can_suggest(&self, all: i64, own: i64, today: Day) -> Result<(), ConversationRefusal> {
+        self.on(today).check_step(ConversationStep::Suggest)?;
+        if own >= STATEMENTS_PER_PERSON_MAX {
+            return Err(ConversationRefusal::Enough);
+        }
+        if usize::try_from(all).unwrap_or(usize::MAX) >= STATEMENT_COUNT_BOUNDS.1 {
+            return Err(ConversationRefusal::Statements);
+        }
+        Ok(())
+    }
+
     /// Adds a resident's statement, which then awaits the committee's review. `all` is the total number of statements,
     /// and `own` the number added by this resident.
     pub fn add_statement(
@@ -251,19 +268,11 @@ impl Conversation {
         (asked, all, own): (bool, i64, i64),
         today: Day,
     ) -> Result<Statement, ConversationRefusal> {
-        self.check_accepts_answers(today)?;
+        self.on(today).check_step(ConversationStep::Answer)?;
         if !asked {
             return Err(ConversationRefusal::NotAsked);
         }
-        if today.days_until(self.until) < LAST_DAYS_WITHOUT_NEW_STATEMENTS {
-            return Err(ConversationRefusal::TooLate);
-        }
-        if own >= STATEMENTS_PER_PERSON_MAX {
-            return Err(ConversationRefusal::Enough);
-        }
-        if usize::try_from(all).unwrap_or(usize::MAX) >= STATEMENT_COUNT_BOUNDS.1 {
-            return Err(ConversationRefusal::Statements);
-        }
+        self.check_can_suggest(all, own, today)?;
         let text = text::parse_line(typed, STATEMENT_CHARS_MAX).map_err(TextFieldError::for_field("text"))?;
         Ok(Statement {
             position: all + 1,
@@ -278,18 +287,10 @@ impl Conversation {
 
     /// Closes the conversation. Allowed only after its last day.
     pub fn close(&self, people: i64, result: String, today: Day) -> Result<Self, ConversationRefusal> {
-        match self.state {
-            ConversationState::Closed => Err(ConversationRefusal::Over { until: self.until }),
-            ConversationState::Open if today <= self.until => Err(ConversationRefusal::Running { until: self.until }),
-            ConversationState::Open => {
-                let outcome = Some(ConversationOutcome {
-                    people: small_counts::zero_if_too_few(people),
-                    result,
-                    closed_on: today,
-                });
-                Ok(Self { state: ConversationState::Closed, outcome, ..self.clone() })
-            }
-        }
+        self.on(today).check_step(ConversationStep::Close)?;
+
+        let outcome = ConversationOutcome { people: small_counts::zero_if_too_few(people), result, closed_on: today };
+        Ok(Self { state: ConversationState::Closed, outcome: Some(outcome), ..self.clone() })
     }
 
     /// The outcome, once the conversation is closed and enough people took part to publish it.
@@ -356,7 +357,7 @@ pub struct StatementBacklog {
 impl Waits for Conversation {
     type Known = StatementBacklog;
     fn waits(&self, backlog: &StatementBacklog) -> Vec<PendingTask> {
-        if self.state == ConversationState::Closed {
+        if !self.on(self.until).allows(ConversationStep::Answer) {
             return PendingTask::new_staff_task(PendingTaskKind::FindingAnswer, self.place)
                 .with_matter(self.matter)
                 .with_title(&self.title)

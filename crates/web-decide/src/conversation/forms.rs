@@ -8,9 +8,10 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
-use civic::decide::conversation::{self as law, StatementStance, StatementState};
+use civic::decide::conversation::{self as law, ConversationStep, StatementStance, StatementState};
 use civic::evaluate::survey::SamplingFrame;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::decide::conversation;
 use store::evaluate::survey;
@@ -100,24 +101,32 @@ struct AnswerPage {
     /// Link to the next page of statements.
     others: Option<String>,
     faults: Vec<String>,
+    /// Why the resident cannot add a statement.
+    obstacle: Option<String>,
 }
 
 /// Builds one page of the answer form. `from` is the offset of the page's first statement among the approved
 /// statements.
-fn build_answer_page(
+async fn build_answer_page(
     ctx: &RequestContext,
     loaded: &ConversationWithStatements,
     from: usize,
     form: FormState,
-) -> Page<AnswerPage> {
+) -> Result<Page<AnswerPage>> {
     let w = ctx.locale();
+    let id = loaded.one.id;
+    let writer = ctx.require_acting_resident_id()?;
+    let own = ctx.read_transaction(move |tx| Ok(conversation::count_statements_by_writer(tx, id, writer)?)).await?;
+    let all = i64::try_from(loaded.statements.len()).unwrap_or(i64::MAX);
+    let obstacle = loaded.one.check_can_suggest(all, own, ctx.today).err().filter(|_| form.error_for("text").is_none());
+
     let mut shown: Vec<_> = loaded.statements.iter().filter(|one| one.state == StatementState::Shown).collect();
     shown.sort_by_key(|one| {
         form.value("order").split('.').position(|at| at.parse() == Ok(one.position)).unwrap_or(usize::MAX)
     });
     let some = shown.iter().skip(from).take(STATEMENTS_PER_PAGE);
     let here = loaded.href();
-    Page(AnswerPage {
+    Ok(Page(AnswerPage {
         title: loaded.one.title.clone(),
         said: w.t3(
             "conversation-progress",
@@ -132,10 +141,11 @@ fn build_answer_page(
         says: StatementStance::ALL.iter().map(|say| (say.as_str().to_owned(), w.enum_label(*say))).collect(),
         others: (from + STATEMENTS_PER_PAGE < shown.len()).then(|| format_next_page_url(&here, from, &form)),
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
+        obstacle: obstacle.map(|why| w.refusal_message(&why, &ctx.today)),
         here,
         form,
         layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
-    })
+    }))
 }
 
 fn parse_offset(form: &FormState) -> usize {
@@ -149,7 +159,7 @@ pub(super) async fn show_answer_form(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
-    if loaded.one.check_accepts_answers(ctx.today).is_err() {
+    if !loaded.one.on(ctx.today).allows(ConversationStep::Answer) {
         return Ok(redirect_see_other(&loaded.href()));
     }
     let (who, own) = (ctx.require_acting_resident_id()?, loaded.one.id);
@@ -175,7 +185,7 @@ pub(super) async fn show_answer_form(
         positions.iter().map(i64::to_string).collect::<Vec<_>>().join(".")
     };
     let form = form.with_value("order", order);
-    build_answer_page(&ctx, &loaded, from, form.with_value("from", from.to_string())).render_ok()
+    build_answer_page(&ctx, &loaded, from, form.with_value("from", from.to_string())).await?.render_ok()
 }
 
 /// Saves a resident's answers to a conversation. As with a ballot, no record of the form submission is stored.
@@ -225,7 +235,7 @@ pub(super) async fn submit_answers(
             let first = loaded.statements.iter().find(|one| one.state == StatementState::Shown);
             let field = first.map(|one| format!("say-{}", one.position)).unwrap_or_default();
             form.attach_refusal_or_propagate(error, &field, &ctx.locale(), &ctx.today)?;
-            build_answer_page(&ctx, &loaded, from, form).render_unprocessable()
+            build_answer_page(&ctx, &loaded, from, form).await?.render_unprocessable()
         }
     }
 }
@@ -256,7 +266,7 @@ pub(super) async fn submit_statement(
         Ok(()) => Ok(redirect_see_other(&format!("{}?added=1", loaded.href()))),
         Err(error) => {
             form.attach_refusal_or_propagate(error, "text", &ctx.locale(), &ctx.today)?;
-            build_answer_page(&ctx, &loaded, 0, form).render_unprocessable()
+            build_answer_page(&ctx, &loaded, 0, form).await?.render_unprocessable()
         }
     }
 }

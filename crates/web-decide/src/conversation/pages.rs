@@ -8,9 +8,10 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::conversation::{StanceCounts, Statement, StatementState};
+use civic::decide::conversation::{ConversationStep, StanceCounts, Statement, StatementState};
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use store::decide::conversation;
 use web::{FormState, Page, PageLayout, RequestContext, download_response};
 
@@ -130,7 +131,7 @@ pub(super) async fn show_conversation(
             .count();
         (n > 0).then(|| (w.enum_label(*fault), n))
     };
-    let (open, here) = (one.check_accepts_answers(today).is_ok(), loaded.href());
+    let (open, here) = (one.on(today).allows(ConversationStep::Answer), loaded.href());
     let unreviewed = loaded.statements.iter().filter(|one| !open && one.state == StatementState::Waiting).count();
     let page = ConversationPage {
         number: loaded.about.number(),
@@ -156,7 +157,7 @@ pub(super) async fn show_conversation(
             .chain((unreviewed > 0).then(|| (w.t("conversation-unreviewed"), unreviewed)))
             .collect(),
         answer: (open && ctx.should_show_button(Action::JoinConversation, &path)).then(|| format!("{here}/answer")),
-        keep: (open && ctx.is_allowed(Action::KeepConversation, &path)).then(|| format!("{here}/keep")),
+        keep: ctx.may_take(&one.on(today), ConversationStep::Review, &path).then(|| format!("{here}/keep")),
         thanks: open && asked.has_value("said", "1"),
         added: asked.has_value("added", "1"),
         layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),

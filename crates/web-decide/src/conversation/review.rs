@@ -6,8 +6,9 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::decide::conversation::{StatementDeclineReason, StatementState};
+use civic::decide::conversation::{ConversationStep, StatementDeclineReason, StatementState};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::decide::conversation;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
@@ -36,7 +37,7 @@ fn build_review_page(
         .statements
         .iter()
         .filter(|one| one.state == StatementState::Waiting && (one.fault.is_none() || is_confirmation(ctx)))
-        .filter(|_| loaded.one.check_accepts_answers(ctx.today).is_ok());
+        .filter(|_| loaded.one.on(ctx.today).allows(ConversationStep::Review));
     Page(StatementReviewPage {
         title: loaded.one.title.clone(),
         here: loaded.href(),
@@ -85,7 +86,7 @@ pub(super) async fn review_statement(
     };
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let of = uow.get(own)?;
-        of.check_accepts_answers(uow.today).refuse()?;
+        of.on(uow.today).check_step(ConversationStep::Review).refuse()?;
         let statements = conversation::list_statements(uow.tx, own)?;
         let one = statements.iter().find(|one| one.position == position).ok_or(Error::NotFound)?;
         let after =

@@ -74,8 +74,10 @@ fn people_say_what_they_think_and_only_sums_stay() {
             town.staff(civic::people::standing::StaffRole::Supervision, town.village).get(&format!("{one}/refusals"));
         second.says("村委会不想公开").form_ending("/refusals").set("find", "person").send().is(303);
         town.visitor().get(&one).ok().says("从后山绕一条沟").hides("柳老三").says("点了人名，或者骂人：1句");
+        let left_open = add("又加一句");
         add("再加一句").send().is(303);
-        add("又加一句").send().is(422).says("每人最多加3句");
+        people[1].get(&format!("{one}/answer")).ok().says("每人最多加3句").offers_no("/statement");
+        left_open.send().is(422).says("每人最多加3句");
 
         people[2].get(&format!("{one}/answer")).form_ending("/statement").set("text", "先公开账").send().is(303);
         town.at(&format!("{} 9:00", town.today().plus_days(5)));

@@ -34,7 +34,10 @@ fn each_open_difference_gets_an_owner_or_a_reason() {
         town.at("2026-04-20 9:00");
         let page = people[0].get(&format!("{one}/answer"));
         assert!(page.text().find("晚上施工不好") < page.text().find("水沟要先修"));
-        page.form_ending("/statement").set("text", "再想想").send().is(422).says("最后三天");
+        page.says("最后三天").offers_no("/statement");
+        crate::stage::by_hand(town, &people[0], &format!("{one}/statement"), &[("text", "再想想")])
+            .is(422)
+            .says("最后三天");
         town.at("2026-04-22 9:00");
         pass_night(town);
         staff.get("/work?kind=finding_answer").says("西巷排水");

@@ -3,7 +3,8 @@
 use super::describe_conversation_state;
 use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent};
-use civic::decide::conversation::Conversation;
+use civic::decide::conversation::{Conversation, ConversationStep};
+use civic::steps::Steps;
 use civic::time::{CountyTimeZone, Day};
 
 /// Builds one event for each conversation, open or closed.
@@ -21,7 +22,7 @@ pub fn build_events(
             id: format!("conversation-{}", one.id),
             say: w.t1("conversation-say", "title", &one.title),
             figure: figure.unwrap_or_default(),
-            turn: if one.check_accepts_answers(today).is_ok() { "act" } else { "" },
+            turn: if one.on(today).allows(ConversationStep::Answer) { "act" } else { "" },
             details: vec![
                 EventDetail::Text(describe_conversation_state(one, w, today)),
                 EventDetail::Link { href: format!("/conversations/{}", one.id), text: w.t("conversation-read") },

@@ -1,13 +1,14 @@
 //! Converts a discussion point into a need, an idea for an option, or a conversation statement.
 
 use crate::{Error, OrRefuse, Result};
-use civic::decide::conversation::{Conversation, STATEMENT_CHARS_MAX};
+use civic::decide::conversation::{Conversation, ConversationStep, STATEMENT_CHARS_MAX};
 use civic::decide::point::{DiscussionPoint, DiscussionPointRefusal, PointConvertedInto};
 use civic::decide::talk::{InformalMeetingHostKind, POINTS_CONVERTED_PER_MEETING_MAX};
 use civic::id::{FileId, MatterId, PointId};
 use civic::intake::need::{BACKDATE_DAYS_MAX, Need, NeedEntryPoint, NewNeedInput, ReplyDeadline, SubmissionChannel};
 use civic::lifecycle::code::ReceiptCode;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use store::decide::{conversation, point};
 use store::files::{self, FileRow};
@@ -18,7 +19,9 @@ use store::{Tx, UnitOfWork};
 /// Finds the matter's conversation that accepts statements today.
 pub fn find_open_conversation(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<Option<Conversation>> {
     let living = matter::get_following_merge(tx, matter)?;
-    Ok(conversation::list_by_matter(tx, living.id)?.into_iter().rfind(|one| one.check_accepts_answers(today).is_ok()))
+    Ok(conversation::list_by_matter(tx, living.id)?
+        .into_iter()
+        .rfind(|one| one.on(today).allows(ConversationStep::Answer)))
 }
 
 /// Converts a discussion point into a need, an idea or a conversation statement. A need or an idea is created
