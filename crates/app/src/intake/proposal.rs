@@ -8,11 +8,12 @@ use civic::evaluate::survey::SamplingFrame;
 use civic::id::{IdeaId, MatterId, ResidentId};
 use civic::intake::idea::IdeaLinks;
 use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, NewNeedInput, ReplyDeadline};
-use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, count_households_needed};
+use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, ProposalStep, count_households_needed};
 use civic::lifecycle::matter::{MATTER_TITLE_CHARS_MAX, Matter};
 use civic::people::place::PlaceKind;
 use civic::record::AuditVerb;
 use civic::rules::{DecisionBody, MeetingPetitioner, Rules};
+use civic::steps::Steps;
 use civic::time::Day;
 use store::people::place;
 use store::{Tx, UnitOfWork};
@@ -119,7 +120,7 @@ pub fn count_proposal_support(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: I
     let after =
         one.record_support(if one.kind == ProposalKind::Petition { persons } else { households }, needed, today);
     // A township must not be able to end a petition by waiting.
-    if !after.takes_support(today) && !after.awaits_name_check() {
+    if !after.on(today).allows(ProposalStep::Support) && !after.awaits_name_check() {
         store::intake::proposal::delete_all_support(uow.tx, id)?;
     }
     if after != *one {

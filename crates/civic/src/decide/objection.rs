@@ -9,6 +9,7 @@ use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusals;
 use crate::rules::{RuleRef, RulesInForce};
+use crate::steps::Steps;
 use crate::str_enum;
 use crate::time::{Day, Timestamp};
 use crate::wait::{
@@ -160,6 +161,11 @@ refusals! {
     }
 }
 
+crate::steps! {
+    ObjectionStep for Objection(objection) -> ObjectionRefusal;
+    Answer(AnswerObjection): if objection.state == ObjectionState::Answered => Answered;
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ObjectionInput {
     /// The objector, if signed in and willing to be named.
@@ -224,9 +230,7 @@ pub fn answer_objection(
     on: Day,
     today: Day,
 ) -> Result<Objection, ObjectionRefusal> {
-    if objection.state == ObjectionState::Answered {
-        return Err(ObjectionRefusal::Answered);
-    }
+    objection.check_step(ObjectionStep::Answer)?;
     if !objection.against.allowed_outcomes().contains(&outcome) {
         return Err(ObjectionRefusal::NoOutcome);
     }
@@ -289,7 +293,7 @@ impl Waits for Objection {
         task.with_matter(self.matter)
             .with_due_day(self.due_on)
             .with_pending_since_day(self.received_on)
-            .into_vec_if(self.state == ObjectionState::Waiting)
+            .into_vec_if(self.allows(ObjectionStep::Answer))
     }
 }
 

@@ -11,6 +11,7 @@ use crate::moderation::{ModerationFinding, mask_harmful_content};
 use crate::people::standing::StaffRole;
 use crate::record::AuditFieldWriter;
 use crate::refusal::{TextFieldError, ValidationErrors};
+use crate::steps::Steps;
 use crate::time::Day;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility};
 use crate::{refusals, str_enum, text};
@@ -80,6 +81,16 @@ refusals! {
     }
 }
 
+crate::steps! {
+    ProposalStep for ProposalOnDay = Proposal::on(proposal, today: Day) -> ProposalRefusal;
+    Review(ClearText): if proposal.state != StatementState::Waiting => Reviewed;
+    Appeal(RaiseNeed):
+        if proposal.state != StatementState::Declined || proposal.desk != GovernmentLevel::Township => NoAppeal,
+        if proposal.words.is_empty() => NoAppeal;
+    Support(SayWeToo): if !proposal.is_shown() || proposal.checked.is_some() || today > proposal.last_support_day() => Closed;
+    CheckNames(StepIn): if !proposal.awaits_name_check() => Reviewed;
+}
+
 pub const fn round_down_to_fives(n: i64) -> i64 {
     n - n % 5
 }
@@ -146,11 +157,8 @@ impl Proposal {
     }
 
     pub fn check_can_be_reviewed_by(&self, level: GovernmentLevel) -> Result<(), ProposalRefusal> {
-        match self.state {
-            StatementState::Waiting if level < self.desk => Err(ProposalRefusal::Level),
-            StatementState::Waiting => Ok(()),
-            _ => Err(ProposalRefusal::Reviewed),
-        }
+        self.on(self.since).check_step(ProposalStep::Review)?;
+        if level < self.desk { Err(ProposalRefusal::Level) } else { Ok(()) }
     }
 
     pub fn show(&self, by: GovernmentLevel, today: Day) -> Result<Self, ProposalRefusal> {
@@ -180,9 +188,7 @@ impl Proposal {
 
     /// Takes a township's refusal to the county, whose word is the last.
     pub fn appeal(&self, today: Day) -> Result<Self, ProposalRefusal> {
-        if self.state != StatementState::Declined || self.desk != GovernmentLevel::Township || self.words.is_empty() {
-            return Err(ProposalRefusal::NoAppeal);
-        }
+        self.on(today).check_step(ProposalStep::Appeal)?;
         Ok(Self { state: StatementState::Waiting, desk: GovernmentLevel::County, since: today, ..self.clone() })
     }
 
@@ -198,10 +204,6 @@ impl Proposal {
 
     pub fn last_support_day(&self) -> Day {
         self.since.plus_days(PROPOSAL_SUPPORT_DAYS - 1)
-    }
-
-    pub fn takes_support(&self, today: Day) -> bool {
-        self.is_shown() && self.checked.is_none() && today <= self.last_support_day()
     }
 
     /// Takes the night's count. Once backed, a proposal stays so.
@@ -224,9 +226,7 @@ impl Proposal {
         (needed, entitled): (i64, i64),
         today: Day,
     ) -> Result<Self, ProposalRefusal> {
-        if !self.awaits_name_check() {
-            return Err(ProposalRefusal::Reviewed);
-        }
+        self.on(today).check_step(ProposalStep::CheckNames)?;
         let after = Self { struck: self.struck + struck, ..self.clone() };
         Ok(if valid < needed {
             Self { support: round_down_to_fives(valid), backed: None, ..after }
@@ -269,10 +269,10 @@ impl Proposal {
     }
 
     pub(super) fn list_pending_tasks(&self, matter: Option<MatterId>, is_taken_up: bool) -> Vec<PendingTask> {
-        if self.state == StatementState::Waiting {
+        if self.on(self.since).allows(ProposalStep::Review) {
             return self.build_climbing_tasks(PendingTaskKind::ProposalReview, self.desk, self.since);
         }
-        if let Some(day) = self.backed.filter(|_| self.awaits_name_check()) {
+        if let Some(day) = self.backed.filter(|day| self.on(*day).allows(ProposalStep::CheckNames)) {
             return self.build_climbing_tasks(PendingTaskKind::PetitionCheck, GovernmentLevel::Township, day);
         }
         let kind = if self.kind == ProposalKind::Petition {

@@ -12,13 +12,14 @@ use axum::response::Response;
 use civic::build::final_account::FinalAccountState;
 use civic::decide::objection::{
     self as law, OBJECTION_TEXT_CHARS_MAX, Objection, ObjectionChannel, ObjectionInput, ObjectionOutcome,
-    ObjectionState, ObjectionTarget,
+    ObjectionStep, ObjectionTarget,
 };
 use civic::id::{FinalAccountId, ObjectionId, ResidentId};
 use civic::people::standing::Action;
 use civic::people::standing::StaffRole;
 use civic::record::{Actor, AuditVerb};
 use civic::rules::Rules;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::lifecycle::matter;
 use store::people::resident;
@@ -347,7 +348,7 @@ fn build_answer_page(
             w.format_days_left(days)
         }),
         over,
-        answered: one.state == ObjectionState::Answered,
+        answered: !one.allows(ObjectionStep::Answer),
         outcomes: one
             .against
             .allowed_outcomes()

@@ -8,9 +8,10 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::survey::SamplingFrame;
 use civic::id::{IdeaId, WeTooId};
-use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal};
+use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, ProposalStep};
 use civic::intake::we_too::WeTooRefusal;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::intake::{idea, proposal};
 use store::{Tx, UnauditedWriteReason};
@@ -64,7 +65,7 @@ fn describe_status(one: &Proposal, needed: i64, is_taken_up: bool, ctx: &Request
         _ if is_taken_up => None,
         Some(day) => Some(w.t1(&format!("proposal-backed-{kind}"), "day", w.format_day(&day, &ctx.today))),
         None if one.awaits_name_check() => Some(w.t("petition-awaits-check")),
-        None if one.takes_support(ctx.today) => Some(w.t2(
+        None if one.on(ctx.today).allows(ProposalStep::Support) => Some(w.t2(
             &format!("proposal-needs-{kind}"),
             "n",
             needed,
@@ -123,11 +124,11 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                     is_taken_up,
                     &ctx,
                 ),
-                is_open: one.takes_support(ctx.today),
+                is_open: one.on(ctx.today).allows(ProposalStep::Support),
                 supports: !list_own_support(tx, &ctx, links.id)?.is_empty(),
                 may_support: helps_here || ctx.is_allowed(Action::SayWeToo, &path),
                 is_helper: helped.is_some(),
-                may_check: one.awaits_name_check() && ctx.is_allowed(Action::StepIn, &path),
+                may_check: ctx.may_take(&one.on(ctx.today), ProposalStep::CheckNames, &path),
                 may_take_up: !is_taken_up && ctx.is_allowed(Action::PrepareTopic, &path),
                 // Once it was an option, that option's fate is the newer word.
                 reply: listed
@@ -151,8 +152,12 @@ pub(super) async fn give_or_withdraw_support(
         (load_authorised_proposal(&ctx, &id).await?.0.noun.0.id, form.has_value("back", "1"), ctx.clone());
     let (who, today) = (ctx.require_acting_resident_id()?, ctx.today);
     idempotent_unaudited_write(&ctx.to_anonymous(), &form, UnauditedWriteReason::Secret, move |tx| {
-        let one =
-            tx.get(id)?.proposal.filter(|one| one.takes_support(today)).ok_or(ProposalRefusal::Closed).refuse()?;
+        let one = tx
+            .get(id)?
+            .proposal
+            .filter(|one| one.on(today).allows(ProposalStep::Support))
+            .ok_or(ProposalRefusal::Closed)
+            .refuse()?;
         let own = list_own_support(tx, &reader, id)?;
         if withdraws {
             own.iter().try_for_each(|(row,)| proposal::delete_support_row(tx, id, *row))?;

@@ -7,7 +7,9 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::IdeaId;
+use civic::intake::proposal::ProposalStep;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::intake::proposal;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
@@ -25,7 +27,7 @@ struct SignaturesPage {
 pub(super) async fn list_signers(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_proposal(&ctx, &id).await?;
     let (id, one) = (loaded.noun.0.id, &loaded.noun.1);
-    if !one.awaits_name_check() {
+    if !one.on(ctx.today).allows(ProposalStep::CheckNames) {
         return Ok(redirect_see_other(&format!("/ideas/{id}")));
     }
     // The opening is logged for the village. A row for each signer would outlive the list, and be the list.

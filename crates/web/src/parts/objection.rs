@@ -3,7 +3,8 @@
 
 use crate::FormState;
 use app::Locale;
-use civic::decide::objection::{Objection, ObjectionState};
+use civic::decide::objection::{Objection, ObjectionStep};
+use civic::steps::Steps;
 use civic::time::Day;
 
 /// The public view of one objection.
@@ -26,7 +27,7 @@ pub fn build_objection_views(objections: &[Objection], w: &Locale, today: Day, h
         .iter()
         .enumerate()
         .map(|(at, one)| {
-            let waits = one.state == ObjectionState::Waiting;
+            let waits = one.allows(ObjectionStep::Answer);
             let over = one.is_overdue(today);
             let left = one.due_on.filter(|_| waits).map(|due| today.days_until(due));
             let answered = one.answered_on.map(|on| {
