@@ -3,7 +3,7 @@
 use crate::import::SHOW_WORDS;
 use crate::import::compile;
 use crate::refusal::SurveyRefusal;
-use crate::survey::{Subject, SubjectState, Survey, SurveyState, SurveyTemplate, parse_short_line, to_file};
+use crate::survey::{Subject, SubjectState, Survey, SurveyStep, SurveyTemplate, parse_short_line, to_file};
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget, ObjectionWindow};
 use civic::id::{AccountId, Entropy, OrganisationId, PanelId};
 use civic::time::Day;
@@ -156,14 +156,9 @@ impl Survey {
         self.open()
     }
 
-    pub fn check_accepts_entries(&self, today: Day) -> Result<(), SurveyRefusal> {
-        let until = self.jury()?.entries_until.ok_or(SurveyRefusal::WrongStep)?;
-        if today <= until { Ok(()) } else { Err(SurveyRefusal::Over { until }) }
-    }
-
     /// Adds a place's one entry, or replaces it.
     pub fn enter(mut self, entry: Subject, today: Day, chance: &mut dyn Entropy) -> Result<Self, SurveyRefusal> {
-        self.check_accepts_entries(today)?;
+        self.on(today).check_step(SurveyStep::Enter)?;
         self.subjects.retain(|other| other.place != entry.place);
         if self.subjects.len() >= ENTRIES_MAX.into() {
             return Err(SurveyRefusal::Full { max: ENTRIES_MAX.into() });
@@ -180,12 +175,7 @@ impl Survey {
 
     /// Paper is accepted until the count.
     pub fn check_accepts_marks(&self, is_typed: bool, today: Day) -> Result<(), SurveyRefusal> {
-        match self.first_judging_day() {
-            _ if self.state != SurveyState::Open => Err(SurveyRefusal::Counted),
-            from if today < from => Err(SurveyRefusal::NotYet { from }),
-            _ if today > self.until && !is_typed => Err(SurveyRefusal::Over { until: self.until }),
-            _ => Ok(()),
-        }
+        self.on(today).check_step(if is_typed { SurveyStep::TypeMarks } else { SurveyStep::Mark })
     }
 
     /// Each subject has one note, which nobody rewrites.
@@ -284,7 +274,7 @@ impl Survey {
 
     /// Counts after the last day. Only a tie needs `lot_text`.
     pub fn count_sheets(mut self, lot_text: &str, today: Day) -> Result<Self, SurveyRefusal> {
-        self.check_can_count(today)?;
+        self.on(today).check_step(SurveyStep::Count)?;
         if self.template == SurveyTemplate::ThirdParty {
             return Err(SurveyRefusal::WrongStep);
         }

@@ -1,7 +1,9 @@
 //! What follows from a survey: its stored texts, audit facts, pending tasks, search listing and personal data.
 
 use crate::jury::JudgeIdentity;
-use crate::survey::{ANSWER_RETENTION_DAYS, SubjectState, Survey, SurveyDetails, SurveyState, SurveyTemplate, to_file};
+use crate::survey::{
+    ANSWER_RETENTION_DAYS, SubjectState, Survey, SurveyDetails, SurveyState, SurveyStep, SurveyTemplate, to_file,
+};
 use civic::evaluate::survey::serialise_rating_counts;
 use civic::id::MatterId;
 use civic::people::standing::StaffRole;
@@ -9,6 +11,7 @@ use civic::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, Person
 use civic::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use civic::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use civic::small_counts;
+use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use civic::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
@@ -141,7 +144,7 @@ impl Waits for Survey {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
         let tasks = match (self.state, &self.outcome) {
-            (SurveyState::Open, _) => self.list_tasks_while_open(),
+            _ if self.on(self.until.plus_days(1)).allows(SurveyStep::Count) => self.list_tasks_while_open(),
             (SurveyState::Closed, Some(outcome)) => self.list_tasks_after_count(outcome.closed_on),
             _ => return Vec::new(),
         };

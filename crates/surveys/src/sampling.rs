@@ -1,7 +1,7 @@
 //! Freezes the roll of a survey, and draws its sample in public.
 
 use crate::refusal::SurveyRefusal;
-use crate::survey::{SamplingFrame, Survey, SurveyState, parse_short_line};
+use crate::survey::{SamplingFrame, Survey, SurveyState, SurveyStep, parse_short_line};
 use civic::hex::encode_hex;
 use civic::id::{Entropy, HouseholdId};
 use civic::time::Day;
@@ -134,7 +134,7 @@ impl Survey {
         numbered: &[NumberedHousehold],
         today: Day,
     ) -> Result<Self, SurveyRefusal> {
-        match self.check_accepts_answers(today) {
+        match self.on(today).check_step(SurveyStep::Answer) {
             Err(SurveyRefusal::NotDrawn) => self.details.lot_text = parse_short_line(text, "lot_text")?,
             other => return other.and(Err(SurveyRefusal::Drawn)),
         }

@@ -233,6 +233,30 @@ pub(crate) fn check_days(from: Day, until: Day, today: Day) -> Result<(), Survey
     if today <= from && is_near(from, until) { Ok(()) } else { Err(SurveyRefusal::Days) }
 }
 
+civic::steps! {
+    SurveyStep for SurveyOnDay = Survey::on(survey, today: Day) -> SurveyRefusal;
+    Edit(HostSurvey): if survey.state != SurveyState::Draft => Opened;
+    Answer(AnswerSurvey) needs TypeSheets: if today > survey.until || survey.outcome.is_some() => Over { until: survey.until };
+    // Paper is accepted until the count, because the box is opened after the last day.
+    TypeSheets(HostSurvey):
+        if !survey.template.has_questionnaire() || survey.state == SurveyState::Draft => WrongStep,
+        if survey.state != SurveyState::Open => Counted,
+        if today < survey.from => NotYet { from: survey.from },
+        if survey.awaits_draw() => NotDrawn;
+    Mark(HostSurvey) needs TypeMarks: if survey.state == SurveyState::Open && today > survey.until => Over { until: survey.until };
+    TypeMarks(HostSurvey):
+        if survey.state != SurveyState::Open => Counted,
+        if today < survey.first_judging_day() => NotYet { from: survey.first_judging_day() };
+    Enter(HostSurvey):
+        if survey.details.jury.as_ref().is_none_or(|jury| jury.entries_until.is_none()) => WrongStep,
+        if today >= survey.first_judging_day() => Over { until: survey.first_judging_day().plus_days(-1) };
+    // Nobody counts early, because a host could pick a favourable moment.
+    Count(HostSurvey):
+        if survey.state == SurveyState::Draft => WrongStep,
+        if survey.state != SurveyState::Open => Counted,
+        if today <= survey.until => Running { until: survey.until };
+}
+
 impl Survey {
     pub fn new_draft(
         template: SurveyTemplate,
@@ -267,7 +291,7 @@ impl Survey {
     }
 
     pub fn check_is_draft(&self) -> Result<(), SurveyRefusal> {
-        if self.state == SurveyState::Draft { Ok(()) } else { Err(SurveyRefusal::Opened) }
+        self.on(self.from).check_step(SurveyStep::Edit)
     }
 
     pub fn with_title(self, title: &str) -> Result<Self, SurveyRefusal> {
@@ -312,36 +336,6 @@ impl Survey {
             "asked": self.invited, "lot": details.lot_method, "questionnaire": self.questionnaire(),
             "sampling": details.sampling.as_ref().map(Sampling::describe_plan), "jury": details.jury.as_ref().map(Jury::describe_plan),
         }))
-    }
-
-    /// Refuses unless the survey accepts online answers on `today`.
-    pub fn check_accepts_answers(&self, today: Day) -> Result<(), SurveyRefusal> {
-        if today > self.until || self.outcome.is_some() {
-            return Err(SurveyRefusal::Over { until: self.until });
-        }
-        self.check_accepts_paper_sheets(today)
-    }
-
-    /// Paper is accepted until the count, because the box is opened after the last day.
-    pub fn check_accepts_paper_sheets(&self, today: Day) -> Result<(), SurveyRefusal> {
-        match self.state {
-            _ if !self.template.has_questionnaire() => Err(SurveyRefusal::WrongStep),
-            SurveyState::Draft => Err(SurveyRefusal::WrongStep),
-            SurveyState::Open if today < self.from => Err(SurveyRefusal::NotYet { from: self.from }),
-            SurveyState::Open if self.awaits_draw() => Err(SurveyRefusal::NotDrawn),
-            SurveyState::Open => Ok(()),
-            _ => Err(SurveyRefusal::Counted),
-        }
-    }
-
-    /// Nobody counts early, because a host could pick a favourable moment.
-    pub fn check_can_count(&self, today: Day) -> Result<(), SurveyRefusal> {
-        match self.state {
-            SurveyState::Open if today <= self.until => Err(SurveyRefusal::Running { until: self.until }),
-            SurveyState::Open => Ok(()),
-            SurveyState::Draft => Err(SurveyRefusal::WrongStep),
-            _ => Err(SurveyRefusal::Counted),
-        }
     }
 
     /// Closes a survey of subjects, whose published figures are `file`.

@@ -5,7 +5,7 @@
 use crate::answer::{Answer, AnswerState, REMARK_CHARS_MAX};
 use crate::questionnaire::{Question, QuestionKind, Questionnaire};
 use crate::refusal::SurveyRefusal;
-use crate::survey::{Survey, SurveyOutcome, SurveyState, SurveyTemplate, digest_file, to_file};
+use crate::survey::{Survey, SurveyOutcome, SurveyState, SurveyStep, SurveyTemplate, digest_file, to_file};
 use civic::id::{Entropy, PlaceId};
 use civic::time::Day;
 use count::survey::shares::{self, ANSWERS_MIN, AreaResponse, Coverage, QuestionSums, SurveyInput, SurveyResult};
@@ -360,7 +360,7 @@ impl Survey {
 
     /// Counts a secret survey after its last day. The caller deletes the tally.
     pub fn count_and_close(&self, tally: &Tally, today: Day) -> Result<Self, SurveyRefusal> {
-        self.check_can_count(today)?;
+        self.on(today).check_step(SurveyStep::Count)?;
         let published = self.publish_sums(tally)?;
         let input = published.as_ref().map(|it| &it.input);
         let add_step = |question: usize, step: usize| {

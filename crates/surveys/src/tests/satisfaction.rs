@@ -1,7 +1,7 @@
 use super::july;
 use crate::refusal::SurveyRefusal as R;
 use crate::satisfaction::{SurveyForm, draft_satisfaction_survey};
-use crate::survey::{ResponsesPerChannel, SamplingFrame, Survey, SurveyState, quarter_bounds};
+use crate::survey::{ResponsesPerChannel, SamplingFrame, Survey, SurveyState, SurveyStep, quarter_bounds};
 use crate::tally::{Fieldwork, Tally};
 use civic::evaluate::survey::{parse_rating_counts, serialise_rating_counts};
 use civic::lifecycle::code::PublicNumber;
@@ -71,8 +71,8 @@ fn a_survey_is_made_with_measures_agreed_beforehand_in_an_open_stage_and_not_too
         assert_eq!(draft(form, counts).unwrap_err(), [why]);
     }
     assert_eq!(draft_for(&matter(), form(), (48, 0)).unwrap_err(), [R::Stage(StageRefusal::NotOpen)]);
-    assert_eq!(survey().check_accepts_answers(july(9)), Err(R::NotYet { from: july(10) }));
-    assert_eq!(survey().check_accepts_answers(july(21)), Err(R::Over { until: july(20) }));
+    assert_eq!(survey().on(july(9)).check_step(SurveyStep::Answer), Err(R::NotYet { from: july(10) }));
+    assert_eq!(survey().on(july(21)).check_step(SurveyStep::Answer), Err(R::Over { until: july(20) }));
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn the_diagram_draws_what_a_survey_can_do() {
         let steps = [
             one.clone().with_title("问卷"),
             one.clone().open(),
-            one.check_accepts_paper_sheets(late).map(|()| one.clone()),
+            one.on(late).check_step(SurveyStep::TypeSheets).map(|()| one.clone()),
             one.count_and_close(&Tally::default(), late),
             one.mark_answers_deleted(late),
         ];
