@@ -5,11 +5,12 @@ use crate::Locale;
 use crate::lifecycle::matter::timeline::{EventDetail, EventHighlightNumber, TimelineEvent, append_days_overdue};
 use civic::evaluate::rectification::{Rectification, RectificationState};
 use civic::id::MatterId;
+use civic::steps::Steps;
 use civic::time::{CountyTimeZone, Day};
 use store::Tx;
 use store::evaluate::{rectification, survey};
 use store::lifecycle::matter_parts::{MatterParts, load_if};
-use surveys::survey::Survey;
+use surveys::survey::{Survey, SurveyStep};
 
 /// A matter's surveys and corrective actions (rectifications).
 #[derive(Clone, Debug, Default)]
@@ -35,7 +36,7 @@ pub fn build_events(
     let mut events = Vec::new();
     for one in &judged.surveys {
         let href = format!("/surveys/{}", one.id);
-        let runs = one.check_accepts_answers(today).is_ok();
+        let runs = one.on(today).allows(SurveyStep::Answer);
         events.push(TimelineEvent {
             id: format!("survey-{}", one.id),
             say: one.title.clone().unwrap_or_else(|| {

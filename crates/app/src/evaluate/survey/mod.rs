@@ -22,7 +22,9 @@ use store::people::place;
 use store::{Tx, UnitOfWork};
 use surveys::answer::Answer;
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{ResponseChannel, SURVEYS_PER_QUARTER_MAX, Survey, SurveyState, SurveyTemplate, quarter_bounds};
+use surveys::survey::{
+    ResponseChannel, SURVEYS_PER_QUARTER_MAX, Survey, SurveyState, SurveyStep, SurveyTemplate, quarter_bounds,
+};
 use surveys::tally::{AnswerSums, Fieldwork, Origin};
 use surveys::themes::{Theme, check_own_words};
 use uuid::Uuid;
@@ -117,7 +119,7 @@ pub fn record_online_answer(
     by: Option<Respondent>,
     answers: &[Answer],
 ) -> Result<()> {
-    one.check_accepts_answers(uow.today).refuse()?;
+    one.on(uow.today).check_step(SurveyStep::Answer).refuse()?;
     let by = by.filter(|it| it.is_asked).ok_or(SurveyRefusal::NotAsked).refuse()?;
     let earlier = survey::find_participation(uow.tx, one.id, by.id)?;
     let is_reopened = one.is_reopened_by_dispute(earlier) && survey::find_dispute(uow.tx, one.id, by.id)? == Some(true);
@@ -158,7 +160,7 @@ pub fn record_paper_sheets(
 ) -> Result<()> {
     let from = from.into();
     let one = uow.get(id)?;
-    one.check_accepts_paper_sheets(uow.today).refuse()?;
+    one.on(uow.today).check_step(SurveyStep::TypeSheets).refuse()?;
 
     let surplus = survey::add_to_tally(
         uow.tx,

@@ -13,10 +13,11 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::refusal::TextFieldError;
+use civic::steps::Steps;
 use store::UnauditedWriteReason;
 use surveys::answer::{Answer, AnswerFault, AnswerState};
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::Survey;
+use surveys::survey::{Survey, SurveyStep};
 use surveys::tally::AnswerSums;
 use web::{
     DelegatedTaskContinuesMarker, FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other,
@@ -71,7 +72,7 @@ fn build_answer_page(ctx: &RequestContext, data: &SurveyData, page: usize, form:
 pub(super) async fn show_answer_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let data = load_public_survey(&ctx, &id).await?;
     // The survey's page says why, and offers the need form.
-    if data.survey.check_accepts_answers(ctx.today).is_err()
+    if !data.survey.on(ctx.today).allows(SurveyStep::Answer)
         || super::page::is_asked(&ctx, &data).await? == Some(false)
         || super::staff_entries::find_own_entry(&ctx, &data).await?.is_some_and(|entry| entry.blocks_answer)
     {
@@ -198,7 +199,7 @@ fn build_paper_page(ctx: &RequestContext, data: &SurveyData, round: &Round, form
 
 pub(super) async fn show_paper_form(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (data, round) = load_for_collector(&ctx, &id).await?;
-    if data.survey.check_accepts_paper_sheets(ctx.today).is_err() {
+    if !data.survey.on(ctx.today).allows(SurveyStep::TypeSheets) {
         return Ok(redirect_see_other(&data.url()));
     }
     build_paper_page(&ctx, &data, &round, FormState::empty(&ctx.app).with_value("area", asked.value("area")))

@@ -11,10 +11,11 @@ use civic::lifecycle::matter::Matter;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::stage::{Stage, StageState};
+use civic::steps::Steps;
 use std::collections::BTreeSet;
 use store::lifecycle::matter;
 use store::lifecycle::matter::ProgressFilter;
-use surveys::survey::{Subject, SubjectState, SurveyTemplate, TEXT_CHARS_MAX};
+use surveys::survey::{Subject, SubjectState, SurveyStep, SurveyTemplate, TEXT_CHARS_MAX};
 use web::parts::photo_pair::load_photo_pairs;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -48,7 +49,7 @@ async fn find_entrant(ctx: &RequestContext, data: &SurveyData) -> Result<Option<
 pub(super) async fn has_entry_page(ctx: &RequestContext, data: &SurveyData) -> Result<bool> {
     let one = &data.survey;
     Ok(find_entrant(ctx, data).await?.is_some_and(|own| {
-        one.check_accepts_entries(ctx.today).is_ok() || one.subjects.iter().any(|it| it.place == own.body.place)
+        one.on(ctx.today).allows(SurveyStep::Enter) || one.subjects.iter().any(|it| it.place == own.body.place)
     }))
 }
 
@@ -120,7 +121,7 @@ fn build_page(
         layout: data.layout(ctx),
         form,
         data: data.clone(),
-        is_open: data.survey.check_accepts_entries(ctx.today).is_ok(),
+        is_open: data.survey.on(ctx.today).allows(SurveyStep::Enter),
         matters,
         lines,
         cases,

@@ -12,11 +12,12 @@ use civic::evaluate::survey::SamplingFrame;
 use civic::id::ResidentId;
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::standing::StaffRole;
+use civic::steps::Steps;
 use store::evaluate::survey;
 use store::{Tx, UnauditedWriteReason};
 use surveys::questionnaire::Question;
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{ResponseChannel, SurveyState, SurveyTemplate};
+use surveys::survey::{ResponseChannel, SurveyStep, SurveyTemplate};
 use web::parts::notification::{notify_household_phones, notify_once_per_day};
 use web::parts::resident_search::{self, ResidentMatchView};
 use web::{
@@ -81,13 +82,18 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormSt
         layout: data.layout(ctx),
         form,
         data: data.clone(),
-        can_draw: one.check_accepts_answers(today) == Err(SurveyRefusal::NotDrawn),
+        can_draw: one.on(today).check_step(SurveyStep::Answer) == Err(SurveyRefusal::NotDrawn),
         surplus: one.count_surplus_answers(&tally),
-        can_count: one.check_can_count(today).is_ok(),
-        shut: one.check_accepts_paper_sheets(today).err().map(|why| w.refusal_message(&why, &today)).or_else(|| {
-            let key = if data.can_host_get_roll { "survey-release-missing" } else { "survey-release-never" };
-            super::visit::awaits_roll(one).then(|| w.t(key))
-        }),
+        can_count: one.on(today).allows(SurveyStep::Count),
+        shut: one
+            .on(today)
+            .check_step(SurveyStep::TypeSheets)
+            .err()
+            .map(|why| w.refusal_message(&why, &today))
+            .or_else(|| {
+                let key = if data.can_host_get_roll { "survey-release-missing" } else { "survey-release-never" };
+                super::visit::awaits_roll(one).then(|| w.t(key))
+            }),
         items: if one.template == SurveyTemplate::Satisfaction { list_item_labels(one, &w) } else { Vec::new() },
         takes_words: one.questionnaire().questions.iter().any(Question::takes_words),
         areas: areas.collect(),
@@ -110,7 +116,9 @@ pub(super) async fn show_manage_page(
     let (data, _) = load_for_host(&ctx, &id).await?;
     let form = FormState::empty(&ctx.app).with_value("q", asked.value("q")).with_value("done", asked.value("done"));
     match data.survey.template {
-        _ if data.survey.state == SurveyState::Draft => draft::build_draft_page(&ctx, &data, form).await?.render_ok(),
+        _ if data.survey.on(ctx.today).allows(SurveyStep::Edit) => {
+            draft::build_draft_page(&ctx, &data, form).await?.render_ok()
+        }
         SurveyTemplate::Satisfaction | SurveyTemplate::Field => build_manage_page(&ctx, &data, form).await?.render_ok(),
         SurveyTemplate::Appraisal => appraisal::build_count_page(&ctx, &data, form).await?.render_ok(),
         _ => selection::build_host_page(&ctx, &data, form).await?.render_ok(),
@@ -141,7 +149,7 @@ pub(super) async fn record_questionnaire_handout(
     let written = idempotent_unaudited_write(&ctx, &form, UnauditedWriteReason::Secret, move |tx: &mut Tx<'_>| {
         let one =
             Some(tx.get(id)?).filter(|one| one.details.sampling.is_none()).ok_or(SurveyRefusal::WrongStep).refuse()?;
-        one.check_accepts_paper_sheets(own.today).refuse()?;
+        one.on(own.today).check_step(SurveyStep::TypeSheets).refuse()?;
         let taker = survey::find_respondent_id(tx, (one.place, one.frame), who, own.today)?
             .ok_or(SurveyRefusal::NotAsked)
             .refuse()?;
@@ -176,7 +184,7 @@ pub(super) async fn enter_paper_questionnaires(
     let (id, area, typed) = (data.survey.id, data.parse_area(&form), form.clone());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?;
-        one.check_accepts_paper_sheets(uow.today).refuse()?;
+        one.on(uow.today).check_step(SurveyStep::TypeSheets).refuse()?;
         let sums = one.parse_typed_sheets(typed.value("sheets"), typed.value("words")).refuse()?;
         // Remarks have no area.
         let area =

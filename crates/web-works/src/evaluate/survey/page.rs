@@ -12,8 +12,9 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
+use civic::steps::Steps;
 use civic::time::Day;
-use surveys::survey::{Survey, SurveyState, SurveyTemplate};
+use surveys::survey::{Survey, SurveyState, SurveyStep, SurveyTemplate};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
 #[derive(Template)]
@@ -174,11 +175,11 @@ pub(super) async fn build_survey_page(
     let can_answer = !is_left_out
         && own_entry.as_ref().is_none_or(|entry| !entry.blocks_answer)
         && !form.has_value("answered", "1")
-        && one.check_accepts_answers(ctx.today).is_ok()
+        && one.on(ctx.today).allows(SurveyStep::Answer)
         && ctx.should_show_button(Action::AnswerSurvey, &data.place_path());
     let has_host_step = has_questions || is_open || one.awaits_confirmation() || !one.list_entries_to_post().is_empty();
     let collects = !data.is_hosted_by(ctx)
-        && one.check_accepts_paper_sheets(ctx.today).is_ok()
+        && one.on(ctx.today).allows(SurveyStep::TypeSheets)
         && collectors::find_own_path(ctx, one).await?.is_some();
     let appoints = one.takes_collectors() && collectors::find_appointing_place(ctx, data).is_some();
     let appointed = collectors::describe_collectors(ctx, &one.details.collectors).await?;

@@ -16,7 +16,7 @@ use scan::{QuestionLayout, Rect, ScannablePageLayout};
 use surveys::paper::{BOXES_PER_AREA, QuestionBlock, ROW_HEIGHT_MM};
 use surveys::questionnaire::{Question, QuestionKind};
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{SubjectState, Survey, SurveyState};
+use surveys::survey::{SubjectState, Survey, SurveyState, SurveyStep};
 use uuid::Uuid;
 use web::parts::pile::print::{self, DraftScannablePage, RULED_LINE_THICKNESS_MM, rect_to_area};
 use web::parts::pile::{QuestionnaireScanTarget, ScanBatchKind, ScanBatchTarget};
@@ -178,7 +178,11 @@ pub async fn load_questionnaire_scan_target(ctx: &RequestContext, id: &str) -> R
         here: format!("/surveys/{id}/photos"),
         sheet: format!("/surveys/{id}/sheet"),
         by_hand: format!("/surveys/{id}/keep"),
-        shut: one.check_accepts_paper_sheets(ctx.today).err().map(|refusal| w.refusal_message(&refusal, &ctx.today)),
+        shut: one
+            .on(ctx.today)
+            .check_step(SurveyStep::TypeSheets)
+            .err()
+            .map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         kind: ScanBatchKind::Questionnaires(QuestionnaireScanTarget {
             survey: id,
             questionnaire: localise_questionnaire(one, &w),

@@ -7,11 +7,12 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::objection::{ObjectionOutcome, ObjectionTarget};
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use std::collections::BTreeMap;
 use store::UnitOfWork;
 use store::decide::objection;
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{SubjectState, Survey, SurveyState, SurveyTemplate, TEXT_CHARS_MAX};
+use surveys::survey::{SubjectState, Survey, SurveyState, SurveyStep, SurveyTemplate, TEXT_CHARS_MAX};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "evaluate/survey/jury_host.html")]
@@ -39,7 +40,7 @@ pub(super) async fn build_host_page(
         ctx.read_transaction(move |tx| Ok(objection::list_by_target(tx, ObjectionTarget::Selection(id))?)).await?;
     let is_upheld = objections.iter().any(|it| it.outcome == Some(ObjectionOutcome::Changed));
     let obstacle = match one.state {
-        SurveyState::Open => one.check_can_count(ctx.today).err(),
+        SurveyState::Open => one.on(ctx.today).check_step(SurveyStep::Count).err(),
         _ => one
             .clone()
             .confirm_brands(&[], &objections, ctx.today)
@@ -57,7 +58,7 @@ pub(super) async fn build_host_page(
         layout: data.layout(ctx),
         form,
         data: data.clone(),
-        can_count: one.check_can_count(ctx.today).is_ok() && one.template != SurveyTemplate::ThirdParty,
+        can_count: one.on(ctx.today).allows(SurveyStep::Count) && one.template != SurveyTemplate::ThirdParty,
         can_confirm: one.awaits_confirmation() && obstacle.is_none(),
         lines: progress.chain(obstacle.map(|why| w.refusal_message(&why, &ctx.today))).collect(),
         reasons: subjects

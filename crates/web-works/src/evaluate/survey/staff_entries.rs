@@ -6,9 +6,11 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::UnauditedWriteReason;
 use store::evaluate::survey;
 use surveys::refusal::SurveyRefusal;
+use surveys::survey::SurveyStep;
 use uuid::Uuid;
 use web::{FormState, RequestContext, idempotent_write, redirect_see_other};
 
@@ -23,7 +25,7 @@ pub(super) struct OwnEntry {
 pub(super) async fn find_own_entry(ctx: &RequestContext, data: &SurveyData) -> Result<Option<OwnEntry>> {
     let own = ctx.signed.as_ref().and_then(|signed| signed.resident.as_ref()).filter(|resident| resident.own);
     let Some(who) =
-        own.map(|resident| resident.id).filter(|_| data.survey.check_accepts_paper_sheets(ctx.today).is_ok())
+        own.map(|resident| resident.id).filter(|_| data.survey.on(ctx.today).allows(SurveyStep::TypeSheets))
     else {
         return Ok(None);
     };
@@ -62,7 +64,7 @@ pub(super) async fn strike_paper(ctx: RequestContext, Path(id): Path<String>, fo
 
     idempotent_write(&ctx, role, &form, move |uow| {
         let one = uow.get(id)?;
-        one.check_accepts_paper_sheets(uow.today).refuse()?;
+        one.on(uow.today).check_step(SurveyStep::TypeSheets).refuse()?;
         if one.count_surplus_answers(&survey::load_tally(uow.tx, id)?) == 0 {
             return Err(Error::refused(&SurveyRefusal::WrongStep));
         }

@@ -17,11 +17,12 @@ use civic::id::HouseholdId;
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::standing::StaffRole;
 use civic::people::standing::Visibility;
+use civic::steps::Steps;
 use std::collections::BTreeSet;
 use store::UnauditedWriteReason;
 use store::evaluate::survey;
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{ResponseChannel, Survey, to_file};
+use surveys::survey::{ResponseChannel, Survey, SurveyStep, to_file};
 use surveys::tally::{AnswerSums, Fieldwork, Origin};
 use web::parts::notification::notify_household_phones;
 use web::{
@@ -119,7 +120,7 @@ fn show_areas(ctx: &RequestContext, data: &SurveyData, round: Round) -> Result<R
 
 pub(super) async fn show_households(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (data, round) = load_for_collector(&ctx, &id).await?;
-    let is_open = data.survey.details.sampling.is_some() && data.survey.check_accepts_paper_sheets(ctx.today).is_ok();
+    let is_open = data.survey.details.sampling.is_some() && data.survey.on(ctx.today).allows(SurveyStep::TypeSheets);
     let area = round.parse_area(&asked);
     if !is_open || (round.is_host && (awaits_roll(&data.survey) || area.is_none())) {
         return Ok(redirect_back(&data, &round));
@@ -166,7 +167,7 @@ pub(super) async fn record_visits(ctx: RequestContext, Path(id): Path<String>, f
     if round.is_host && awaits_roll(&data.survey) {
         return Ok(redirect_back(&data, &round));
     }
-    data.survey.check_accepts_paper_sheets(ctx.today).refuse()?;
+    data.survey.on(ctx.today).check_step(SurveyStep::TypeSheets).refuse()?;
 
     let id = data.survey.id;
     let chosen = round.parse_area(&form).ok_or(Error::Malformed)?;
@@ -179,7 +180,7 @@ pub(super) async fn record_visits(ctx: RequestContext, Path(id): Path<String>, f
             let mut ticked = 0;
             let mut fresh = 0;
             let mut villages = BTreeSet::new();
-            one.check_accepts_paper_sheets(visitor.today).refuse()?;
+            one.on(visitor.today).check_step(SurveyStep::TypeSheets).refuse()?;
             for home in typed.all_values("household").filter_map(HouseholdId::parse).collect::<BTreeSet<_>>() {
                 let own = Respondent::find(tx, &one, home.uuid())?
                     .filter(|it| it.is_asked && it.area == area && one.details.sampling.is_some());
