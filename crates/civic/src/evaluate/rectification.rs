@@ -10,6 +10,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::{Stage, StageRefusal};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
 use crate::{refusals, str_enum, text};
@@ -99,6 +100,12 @@ refusals! {
     }
 }
 
+crate::steps! {
+    RectificationStep for Rectification(rectification) -> RectificationRefusal;
+    Report(KeepSurvey): if rectification.state != RectificationState::Open => NotOpen;
+    Recheck(Recheck): if rectification.state != RectificationState::Done => NotDone;
+}
+
 /// Form input for a new rectification.
 #[derive(Clone, Copy, Debug)]
 pub struct RectificationForm<'a> {
@@ -163,9 +170,7 @@ impl Rectification {
 
     /// Records that the account `by` reports the problem as fixed.
     pub fn mark_done(&self, evidence: &str, by: AccountId, today: Day) -> Result<Self, RectificationRefusal> {
-        if self.state != RectificationState::Open {
-            return Err(RectificationRefusal::NotOpen);
-        }
+        self.check_step(RectificationStep::Report)?;
         let evidence = text::parse_multiline_text(evidence, RECTIFICATION_TEXT_CHARS_MAX)
             .map_err(TextFieldError::for_field("evidence"))?;
         Ok(Self {
@@ -184,9 +189,7 @@ impl Rectification {
         by: AccountId,
         today: Day,
     ) -> Result<Self, RectificationRefusal> {
-        if self.state != RectificationState::Done {
-            return Err(RectificationRefusal::NotDone);
-        }
+        self.check_step(RectificationStep::Recheck)?;
         // The recheck must come from a different account than the one that reported the fix.
         if self.done_by == Some(by) {
             return Err(RectificationRefusal::Own);
@@ -212,19 +215,13 @@ impl Waits for Rectification {
     fn waits(&self, matter: &PendingTaskParent) -> Vec<PendingTask> {
         let duty =
             |kind| PendingTask::new_staff_task(kind, matter.place).with_matter(self.matter).with_detail(&self.issue);
-        match self.state {
-            RectificationState::Open => {
-                vec![duty(PendingTaskKind::Rectify).with_due_day(self.due).with_pending_since_day(self.rechecked_on)]
-            }
-            RectificationState::Done => {
-                vec![
-                    duty(PendingTaskKind::RectifyRecheck)
-                        .with_pending_since_day(self.done_on)
-                        .with_excluded_account(self.done_by),
-                ]
-            }
-            RectificationState::Closed => Vec::new(),
-        }
+        let report = duty(PendingTaskKind::Rectify).with_due_day(self.due).with_pending_since_day(self.rechecked_on);
+        let recheck = duty(PendingTaskKind::RectifyRecheck)
+            .with_pending_since_day(self.done_on)
+            .with_excluded_account(self.done_by);
+        let tasks = [(RectificationStep::Report, report), (RectificationStep::Recheck, recheck)];
+
+        Vec::from_iter(self.find_first_allowed(tasks))
     }
 }
 

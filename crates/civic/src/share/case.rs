@@ -10,6 +10,7 @@ use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeadin
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::{Stage, StageRefusal, StageState};
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, PendingTaskVisibility, Waits};
 use crate::{refusals, str_enum, text};
@@ -82,6 +83,12 @@ refusals! {
         /// The matter's "share" stage is not open.
         Stage(StageRefusal) where _ => field(None),
     }
+}
+
+crate::steps! {
+    CaseStep for CaseStudy(case) -> CaseStudyRefusal;
+    Edit(WriteCase) | Publish(WriteCase): if case.state != CaseStudyState::Draft => NotDraft;
+    Correct(WriteCase): if case.state != CaseStudyState::Published => NotPublished;
 }
 
 /// Checks that the matter's "share" stage is open. A finished stage is accepted too if the matter is public and not
@@ -179,20 +186,14 @@ impl CaseStudy {
 
     /// Replaces the texts of a draft.
     pub fn edit(&self, story: CaseStudyContent) -> Result<Self, CaseStudyRefusal> {
-        match self.state {
-            CaseStudyState::Draft => Ok(Self { story, ..self.clone() }),
-            _ => Err(CaseStudyRefusal::NotDraft),
-        }
+        self.check_step(CaseStep::Edit)?;
+        Ok(Self { story, ..self.clone() })
     }
 
     /// Publishes a draft.
     pub fn publish(&self, today: Day) -> Result<Self, CaseStudyRefusal> {
-        match self.state {
-            CaseStudyState::Draft => {
-                Ok(Self { state: CaseStudyState::Published, published_on: Some(today), ..self.clone() })
-            }
-            _ => Err(CaseStudyRefusal::NotDraft),
-        }
+        self.check_step(CaseStep::Publish)?;
+        Ok(Self { state: CaseStudyState::Published, published_on: Some(today), ..self.clone() })
     }
 
     /// Corrects a published edition. Returns this edition, marked as corrected, and the next one, which carries the
@@ -203,9 +204,7 @@ impl CaseStudy {
         reason: &str,
         (id, now, today): (CaseId, Timestamp, Day),
     ) -> Result<(Self, Self), CaseStudyRefusal> {
-        if self.state != CaseStudyState::Published {
-            return Err(CaseStudyRefusal::NotPublished);
-        }
+        self.check_step(CaseStep::Correct)?;
         let reason = text::parse_multiline_text(reason, CORRECTION_REASON_CHARS_MAX)
             .map_err(TextFieldError::for_field("reason"))?;
         let next = Self {
@@ -229,7 +228,7 @@ impl Waits for CaseStudy {
         PendingTask::new_staff_task(PendingTaskKind::CasePublish, matter.place)
             .with_matter(self.matter)
             .with_visibility(PendingTaskVisibility::Committee)
-            .into_vec_if(self.state == CaseStudyState::Draft)
+            .into_vec_if(self.allows(CaseStep::Publish))
     }
 }
 

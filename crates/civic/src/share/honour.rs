@@ -8,6 +8,7 @@ use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, Ret
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::StageRefusal;
+use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
 use crate::{refusals, str_enum, text};
@@ -122,6 +123,12 @@ refusals! {
     }
 }
 
+crate::steps! {
+    HonourStep for Honour(honour) -> HonourRefusal;
+    Agree(WriteCase): if honour.state != HonourState::Asked => NotAsked;
+    Remove(WriteCase): if honour.state == HonourState::Ended => Over;
+}
+
 /// Creates an honour that awaits its recipient's consent. `resident` is `None` for an organisation.
 pub fn create_honour(
     matter: &Matter,
@@ -173,9 +180,7 @@ fn has_forbidden_comparison_words(words: &str) -> bool {
 impl Honour {
     /// Records consent given on the day `on`, which makes the honour public.
     pub fn record_consent(&self, consent: HonourConsent, on: Day, today: Day) -> Result<Self, HonourRefusal> {
-        if self.state != HonourState::Asked {
-            return Err(HonourRefusal::NotAsked);
-        }
+        self.check_step(HonourStep::Agree)?;
         if on > today || on < self.asked_on {
             return Err(HonourRefusal::Day);
         }
@@ -189,10 +194,8 @@ impl Honour {
 
     /// Ends an honour that is withdrawn or declined, and erases name and text.
     pub fn withdraw_and_erase(&self) -> Result<Self, HonourRefusal> {
-        match self.state {
-            HonourState::Ended => Err(HonourRefusal::Over),
-            _ => Ok(self.clear_personal_data()),
-        }
+        self.check_step(HonourStep::Remove)?;
+        Ok(self.clear_personal_data())
     }
 
     /// Ends an honour whose last day has passed.
@@ -227,8 +230,8 @@ impl Honour {
 impl Waits for Honour {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
-        let Some(until) = self.until.filter(|_| self.state != HonourState::Ended) else { return Vec::new() };
-        let asked = self.resident.filter(|_| self.state == HonourState::Asked);
+        let Some(until) = self.until.filter(|_| self.allows(HonourStep::Remove)) else { return Vec::new() };
+        let asked = self.resident.filter(|_| self.allows(HonourStep::Agree));
         let agree = asked.map(|who| {
             PendingTask::new_participation_opportunity(
                 PendingTaskKind::HonourAgree,

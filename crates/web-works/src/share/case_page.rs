@@ -12,7 +12,7 @@ use civic::lifecycle::result::{MatterResult, NamedOrganisation};
 use civic::money::{Fen, sum_amounts};
 use civic::people::place::{find_village, format_full_place_name};
 use civic::people::standing::{Action, Visibility};
-use civic::share::case::{CaseStudy, CaseStudyContent, CaseStudyState};
+use civic::share::case::{CaseStep, CaseStudy, CaseStudyContent, CaseStudyState};
 use civic::stage::Stage;
 use civic::token::StrEnum;
 use store::Tx;
@@ -169,7 +169,7 @@ fn build_head(ctx: &RequestContext, loaded: &LoadedCase) -> Head {
     let county = ancestors.last().map(|county| Link::new(format!("/p/{}/results", county.code), w.t("results-title")));
 
     let is_current = case.state == CaseStudyState::Published;
-    let may_correct = is_current && ctx.is_allowed(Action::WriteCase, &loaded.about.place_and_ancestor_ids());
+    let may_correct = ctx.may_take(case, CaseStep::Correct, &loaded.about.place_and_ancestor_ids());
     let files = [("pdf", "case-pdf"), ("docx", "annual-docx")]
         .map(|(kind, key)| Link::new(format!("/cases/{}?as={kind}", case.id), w.t(key)));
     let correction = may_correct.then(|| Link::new(format!("/m/{}/case", loaded.about.number()), w.t("case-correct")));
