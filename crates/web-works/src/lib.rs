@@ -3,6 +3,7 @@
 
 pub mod build;
 pub mod evaluate;
+mod gate;
 pub mod manage;
 pub mod programme;
 pub mod share;

@@ -51,6 +51,7 @@ condition-holds = there
 condition-missing = not yet
 condition-waived = { $day }: { $who } let it pass. Reason: { $reason }
 gate-title = Before “{ $stage }” begins
+gate-see = See which conditions are missing
 gate-missing-note = If one is missing, it cannot begin. What truly cannot wait is let pass by township or county, with a name and a reason that everybody can read.
 refusal-stage-not-here = This matter does not go on here.
 refusal-stage-is-open = This stage has begun already.

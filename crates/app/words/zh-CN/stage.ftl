@@ -51,6 +51,7 @@ condition-holds = 已满足
 condition-missing = 未满足
 condition-waived = { $day }，{ $who }同意先特批。理由：{ $reason }
 gate-title = 进入“{ $stage }”的条件
+gate-see = 查看还缺哪些条件
 gate-missing-note = 缺一样都不能开始。确需提前的，由乡镇或者县里写明谁负责、为什么，特批一项，人人看得到。
 refusal-stage-not-here = 这件事不在这里办了。
 refusal-stage-is-open = 这一步已经开始了。

@@ -1,12 +1,13 @@
 //! The pages of a corrective action (rectification): create it, report it done, and have a second person recheck it.
 
+use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::rectification::{
-    self as law, Rectification, RectificationCause, RectificationForm, RectificationState,
+    self as law, Rectification, RectificationCause, RectificationForm, RectificationStep,
 };
 use civic::id::{RectificationId, SurveyId};
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -35,6 +36,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "evaluate/rectify.html")]
 struct NewRectificationPage {
+    gate: Option<ShutGate>,
     layout: PageLayout,
     form: FormState,
     number: String,
@@ -42,13 +44,14 @@ struct NewRectificationPage {
     causes: Vec<(String, String)>,
 }
 
-fn build_new_rectification_page(
+async fn build_new_rectification_page(
     ctx: &RequestContext,
     about: &MatterWithPlace,
     form: FormState,
-) -> Page<NewRectificationPage> {
+) -> Result<Page<NewRectificationPage>> {
     let w = ctx.locale();
-    Page(NewRectificationPage {
+    Ok(Page(NewRectificationPage {
+        gate: find_shut_gate(ctx, about, Stage::Evaluate, &form).await?,
         number: about.number(),
         title: about.title(),
         causes: RectificationCause::ALL
@@ -58,7 +61,7 @@ fn build_new_rectification_page(
             .collect(),
         form,
         layout: PageLayout::for_place(ctx, &about.ancestors),
-    })
+    }))
 }
 
 async fn show_new_form(ctx: RequestContext, Path(number): Path<String>, asked: FormState) -> Result<Response> {
@@ -66,7 +69,7 @@ async fn show_new_form(ctx: RequestContext, Path(number): Path<String>, asked: F
     let form = FormState::empty(&ctx.app)
         .with_value("cause", RectificationCause::Survey.as_str())
         .with_value("survey", asked.value("survey"));
-    build_new_rectification_page(&ctx, &about, form).render_ok()
+    build_new_rectification_page(&ctx, &about, form).await?.render_ok()
 }
 
 async fn create_rectification(ctx: RequestContext, Path(number): Path<String>, mut f: FormState) -> Result<Response> {
@@ -95,7 +98,7 @@ async fn create_rectification(ctx: RequestContext, Path(number): Path<String>, m
             return Ok(done);
         }
     }
-    build_new_rectification_page(&ctx, &about, f).render_unprocessable()
+    build_new_rectification_page(&ctx, &about, f).await?.render_unprocessable()
 }
 
 struct RectificationData {
@@ -168,9 +171,8 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, form: For
         late: one.is_late(today),
         issue: one.issue.clone(),
         facts,
-        done: (one.state == RectificationState::Open && ctx.is_allowed(Action::KeepSurvey, &path))
-            .then(|| format!("/rectifications/{}/done", one.id)),
-        recheck: (one.state == RectificationState::Done && !own && ctx.is_allowed(Action::Recheck, &path))
+        done: ctx.may_take(one, RectificationStep::Report, &path).then(|| format!("/rectifications/{}/done", one.id)),
+        recheck: (!own && ctx.may_take(one, RectificationStep::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
         form,
         layout: PageLayout::for_place(ctx, &loaded.about.ancestors),

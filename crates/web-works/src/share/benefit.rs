@@ -1,6 +1,7 @@
 //! The form for the numbers of people who benefit from a matter. They are published at once, and a correction creates a
 //! new version.
 
+use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
 use app::{OrRefuse, Result};
 use askama::Template;
@@ -27,6 +28,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "share/benefit.html")]
 struct BenefitFormPage {
+    gate: Option<ShutGate>,
     layout: PageLayout,
     form: FormState,
     number: String,
@@ -43,6 +45,7 @@ async fn build_form_page(
     let id = about.matter.id;
     let before = ctx.read_transaction(move |tx| Ok(benefit::list_by_matter(tx, id)?)).await?;
     Ok(Page(BenefitFormPage {
+        gate: find_shut_gate(ctx, about, Stage::Share, &form).await?,
         number: about.number(),
         title: about.title(),
         places: count_roll(ctx, about)

@@ -1,6 +1,7 @@
 //! The committee writes, publishes and corrects a case study.
 
 use super::{case_library, case_page};
+use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -8,8 +9,9 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::{Action, StaffRole};
 use civic::record::AuditVerb;
-use civic::share::case::{self as law, CaseStudy, CaseStudyForm, CaseStudyState};
+use civic::share::case::{self as law, CaseStep, CaseStudyForm};
 use civic::stage::{Stage, StageCondition};
+use civic::steps::Steps;
 use store::share::case;
 use web::parts::matter::load_authorised_matter;
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
@@ -28,6 +30,7 @@ pub(super) fn routes() -> Vec<Route> {
 #[derive(Template)]
 #[template(path = "share/case-form.html")]
 struct CaseStudyFormPage {
+    gate: Option<ShutGate>,
     layout: PageLayout,
     form: FormState,
     number: String,
@@ -46,10 +49,13 @@ async fn build_form_page(
     let id = about.matter.id;
     let editions = ctx.read_transaction(move |tx| Ok(case::list_by_matter(tx, id)?)).await?;
     let last = editions.last();
+    let blank = FormState::empty(&ctx.app);
+    let gate = find_shut_gate(ctx, about, Stage::Share, form.as_ref().unwrap_or(&blank)).await?;
     let form = match (form, last.map(|case| &case.story)) {
         (Some(form), _) => form,
+        (None, None) if gate.is_some() => blank,
         (None, None) => super::case_draft::prefill_from_records(ctx, about).await?,
-        (None, Some(story)) => FormState::empty(&ctx.app)
+        (None, Some(story)) => blank
             .with_value("title", &story.title)
             .with_value("problem", &story.problem)
             .with_value("process", &story.process)
@@ -59,11 +65,12 @@ async fn build_form_page(
             .with_value("contact", &story.contact),
     };
     Ok(Page(CaseStudyFormPage {
+        gate,
         number: about.number(),
         title: about.title(),
-        corrects: last.is_some_and(CaseStudy::is_public),
+        corrects: last.is_some_and(|case| case.allows(CaseStep::Correct)),
         publish: last
-            .filter(|case| case.state == CaseStudyState::Draft && ctx.acting_organisation().is_none())
+            .filter(|case| case.allows(CaseStep::Publish) && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
         form,
         layout: PageLayout::for_place(ctx, &about.ancestors),
@@ -103,7 +110,7 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                         uow.insert(&begun, AuditVerb::Create)?;
                         Ok(to.clone())
                     }
-                    Some(last) if last.state == CaseStudyState::Draft => {
+                    Some(last) if last.allows(CaseStep::Edit) => {
                         let edited = last.edit(story.clone()).refuse()?;
                         uow.update(&edited, AuditVerb::Change)?;
                         Ok(to.clone())

@@ -1,6 +1,7 @@
 //! Honours (public thanks): written by the committee, shown once the person thanked consents, and removed with one
 //! click.
 
+use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, OrRefuse, Result};
@@ -12,8 +13,9 @@ use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::{Place, PlaceCode, find_village};
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
-use civic::share::honour::{self as law, Honour, HonourConsent, HonourRefusal, HonourState};
+use civic::share::honour::{self as law, Honour, HonourConsent, HonourRefusal, HonourState, HonourStep};
 use civic::stage::Stage;
+use civic::steps::Steps;
 use civic::text;
 use civic::time::Day;
 use store::people::{place, resident};
@@ -68,7 +70,7 @@ fn build_honour_view(one: &Honour, w: &Locale, today: Day, here: &str, agree: &s
             HonourState::Shown | HonourState::Ended => day("honour-shown-until", one.until),
         },
         about: None,
-        agree: (one.state == HonourState::Asked).then(|| format!("{at}/{agree}")),
+        agree: one.allows(HonourStep::Agree).then(|| format!("{at}/{agree}")),
         remove: format!("{at}/remove"),
     }
 }
@@ -76,6 +78,7 @@ fn build_honour_view(one: &Honour, w: &Locale, today: Day, here: &str, agree: &s
 #[derive(Template)]
 #[template(path = "share/honour-form.html")]
 struct HonourFormPage {
+    gate: Option<ShutGate>,
     layout: PageLayout,
     form: FormState,
     /// Id of the honour whose form was submitted, or `"f"` if it was the form for a new honour.
@@ -109,6 +112,7 @@ async fn build_form_page(
     let (w, today, number) = (ctx.locale(), ctx.today, about.number());
     let here = format!("/m/{number}/honour");
     Ok(Page(HonourFormPage {
+        gate: find_shut_gate(ctx, about, Stage::Share, &form).await?,
         there: there.iter().map(|one| build_honour_view(one, &w, today, &here, "agreed")).collect(),
         wholes: ["resident", "organisation"]
             .map(|whom| (whom.to_owned(), w.t(&format!("honour-whom-{whom}"))))

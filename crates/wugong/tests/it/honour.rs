@@ -30,7 +30,12 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
         let person = town.resident(town.villager(town.hamlet, household, "柳春生"));
         let form = || who.get(&form_at).ok().form(&form_at).set("whom", "resident").set("name", "柳春生");
         // Before the stage is open, with nonsense, for nobody on the roll.
-        form().set("words", "抬石头").send().is(422).says("还缺2个条件");
+        for page in ["case", "benefit", "honour", "rectify"] {
+            let shut = who.get(&format!("{matter}/{page}")).ok().says("还缺").offers_no(page);
+            shut.click("查看还缺哪些条件").ok().says("未满足");
+        }
+        let early = [("whom", "resident"), ("name", "柳春生"), ("words", "抬石头")];
+        crate::stage::by_hand(town, &who, &form_at, &early).is(422).says("还缺2个条件");
         crate::survey::opened(town, &who, number, "share", &["acceptance", "account"]);
         let kept = form().set("words", "出工排名第一").send().is(422).says("不排名次");
         assert_eq!(kept.form(&form_at).value("name"), Some("柳春生"), "nothing typed is lost");

@@ -116,9 +116,8 @@ pub fn fault(who: &Visitor, facility: &str) -> String {
 fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
     on_both(|town| {
         let (who, passed, _) = building(town);
-        // Nothing is kept before the stage is open: the form says why, and a sent one is refused.
-        let shut = who.get(&format!("/m/{}/facility", passed.number)).ok().says("暂时不能登记管护");
-        told(shut.form_ending("/facility")).send().is(422);
+        // Nothing is kept before the stage is open: the page says why, in the place of its form.
+        who.get(&format!("/m/{}/facility", passed.number)).ok().says("暂时不能登记管护").offers_no("/facility");
         open_manage(town, &who, &passed.number);
         let form = || told(who.get(&format!("/m/{}/facility", passed.number)).ok().form_ending("/facility"));
         form().set("cost", "几百").send().is(422).says("请写金额");
@@ -584,5 +583,42 @@ fn a_history_has_the_same_events_on_its_tabs_and_after_a_merge() {
             Ok(tx.commit_unaudited(store::UnauditedWriteReason::Nothing, ()))
         });
         assert_eq!(list_events(format!("/m/{other}?all=1")), before);
+    });
+}
+
+#[test]
+fn the_agreement_of_a_removed_facility_can_be_ended_but_not_replaced() {
+    on_both(|town| {
+        let (who, facility) = old(town);
+        let adopted = who.get(&draft(&who, &facility)).ok().form_ending("/force").send().is(303);
+        let replaces = |page: &Page| page.links("").iter().any(|href| href.contains("?replaces="));
+        assert!(replaces(&adopted.follow()));
+
+        who.get(&format!("{facility}/edit")).form_ending("/remove").set("reason", "并入新路").send().is(303);
+
+        let page = adopted.follow().ok();
+        assert!(!replaces(&page));
+        assert!(page.links("").iter().any(|href| href.ends_with("/end")));
+    });
+}
+
+#[test]
+fn an_answered_fault_is_not_offered_as_a_danger() {
+    on_both(|town| {
+        let (who, facility) = old(town);
+        report(&town.visitor(), &facility, "盖板断了");
+        let page = fault(&who, &facility);
+        let referral = page.replace("/faults/", "/referrals/");
+        let left_open = who.get(&referral).ok().form_ending("/danger").set("hazard", "road");
+
+        who.get(&page)
+            .form_ending("/answer")
+            .set("answer", "下周换")
+            .set("promised", &town.today().plus_days(7).to_string())
+            .send()
+            .is(303);
+
+        who.get(&referral).ok().says("不能再改按危险办").offers_no("/danger");
+        left_open.send().is(422).says("已经答复");
     });
 }

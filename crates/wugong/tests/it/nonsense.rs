@@ -339,6 +339,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let noted = crate::survey::noted(&keeper, &number);
     keeper.get(&noted).ok().form_ending("/done").set("evidence", "换了两块盖板").send().is(303);
     pages.push(supervision.get(&noted).ok());
+    pages.extend(["case", "benefit", "survey", "rectify"].map(|part| keeper.get(&format!("/m/{number}/{part}")).ok()));
+    let kept = town.public_matter(town.hamlet, "西巷路灯");
+    crate::manage::open_manage(town, &keeper, &kept);
+    pages.push(keeper.get(&format!("/m/{kept}/facility")).ok());
     let honour = format!("/m/{number}/honour");
     let thanks = keeper.get(&honour).ok().form(&honour).set("whom", "resident").set("name", "柳南一");
     thanks.set("words", "帮着抬石头").send().is(303);

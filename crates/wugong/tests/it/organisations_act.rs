@@ -182,6 +182,23 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
 }
 
 #[test]
+fn a_lead_is_not_offered_the_correction_of_a_published_case() {
+    on_both(|town| {
+        let (staff, number) = (committee(town), town.public_matter(town.village, "村口修桥"));
+        let (lead_id, lead) = town.office("公路站", town.township);
+        assign(&staff, &format!("/m/{number}"), "lead", lead_id).is(303);
+        crate::survey::opened(town, &staff, &number, "share", &["acceptance", "account"]);
+        let form = format!("/m/{number}/case");
+        lead.get(&form).ok().form_ending("/case");
+
+        crate::survey::published(&staff, &number);
+
+        lead.get(&form).ok().says("要更正请找村委会").offers_no("/case");
+        staff.get(&form).ok().form_ending("/case");
+    });
+}
+
+#[test]
 fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() {
     on_both(|town| {
         let ((county, programme), (id, chamber)) = (crate::programme::programme(town), chamber(town));

@@ -139,9 +139,16 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         let who = committee(town);
         let people = households(town, 12);
         // Nothing is judged before it is there.
-        let early = who.get(&format!("/m/{}/survey", passed.number)).ok().form_ending("/survey");
-        let early = early.set("agreed_by", "塆会").set("agreed_on", "2026-04-01");
-        early.send().is(422).says("还缺1个条件");
+        let path = format!("/m/{}/survey", passed.number);
+        who.get(&path).ok().says("还缺1个条件").offers_no("/survey");
+        let early = [
+            ("frame", "household"),
+            ("agreed_by", "塆会"),
+            ("agreed_on", "2026-04-01"),
+            ("from", "2026-05-01"),
+            ("until", "2026-05-10"),
+        ];
+        crate::stage::by_hand(town, &who, &path, &early).is(422).says("还缺1个条件");
         town.at("2026-04-20 9:00");
         let survey = made(town, &who, &passed.number);
         town.visitor().get(&format!("/m/{}", passed.number)).ok().says("问大家满意不满意");

@@ -1,5 +1,6 @@
 //! The form that begins a matter's satisfaction survey.
 
+use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
 use app::evaluate::survey::open_questionnaire;
 use app::{OrRefuse, Result};
@@ -20,6 +21,7 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 #[derive(Template)]
 #[template(path = "evaluate/new.html")]
 struct NewSurveyPage {
+    gate: Option<ShutGate>,
     circle: PolledAudienceNotice,
     layout: PageLayout,
     form: FormState,
@@ -36,6 +38,7 @@ async fn build_new_survey_page(
 ) -> Result<Page<NewSurveyPage>> {
     let w = ctx.locale();
     Ok(Page(NewSurveyPage {
+        gate: find_shut_gate(ctx, about, Stage::Evaluate, &form).await?,
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepSurvey).await?,
         number: about.number(),
         title: about.title(),
