@@ -32,6 +32,7 @@ mod retention;
 mod sealed;
 mod sources;
 mod sql;
+mod steps;
 mod tables;
 mod templates;
 mod text;
