@@ -13,10 +13,14 @@ fn name_step_enum(noun: &str) -> String {
 fn list_breaches(nouns: &[&str], lines: &[&str]) -> Vec<String> {
     let check = |noun: &&str| {
         let steps = name_step_enum(noun);
-        let declarations = [format!("{steps} for "), format!("type Step = {steps};")];
+        let is_table = |line: &str| {
+            line.starts_with(&format!("{steps} for "))
+                || line == format!("type Step = {steps};")
+                || (line.starts_with("impl Steps for ") && line.contains(&format!(" as {steps},")))
+        };
         let excuse = format!("//! No steps for `{noun}`: ");
 
-        let has_steps = lines.iter().any(|line| declarations.iter().any(|start| line.starts_with(start)));
+        let has_steps = lines.iter().any(|line| is_table(line));
         let has_reason = lines.iter().any(|line| line.starts_with(&excuse));
 
         match (has_steps, has_reason) {
@@ -46,9 +50,10 @@ fn a_noun_without_steps_or_with_an_untrue_reason_is_found() {
         "type Step = BillStep;",
         "//! No steps for `bill`: it never changes.",
         "//! No steps for `tide`: its state is derived from the day.",
+        "impl Steps for Tender as TenderStep, |tender| {",
         "pub enum ClaimStep {",
     ];
-    let breaches = list_breaches(&["work_order", "bill", "tide", "claim"], &lines);
+    let breaches = list_breaches(&["work_order", "bill", "tide", "tender", "claim"], &lines);
 
     finds(&breaches, &["bill: lists its steps", "claim: has states"]);
 }
