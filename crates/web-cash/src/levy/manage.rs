@@ -207,14 +207,11 @@ struct OfficeDecisionPage {
     open: bool,
 }
 
-/// Returns the state that a levy must be in for the route's office (township or county) to decide on it.
-fn levy_state_awaiting_this_office(ctx: &RequestContext) -> LevyState {
-    if ctx.route.ends_with("/approve") { LevyState::Reviewed } else { LevyState::Adopted }
-}
-
+/// `awaited` is the state in which this office decides: adopted for the township, reviewed for the county.
 async fn build_office_page(
     ctx: &RequestContext,
     loaded: &LevyWithMatterAndPlace,
+    awaited: LevyState,
     form: FormState,
 ) -> Result<Page<OfficeDecisionPage>> {
     let (layout, frame) = super::build_levy_header(loaded, ctx);
@@ -222,15 +219,19 @@ async fn build_office_page(
         contents: load_summary_view(ctx, loaded).await?,
         terms: load_terms_view(ctx, &loaded.place_and_ancestor_ids()).await?,
         forms: MultiFormState::new(ctx, form),
-        county: levy_state_awaiting_this_office(ctx) == LevyState::Reviewed,
-        open: loaded.levy.state == levy_state_awaiting_this_office(ctx),
+        county: awaited == LevyState::Reviewed,
+        open: loaded.levy.state == awaited,
         layout,
         frame,
     }))
 }
 
-pub(super) async fn show_office_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    build_office_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, FormState::default()).await?.render_ok()
+pub(super) async fn show_office_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    awaited: LevyState,
+) -> Result<Response> {
+    build_office_page(&ctx, &load_authorised_levy(&ctx, &id).await?.0, awaited, FormState::default()).await?.render_ok()
 }
 
 /// Records the township's or county's decision: it approves the levy, or refuses it with a public reason.
@@ -238,10 +239,10 @@ pub(super) async fn record_office_decision(
     ctx: RequestContext,
     Path(id): Path<String>,
     form: FormState,
+    state: LevyState,
 ) -> Result<Response> {
     let (loaded, role) = load_authorised_levy(&ctx, &id).await?;
-    let (id, state, rules, typed) =
-        (loaded.levy.id, levy_state_awaiting_this_office(&ctx), ctx.app.rules(ctx.county.id).await?, form.clone());
+    let (id, rules, typed) = (loaded.levy.id, ctx.app.rules(ctx.county.id).await?, form.clone());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         load_levy_with_matter_and_place(uow.tx, id)?.levy.check_state(&[state]).refuse()?;
         match (typed.has_value("step", "pass"), state) {
@@ -252,5 +253,5 @@ pub(super) async fn record_office_decision(
         Ok(format!("/levies/{id}"))
     })
     .await;
-    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_office_page(&ctx, &loaded, form)).await
+    form.respond_or_redisplay_form(written, "step", &ctx, |form| build_office_page(&ctx, &loaded, state, form)).await
 }

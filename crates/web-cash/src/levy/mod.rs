@@ -15,6 +15,7 @@ mod signature_check;
 use crate::multi_form::MultiFormState;
 use app::cash::levy::{LevyWithMatterAndPlace, describe_halt, format_levy_state, load_levy_with_matter_and_place};
 use app::{Error, Result};
+use civic::cash::levy::LevyState;
 use civic::id::LevyId;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use web::{MenuEntry, PageLayout, RequestContext, Route};
@@ -32,10 +33,18 @@ pub fn routes() -> Vec<Route> {
         Route::post("/levies/{id}/edit", Action::KeepLevy, plan::update_plan),
         Route::get("/levies/{id}/keep", Action::KeepLevy, MenuEntry::Levies, manage::show_manage_page),
         Route::post("/levies/{id}/keep", Action::KeepLevy, manage::advance_levy),
-        Route::get("/levies/{id}/review", Action::ReviewLevy, MenuEntry::Levies, manage::show_office_form),
-        Route::post("/levies/{id}/review", Action::ReviewLevy, manage::record_office_decision),
-        Route::get("/levies/{id}/approve", Action::ApproveLevy, MenuEntry::Levies, manage::show_office_form),
-        Route::post("/levies/{id}/approve", Action::ApproveLevy, manage::record_office_decision),
+        Route::get("/levies/{id}/review", Action::ReviewLevy, MenuEntry::Levies, |ctx, id| {
+            manage::show_office_form(ctx, id, LevyState::Adopted)
+        }),
+        Route::post("/levies/{id}/review", Action::ReviewLevy, |ctx, id, form| {
+            manage::record_office_decision(ctx, id, form, LevyState::Adopted)
+        }),
+        Route::get("/levies/{id}/approve", Action::ApproveLevy, MenuEntry::Levies, |ctx, id| {
+            manage::show_office_form(ctx, id, LevyState::Reviewed)
+        }),
+        Route::post("/levies/{id}/approve", Action::ApproveLevy, |ctx, id, form| {
+            manage::record_office_decision(ctx, id, form, LevyState::Reviewed)
+        }),
         Route::get("/levies/{id}/labourers", Action::KeepLevy, MenuEntry::Levies, lists::show_labourers),
         Route::post("/levies/{id}/labourers", Action::KeepLevy, lists::mark_labourers),
         Route::get("/levies/{id}/households", Action::AskLevy, MenuEntry::Levies, lists::list_households),

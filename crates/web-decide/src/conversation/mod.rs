@@ -9,6 +9,7 @@ use app::decide::conversation::{ConversationWithStatements, load_conversation};
 use app::{Error, Result};
 use civic::id::ConversationId;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use review::Reviewer;
 use web::{MenuEntry, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
@@ -41,20 +42,18 @@ pub fn routes() -> Vec<Route> {
         ),
         Route::post("/conversations/{id}/answer", Action::JoinConversation, forms::submit_answers),
         Route::post("/conversations/{id}/statement", Action::JoinConversation, forms::submit_statement),
-        Route::get(
-            "/conversations/{id}/keep",
-            Action::KeepConversation,
-            MenuEntry::Consultations,
-            review::show_review_form,
-        ),
-        Route::post("/conversations/{id}/look", Action::KeepConversation, review::review_statement),
-        Route::get(
-            "/conversations/{id}/refusals",
-            Action::ClearText,
-            MenuEntry::Consultations,
-            review::show_review_form,
-        ),
-        Route::post("/conversations/{id}/refusals", Action::ClearText, review::review_statement),
+        Route::get("/conversations/{id}/keep", Action::KeepConversation, MenuEntry::Consultations, |ctx, id| {
+            review::show_review_form(ctx, id, Reviewer::Committee)
+        }),
+        Route::post("/conversations/{id}/look", Action::KeepConversation, |ctx, id, form| {
+            review::review_statement(ctx, id, form, Reviewer::Committee)
+        }),
+        Route::get("/conversations/{id}/refusals", Action::ClearText, MenuEntry::Consultations, |ctx, id| {
+            review::show_review_form(ctx, id, Reviewer::Supervision)
+        }),
+        Route::post("/conversations/{id}/refusals", Action::ClearText, |ctx, id, form| {
+            review::review_statement(ctx, id, form, Reviewer::Supervision)
+        }),
     ]
 }
 

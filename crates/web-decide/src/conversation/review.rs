@@ -13,6 +13,13 @@ use civic::token::StrEnum;
 use store::decide::conversation;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reviewer {
+    Committee,
+    /// It checks what the committee refused or left unread.
+    Supervision,
+}
+
 #[derive(Template)]
 #[template(path = "decide/conversation/keep.html")]
 struct StatementReviewPage {
@@ -28,6 +35,7 @@ struct StatementReviewPage {
 fn build_review_page(
     ctx: &RequestContext,
     loaded: &ConversationWithStatements,
+    reviewer: Reviewer,
     form: FormState,
 ) -> Page<StatementReviewPage> {
     let w = ctx.locale();
@@ -36,12 +44,14 @@ fn build_review_page(
     let waiting = loaded
         .statements
         .iter()
-        .filter(|one| one.state == StatementState::Waiting && (one.fault.is_none() || is_confirmation(ctx)))
+        .filter(|one| {
+            one.state == StatementState::Waiting && (one.fault.is_none() || reviewer == Reviewer::Supervision)
+        })
         .filter(|_| loaded.one.on(ctx.today).allows(ConversationStep::Review));
     Page(StatementReviewPage {
         title: loaded.one.title.clone(),
         here: loaded.href(),
-        action: if is_confirmation(ctx) { "refusals" } else { "look" },
+        action: if reviewer == Reviewer::Supervision { "refusals" } else { "look" },
         waiting: waiting
             .map(|one| {
                 (
@@ -61,10 +71,14 @@ fn build_review_page(
     })
 }
 
-pub(super) async fn show_review_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+pub(super) async fn show_review_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    reviewer: Reviewer,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_conversation(&ctx, &id).await?;
     let form = FormState::empty(&ctx.app);
-    build_review_page(&ctx, &loaded, form).render_ok()
+    build_review_page(&ctx, &loaded, reviewer, form).render_ok()
 }
 
 /// Approves a statement, or declines it with the rule that it breaks.
@@ -72,9 +86,10 @@ pub(super) async fn review_statement(
     ctx: RequestContext,
     Path(id): Path<String>,
     mut form: FormState,
+    reviewer: Reviewer,
 ) -> Result<Response> {
     let (loaded, role) = load_authorised_conversation(&ctx, &id).await?;
-    let (own, confirms) = (loaded.one.id, is_confirmation(&ctx));
+    let (own, confirms) = (loaded.one.id, reviewer == Reviewer::Supervision);
     let position: i64 = form.value("position").parse().map_err(|_| Error::Malformed)?;
     let found = match form.value("find") {
         "show" => Some(None),
@@ -82,7 +97,7 @@ pub(super) async fn review_statement(
     };
     let Some(found) = found else {
         form.add_error("find", ctx.locale().t("field-choose"));
-        return build_review_page(&ctx, &loaded, form).render_unprocessable();
+        return build_review_page(&ctx, &loaded, reviewer, form).render_unprocessable();
     };
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let of = uow.get(own)?;
@@ -99,10 +114,5 @@ pub(super) async fn review_statement(
     if let Some(done) = form.catch_refusal_as_field_error(written, "find", &ctx)? {
         return Ok(done);
     }
-    build_review_page(&ctx, &loaded, form).render_unprocessable()
-}
-
-/// Whether the supervision committee is checking what the committee refused or left unread.
-fn is_confirmation(ctx: &RequestContext) -> bool {
-    ctx.route == "/conversations/{id}/refusals"
+    build_review_page(&ctx, &loaded, reviewer, form).render_unprocessable()
 }

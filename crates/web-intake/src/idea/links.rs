@@ -86,9 +86,18 @@ pub(crate) fn build_idea_links(one: &ListedIdea, w: &Locale) -> Vec<ListItemLink
     became.into_iter().chain(given).collect()
 }
 
-/// Renders the links for an idea's receipt or staff page; empty for other needs. `prepares` adds the button that turns
-/// the idea into an option.
-pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepares: bool) -> Result<String> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum IdeaReader {
+    SlipHolder,
+    /// `prepares` adds the button that turns the idea into an option.
+    Staff {
+        prepares: bool,
+    },
+}
+
+/// Renders the links for an idea's receipt or staff page; empty for other needs.
+pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, reader: IdeaReader) -> Result<String> {
+    let prepares = reader == IdeaReader::Staff { prepares: true };
     if need.door != NeedEntryPoint::Idea {
         return Ok(String::new());
     }
@@ -105,7 +114,7 @@ pub async fn render_idea_links_for_need(ctx: &RequestContext, need: &Need, prepa
             lines: build_idea_links(&one, &w),
             button: None,
         };
-        return Ok(crate::proposal::render_proposal_state(ctx, need, id, &own)? + &fate.render_html()?);
+        return Ok(crate::proposal::render_proposal_state(ctx, need, id, &own, reader)? + &fate.render_html()?);
     }
     if need.is_confidential() {
         return Ok(String::new());

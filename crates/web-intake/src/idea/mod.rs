@@ -11,7 +11,8 @@ use web::{MenuEntry, Route};
 
 pub(crate) use links::build_idea_links;
 pub use links::{
-    describe_idea_outcome, find_target_matter, prefill_target_matter, render_idea_links_for_need, render_matter_ideas,
+    IdeaReader, describe_idea_outcome, find_target_matter, prefill_target_matter, render_idea_links_for_need,
+    render_matter_ideas,
 };
 
 pub fn routes() -> Vec<Route> {

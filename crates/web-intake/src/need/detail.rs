@@ -462,12 +462,9 @@ pub(super) async fn render_need_page(
     status: StatusCode,
 ) -> Result<Response> {
     let mut page = build_need_page(ctx, loaded, shown, note)?;
-    page.0.idea = crate::idea::render_idea_links_for_need(
-        ctx,
-        &loaded.need,
-        ctx.is_allowed(Action::PrepareTopic, &loaded.place_path()),
-    )
-    .await?;
+    let reader =
+        crate::idea::IdeaReader::Staff { prepares: ctx.is_allowed(Action::PrepareTopic, &loaded.place_path()) };
+    page.0.idea = crate::idea::render_idea_links_for_need(ctx, &loaded.need, reader).await?;
     if page.0.clock.is_some() {
         let rules = ctx.app.rules(ctx.county.id).await?;
         page.0.rule = describe_deadline_rule(&loaded.need, &rules, &ctx.locale());

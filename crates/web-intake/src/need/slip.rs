@@ -441,7 +441,7 @@ async fn render_need_receipt_page(
             }
         }),
         offers_danger_form: !need.is_confidential() && !danger.is_danger_open(),
-        idea: crate::idea::render_idea_links_for_need(ctx, &need, false).await?,
+        idea: crate::idea::render_idea_links_for_need(ctx, &need, crate::idea::IdeaReader::SlipHolder).await?,
         sent: fields.has_value("sent", "1"),
         note,
         words: need.text_excerpt(),

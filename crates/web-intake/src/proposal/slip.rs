@@ -1,5 +1,6 @@
 //! A proposal's state on its author's slip, and the appeal.
 
+use crate::idea::IdeaReader;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -26,7 +27,13 @@ struct ProposalStateSection {
     appeal: Option<String>,
 }
 
-pub(crate) fn render_proposal_state(ctx: &RequestContext, need: &Need, id: IdeaId, one: &Proposal) -> Result<String> {
+pub(crate) fn render_proposal_state(
+    ctx: &RequestContext,
+    need: &Need,
+    id: IdeaId,
+    one: &Proposal,
+    reader: IdeaReader,
+) -> Result<String> {
     let w = ctx.locale();
     let level = if one.state == StatementState::Waiting { one.find_reviewing_level(ctx.today) } else { one.desk };
     let who = w.t(match level {
@@ -44,7 +51,8 @@ pub(crate) fn render_proposal_state(ctx: &RequestContext, need: &Need, id: IdeaI
         (StatementState::Declined, None) => return Ok(String::new()),
     };
     // The staff's page of the need shows this section too, and must not learn the code.
-    let appeal = (ctx.route.starts_with("/s/") && one.appeal(ctx.today).is_ok()).then(|| need.code.to_digit_string());
+    let appeal =
+        (reader == IdeaReader::SlipHolder && one.appeal(ctx.today).is_ok()).then(|| need.code.to_digit_string());
     Ok(ProposalStateSection { layout: PageLayout::new(ctx), form: FormState::empty(&ctx.app), text, link, appeal }
         .render()?)
 }
