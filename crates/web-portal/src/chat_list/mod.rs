@@ -6,6 +6,7 @@ mod sums;
 mod target;
 
 use app::{OrRefuse, Result};
+use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::Action;
 use civic::refusal::Refuse;
@@ -17,25 +18,34 @@ use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, redirec
 
 pub(crate) use sums::render_informal_poll_totals;
 
+/// What a chat list is pasted for.
+#[derive(Clone, Copy)]
+enum ChatListOf {
+    Meeting,
+    Matter,
+    Project,
+}
+
 pub fn routes() -> Vec<Route> {
     let at = [
-        ("/meetings/{id}/chat-list", Action::KeepMeeting, MenuEntry::Meetings),
-        ("/meetings/{id}/motion/{motion}/chat-list", Action::KeepMeeting, MenuEntry::Meetings),
-        ("/m/{number}/chat-list", Action::HoldTalk, MenuEntry::Matters),
-        ("/projects/{id}/chat-list", Action::KeepBook, MenuEntry::Works),
+        ("/meetings/{id}/chat-list", ChatListOf::Meeting, Action::KeepMeeting, MenuEntry::Meetings),
+        ("/meetings/{id}/motion/{motion}/chat-list", ChatListOf::Meeting, Action::KeepMeeting, MenuEntry::Meetings),
+        ("/m/{number}/chat-list", ChatListOf::Matter, Action::HoldTalk, MenuEntry::Matters),
+        ("/projects/{id}/chat-list", ChatListOf::Project, Action::KeepBook, MenuEntry::Works),
     ];
     at.into_iter()
-        .flat_map(|(path, action, entry)| {
+        .flat_map(|(path, of, action, entry)| {
             [
-                Route::get(path, action, entry, show_chat_list_form),
-                Route::post(path, action, preview_or_save_chat_list).with_table_upload(),
+                Route::get(path, action, entry, move |ctx, ids| show_chat_list_form(ctx, ids, of)),
+                Route::post(path, action, move |ctx, ids, form| preview_or_save_chat_list(ctx, ids, form, of))
+                    .with_table_upload(),
             ]
         })
         .collect()
 }
 
-async fn show_chat_list_form(ctx: RequestContext) -> Result<Response> {
-    let target = ChatListTarget::load_authorised(&ctx).await?;
+async fn show_chat_list_form(ctx: RequestContext, Path(ids): Path<Vec<String>>, of: ChatListOf) -> Result<Response> {
+    let target = ChatListTarget::load_authorised(&ctx, of, &ids).await?;
     page::build_chat_list_page(&ctx, &target, FormState::empty(&ctx.app), None).render_ok()
 }
 
@@ -51,8 +61,13 @@ fn render_form_with_list_error(
 }
 
 /// Shows how the list was parsed, or saves it if the user confirms.
-async fn preview_or_save_chat_list(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    let target = Arc::new(ChatListTarget::load_authorised(&ctx).await?);
+async fn preview_or_save_chat_list(
+    ctx: RequestContext,
+    Path(ids): Path<Vec<String>>,
+    mut form: FormState,
+    of: ChatListOf,
+) -> Result<Response> {
+    let target = Arc::new(ChatListTarget::load_authorised(&ctx, of, &ids).await?);
     let (w, takes) = (ctx.locale(), form.has_value("step", "take"));
     let purpose = match target.uses.as_deref() {
         Ok([only]) if form.value("use").is_empty() => Some(*only),

@@ -1,6 +1,7 @@
 //! The meeting, motion, matter or project for which a chat list is pasted: it determines whose names are matched, and
 //! what is saved on confirmation.
 
+use super::ChatListOf;
 use app::decide::meeting::membership_required_to_vote;
 use app::decide::meeting::writes::{self, AttendanceInput};
 use app::{Error, Locale, OrRefuse, Result};
@@ -134,18 +135,17 @@ async fn load_meeting_subject(
 
 impl ChatListTarget {
     /// Loads the meeting, motion, matter or project that the URL names, and authorises the request.
-    pub async fn load_authorised(ctx: &RequestContext) -> Result<Self> {
-        let steps: Vec<&str> = ctx.path.split('/').skip(1).collect();
-        let (thing, ancestors, role) = match *steps.as_slice() {
-            ["meetings", id, "motion", motion, _] => load_meeting_subject(ctx, id, Some(motion)).await?,
-            ["meetings", id, _] => load_meeting_subject(ctx, id, None).await?,
-            ["m", number, _] => {
+    pub async fn load_authorised(ctx: &RequestContext, of: ChatListOf, ids: &[String]) -> Result<Self> {
+        let (thing, ancestors, role) = match (of, ids) {
+            (ChatListOf::Meeting, [id, motion]) => load_meeting_subject(ctx, id, Some(motion.as_str())).await?,
+            (ChatListOf::Meeting, [id]) => load_meeting_subject(ctx, id, None).await?,
+            (ChatListOf::Matter, [number]) => {
                 let (about, role) = web::parts::matter::load_authorised_matter(ctx, number).await?;
                 let id = about.matter.id;
                 let options = ctx.read_transaction(move |tx| Ok(option::list_by_matter(tx, id)?)).await?;
                 (ChatListSubject::Matter(about.matter, options), about.ancestors, role)
             }
-            ["projects", id, _] => {
+            (ChatListOf::Project, [id]) => {
                 let (loaded, role) = web_works::build::project::load_authorised_project(ctx, id).await?;
                 (ChatListSubject::Project(Box::new(loaded.project)), loaded.ancestors, role)
             }

@@ -21,63 +21,60 @@ use web::parts::pile::ScanBatchTarget;
 use web::{FormState, MenuEntry, RequestContext, Route};
 use web_decide::{meeting, poll};
 
+/// What a pile's sheets belong to.
+#[derive(Clone, Copy)]
+enum PileOf {
+    Meeting,
+    Distribution,
+    Levy,
+    Poll,
+    Survey,
+}
+
 pub fn routes() -> Vec<Route> {
-    let of = |action, entry, [photos, settle, confirm]: [&'static str; 3]| {
+    let declare = |of: PileOf, action, entry, [photos, settle, confirm]: [&'static str; 3]| {
         [
-            Route::get(photos, action, entry, page::show_scan_batch),
-            Route::post(photos, action, upload::upload_photos).with_file_uploads(),
-            Route::post(settle, action, review::submit_scan_review_action),
-            Route::post(confirm, action, page::confirm_scan_batch),
+            Route::get(photos, action, entry, move |ctx, ids, asked| page::show_scan_batch(ctx, ids, asked, of)),
+            Route::post(photos, action, move |ctx, ids, form| upload::upload_photos(ctx, ids, form, of))
+                .with_file_uploads(),
+            Route::post(settle, action, move |ctx, ids, form| review::submit_scan_review_action(ctx, ids, form, of)),
+            Route::post(confirm, action, move |ctx, ids, form| page::confirm_scan_batch(ctx, ids, form, of)),
         ]
     };
+    let meeting = ["/meetings/{id}/photos", "/meetings/{id}/photos/settle", "/meetings/{id}/photos/confirm"];
     let motion = [
         "/meetings/{id}/motion/{motion}/photos",
         "/meetings/{id}/motion/{motion}/photos/settle",
         "/meetings/{id}/motion/{motion}/photos/confirm",
     ];
-    [
-        of(
-            Action::KeepMeeting,
-            MenuEntry::Meetings,
-            ["/meetings/{id}/photos", "/meetings/{id}/photos/settle", "/meetings/{id}/photos/confirm"],
-        ),
-        of(Action::KeepMeeting, MenuEntry::Meetings, motion),
-        of(
-            Action::KeepCash,
-            MenuEntry::Sharing,
-            ["/distributions/{id}/photos", "/distributions/{id}/photos/settle", "/distributions/{id}/photos/confirm"],
-        ),
-        of(
-            Action::AskLevy,
-            MenuEntry::Levies,
-            ["/levies/{id}/photos", "/levies/{id}/photos/settle", "/levies/{id}/photos/confirm"],
-        ),
-        of(
-            Action::KeepPoll,
-            MenuEntry::Consultations,
-            ["/polls/{id}/photos", "/polls/{id}/photos/settle", "/polls/{id}/photos/confirm"],
-        ),
-        of(
-            Action::HostSurvey,
-            MenuEntry::Consultations,
-            ["/surveys/{id}/photos", "/surveys/{id}/photos/settle", "/surveys/{id}/photos/confirm"],
-        ),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    let distribution =
+        ["/distributions/{id}/photos", "/distributions/{id}/photos/settle", "/distributions/{id}/photos/confirm"];
+    let levy = ["/levies/{id}/photos", "/levies/{id}/photos/settle", "/levies/{id}/photos/confirm"];
+    let poll = ["/polls/{id}/photos", "/polls/{id}/photos/settle", "/polls/{id}/photos/confirm"];
+    let survey = ["/surveys/{id}/photos", "/surveys/{id}/photos/settle", "/surveys/{id}/photos/confirm"];
+
+    let [ballots, ballot_forms @ ..] = declare(PileOf::Meeting, Action::KeepMeeting, MenuEntry::Meetings, motion);
+    let [signatures, signature_forms @ ..] = declare(PileOf::Levy, Action::AskLevy, MenuEntry::Levies, levy);
+    let others = [
+        declare(PileOf::Meeting, Action::KeepMeeting, MenuEntry::Meetings, meeting),
+        declare(PileOf::Distribution, Action::KeepCash, MenuEntry::Sharing, distribution),
+        declare(PileOf::Poll, Action::KeepPoll, MenuEntry::Consultations, poll),
+        declare(PileOf::Survey, Action::HostSurvey, MenuEntry::Consultations, survey),
+    ];
+    let pages = [ballots, signatures];
+    pages.into_iter().chain(ballot_forms).chain(signature_forms).chain(others.into_iter().flatten()).collect()
 }
 
 /// Loads and authorises what the route's scanned sheets belong to, such as a meeting, vote, levy or survey. `ids` are
 /// the route's path parameters.
-async fn load_scan_batch_target(ctx: &RequestContext, ids: &[String]) -> Result<ScanBatchTarget> {
-    match ids {
-        [id, motion] => meeting::tick_sheets::load_motion_scan_target(ctx, id, motion).await,
-        [id] if ctx.route.starts_with("/meetings/") => meeting::tick_sheets::load_sign_in_scan_target(ctx, id).await,
-        [id] if ctx.route.starts_with("/levies/") => web_cash::levy::load_scan_target(ctx, id).await,
-        [id] if ctx.route.starts_with("/distributions/") => web_cash::sharing::load_scan_target(ctx, id).await,
-        [id] if ctx.route.starts_with("/polls/") => poll::tick_sheet::load_poll_scan_target(ctx, id).await,
-        [id] => web_works::evaluate::load_questionnaire_scan_target(ctx, id).await,
+async fn load_scan_batch_target(ctx: &RequestContext, of: PileOf, ids: &[String]) -> Result<ScanBatchTarget> {
+    match (of, ids) {
+        (PileOf::Meeting, [id, motion]) => meeting::tick_sheets::load_motion_scan_target(ctx, id, motion).await,
+        (PileOf::Meeting, [id]) => meeting::tick_sheets::load_sign_in_scan_target(ctx, id).await,
+        (PileOf::Levy, [id]) => web_cash::levy::load_scan_target(ctx, id).await,
+        (PileOf::Distribution, [id]) => web_cash::sharing::load_scan_target(ctx, id).await,
+        (PileOf::Poll, [id]) => poll::tick_sheet::load_poll_scan_target(ctx, id).await,
+        (PileOf::Survey, [id]) => web_works::evaluate::load_questionnaire_scan_target(ctx, id).await,
         _ => Err(Error::NotFound),
     }
 }

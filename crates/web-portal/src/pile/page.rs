@@ -2,7 +2,7 @@
 
 use super::sums::{self, ScanBatchTotalsView};
 use super::upload::FILES_PER_UPLOAD_MAX;
-use super::{ScanBatchState, hash_batch_photos, load_scan_batch_target, review, sign_in, signatures, signers};
+use super::{PileOf, ScanBatchState, hash_batch_photos, load_scan_batch_target, review, sign_in, signatures, signers};
 use app::Result;
 use askama::Template;
 use axum::extract::Path;
@@ -115,8 +115,9 @@ pub(super) async fn show_scan_batch(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
     asked: FormState,
+    of: PileOf,
 ) -> Result<Response> {
-    let target = load_scan_batch_target(&ctx, &ids).await?;
+    let target = load_scan_batch_target(&ctx, of, &ids).await?;
     let form = asked.with_new_idempotency_key(&ctx.app);
     match &target.kind {
         ScanBatchKind::Signatures(_) if target.shut.is_some() => {
@@ -142,8 +143,9 @@ pub(super) async fn confirm_scan_batch(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
     mut form: FormState,
+    of: PileOf,
 ) -> Result<Response> {
-    let target = load_scan_batch_target(&ctx, &ids).await?;
+    let target = load_scan_batch_target(&ctx, of, &ids).await?;
     let written = match &target.kind {
         ScanBatchKind::SignIn(seats) => return sign_in::confirm_sign_in_page(&ctx, &target, seats, form).await,
         ScanBatchKind::Signatures(signers) => {

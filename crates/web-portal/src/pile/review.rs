@@ -1,7 +1,7 @@
 //! Manual review of scanned sheets: one uncertain mark at a time, with its cropped image, the reason and a button per
 //! answer. Also handles suspected duplicates and removing photos.
 
-use super::{check_photos_unchanged, load_scan_batch_target, page, signers};
+use super::{PileOf, check_photos_unchanged, load_scan_batch_target, page, signers};
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -226,8 +226,9 @@ pub(super) async fn submit_scan_review_action(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
     form: FormState,
+    of: PileOf,
 ) -> Result<Response> {
-    let target = load_scan_batch_target(&ctx, &ids).await?;
+    let target = load_scan_batch_target(&ctx, of, &ids).await?;
     let (about, rows, here, sent) = (target.about, target.kind.allowed_row_marks(), target.here.clone(), form.clone());
     let questionnaire = match &target.kind {
         ScanBatchKind::Questionnaires(asked) => asked.questionnaire.clone(),

@@ -1,7 +1,7 @@
 //! Uploads photos to a batch of scanned sheets. The photo itself is never stored, only the scan result and the cropped
 //! parts needed for review.
 
-use super::{load_scan_batch_target, page, refusal_message};
+use super::{PileOf, load_scan_batch_target, page, refusal_message};
 use app::blocking::run_blocking;
 use app::{Error, Result};
 use axum::body::Bytes;
@@ -228,8 +228,9 @@ pub(super) async fn upload_photos(
     ctx: RequestContext,
     Path(ids): Path<Vec<String>>,
     sent: FormState,
+    of: PileOf,
 ) -> Result<Response> {
-    let (target, w) = (load_scan_batch_target(&ctx, &ids).await?, ctx.locale());
+    let (target, w) = (load_scan_batch_target(&ctx, of, &ids).await?, ctx.locale());
     let files: Vec<Bytes> = sent.uploads("photo").chain(sent.uploads("photos")).map(|one| one.bytes.clone()).collect();
     let (mut form, mut taken) = (FormState::empty(&ctx.app), 0);
     if let Some(shut) = &target.shut {

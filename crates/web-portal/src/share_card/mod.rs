@@ -28,22 +28,27 @@ use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 pub use inject::wrap_routes_with_share_markup;
 
 pub fn routes() -> Vec<Route> {
-    vec![
-        Route::get("/p/{code}/week/card", Action::ReadPublic, MenuEntry::Notices, show_card).with_page_caching(),
-        Route::get("/p/{code}/week/card.jpg", Action::ReadPublic, MenuEntry::Notices, download_card_image)
-            .with_page_caching(),
-        Route::get("/m/{number}/card", Action::ReadPublic, MenuEntry::Matters, show_card).with_page_caching(),
-        Route::get("/m/{number}/card.jpg", Action::ReadPublic, MenuEntry::Matters, download_card_image)
-            .with_page_caching(),
-        Route::get("/talks/{id}/card", Action::ReadPublic, MenuEntry::Meetings, show_card).with_page_caching(),
-        Route::get("/talks/{id}/card.jpg", Action::ReadPublic, MenuEntry::Meetings, download_card_image)
-            .with_page_caching(),
-        Route::get("/meetings/{id}/card", Action::ReadPublic, MenuEntry::Meetings, show_card).with_page_caching(),
-        Route::get("/meetings/{id}/card.jpg", Action::ReadPublic, MenuEntry::Meetings, download_card_image)
-            .with_page_caching(),
-        Route::get("/card", Action::ReadPublic, MenuEntry::Help, show_card).with_page_caching(),
-        Route::get("/card.jpg", Action::ReadPublic, MenuEntry::Help, download_card_image).with_page_caching(),
-    ]
+    let declare = |page, image, entry, of: CardOf| {
+        [
+            Route::get(page, Action::ReadPublic, entry, move |ctx, asked| show_card(ctx, asked, of)),
+            Route::get(image, Action::ReadPublic, entry, move |ctx, asked| download_card_image(ctx, asked, of)),
+        ]
+    };
+    let cards = [
+        declare("/p/{code}/week/card", "/p/{code}/week/card.jpg", MenuEntry::Notices, CardOf::Week),
+        declare("/m/{number}/card", "/m/{number}/card.jpg", MenuEntry::Matters, CardOf::Matter),
+        declare("/talks/{id}/card", "/talks/{id}/card.jpg", MenuEntry::Meetings, CardOf::Page),
+        declare("/meetings/{id}/card", "/meetings/{id}/card.jpg", MenuEntry::Meetings, CardOf::Page),
+        declare("/card", "/card.jpg", MenuEntry::Help, CardOf::Page),
+    ];
+    cards.into_iter().flatten().map(Route::with_page_caching).collect()
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CardOf {
+    Week,
+    Matter,
+    Page,
 }
 
 #[derive(Template)]
@@ -121,14 +126,14 @@ impl ShareCardData {
 
     /// Loads the share card of the page named by the query parameter `of`, or else of the request path without its last
     /// segment.
-    async fn load(ctx: &RequestContext, asked: &FormState) -> Result<Self> {
+    async fn load(ctx: &RequestContext, asked: &FormState, of: CardOf) -> Result<Self> {
         let name = ctx.path.split('/').nth(2).unwrap_or_default();
-        if ctx.path.starts_with("/p/") {
+        if of == CardOf::Week {
             let (week, pair) = week::load_weekly_news(ctx, name).await?;
             return Ok(Self::from_weekly_news(ctx, &week, pair));
         }
         ctx.authorise(&[], Visibility::Public)?;
-        if !ctx.path.starts_with("/m/") {
+        if of == CardOf::Page {
             let above = ctx.path.rsplit_once('/').map(|(above, _)| above).filter(|above| !above.is_empty());
             let (of, w, today) = (above.unwrap_or(asked.value("of")).to_owned(), ctx.locale(), ctx.today);
             return ctx.read_transaction(move |tx| subject::load_card(tx, &of, &w, today)).await;
@@ -177,8 +182,8 @@ struct CardPage {
     back: String,
 }
 
-async fn show_card(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let one = ShareCardData::load(&ctx, &asked).await?;
+async fn show_card(ctx: RequestContext, asked: FormState, of: CardOf) -> Result<Response> {
+    let one = ShareCardData::load(&ctx, &asked, of).await?;
     let folders = ctx.app.setup().fonts.clone();
     let drawn = run_blocking(move || Fonts::find_in_folders_cached(&folders)).await.is_ok();
     let page = CardPage {
@@ -192,8 +197,8 @@ async fn show_card(ctx: RequestContext, asked: FormState) -> Result<Response> {
     Page(page).render_ok()
 }
 
-async fn download_card_image(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    let mut one = ShareCardData::load(&ctx, &asked).await?;
+async fn download_card_image(ctx: RequestContext, asked: FormState, of: CardOf) -> Result<Response> {
+    let mut one = ShareCardData::load(&ctx, &asked, of).await?;
     let photo_digest = match one.pair.as_ref().and_then(PhotoPair::newest_file) {
         Some(id) => Some(ctx.read_transaction(move |tx| Ok(store::files::get(tx, id)?.digest)).await?),
         None => None,

@@ -74,12 +74,16 @@ async fn load_authorised_stage_entry(
     stage: &str,
 ) -> Result<(StageEntryData, Stage, Option<StaffRole>)> {
     let number = PublicNumber::parse(number).map_err(|_| Error::NotFound)?;
-    let stage = Stage::parse(stage)
-        .filter(|stage| Stage::STAGES_WITH_ENTRY_CONDITIONS.contains(stage) || ctx.route.ends_with("{stage}"))
-        .ok_or(Error::NotFound)?;
+    let stage = Stage::parse(stage).ok_or(Error::NotFound)?;
     let loaded = ctx.read_transaction(move |tx| load_stage_entry_data(tx, &number)).await?;
     let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
     Ok((loaded, stage, role))
+}
+
+/// Only a stage with entry conditions takes forms.
+fn require_gate(stage: &str) -> Result<&str> {
+    let has_gate = Stage::parse(stage).is_some_and(|stage| Stage::STAGES_WITH_ENTRY_CONDITIONS.contains(&stage));
+    has_gate.then_some(stage).ok_or(Error::NotFound)
 }
 
 struct EntryConditionView {
@@ -261,7 +265,7 @@ async fn open_stage(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, require_gate(&stage)?).await?;
     let id = loaded.matter.id;
     let to = format!("/m/{number}#{}", at.as_str());
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
@@ -289,7 +293,7 @@ async fn waive_condition(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, require_gate(&stage)?).await?;
     let w = ctx.locale();
     let Some(condition) = fields.parse_enum::<StageCondition>("condition", &w) else {
         return render_stage_entry_page(&ctx, &number, &stage, fields).await;
@@ -324,7 +328,7 @@ async fn change_matter_kind(
     Path((number, stage)): Path<(String, String)>,
     mut fields: FormState,
 ) -> Result<Response> {
-    let (loaded, _, role) = load_authorised_stage_entry(&ctx, &number, &stage).await?;
+    let (loaded, _, role) = load_authorised_stage_entry(&ctx, &number, require_gate(&stage)?).await?;
     if let Some(kind) = fields.parse_enum::<MatterKind>("kind", &ctx.locale()) {
         let (id, by, to) =
             (loaded.matter.id, role.ok_or(Error::NotFound)?, entry_conditions_href(&number, Stage::Build));
