@@ -21,8 +21,7 @@ async fn load_authorised_household_works(
     id: String,
 ) -> Result<(HouseholdWorksData, Option<StaffRole>)> {
     let loaded = ctx.read_transaction(move |tx| load_household_works(tx, &id)).await?;
-    let doer = loaded.job.organisation.filter(|_| ctx.route.ends_with("/done"));
-    let role = ctx.authorise_with_owning_organisation(doer, &loaded.place_path(), Visibility::Public)?;
+    let role = ctx.authorise(&loaded.place_path(), Visibility::Public)?;
     Ok((loaded, role))
 }
 
@@ -79,7 +78,11 @@ pub(super) async fn report_household_works_done(
     Path(id): Path<String>,
     mut f: FormState,
 ) -> Result<Response> {
-    let entered = load_authorised_household_works(&ctx, id).await?;
+    let loaded = ctx.read_transaction(move |tx| load_household_works(tx, &id)).await?;
+    let role =
+        ctx.authorise_with_owning_organisation(loaded.job.organisation, &loaded.place_path(), Visibility::Public)?;
+    let entered = (loaded, role);
+
     let (agreed, typed_cost) = (entered.0.agreed_on, entered.0.cashbook.is_none());
     let on = f.parse_optional_day("day", &ctx.locale()).flatten();
     let before = save_photos(&ctx, &mut f, "before", (0, 1)).await?.pop();

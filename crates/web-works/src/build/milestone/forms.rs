@@ -21,6 +21,8 @@ struct MilestoneData {
     row: MilestoneDetails,
     loaded: ProjectData,
     role: Option<StaffRole>,
+    /// Whether the page is the inspector's, and not the builder's.
+    checks: bool,
 }
 
 async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<MilestoneData> {
@@ -38,7 +40,7 @@ async fn load_authorised_milestone(ctx: &RequestContext, id: &str) -> Result<Mil
         loaded.visibility(),
     )
     .await?;
-    Ok(MilestoneData { row, loaded, role })
+    Ok(MilestoneData { row, loaded, role, checks: false })
 }
 
 #[derive(Template)]
@@ -58,7 +60,7 @@ struct MilestonePage {
 }
 
 fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormState) -> Page<MilestonePage> {
-    let (w, one, checks) = (ctx.locale(), &found.row.milestone, ctx.route.ends_with("/check"));
+    let (w, one, checks) = (ctx.locale(), &found.row.milestone, found.checks);
     let verdicts =
         [("sound", "milestone-sound"), ("rework", "milestone-rework")].map(|(value, key)| (value.to_owned(), w.t(key)));
     Page(MilestonePage {
@@ -122,12 +124,17 @@ pub(super) async fn cancel_milestone(ctx: RequestContext, Path(id): Path<String>
     apply_transition(&ctx, &found, form, (AuditVerb::Cancel, "why"), move |one, _| one.drop_from_plan(&reason)).await
 }
 
+pub(super) async fn show_inspection_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+    let found = MilestoneData { checks: true, ..load_authorised_milestone(&ctx, &id).await? };
+    build_milestone_page(&ctx, &found, FormState::empty(&ctx.app)).render_ok()
+}
+
 pub(super) async fn inspect_milestone(
     ctx: RequestContext,
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let found = load_authorised_milestone(&ctx, &id).await?;
+    let found = MilestoneData { checks: true, ..load_authorised_milestone(&ctx, &id).await? };
     let builds = ctx.is_allowed(Action::KeepWorks, &found.loaded.place_path())
         || matrix_permissions::has_responsibility_role(
             &ctx,

@@ -15,7 +15,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/milestones/{id}", Action::KeepWorks, MenuEntry::Works, forms::show_milestone),
         Route::post("/milestones/{id}/move", Action::KeepWorks, forms::reschedule_milestone),
         Route::post("/milestones/{id}/drop", Action::KeepWorks, forms::cancel_milestone),
-        Route::get("/milestones/{id}/check", Action::ConfirmWorks, MenuEntry::Works, forms::show_milestone),
+        Route::get("/milestones/{id}/check", Action::ConfirmWorks, MenuEntry::Works, forms::show_inspection_form),
         Route::post("/milestones/{id}/check", Action::ConfirmWorks, forms::inspect_milestone),
     ]
 }

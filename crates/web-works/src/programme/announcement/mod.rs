@@ -10,6 +10,7 @@ mod sheets;
 mod subject;
 
 use civic::people::standing::Action;
+use subject::AskedAbout;
 use web::{MenuEntry, Route};
 
 pub use list::{AnnouncementItemView, list_home_announcements};
@@ -33,26 +34,34 @@ pub fn routes() -> Vec<Route> {
         Route::post("/announcements/{id}/correct", Action::Announce, forms::correct_announcement),
         Route::get("/announcements/{id}/end", Action::Announce, MenuEntry::Notices, forms::show_end_announcement_form),
         Route::post("/announcements/{id}/end", Action::Announce, forms::end_announcement),
-        Route::get("/announcements/{id}/ask", Action::AskQuestion, MenuEntry::Notices, question::show_question_form)
-            .with_browser_history_restore(),
-        Route::post("/announcements/{id}/ask", Action::AskQuestion, question::create_question).with_file_uploads(),
-        Route::get(
-            "/announcements/{id}/ask-for",
-            Action::RecordQuestion,
-            MenuEntry::Notices,
-            question::show_record_question_form,
-        ),
-        Route::post("/announcements/{id}/ask-for", Action::RecordQuestion, question::record_question),
-        Route::get("/movements/{id}/ask", Action::AskQuestion, MenuEntry::Cash, question::show_question_form)
-            .with_browser_history_restore(),
-        Route::post("/movements/{id}/ask", Action::AskQuestion, question::create_question).with_file_uploads(),
-        Route::get(
-            "/movements/{id}/ask-for",
-            Action::RecordQuestion,
-            MenuEntry::Cash,
-            question::show_record_question_form,
-        ),
-        Route::post("/movements/{id}/ask-for", Action::RecordQuestion, question::record_question),
+        Route::get("/announcements/{id}/ask", Action::AskQuestion, MenuEntry::Notices, |ctx, id| {
+            question::show_question_form(ctx, id, AskedAbout::Announcement)
+        })
+        .with_browser_history_restore(),
+        Route::post("/announcements/{id}/ask", Action::AskQuestion, |ctx, id, form| {
+            question::create_question(ctx, id, form, AskedAbout::Announcement)
+        })
+        .with_file_uploads(),
+        Route::get("/announcements/{id}/ask-for", Action::RecordQuestion, MenuEntry::Notices, |ctx, id| {
+            question::show_record_question_form(ctx, id, AskedAbout::Announcement)
+        }),
+        Route::post("/announcements/{id}/ask-for", Action::RecordQuestion, |ctx, id, form| {
+            question::record_question(ctx, id, form, AskedAbout::Announcement)
+        }),
+        Route::get("/movements/{id}/ask", Action::AskQuestion, MenuEntry::Cash, |ctx, id| {
+            question::show_question_form(ctx, id, AskedAbout::Movement)
+        })
+        .with_browser_history_restore(),
+        Route::post("/movements/{id}/ask", Action::AskQuestion, |ctx, id, form| {
+            question::create_question(ctx, id, form, AskedAbout::Movement)
+        })
+        .with_file_uploads(),
+        Route::get("/movements/{id}/ask-for", Action::RecordQuestion, MenuEntry::Cash, |ctx, id| {
+            question::show_record_question_form(ctx, id, AskedAbout::Movement)
+        }),
+        Route::post("/movements/{id}/ask-for", Action::RecordQuestion, |ctx, id, form| {
+            question::record_question(ctx, id, form, AskedAbout::Movement)
+        }),
         Route::get("/questions/{id}", Action::Announce, MenuEntry::Notices, question::show_answer_form),
         Route::post("/questions/{id}", Action::Announce, question::publish_answer),
         Route::get("/questions/{id}/voice", Action::Announce, MenuEntry::Notices, question::download_voice_note),

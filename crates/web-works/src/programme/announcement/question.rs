@@ -1,7 +1,7 @@
 //! Questions about an announcement or a cash book line: asking online or through staff, answering in public, and the
 //! asker's receipt (slip).
 
-use super::subject::{self, QuestionSubjectView, load_subject_from_url};
+use super::subject::{self, AskedAbout, QuestionSubjectView, load_subject_from_url};
 use app::intake::need::is_account_named_in_text;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -35,8 +35,12 @@ const HOUR_MS: i64 = 3_600_000;
 type QuestionSubjectWithPlace = EntityWithPlace<QuestionSubjectView>;
 
 /// Loads the subject from the URL and authorises the request.
-async fn load_authorised_subject(ctx: &RequestContext, id: &str) -> Result<QuestionSubjectWithPlace> {
-    let loaded = load_subject_from_url(ctx, id).await?;
+async fn load_authorised_subject(
+    ctx: &RequestContext,
+    about: AskedAbout,
+    id: &str,
+) -> Result<QuestionSubjectWithPlace> {
+    let loaded = load_subject_from_url(ctx, about, id).await?;
     ctx.authorise(&loaded.place_path(), Visibility::Public)?;
     Ok(loaded)
 }
@@ -82,8 +86,12 @@ async fn build_question_page(
 }
 
 /// Shows the question form. Needs no sign-in and no name.
-pub(super) async fn show_question_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let loaded = load_authorised_subject(&ctx, &id).await?;
+pub(super) async fn show_question_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    about: AskedAbout,
+) -> Result<Response> {
+    let loaded = load_authorised_subject(&ctx, about, &id).await?;
     build_question_page(&ctx, &loaded, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
@@ -132,8 +140,9 @@ pub(super) async fn create_question(
     ctx: RequestContext,
     Path(id): Path<String>,
     mut form: FormState,
+    about: AskedAbout,
 ) -> Result<Response> {
-    let loaded = load_authorised_subject(&ctx, &id).await?;
+    let loaded = load_authorised_subject(&ctx, about, &id).await?;
     let spoken = voice_note::store_voice_note_from_form(&ctx, &mut form).await?;
     let drops_phone = ask_about_named_staff(&ctx, &mut form, "text", &loaded.ancestors).await?;
     if !form.is_valid() {
@@ -180,10 +189,11 @@ struct RecordQuestionPage {
 /// may ask about a county announcement.
 async fn load_subject_for_staff(
     ctx: &RequestContext,
+    about: AskedAbout,
     id: &str,
 ) -> Result<(QuestionSubjectWithPlace, Option<StaffRole>)> {
     let role = ctx.authorise_at_any_place()?;
-    Ok((load_subject_from_url(ctx, id).await?, role))
+    Ok((load_subject_from_url(ctx, about, id).await?, role))
 }
 
 fn build_record_question_page(
@@ -206,8 +216,12 @@ fn build_record_question_page(
 }
 
 /// The form for a question that came by telephone, on paper or by word of mouth.
-pub(super) async fn show_record_question_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_subject_for_staff(&ctx, &id).await?;
+pub(super) async fn show_record_question_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    about: AskedAbout,
+) -> Result<Response> {
+    let (loaded, _) = load_subject_for_staff(&ctx, about, &id).await?;
     let form = FormState::empty(&ctx.app).with_value("received", ctx.today.to_string());
     build_record_question_page(&ctx, &loaded, form).render_ok()
 }
@@ -217,8 +231,9 @@ pub(super) async fn record_question(
     ctx: RequestContext,
     Path(id): Path<String>,
     mut form: FormState,
+    about: AskedAbout,
 ) -> Result<Response> {
-    let (loaded, role) = load_subject_for_staff(&ctx, &id).await?;
+    let (loaded, role) = load_subject_for_staff(&ctx, about, &id).await?;
     let w = ctx.locale();
     let received = form.parse_day("received", &w);
     let channel = form.parse_enum::<QuestionChannel>("channel", &w);

@@ -88,12 +88,19 @@ fn load_fund_movement_subject(
     )
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum AskedAbout {
+    Announcement,
+    Movement,
+}
+
 /// Loads the subject named by the request's URL.
 pub(super) async fn load_subject_from_url(
     ctx: &RequestContext,
+    about: AskedAbout,
     id: &str,
 ) -> Result<EntityWithPlace<QuestionSubjectView>> {
-    if ctx.path.starts_with("/movements/") {
+    if about == AskedAbout::Movement {
         let (w, id) = (ctx.locale(), MovementId::parse(id).ok_or(Error::NotFound)?);
         return ctx.read_transaction(move |tx| load_fund_movement_subject(tx, &w, id)).await;
     }

@@ -65,7 +65,7 @@ async fn load_authorised_task(ctx: &RequestContext, id: &str) -> Result<Authoris
     let may_finish = is_owner || assigner.is_ok();
 
     let role = match others.into_iter().find(is_user) {
-        _ if assigner.is_ok() || ctx.route == "/tasks/{id}/drop" => assigner,
+        _ if assigner.is_ok() => assigner,
         _ if is_owner => {
             as_doer.authorise_with_owning_organisation(task.owner.doer.organisation(), &owners_path, Visibility::Public)
         }
@@ -202,6 +202,10 @@ pub(super) async fn cancel_programme_task(
     g: FormState,
 ) -> Result<Response> {
     let loaded = load_authorised_task(&ctx, &id).await?;
+    // Doers pass the check above, but only the programme's keeper or lead drops a task.
+    let programme = loaded.task.programme.uuid();
+    authorise_by_responsibility_role(&ctx, programme, &loaded.programme.place_path(), Visibility::Public).await?;
+
     let id = loaded.task.id;
     let reason = g.value("reason").to_owned();
 
