@@ -8,7 +8,7 @@ use super::form_state::{
 use super::handler::{PageHandler, ResponseFuture, error_to_response};
 use super::page_cache::CacheableResponseMarker;
 use super::request_context::{RequestContext, RouteDeclaredAction, middleware::request_middleware};
-use super::{MenuEntry, factor_guard, plain_http, retired_routes};
+use super::{MenuEntry, RouteProperties, factor_guard, plain_http, retired_routes};
 use app::stylesheet::stylesheet_css;
 use app::{App, Error};
 use axum::Router;
@@ -41,6 +41,7 @@ pub struct Route {
     pub menu_entry: Option<MenuEntry>,
     /// Why a phone that stayed signed in opens this route without the password. `None` is the default.
     pub own_phone_reason: Option<&'static str>,
+    pub properties: RouteProperties,
     handler: MethodRouter<App>,
     keepable: bool,
 }
@@ -132,7 +133,16 @@ impl Route {
             super::errand::run_with_delegated_task_guard((action, path), own, request, app).await
         });
         let handler = handler.layer(axum::Extension(RouteDeclaredAction(action)));
-        Self { method, path, action, menu_entry: None, own_phone_reason: None, handler, keepable: false }
+        Self {
+            method,
+            path,
+            action,
+            menu_entry: None,
+            own_phone_reason: None,
+            properties: RouteProperties::default(),
+            handler,
+            keepable: false,
+        }
     }
     /// Opens the route to a village post's phone that stayed signed in, and so to whoever finds that phone. An `{id}`
     /// must name an ordinary need or its answer's promise. Anything else asks for the password, as does a list as a file.
