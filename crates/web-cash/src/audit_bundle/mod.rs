@@ -3,6 +3,7 @@
 mod pages;
 mod sample;
 
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use civic::record::SealHash;
 use web::{MenuEntry, Route};
@@ -10,8 +11,9 @@ use web::{MenuEntry, Route};
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/audit-bundles", Action::ReadRecord, MenuEntry::Record, pages::list_bundles),
-        Route::post("/audit-bundles", Action::ReadRecord, pages::create_bundle),
-        Route::get("/audit-bundles/{id}", Action::ReadRecord, MenuEntry::Record, pages::download_bundle),
+        Route::post("/audit-bundles", Action::ReadRecord, pages::create_bundle).no_public_text(),
+        Route::get("/audit-bundles/{id}", Action::ReadRecord, MenuEntry::Record, pages::download_bundle)
+            .always_logged(AccessedDataKind::Papers),
         Route::get("/sample", Action::ReadPublic, MenuEntry::Record, sample::show_sample),
     ]
 }

@@ -18,7 +18,7 @@ use civic::cash::day_price::WorkdayPrice;
 use civic::id::CashbookId;
 use civic::people::standing::Action;
 use web::parts::import_upload::ImportPageConfig;
-use web::{FormState, MenuEntry, RequestContext, Route};
+use web::{FormState, MenuEntry, RequestContext, Route, Texts};
 
 pub use journal::write_journal_csv;
 
@@ -26,11 +26,17 @@ pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/cashbooks/{id}/files", Action::ReadCash, MenuEntry::Cash, pages::show_or_download_exports),
         Route::get("/cashbooks/{id}/compare/{table}", Action::ReadCash, MenuEntry::Cash, pages::show_compare_form),
-        Route::post("/cashbooks/{id}/compare/{table}", Action::ReadCash, pages::compare_upload).with_table_upload(),
+        Route::post("/cashbooks/{id}/compare/{table}", Action::ReadCash, pages::compare_upload)
+            .no_public_text()
+            .with_table_upload(),
         Route::get("/cashbooks/{id}/import", Action::KeepCash, MenuEntry::Cash, journal_import::show_import_form),
-        Route::post("/cashbooks/{id}/import", Action::KeepCash, journal_import::submit_import).with_table_upload(),
+        Route::post("/cashbooks/{id}/import", Action::KeepCash, journal_import::submit_import)
+            .texts(Texts::public("words-#").private("table"))
+            .with_table_upload(),
         Route::get("/cashbooks/{id}/voucher-numbers", Action::TakeBill, MenuEntry::Bills, bills::show_import_form),
-        Route::post("/cashbooks/{id}/voucher-numbers", Action::TakeBill, bills::submit_import).with_table_upload(),
+        Route::post("/cashbooks/{id}/voucher-numbers", Action::TakeBill, bills::submit_import)
+            .no_public_text()
+            .with_table_upload(),
         Route::get("/cash-reports", Action::ReadCash, MenuEntry::Cash, report::show_or_download_reports),
     ]
 }

@@ -19,15 +19,19 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::steps::Steps;
 use civic::time::Day;
 use store::cash::month_end;
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, Texts};
+
+const MONTH_END_TEXTS: Texts = Texts::public("remark finding name words")
+    .private("amount")
+    .in_templates("cash/month_end/month cash/month_end/settle");
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/cashbooks/{id}/months", Action::ReadPublic, MenuEntry::Months, list::list_months)
             .with_page_caching(),
         Route::get("/month-ends/{id}", Action::ReadCash, MenuEntry::Months, page::show_month),
-        Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month),
-        Route::post("/month-ends/{id}/check", Action::CheckAccount, page::record_verdict),
+        Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month).no_public_text(),
+        Route::post("/month-ends/{id}/check", Action::CheckAccount, page::record_verdict).texts(MONTH_END_TEXTS),
         Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
             .with_page_caching(),
         Route::get("/month-ends/{id}/print", Action::ReadPublic, MenuEntry::Months, sheet::print_sheet)
@@ -38,26 +42,31 @@ pub(super) fn routes() -> Vec<Route> {
             MenuEntry::Months,
             till::show_account_reconciliation,
         ),
-        Route::post("/month-ends/{id}/tills/{till}/balance", Action::KeepCash, till::save_closing_balance),
+        Route::post("/month-ends/{id}/tills/{till}/balance", Action::KeepCash, till::save_closing_balance)
+            .no_public_text(),
         Route::post("/month-ends/{id}/tills/{till}/export", Action::KeepCash, till::import_bank_export)
+            .no_public_text()
             .with_table_upload(),
-        Route::post("/month-ends/{id}/tills/{till}/drop", Action::KeepCash, till::remove_explained_difference),
+        Route::post("/month-ends/{id}/tills/{till}/drop", Action::KeepCash, till::remove_explained_difference)
+            .no_public_text(),
         Route::get(
             "/month-ends/{id}/tills/{till}/name",
             Action::KeepCash,
             MenuEntry::Months,
             forms::show_difference_form,
         ),
-        Route::post("/month-ends/{id}/tills/{till}/name", Action::KeepCash, forms::add_difference),
+        Route::post("/month-ends/{id}/tills/{till}/name", Action::KeepCash, forms::add_difference)
+            .texts(MONTH_END_TEXTS),
         Route::get(
             "/month-ends/{id}/tills/{till}/book",
             Action::KeepCash,
             MenuEntry::Months,
             forms::show_missing_bank_line_form,
         ),
-        Route::post("/month-ends/{id}/tills/{till}/book", Action::KeepCash, forms::book_missing_bank_line),
-        Route::post("/month-ends/{id}/tills/{till}/pair", Action::KeepCash, pairs::decide_pair),
-        Route::post("/month-ends/{id}/review", Action::OverseeCash, page::record_review),
+        Route::post("/month-ends/{id}/tills/{till}/book", Action::KeepCash, forms::book_missing_bank_line)
+            .texts(MONTH_END_TEXTS),
+        Route::post("/month-ends/{id}/tills/{till}/pair", Action::KeepCash, pairs::decide_pair).no_public_text(),
+        Route::post("/month-ends/{id}/review", Action::OverseeCash, page::record_review).texts(MONTH_END_TEXTS),
     ]
 }
 

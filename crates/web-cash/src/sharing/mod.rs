@@ -10,7 +10,7 @@ use civic::cash::bill::{Bill, BillState};
 use civic::decide::resolution::PaymentVerdict;
 use civic::id::DistributionId;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, Texts};
 mod bank_answer;
 mod list;
 mod manage;
@@ -23,20 +23,30 @@ mod tables;
 
 pub use sheet::load_scan_target;
 
+const DISTRIBUTION_TEXTS: Texts = Texts::public("charter reason")
+    .private("result carried reserve_rate amount numbers reference")
+    .in_templates("cash/sharing/manage");
+
 pub(super) fn routes() -> Vec<Route> {
     let entry = MenuEntry::Sharing;
     vec![
         Route::get("/cashbooks/{id}/distributions", Action::ReadPublic, entry, list::list_distributions),
-        Route::post("/cashbooks/{id}/distributions", Action::KeepCash, list::begin_distribution),
+        Route::post("/cashbooks/{id}/distributions", Action::KeepCash, list::begin_distribution).no_public_text(),
         Route::get("/cashbooks/{id}/shares", Action::ReadCash, entry, tables::show_register),
         Route::get("/cashbooks/{id}/shares/import", Action::KeepCash, entry, register::show_import_form),
-        Route::post("/cashbooks/{id}/shares/import", Action::KeepCash, register::import_register).with_table_upload(),
+        Route::post("/cashbooks/{id}/shares/import", Action::KeepCash, register::import_register)
+            .no_public_text()
+            .with_table_upload(),
         Route::get("/distributions/{id}", Action::ReadPublic, entry, page::show_distribution),
         Route::get("/distributions/{id}/keep", Action::ReadCash, entry, manage::show_manage_page),
-        Route::post("/distributions/{id}/keep", Action::KeepCash, steps::take_board_step),
-        Route::post("/distributions/{id}/check", Action::CheckAccount, steps::check_plan),
-        Route::post("/distributions/{id}/review", Action::TakeBill, steps::take_township_step).with_file_uploads(),
-        Route::post("/distributions/{id}/answer", Action::KeepCash, bank_answer::record_answer).with_table_upload(),
+        Route::post("/distributions/{id}/keep", Action::KeepCash, steps::take_board_step).texts(DISTRIBUTION_TEXTS),
+        Route::post("/distributions/{id}/check", Action::CheckAccount, steps::check_plan).texts(DISTRIBUTION_TEXTS),
+        Route::post("/distributions/{id}/review", Action::TakeBill, steps::take_township_step)
+            .texts(DISTRIBUTION_TEXTS)
+            .with_file_uploads(),
+        Route::post("/distributions/{id}/answer", Action::KeepCash, bank_answer::record_answer)
+            .no_public_text()
+            .with_table_upload(),
         Route::get("/distributions/{id}/paper", Action::ReadCash, entry, manage::download_statement),
         Route::get("/distributions/{id}/lines", Action::ReadCash, entry, tables::show_lines),
         Route::get("/distributions/{id}/signatures", Action::KeepCash, entry, sheet::print_payout_sheet),
