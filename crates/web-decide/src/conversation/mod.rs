@@ -9,8 +9,12 @@ use app::decide::conversation::{ConversationWithStatements, load_conversation};
 use app::{Error, Result};
 use civic::id::ConversationId;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::retirement::RetirableFeature;
 use review::Reviewer;
-use web::{MenuEntry, RequestContext, Route};
+use web::parts::matrix_permissions::LEAD_ROLES;
+use web::{MenuEntry, RequestContext, Route, StoredText, Texts};
+
+const STATEMENT_TEXTS: Texts = Texts::stored(StoredText::Statement);
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -19,8 +23,11 @@ pub fn routes() -> Vec<Route> {
             Action::KeepConversation,
             MenuEntry::Matters,
             forms::show_conversation_form,
-        ),
-        Route::post("/m/{number}/conversation", Action::KeepConversation, forms::create_conversation),
+        )
+        .open_to_roles(LEAD_ROLES),
+        Route::post("/m/{number}/conversation", Action::KeepConversation, forms::create_conversation)
+            .texts(Texts::public("title statements").in_templates("decide/conversation/new"))
+            .retires_with(RetirableFeature::Conversation),
         Route::get("/conversations/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_conversation),
         Route::get(
             "/conversations/{id}/result.json",
@@ -40,20 +47,23 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Consultations,
             forms::show_answer_form,
         ),
-        Route::post("/conversations/{id}/answer", Action::JoinConversation, forms::submit_answers),
-        Route::post("/conversations/{id}/statement", Action::JoinConversation, forms::submit_statement),
+        Route::post("/conversations/{id}/answer", Action::JoinConversation, forms::submit_answers).no_public_text(),
+        Route::post("/conversations/{id}/statement", Action::JoinConversation, forms::submit_statement)
+            .no_public_text(),
         Route::get("/conversations/{id}/keep", Action::KeepConversation, MenuEntry::Consultations, |ctx, id| {
             review::show_review_form(ctx, id, Reviewer::Committee)
         }),
         Route::post("/conversations/{id}/look", Action::KeepConversation, |ctx, id, form| {
             review::review_statement(ctx, id, form, Reviewer::Committee)
-        }),
+        })
+        .texts(STATEMENT_TEXTS),
         Route::get("/conversations/{id}/refusals", Action::ClearText, MenuEntry::Consultations, |ctx, id| {
             review::show_review_form(ctx, id, Reviewer::Supervision)
         }),
         Route::post("/conversations/{id}/refusals", Action::ClearText, |ctx, id, form| {
             review::review_statement(ctx, id, form, Reviewer::Supervision)
-        }),
+        })
+        .texts(STATEMENT_TEXTS),
     ]
 }
 

@@ -21,13 +21,15 @@ use store::Tx;
 use store::decide::{conversation, point, promise, resolution};
 use web::parts::matter::load_authorised_matter;
 use web::parts::proposal::build_proposal_items;
-use web::{ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route};
+use web::{ListItemLinkView, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/findings", Action::ReadPublic, MenuEntry::Matters, show_findings),
-        Route::get("/m/{number}/findings/{id}", Action::KeepConversation, MenuEntry::Matters, answer::show_form),
-        Route::post("/m/{number}/findings/{id}", Action::KeepConversation, answer::answer_finding),
+        Route::get("/m/{number}/findings/{id}", Action::KeepConversation, MenuEntry::Matters, answer::show_form)
+            .marked(Mark::AsksForDoer),
+        Route::post("/m/{number}/findings/{id}", Action::KeepConversation, answer::answer_finding)
+            .texts(Texts::public("what taken_by reason").in_templates("decide/findings/")),
     ]
 }
 

@@ -11,20 +11,28 @@ mod upload;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{MenuEntry, Route, Texts};
 
 pub(crate) use notice::render_recorded_offline_notice;
 
+const KIT_TEXTS: Texts = Texts::public("said-# host-#")
+    .signed("signed-#")
+    .private("private-# reason")
+    .hosts("host-#")
+    .in_templates("decide/kit/");
+
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::post("/meetings/{id}/kit", Action::KeepMeeting, download::issue_meeting_kit),
-        Route::post("/talks/kit", Action::KeepMeeting, download::issue_kit_for_unscheduled_meeting),
-        Route::post("/kit/{kit}/jottings", Action::EnterSite, upload::upload_offline_events),
-        Route::post("/kit/{kit}/files/{sha256}", Action::EnterSite, upload::upload_file),
+        Route::post("/meetings/{id}/kit", Action::KeepMeeting, download::issue_meeting_kit).no_public_text(),
+        Route::post("/talks/kit", Action::KeepMeeting, download::issue_kit_for_unscheduled_meeting).no_public_text(),
+        Route::post("/kit/{kit}/jottings", Action::EnterSite, upload::upload_offline_events).no_public_text(),
+        Route::post("/kit/{kit}/files/{sha256}", Action::EnterSite, upload::upload_file).no_public_text(),
         Route::get("/meetings/{id}/join", Action::KeepMeeting, MenuEntry::Meetings, join::show_merge_page),
-        Route::post("/meetings/{id}/join", Action::KeepMeeting, join::save_merged_meeting),
-        Route::post("/meetings/{id}/lost", Action::KeepMeeting, join::report_phone_lost),
-        Route::post("/meetings/{id}/lifebelt", Action::KeepMeeting, join::upload_phone_backup_file).with_file_uploads(),
+        Route::post("/meetings/{id}/join", Action::KeepMeeting, join::save_merged_meeting).texts(KIT_TEXTS),
+        Route::post("/meetings/{id}/lost", Action::KeepMeeting, join::report_phone_lost).no_public_text(),
+        Route::post("/meetings/{id}/lifebelt", Action::KeepMeeting, join::upload_phone_backup_file)
+            .no_public_text()
+            .with_file_uploads(),
     ]
 }
 

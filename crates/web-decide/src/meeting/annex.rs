@@ -21,11 +21,13 @@ const PHOTOS_PER_FORM_MAX: usize = 6;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::post("/meetings/{id}/observer", Action::KeepMeeting, add_observer),
-        Route::post("/meetings/{id}/dissenter", Action::KeepMeeting, add_dissenter),
-        Route::post("/meetings/{id}/signed-paper", Action::KeepMeeting, upload_signed_paper).with_file_uploads(),
+        Route::post("/meetings/{id}/observer", Action::KeepMeeting, add_observer).no_public_text(),
+        Route::post("/meetings/{id}/dissenter", Action::KeepMeeting, add_dissenter).no_public_text(),
+        Route::post("/meetings/{id}/signed-paper", Action::KeepMeeting, upload_signed_paper)
+            .no_public_text()
+            .with_file_uploads(),
         Route::get("/meetings/{id}/annex/{annex}", Action::KeepMeeting, MenuEntry::Meetings, download_photo),
-        Route::post("/meetings/{id}/annex/{annex}/strike", Action::KeepMeeting, remove_annex),
+        Route::post("/meetings/{id}/annex/{annex}/strike", Action::KeepMeeting, remove_annex).no_public_text(),
     ]
 }
 

@@ -37,10 +37,10 @@ const VOTERS_PER_PAGE: usize = 60;
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/meetings/{id}/roll", Action::KeepMeeting, MenuEntry::Meetings, show_attendance_list),
-        Route::post("/meetings/{id}/open", Action::KeepMeeting, open_meeting),
-        Route::post("/meetings/{id}/attend", Action::KeepMeeting, record_attendance),
-        Route::post("/meetings/{id}/attendance/{attendance}", Action::KeepMeeting, update_attendance),
-        Route::post("/meetings/{id}/close", Action::KeepMeeting, close_meeting),
+        Route::post("/meetings/{id}/open", Action::KeepMeeting, open_meeting).texts(super::MEETING_TEXTS),
+        Route::post("/meetings/{id}/attend", Action::KeepMeeting, record_attendance).no_public_text(),
+        Route::post("/meetings/{id}/attendance/{attendance}", Action::KeepMeeting, update_attendance).no_public_text(),
+        Route::post("/meetings/{id}/close", Action::KeepMeeting, close_meeting).no_public_text(),
     ]
 }
 

@@ -21,11 +21,13 @@ use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, write_u
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/meetings/{id}/motions", Action::KeepMeeting, MenuEntry::Meetings, show_motions),
-        Route::post("/meetings/{id}/motions", Action::KeepMeeting, create_motion),
-        Route::post("/meetings/{id}/motion/{motion}/amend", Action::KeepMeeting, amend_motion),
-        Route::post("/meetings/{id}/motion/{motion}/withdraw", Action::KeepMeeting, withdraw_motion),
-        Route::post("/meetings/{id}/motion/{motion}/recuse", Action::KeepMeeting, record_recusal),
-        Route::post("/meetings/{id}/motion/{motion}/count", Action::KeepMeeting, submit_vote_count),
+        Route::post("/meetings/{id}/motions", Action::KeepMeeting, create_motion).texts(super::MEETING_TEXTS),
+        Route::post("/meetings/{id}/motion/{motion}/amend", Action::KeepMeeting, amend_motion)
+            .texts(super::MEETING_TEXTS),
+        Route::post("/meetings/{id}/motion/{motion}/withdraw", Action::KeepMeeting, withdraw_motion).no_public_text(),
+        Route::post("/meetings/{id}/motion/{motion}/recuse", Action::KeepMeeting, record_recusal).no_public_text(),
+        Route::post("/meetings/{id}/motion/{motion}/count", Action::KeepMeeting, submit_vote_count)
+            .texts(super::MEETING_TEXTS),
     ]
 }
 

@@ -27,8 +27,11 @@ const MOTION_LABEL_CHARS_MAX: usize = 24;
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/meetings/{id}/notes", Action::KeepMeeting, MenuEntry::Meetings, show_notes),
-        Route::post("/meetings/{id}/point", Action::KeepMeeting, add_point).with_file_uploads(),
-        Route::post("/meetings/{id}/point/{point}", Action::KeepMeeting, correct_discussion_point),
+        Route::post("/meetings/{id}/point", Action::KeepMeeting, add_point)
+            .texts(super::MEETING_TEXTS)
+            .with_file_uploads(),
+        Route::post("/meetings/{id}/point/{point}", Action::KeepMeeting, correct_discussion_point)
+            .texts(super::MEETING_TEXTS),
         Route::get("/meetings/{id}/point/{point}/voice", Action::KeepMeeting, MenuEntry::Meetings, download_recording),
         Route::get("/meetings/{id}/point/{point}/photo", Action::KeepMeeting, MenuEntry::Meetings, download_photo),
     ]

@@ -10,17 +10,22 @@ use app::evaluate::MatterWithPlace;
 use app::{Error, Result};
 use civic::decide::panel::Panel;
 use civic::id::{PanelId, PlaceId, ResidentId};
+use civic::people::errand::DelegatedTask;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::retirement::RetirableFeature;
 use store::Tx;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, Texts};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/panel", Action::KeepPanel, MenuEntry::Matters, forms::show_panel_form),
-        Route::post("/m/{number}/panel", Action::KeepPanel, forms::create_panel),
-        Route::get("/panels/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_panel),
+        Route::post("/m/{number}/panel", Action::KeepPanel, forms::create_panel)
+            .texts(Texts::public("title task draw_by").in_templates("decide/panel/new"))
+            .retires_with(RetirableFeature::Panel),
+        Route::get("/panels/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_panel)
+            .serves_errand(DelegatedTask::Panel),
         Route::get(
             "/panels/{id}/book.json",
             Action::ReadPublic,
@@ -36,17 +41,18 @@ pub fn routes() -> Vec<Route> {
         ),
         Route::get("/panels/{id}/recount", Action::ReadPublic, MenuEntry::Consultations, pages::show_verify_draw_page),
         Route::get("/panels/{id}/print", Action::ReadPublic, MenuEntry::Consultations, pages::print_candidate_lists),
-        Route::post("/panels/{id}/join", Action::JoinPanel, forms::volunteer_for_panel),
-        Route::post("/panels/{id}/leave", Action::JoinPanel, forms::leave_panel),
+        Route::post("/panels/{id}/join", Action::JoinPanel, forms::volunteer_for_panel).no_public_text(),
+        Route::post("/panels/{id}/leave", Action::JoinPanel, forms::leave_panel).no_public_text(),
         Route::get("/panels/{id}/keep", Action::KeepPanel, MenuEntry::Consultations, manage::show_manage_page),
-        Route::post("/panels/{id}/volunteer", Action::KeepPanel, manage::record_volunteer),
-        Route::post("/panels/{id}/put-off", Action::KeepPanel, manage::extend_volunteering_period),
-        Route::post("/panels/{id}/lists", Action::KeepPanel, manage::publish_candidate_lists),
-        Route::post("/panels/{id}/draw", Action::KeepPanel, manage::record_drawn_number),
-        Route::post("/panels/{id}/gone", Action::KeepPanel, manage::record_dropout),
+        Route::post("/panels/{id}/volunteer", Action::KeepPanel, manage::record_volunteer).no_public_text(),
+        Route::post("/panels/{id}/put-off", Action::KeepPanel, manage::extend_volunteering_period).no_public_text(),
+        Route::post("/panels/{id}/lists", Action::KeepPanel, manage::publish_candidate_lists).no_public_text(),
+        Route::post("/panels/{id}/draw", Action::KeepPanel, manage::record_drawn_number).no_public_text(),
+        Route::post("/panels/{id}/gone", Action::KeepPanel, manage::record_dropout).no_public_text(),
         Route::get("/panels/{id}/advice", Action::HoldTalk, MenuEntry::Consultations, advice::show_form),
-        Route::post("/panels/{id}/advice", Action::HoldTalk, advice::record_sitting),
-        Route::post("/panels/{id}/advice/{point}", Action::HoldTalk, advice::object_to_point),
+        Route::post("/panels/{id}/advice", Action::HoldTalk, advice::record_sitting)
+            .texts(Texts::public("point_#").in_templates("decide/panel/advice")),
+        Route::post("/panels/{id}/advice/{point}", Action::HoldTalk, advice::object_to_point).no_public_text(),
     ]
 }
 

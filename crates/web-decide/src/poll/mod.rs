@@ -15,32 +15,35 @@ use app::{Error, Result};
 use civic::decide::poll::Poll;
 use civic::id::{PlaceId, PollId};
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::retirement::RetirableFeature;
 use store::Tx;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, Texts};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/poll", Action::KeepPoll, MenuEntry::Matters, forms::show_poll_form),
-        Route::post("/m/{number}/poll", Action::KeepPoll, forms::create_poll),
+        Route::post("/m/{number}/poll", Action::KeepPoll, forms::create_poll)
+            .texts(Texts::public("title options decided_by").in_templates("decide/poll/new"))
+            .retires_with(RetirableFeature::Poll),
         Route::get("/polls/{id}", Action::ReadPublic, MenuEntry::Consultations, pages::show_poll),
         Route::get("/polls/{id}/sheet", Action::ReadPublic, MenuEntry::Consultations, tick_sheet::print_ballot),
         Route::get("/polls/{id}/ballots.pb", Action::ReadPublic, MenuEntry::Consultations, recount::download_ballots),
         Route::get("/polls/{id}/result.json", Action::ReadPublic, MenuEntry::Consultations, recount::download_result),
         Route::get("/polls/{id}/recount", Action::ReadPublic, MenuEntry::Consultations, recount::show_recount),
         Route::get("/polls/{id}/ballot", Action::CastBallot, MenuEntry::Consultations, ballot::show_ballot),
-        Route::post("/polls/{id}/ballot", Action::CastBallot, ballot::cast_ballot),
-        Route::post("/polls/{id}/withdraw", Action::CastBallot, ballot::withdraw_ballot),
-        Route::post("/polls/{id}/object", Action::CastBallot, ballot::object_to_paper_ballot),
+        Route::post("/polls/{id}/ballot", Action::CastBallot, ballot::cast_ballot).no_public_text(),
+        Route::post("/polls/{id}/withdraw", Action::CastBallot, ballot::withdraw_ballot).no_public_text(),
+        Route::post("/polls/{id}/object", Action::CastBallot, ballot::object_to_paper_ballot).no_public_text(),
         Route::get("/polls/{id}/check", Action::CheckPoll, MenuEntry::Consultations, sheets::show_paper_check_page),
-        Route::post("/polls/{id}/witness", Action::CheckPoll, sheets::record_witnessed_ballot_counts),
-        Route::post("/polls/{id}/check", Action::CheckPoll, sheets::submit_checker_ballots),
+        Route::post("/polls/{id}/witness", Action::CheckPoll, sheets::record_witnessed_ballot_counts).no_public_text(),
+        Route::post("/polls/{id}/check", Action::CheckPoll, sheets::submit_checker_ballots).no_public_text(),
         Route::get("/polls/{id}/keep", Action::KeepPoll, MenuEntry::Consultations, manage::show_manage_page),
-        Route::post("/polls/{id}/paper", Action::KeepPoll, manage::hand_out_paper_ballot),
-        Route::post("/polls/{id}/sheets", Action::KeepPoll, manage::enter_paper_ballots),
-        Route::post("/polls/{id}/close", Action::KeepPoll, manage::close_poll),
-        Route::post("/polls/{id}/lot", Action::KeepPoll, manage::break_tie),
+        Route::post("/polls/{id}/paper", Action::KeepPoll, manage::hand_out_paper_ballot).no_public_text(),
+        Route::post("/polls/{id}/sheets", Action::KeepPoll, manage::enter_paper_ballots).no_public_text(),
+        Route::post("/polls/{id}/close", Action::KeepPoll, manage::close_poll).no_public_text(),
+        Route::post("/polls/{id}/lot", Action::KeepPoll, manage::break_tie).no_public_text(),
     ]
 }
 

@@ -18,11 +18,12 @@ pub fn routes() -> Vec<Route> {
         Route::get("/postings/{id}/print", Action::ReadPublic, MenuEntry::Postings, sheet::print_posting)
             .with_page_caching(),
         Route::get("/r/{id}/post", Action::Post, MenuEntry::Meetings, forms::show_post_resolution_form),
-        Route::post("/r/{id}/post", Action::Post, forms::create_posting),
+        Route::post("/r/{id}/post", Action::Post, forms::create_posting).texts(crate::resolution::RESOLUTION_TEXTS),
         Route::get("/postings/{id}/correct", Action::Post, MenuEntry::Postings, forms::show_correction_form),
-        Route::post("/postings/{id}/correct", Action::Post, forms::submit_correction),
+        Route::post("/postings/{id}/correct", Action::Post, forms::submit_correction)
+            .texts(crate::resolution::RESOLUTION_TEXTS),
         // No page links here, because a posting ends by its date. The addresses are released.
         Route::get("/postings/{id}/take-down", Action::Post, MenuEntry::Postings, forms::show_take_down_form),
-        Route::post("/postings/{id}/take-down", Action::Post, forms::record_posting_take_down_day),
+        Route::post("/postings/{id}/take-down", Action::Post, forms::record_posting_take_down_day).no_public_text(),
     ]
 }

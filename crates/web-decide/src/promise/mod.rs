@@ -8,25 +8,33 @@ mod report;
 mod verdict;
 
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route, Texts};
 
 const ENDS_NEED: &str = "she reports that she did what her answer to an ordinary need promised";
+
+const PROMISE_TEXTS: Texts = Texts::public("note why reason beneficiaries result_name").in_templates("decide/promise/");
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/promises", Action::ReadPublic, MenuEntry::Promises, list::list_promises).with_page_caching(),
-        Route::get("/promises/{id}", Action::ReadPublic, MenuEntry::Promises, page::show_promise).with_page_caching(),
+        Route::get("/promises/{id}", Action::ReadPublic, MenuEntry::Promises, page::show_promise)
+            .marked(Mark::Showcase)
+            .with_page_caching(),
         Route::get("/promises/{id}/photo", Action::ReadPublic, MenuEntry::Promises, page::download_photo),
         Route::get("/promises/{id}/done", Action::KeepPromise, MenuEntry::Promises, report::show_report_form)
+            .marked(Mark::AsksForDoer)
             .open_on_own_phone(ENDS_NEED),
         Route::post("/promises/{id}/done", Action::KeepPromise, report::report_promise_done)
+            .texts(PROMISE_TEXTS)
             .with_file_uploads()
             .open_on_own_phone(ENDS_NEED),
-        Route::post("/promises/{id}/later", Action::KeepPromise, report::postpone_promise),
-        Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise),
-        Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder),
-        Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in),
-        Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code),
-        Route::post("/promises/{id}/hand-back", Action::ActForOrganisation, report::hand_promise_back),
+        Route::post("/promises/{id}/later", Action::KeepPromise, report::postpone_promise).texts(PROMISE_TEXTS),
+        Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise).texts(PROMISE_TEXTS),
+        Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder).no_public_text(),
+        Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in).no_public_text(),
+        Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code)
+            .no_public_text(),
+        Route::post("/promises/{id}/hand-back", Action::ActForOrganisation, report::hand_promise_back)
+            .texts(PROMISE_TEXTS),
     ]
 }

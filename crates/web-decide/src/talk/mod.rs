@@ -18,33 +18,57 @@ mod sheets;
 pub mod timeline;
 
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route, Texts};
 
 pub use context::build_new_meeting_links;
+
+const TALK_TEXTS: Texts =
+    Texts::public("venue yard subject form_name own_form point point_# taken_by taken_by_# reason")
+        .signed("kept_by")
+        .hosts("venue yard taken_by taken_by_#")
+        .in_templates("decide/talk/");
 
 /// The routes for informal meetings. A meeting's host is also authorised for `Action::HoldTalk`.
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/talks/call", Action::CallTalk, MenuEntry::Meetings, call::show_schedule_meeting_form),
-        Route::post("/talks/call", Action::CallTalk, call::schedule_informal_meeting),
-        Route::get("/talks/new", Action::CallTalk, MenuEntry::Meetings, past_talk::show_past_meeting_form),
-        Route::post("/talks/new", Action::CallTalk, past_talk::record_past_informal_meeting).with_file_uploads(),
-        Route::get("/talks/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_informal_meeting),
+        Route::post("/talks/call", Action::CallTalk, call::schedule_informal_meeting)
+            .texts(TALK_TEXTS)
+            .marked(Mark::CallsMeeting),
+        Route::get("/talks/new", Action::CallTalk, MenuEntry::Meetings, past_talk::show_past_meeting_form)
+            .never_logged()
+            .marked(Mark::AsksForDoer),
+        Route::post("/talks/new", Action::CallTalk, past_talk::record_past_informal_meeting)
+            .texts(TALK_TEXTS)
+            .with_file_uploads(),
+        Route::get("/talks/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_informal_meeting)
+            .marked(Mark::AsksForDoer),
         Route::get("/talks/{id}/call", Action::HoldTalk, MenuEntry::Meetings, call::show_reschedule_form),
-        Route::post("/talks/{id}/call", Action::HoldTalk, call::reschedule_informal_meeting),
+        Route::post("/talks/{id}/call", Action::HoldTalk, call::reschedule_informal_meeting)
+            .texts(TALK_TEXTS)
+            .marked(Mark::CallsMeeting),
         Route::get("/talks/{id}/off", Action::HoldTalk, MenuEntry::Meetings, cancellation::show_cancel_form),
-        Route::post("/talks/{id}/off", Action::HoldTalk, cancellation::postpone_or_cancel_meeting),
+        Route::post("/talks/{id}/off", Action::HoldTalk, cancellation::postpone_or_cancel_meeting).texts(TALK_TEXTS),
         Route::get("/talks/{id}/notice", Action::ReadPublic, MenuEntry::Meetings, sheets::show_notice),
         Route::get("/talks/{id}/doors", Action::ReadPublic, MenuEntry::Meetings, sheets::print_invitations),
         Route::get("/talks/{id}/loud", Action::ReadPublic, MenuEntry::Meetings, sheets::show_loudspeaker_text),
         Route::get("/talks/{id}/wall", Action::ReadPublic, MenuEntry::Meetings, sheets::print_notice_board_summary),
-        Route::get("/talks/{id}/note", Action::HoldTalk, MenuEntry::Meetings, note_taking::show_note_form),
-        Route::post("/talks/{id}/point", Action::HoldTalk, note_taking::submit_discussion_point).with_file_uploads(),
-        Route::get("/talks/{id}/point/{point}", Action::HoldTalk, MenuEntry::Meetings, point::show_discussion_point),
-        Route::post("/talks/{id}/point/{point}", Action::HoldTalk, point::submit_point_outcome),
-        Route::post("/talks/{id}/point/{point}/correct", Action::HoldTalk, point::submit_correction),
-        Route::post("/talks/{id}/point/{point}/strike", Action::HoldTalk, point::submit_point_deletion),
-        Route::post("/talks/{id}/point/{point}/pass", Action::HoldTalk, point::submit_point_conversion),
+        Route::get("/talks/{id}/note", Action::HoldTalk, MenuEntry::Meetings, note_taking::show_note_form)
+            .marked(Mark::AsksForDoer),
+        Route::post("/talks/{id}/point", Action::HoldTalk, note_taking::submit_discussion_point)
+            .texts(TALK_TEXTS)
+            .marked(Mark::AsksForDoer)
+            .with_file_uploads(),
+        Route::get("/talks/{id}/point/{point}", Action::HoldTalk, MenuEntry::Meetings, point::show_discussion_point)
+            .marked(Mark::AsksForDoer),
+        Route::post("/talks/{id}/point/{point}", Action::HoldTalk, point::submit_point_outcome).texts(TALK_TEXTS),
+        Route::post("/talks/{id}/point/{point}/correct", Action::HoldTalk, point::submit_correction)
+            .texts(TALK_TEXTS)
+            .marked(Mark::AsksForDoer),
+        Route::post("/talks/{id}/point/{point}/strike", Action::HoldTalk, point::submit_point_deletion)
+            .no_public_text(),
+        Route::post("/talks/{id}/point/{point}/pass", Action::HoldTalk, point::submit_point_conversion)
+            .no_public_text(),
         Route::get(
             "/talks/{id}/point/{point}/voice",
             Action::HoldTalk,
@@ -59,6 +83,6 @@ pub fn routes() -> Vec<Route> {
             sheets::print_point_receipt,
         ),
         Route::get("/talks/{id}/end", Action::HoldTalk, MenuEntry::Meetings, end::show_end_form),
-        Route::post("/talks/{id}/end", Action::HoldTalk, end::submit_end_form),
+        Route::post("/talks/{id}/end", Action::HoldTalk, end::submit_end_form).texts(TALK_TEXTS),
     ]
 }

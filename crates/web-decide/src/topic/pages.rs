@@ -19,6 +19,7 @@ use civic::lifecycle::matter::{DecisionStageState, Matter, MatterStep};
 use civic::people::place::{Place, PlaceLevel, find_village};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
+use civic::retirement::RetirableFeature;
 use civic::revision::RevisionRefusal;
 use civic::rules::{DecisionBody, PreliminaryStepBody};
 use civic::steps::Steps;
@@ -30,9 +31,9 @@ use store::intake::need;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::people::place;
 use store::revision::{self, RevisedPageRef};
-use web::parts::matrix_permissions::authorise_by_responsibility_role;
+use web::parts::matrix_permissions::{ADVISER_ROLES, LEAD_ROLES, authorise_by_responsibility_role};
 use web::{
-    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, write_unless_duplicate_text,
+    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write, write_unless_duplicate_text,
 };
 
 /// Maximum number of members or votes that can be entered for a preparatory step (prior step).
@@ -40,15 +41,27 @@ const PRIOR_STEP_MEMBERS_MAX: u32 = 100_000;
 /// Maximum number of the village's other topics that the prior step form offers.
 const SELECTABLE_OTHER_TOPICS_MAX: u32 = 20;
 
+const TOPIC_TEXTS: Texts =
+    Texts::public("title background affected option_title benefits pays upkeep feasibility document text")
+        .in_templates("decide/topic/");
+
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/prepare", Action::PrepareTopic, MenuEntry::Matters, show_prepare_page),
-        Route::post("/m/{number}/topic", Action::PrepareTopic, save_topic),
-        Route::post("/m/{number}/option", Action::PrepareTopic, add_option),
-        Route::post("/m/{number}/option/{id}/withdraw", Action::PrepareTopic, withdraw_option),
-        Route::post("/m/{number}/step", Action::PrepareTopic, record_prior_step),
+        Route::get("/m/{number}/prepare", Action::PrepareTopic, MenuEntry::Matters, show_prepare_page)
+            .open_to_roles(LEAD_ROLES),
+        Route::post("/m/{number}/topic", Action::PrepareTopic, save_topic)
+            .texts(TOPIC_TEXTS)
+            .retires_with(RetirableFeature::Installation)
+            .open_to_roles(LEAD_ROLES),
+        Route::post("/m/{number}/option", Action::PrepareTopic, add_option)
+            .texts(TOPIC_TEXTS)
+            .open_to_roles(LEAD_ROLES),
+        Route::post("/m/{number}/option/{id}/withdraw", Action::PrepareTopic, withdraw_option).no_public_text(),
+        Route::post("/m/{number}/step", Action::PrepareTopic, record_prior_step).texts(TOPIC_TEXTS),
         Route::get("/m/{number}/options", Action::ReadPublic, MenuEntry::Matters, super::comparison::show_options),
-        Route::post("/m/{number}/options/note", Action::ActForOrganisation, super::comparison::add_note),
+        Route::post("/m/{number}/options/note", Action::ActForOrganisation, super::comparison::add_note)
+            .texts(TOPIC_TEXTS)
+            .open_to_roles(ADVISER_ROLES),
     ]
 }
 
