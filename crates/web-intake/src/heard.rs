@@ -17,10 +17,10 @@ use store::intake::heard::{self, NeedCountRow};
 use store::intake::private_answer;
 use store::people::place;
 use web::parts::place::parse_place_code_param;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
-    vec![Route::get("/heard", Action::ReadWork, MenuEntry::Needs, show_need_counts)]
+    vec![Route::get("/heard", Action::ReadWork, MenuEntry::Needs, show_need_counts).marked(Mark::FirstPage)]
 }
 
 type PlaceCodeAndName = (String, String);

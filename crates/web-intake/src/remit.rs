@@ -25,7 +25,7 @@ const LISTED_PLACES_MAX: u32 = 200;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/remits", Action::ReadPublic, MenuEntry::Contacts, show_office_routing),
-        Route::post("/remits", Action::KeepRemits, set_office_for_category),
+        Route::post("/remits", Action::KeepRemits, set_office_for_category).no_public_text(),
     ]
 }
 

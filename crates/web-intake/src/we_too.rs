@@ -29,7 +29,7 @@ const SUPPORTED_MATTERS_SHOWN_MAX: usize = 20;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/we-too", Action::ReadPublic, MenuEntry::Matters, show_support_page),
-        Route::post("/m/{number}/we-too", Action::SayWeToo, add_or_withdraw_support),
+        Route::post("/m/{number}/we-too", Action::SayWeToo, add_or_withdraw_support).no_public_text(),
     ]
 }
 

@@ -8,6 +8,7 @@ mod register;
 
 use civic::id::PlaceId;
 use civic::intake::complaint::GovernmentLevel;
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use web::{MenuEntry, RequestContext, Route};
 
@@ -16,20 +17,32 @@ pub(super) use case::find_accessible_complaint;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/complaints", Action::HandleComplaints, MenuEntry::Complaints, register::list_complaints),
-        Route::post("/complaints/{id}/take", Action::HandleComplaints, register::take_over_complaint),
-        Route::get("/complaints/{id}", Action::HandleComplaints, MenuEntry::Complaints, case::show_complaint),
+        Route::post("/complaints/{id}/take", Action::HandleComplaints, register::take_over_complaint).no_public_text(),
+        Route::get("/complaints/{id}", Action::HandleComplaints, MenuEntry::Complaints, case::show_complaint)
+            .always_logged(AccessedDataKind::Complaint),
         Route::get(
             "/complaints/{id}/voice",
             Action::HandleComplaints,
             MenuEntry::Complaints,
             case::download_voice_note,
-        ),
-        Route::get("/complaints/{id}/photo", Action::HandleComplaints, MenuEntry::Complaints, case::download_photo),
-        Route::get("/complaints/{id}/note", Action::HandleComplaints, MenuEntry::Complaints, case::show_hand_over_note),
-        Route::post("/complaints/{id}/hand-over", Action::HandleComplaints, case::hand_over_complaint),
-        Route::post("/complaints/{id}/answer", Action::HandleComplaints, case::submit_answer),
-        Route::post("/complaints/{id}/arrived", Action::HandleComplaints, case::record_answer_delivery),
-        Route::post("/complaints/{id}/pass", Action::HandleComplaints, case::escalate_complaint),
+        )
+        .always_logged(AccessedDataKind::Complaint),
+        Route::get("/complaints/{id}/photo", Action::HandleComplaints, MenuEntry::Complaints, case::download_photo)
+            .always_logged(AccessedDataKind::Complaint),
+        Route::get("/complaints/{id}/note", Action::HandleComplaints, MenuEntry::Complaints, case::show_hand_over_note)
+            .always_logged(AccessedDataKind::Complaint),
+        Route::post("/complaints/{id}/hand-over", Action::HandleComplaints, case::hand_over_complaint)
+            .no_public_text()
+            .always_logged(AccessedDataKind::Complaint),
+        Route::post("/complaints/{id}/answer", Action::HandleComplaints, case::submit_answer)
+            .no_public_text()
+            .always_logged(AccessedDataKind::Complaint),
+        Route::post("/complaints/{id}/arrived", Action::HandleComplaints, case::record_answer_delivery)
+            .no_public_text()
+            .always_logged(AccessedDataKind::Complaint),
+        Route::post("/complaints/{id}/pass", Action::HandleComplaints, case::escalate_complaint)
+            .no_public_text()
+            .always_logged(AccessedDataKind::Complaint),
     ]
 }
 

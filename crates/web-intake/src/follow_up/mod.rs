@@ -10,9 +10,9 @@ use web::{MenuEntry, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::post("/s/{code}/mended", Action::RaiseNeed, slip::submit_verdict),
-        Route::post("/s/{code}/ask-me", Action::RaiseNeed, slip::save_follow_up_phone),
+        Route::post("/s/{code}/mended", Action::RaiseNeed, slip::submit_verdict).no_public_text(),
+        Route::post("/s/{code}/ask-me", Action::RaiseNeed, slip::save_follow_up_phone).no_public_text(),
         Route::get("/follow-ups", Action::HandleNeeds, MenuEntry::Work, staff_list::list_follow_ups),
-        Route::post("/follow-ups", Action::HandleNeeds, staff_list::record_verdict_for_resident),
+        Route::post("/follow-ups", Action::HandleNeeds, staff_list::record_verdict_for_resident).no_public_text(),
     ]
 }

@@ -7,7 +7,7 @@ mod option;
 mod pool;
 
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route, Texts};
 
 pub(crate) use links::build_idea_links;
 pub use links::{
@@ -17,8 +17,11 @@ pub use links::{
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/ideas", Action::ReadPublic, MenuEntry::Needs, pool::list_ideas).with_page_caching(),
+        Route::get("/ideas", Action::ReadPublic, MenuEntry::Needs, pool::list_ideas)
+            .marked(Mark::FirstPage)
+            .with_page_caching(),
         Route::get("/needs/{id}/option", Action::PrepareTopic, MenuEntry::Needs, option::show_option_form),
-        Route::post("/needs/{id}/option", Action::PrepareTopic, option::create_option_from_idea),
+        Route::post("/needs/{id}/option", Action::PrepareTopic, option::create_option_from_idea)
+            .texts(Texts::public("option_title benefits pays upkeep feasibility").in_templates("intake/idea/option")),
     ]
 }

@@ -14,7 +14,7 @@ const API_BASE_PATH: &str = "/open311/v2";
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/open311/v2/{file}", Action::ReadPublic, MenuEntry::Record, server::handle_get_list),
-        Route::post("/open311/v2/{file}", Action::RaiseNeed, server::handle_post_request_or_update),
+        Route::post("/open311/v2/{file}", Action::RaiseNeed, server::handle_post_request_or_update).no_public_text(),
         Route::get(
             "/open311/v2/services/{file}",
             Action::ReadPublic,
@@ -30,11 +30,11 @@ pub fn routes() -> Vec<Route> {
         Route::get("/open311/v2/tokens/{file}", Action::ReadPublic, MenuEntry::Record, server::handle_get_token),
         Route::get("/partners", Action::KeepPartners, MenuEntry::Operator, pages::list_partners),
         Route::get("/partners/{id}", Action::KeepPartners, MenuEntry::Operator, pages::show_partner),
-        Route::post("/partners/{id}/key", Action::KeepPartners, forms::issue_partner_api_key),
-        Route::post("/partners/{id}/revoke", Action::KeepPartners, forms::revoke_partner_api_key),
-        Route::post("/partners/{id}/fallback", Action::KeepPartners, forms::set_fallback_village),
-        Route::post("/partners/{id}/endpoint", Action::KeepPartners, forms::connect_endpoint),
-        Route::post("/partners/{id}/codes", Action::KeepPartners, forms::save_service_codes),
-        Route::post("/partners/{id}/disconnect", Action::KeepPartners, forms::disconnect_endpoint),
+        Route::post("/partners/{id}/key", Action::KeepPartners, forms::issue_partner_api_key).no_public_text(),
+        Route::post("/partners/{id}/revoke", Action::KeepPartners, forms::revoke_partner_api_key).no_public_text(),
+        Route::post("/partners/{id}/fallback", Action::KeepPartners, forms::set_fallback_village).no_public_text(),
+        Route::post("/partners/{id}/endpoint", Action::KeepPartners, forms::connect_endpoint).no_public_text(),
+        Route::post("/partners/{id}/codes", Action::KeepPartners, forms::save_service_codes).no_public_text(),
+        Route::post("/partners/{id}/disconnect", Action::KeepPartners, forms::disconnect_endpoint).no_public_text(),
     ]
 }

@@ -11,26 +11,32 @@ use app::{Error, Result};
 use civic::id::IdeaId;
 use civic::intake::idea::IdeaLinks;
 use civic::intake::proposal::Proposal;
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::{Action, StaffRole};
+use civic::record::EntityKind;
 use store::Tx;
 use web::parts::place::{EntityWithPlace, load_authorised_entity};
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, StoredText, Texts};
 
 pub(crate) use slip::render_proposal_state;
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/ideas/new", Action::SayWeToo, MenuEntry::Needs, send::show_form),
-        Route::post("/ideas/new", Action::SayWeToo, send::submit_proposal),
+        Route::post("/ideas/new", Action::SayWeToo, send::submit_proposal).no_public_text(),
         Route::get("/ideas/{id}", Action::ReadPublic, MenuEntry::Needs, page::show_proposal),
-        Route::post("/ideas/{id}/support", Action::SayWeToo, page::give_or_withdraw_support),
+        Route::post("/ideas/{id}/support", Action::SayWeToo, page::give_or_withdraw_support).no_public_text(),
         Route::get("/ideas/{id}/review", Action::ClearText, MenuEntry::Needs, review::show_form),
-        Route::post("/ideas/{id}/review", Action::ClearText, review::review_proposal),
-        Route::get("/ideas/{id}/signatures", Action::HandleComplaints, MenuEntry::Needs, signatures::list_signers),
-        Route::post("/ideas/{id}/signatures", Action::HandleComplaints, signatures::confirm_signatures),
+        Route::post("/ideas/{id}/review", Action::ClearText, review::review_proposal)
+            .texts(Texts::stored(StoredText::Draft(EntityKind::Idea))),
+        Route::get("/ideas/{id}/signatures", Action::HandleComplaints, MenuEntry::Needs, signatures::list_signers)
+            .always_logged(AccessedDataKind::Roll),
+        Route::post("/ideas/{id}/signatures", Action::HandleComplaints, signatures::confirm_signatures)
+            .no_public_text(),
         Route::get("/ideas/{id}/option", Action::PrepareTopic, MenuEntry::Needs, take_up::show_form),
-        Route::post("/ideas/{id}/option", Action::PrepareTopic, take_up::take_up_proposal),
-        Route::post("/s/{code}/appeal", Action::RaiseNeed, slip::appeal_to_county),
+        Route::post("/ideas/{id}/option", Action::PrepareTopic, take_up::take_up_proposal)
+            .texts(Texts::public("title words benefits pays upkeep feasibility").in_templates("intake/proposal/")),
+        Route::post("/s/{code}/appeal", Action::RaiseNeed, slip::appeal_to_county).no_public_text(),
     ]
 }
 
