@@ -10,6 +10,7 @@ use civic::id::{PlaceId, ResidentId};
 use civic::people::consent::{ConsentInput, ConsentKind, ConsentMethod, give_consent};
 use civic::people::errand::DelegatedTask;
 use civic::people::notification::ActionOnBehalfKind;
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -26,10 +27,12 @@ use web::{
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/helper", Action::HelpRaise, MenuEntry::Helper, show_resident_search),
-        Route::get("/helper/{resident}", Action::HelpRaise, MenuEntry::Helper, show_consent_form),
-        Route::post("/helper/{resident}", Action::HelpRaise, start_helping),
-        Route::post("/helper/leave", Action::OwnThings, stop_helping),
+        Route::get("/helper", Action::HelpRaise, MenuEntry::Helper, show_resident_search)
+            .logged_as(AccessedDataKind::Resident),
+        Route::get("/helper/{resident}", Action::HelpRaise, MenuEntry::Helper, show_consent_form)
+            .logged_as(AccessedDataKind::Resident),
+        Route::post("/helper/{resident}", Action::HelpRaise, start_helping).no_public_text(),
+        Route::post("/helper/leave", Action::OwnThings, stop_helping).no_public_text(),
     ]
 }
 

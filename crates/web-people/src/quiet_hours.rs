@@ -12,7 +12,7 @@ use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempot
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/mine/quiet", Action::OwnThings, MenuEntry::Mine, show_quiet_hours),
-        Route::post("/mine/quiet", Action::OwnThings, update_quiet_hours),
+        Route::post("/mine/quiet", Action::OwnThings, update_quiet_hours).no_public_text(),
     ]
 }
 

@@ -24,7 +24,7 @@ const SAVED_URL: &str = "/mine/relatives?done=1";
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/mine/relatives", Action::OwnThings, MenuEntry::Mine, show_relatives),
-        Route::post("/mine/relatives", Action::OwnThings, submit_relative_form),
+        Route::post("/mine/relatives", Action::OwnThings, submit_relative_form).no_public_text(),
     ]
 }
 

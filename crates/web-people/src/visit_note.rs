@@ -22,10 +22,10 @@ const NOTES_PER_PAGE: u32 = 20;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/visits", Action::ReadNeeds, MenuEntry::Needs, list_authored_notes),
-        Route::post("/visits", Action::ReadNeeds, delete_note_as_author),
+        Route::post("/visits", Action::ReadNeeds, delete_note_as_author).no_public_text(),
         Route::get("/visits/new", Action::NoteVisit, MenuEntry::Needs, show_note_form),
-        Route::post("/visits/new", Action::NoteVisit, create_note),
-        Route::post("/mine/visits", Action::OwnThings, delete_note_as_resident),
+        Route::post("/visits/new", Action::NoteVisit, create_note).no_public_text(),
+        Route::post("/mine/visits", Action::OwnThings, delete_note_as_resident).no_public_text(),
     ]
 }
 

@@ -20,16 +20,17 @@ use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestConte
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/hand-overs", Action::ReadWork, MenuEntry::Places, show_hand_overs),
-        Route::post("/hand-overs", Action::ArrangePlaces, sign_list),
+        Route::post("/hand-overs", Action::ArrangePlaces, sign_list).no_public_text(),
         Route::get("/places/{place}/end", Action::ArrangePlaces, MenuEntry::Places, form::show_for_place),
-        Route::post("/places/{place}/end", Action::ArrangePlaces, form::submit_for_place),
+        Route::post("/places/{place}/end", Action::ArrangePlaces, form::submit_for_place).no_public_text(),
         Route::get(
             "/organisations/{id}/hand-over",
             Action::KeepOrganisation,
             MenuEntry::Organisations,
             form::show_for_organisation,
         ),
-        Route::post("/organisations/{id}/hand-over", Action::KeepOrganisation, form::submit_for_organisation),
+        Route::post("/organisations/{id}/hand-over", Action::KeepOrganisation, form::submit_for_organisation)
+            .no_public_text(),
     ]
 }
 

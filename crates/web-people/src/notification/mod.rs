@@ -15,6 +15,7 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Work,
             deliver::print_paper_notifications,
         ),
-        Route::post("/notifications", Action::DeliverNotifications, deliver::mark_notifications_delivered),
+        Route::post("/notifications", Action::DeliverNotifications, deliver::mark_notifications_delivered)
+            .no_public_text(),
     ]
 }

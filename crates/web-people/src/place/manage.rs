@@ -13,18 +13,27 @@ use civic::record::AuditVerb;
 use store::Tx;
 use store::people::place;
 use web::parts::place::requested_or_own_place_code;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
+
+const HAMLET_TEXTS: Texts = Texts::public("names").private("table table_note").in_templates("people/place/import");
+const PLACE_TEXTS: Texts = Texts::public("name").private("code letters").in_templates("people/place/arrange");
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/places", Action::ArrangePlaces, MenuEntry::Places, list_child_places),
-        Route::post("/places", Action::ArrangePlaces, create_place),
+        Route::post("/places", Action::ArrangePlaces, create_place).texts(PLACE_TEXTS),
         Route::get("/places/import", Action::ArrangePlaces, MenuEntry::Places, import::show_import_form),
-        Route::post("/places/import", Action::ArrangePlaces, import::preview_import).with_table_upload(),
-        Route::post("/places/import/take", Action::ArrangePlaces, import::apply_import).with_table_upload(),
+        Route::post("/places/import", Action::ArrangePlaces, import::preview_import)
+            .no_public_text()
+            .with_table_upload(),
+        Route::post("/places/import/take", Action::ArrangePlaces, import::apply_import)
+            .texts(HAMLET_TEXTS)
+            .with_table_upload(),
         Route::get("/places/hamlets", Action::ArrangePlaces, MenuEntry::Places, hamlet_import::show_import_form),
-        Route::post("/places/hamlets", Action::ArrangePlaces, hamlet_import::import_hamlets).with_table_upload(),
-        Route::post("/places/{place}/name", Action::ArrangePlaces, rename_place),
+        Route::post("/places/hamlets", Action::ArrangePlaces, hamlet_import::import_hamlets)
+            .texts(HAMLET_TEXTS)
+            .with_table_upload(),
+        Route::post("/places/{place}/name", Action::ArrangePlaces, rename_place).texts(PLACE_TEXTS),
     ]
 }
 

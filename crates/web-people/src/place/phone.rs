@@ -8,12 +8,13 @@ use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
 use civic::record::AuditVerb;
 use web::parts::place::requested_or_own_place_code;
-use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/places/phone", Action::ArrangePlaces, MenuEntry::Contacts, show_phone_form),
-        Route::post("/places/phone", Action::ArrangePlaces, update_office_phone),
+        Route::post("/places/phone", Action::ArrangePlaces, update_office_phone)
+            .texts(Texts::public("office").in_templates("people/place/phone")),
     ]
 }
 

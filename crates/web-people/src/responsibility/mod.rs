@@ -18,10 +18,11 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/matrix/{kind}/{key}", Action::ReadPublic, MenuEntry::Matters, matrix::show_matrix)
             .with_page_caching(),
-        Route::post("/matrix/{kind}/{key}", Action::KeepMatrix, matrix::create_responsibility),
+        Route::post("/matrix/{kind}/{key}", Action::KeepMatrix, matrix::create_responsibility).no_public_text(),
         Route::get("/matrix/{kind}/{key}/print", Action::ReadPublic, MenuEntry::Matters, sheet::print_matrix),
         Route::get("/responsibilities/{id}", Action::KeepMatrix, MenuEntry::Matters, line::show_responsibility),
-        Route::post("/responsibilities/{id}/hand-over", Action::KeepMatrix, line::hand_over_responsibility),
-        Route::post("/responsibilities/{id}/end", Action::KeepMatrix, line::end_responsibility),
+        Route::post("/responsibilities/{id}/hand-over", Action::KeepMatrix, line::hand_over_responsibility)
+            .no_public_text(),
+        Route::post("/responsibilities/{id}/end", Action::KeepMatrix, line::end_responsibility).no_public_text(),
     ]
 }

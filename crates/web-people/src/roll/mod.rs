@@ -17,9 +17,11 @@ use app::{Error, Result, cells};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{HouseholdId, PlaceId};
+use civic::people::opening::AccessedDataKind;
 use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::placeholder_adulthood_date;
 use civic::people::standing::{Action, StaffRole, Visibility, roles_permitted_for_action};
+use civic::retirement::RetirableFeature;
 use civic::time::Day;
 use store::people::household::{self as rows, HOUSEHOLDS_PER_PAGE, HouseholdCursor, HouseholdFilter, SEARCH_CHARS_MAX};
 use store::people::{account, name_request, place};
@@ -33,37 +35,49 @@ const HAMLETS_MAX: u32 = 200;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/roll", Action::ReadRoll, MenuEntry::Roll, list_households),
-        Route::post("/roll/household", Action::KeepRoll, household::create_household),
-        Route::get("/roll/household/{household}", Action::ReadRoll, MenuEntry::Roll, household::show_household),
-        Route::post("/roll/household/{household}/label", Action::KeepRoll, household::relabel_household),
-        Route::post("/roll/household/{household}/end", Action::KeepRoll, household::end_household),
-        Route::post("/roll/household/{household}/person", Action::KeepRoll, household::add_person),
-        Route::get("/roll/person/{resident}", Action::ReadRoll, MenuEntry::Roll, person::show_person),
-        Route::post("/roll/person/{resident}/correct", Action::KeepRoll, person::correct_person),
-        Route::post("/roll/person/{resident}/since", Action::KeepRoll, person::correct_membership_start_day),
-        Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::record_departure),
-        Route::post("/roll/person/{resident}/move", Action::KeepRoll, person::move_to_household),
-        Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone),
-        Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person),
-        Route::post("/roll/person/{resident}/card", Action::KeepRoll, card::issue_card),
-        Route::post("/roll/person/{resident}/stay", Action::KeepRoll, person::cancel_departure),
-        Route::get("/departures", Action::ConfirmDeparture, MenuEntry::Departures, departures::list_departures),
-        Route::post("/departures", Action::ConfirmDeparture, departures::decide_departures),
-        Route::post("/mine/departure", Action::OwnThings, departures::answer_own_departure),
+        Route::get("/roll", Action::ReadRoll, MenuEntry::Roll, list_households).logged_as(AccessedDataKind::Roll),
+        Route::post("/roll/household", Action::KeepRoll, household::create_household).no_public_text(),
+        Route::get("/roll/household/{household}", Action::ReadRoll, MenuEntry::Roll, household::show_household)
+            .logged_as(AccessedDataKind::Household),
+        Route::post("/roll/household/{household}/label", Action::KeepRoll, household::relabel_household)
+            .no_public_text(),
+        Route::post("/roll/household/{household}/end", Action::KeepRoll, household::end_household).no_public_text(),
+        Route::post("/roll/household/{household}/person", Action::KeepRoll, household::add_person).no_public_text(),
+        Route::get("/roll/person/{resident}", Action::ReadRoll, MenuEntry::Roll, person::show_person)
+            .logged_as(AccessedDataKind::Resident),
+        Route::post("/roll/person/{resident}/correct", Action::KeepRoll, person::correct_person).no_public_text(),
+        Route::post("/roll/person/{resident}/since", Action::KeepRoll, person::correct_membership_start_day)
+            .no_public_text(),
+        Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::record_departure).no_public_text(),
+        Route::post("/roll/person/{resident}/move", Action::KeepRoll, person::move_to_household).no_public_text(),
+        Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone).no_public_text(),
+        Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person).no_public_text(),
+        Route::post("/roll/person/{resident}/card", Action::KeepRoll, card::issue_card).no_public_text(),
+        Route::post("/roll/person/{resident}/stay", Action::KeepRoll, person::cancel_departure).no_public_text(),
+        Route::get("/departures", Action::ConfirmDeparture, MenuEntry::Departures, departures::list_departures)
+            .logged_as(AccessedDataKind::Roll),
+        Route::post("/departures", Action::ConfirmDeparture, departures::decide_departures).no_public_text(),
+        Route::post("/mine/departure", Action::OwnThings, departures::answer_own_departure).no_public_text(),
         Route::get("/held-access", Action::ConfirmDeparture, MenuEntry::Departures, held_access::list_held_persons),
-        Route::post("/held-access", Action::ConfirmDeparture, held_access::release_person),
+        Route::post("/held-access", Action::ConfirmDeparture, held_access::release_person).no_public_text(),
         Route::get("/lost-phone", Action::ConfirmLostPhone, MenuEntry::LostPhone, lost_phone::show_lost_phone_form),
-        Route::post("/lost-phone", Action::ConfirmLostPhone, lost_phone::detach_lost_phone),
-        Route::get("/roll/import", Action::KeepRoll, MenuEntry::Roll, import::show_import_form),
-        Route::post("/roll/import", Action::KeepRoll, import::preview_import).with_table_upload(),
-        Route::post("/roll/import/take", Action::KeepRoll, import::apply_import).with_table_upload(),
-        Route::get("/roll/members", Action::ReadRoll, MenuEntry::Roll, members::list_members),
-        Route::post("/roll/members", Action::KeepRoll, members::add_members),
-        Route::post("/roll/members/{membership}/end", Action::KeepRoll, members::end_membership),
+        Route::post("/lost-phone", Action::ConfirmLostPhone, lost_phone::detach_lost_phone).no_public_text(),
+        Route::get("/roll/import", Action::KeepRoll, MenuEntry::Roll, import::show_import_form).never_logged(),
+        Route::post("/roll/import", Action::KeepRoll, import::preview_import)
+            .no_public_text()
+            .retires_with(RetirableFeature::Installation)
+            .with_table_upload(),
+        Route::post("/roll/import/take", Action::KeepRoll, import::apply_import)
+            .no_public_text()
+            .retires_with(RetirableFeature::Installation)
+            .with_table_upload(),
+        Route::get("/roll/members", Action::ReadRoll, MenuEntry::Roll, members::list_members)
+            .logged_as(AccessedDataKind::Roll),
+        Route::post("/roll/members", Action::KeepRoll, members::add_members).no_public_text(),
+        Route::post("/roll/members/{membership}/end", Action::KeepRoll, members::end_membership).no_public_text(),
         Route::get("/roll/waiting", Action::KeepRoll, MenuEntry::Roll, waiting::list_pending_requests),
-        Route::post("/roll/waiting/account", Action::KeepRoll, waiting::decide_registration),
-        Route::post("/roll/waiting/name", Action::KeepRoll, waiting::decide_name_change_request),
+        Route::post("/roll/waiting/account", Action::KeepRoll, waiting::decide_registration).no_public_text(),
+        Route::post("/roll/waiting/name", Action::KeepRoll, waiting::decide_name_change_request).no_public_text(),
     ]
 }
 

@@ -39,8 +39,8 @@ use store::people::security_log::SignInResult;
 use store::people::{account, credential, session};
 use store::{Tx, UnauditedWriteReason, limit};
 use web::{
-    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, SENT, SubmittedForm, begin_session, end_session,
-    local_path_or_root, redirect_see_other, render_pending_form, with_session_cookie,
+    FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, SENT, SubmittedForm, begin_session,
+    end_session, local_path_or_root, redirect_see_other, render_pending_form, with_session_cookie,
 };
 
 pub use factor_rule::needs_second_factor_policy;
@@ -49,47 +49,80 @@ pub(super) use phone::mask_phone;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/sign-in", Action::EnterSite, MenuEntry::Mine, show_sign_in),
-        Route::post("/sign-in", Action::EnterSite, show_sign_in_with_pending_form),
-        Route::post("/sign-in/phone", Action::EnterSite, phone::send_phone_code),
-        Route::post("/sign-in/code", Action::EnterSite, phone::verify_phone_code),
-        Route::post("/sign-in/register", Action::EnterSite, phone::register_account),
-        Route::post("/sign-in/card", Action::EnterSite, card::sign_in_with_card),
-        Route::post("/sign-in/staff", Action::EnterSite, staff::sign_in_with_password),
-        Route::post("/sign-in/factor", Action::EnterSite, second_factor::verify_second_factor),
-        Route::get("/sign-in/provider", Action::EnterSite, MenuEntry::Mine, provider::redirect_to_provider),
-        Route::get("/sign-in/provider/back", Action::EnterSite, MenuEntry::Mine, provider::handle_callback),
-        Route::get("/sign-in/who", Action::OwnThings, MenuEntry::Mine, choose_resident::show_resident_choice),
-        Route::post("/sign-in/who", Action::OwnThings, choose_resident::select_resident),
-        Route::post("/sign-out", Action::EnterSite, sign_out).open_on_own_phone("it only ends the sign-in"),
+        Route::get("/sign-in", Action::EnterSite, MenuEntry::Mine, show_sign_in)
+            .marked(Mark::SignInStep)
+            .marked(Mark::DisplaySettings),
+        Route::post("/sign-in", Action::EnterSite, show_sign_in_with_pending_form).no_public_text(),
+        Route::post("/sign-in/phone", Action::EnterSite, phone::send_phone_code)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/code", Action::EnterSite, phone::verify_phone_code)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/register", Action::EnterSite, phone::register_account)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/card", Action::EnterSite, card::sign_in_with_card)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/staff", Action::EnterSite, staff::sign_in_with_password)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/factor", Action::EnterSite, second_factor::verify_second_factor)
+            .no_public_text()
+            .marked(Mark::SignInStep),
+        Route::get("/sign-in/provider", Action::EnterSite, MenuEntry::Mine, provider::redirect_to_provider)
+            .marked(Mark::SignInStep),
+        Route::get("/sign-in/provider/back", Action::EnterSite, MenuEntry::Mine, provider::handle_callback)
+            .marked(Mark::SignInStep),
+        Route::get("/sign-in/who", Action::OwnThings, MenuEntry::Mine, choose_resident::show_resident_choice)
+            .marked(Mark::SignInStep),
+        Route::post("/sign-in/who", Action::OwnThings, choose_resident::select_resident).no_public_text(),
+        Route::post("/sign-out", Action::EnterSite, sign_out)
+            .no_public_text()
+            .open_on_own_phone("it only ends the sign-in"),
         Route::get("/own-phone", Action::OwnThings, MenuEntry::Mine, own_phone::show_own_phones),
-        Route::post("/own-phone", Action::OwnThings, own_phone::sign_out_own_phones),
-        Route::get("/staff-link/{token}", Action::EnterSite, MenuEntry::Mine, staff::show_set_password_by_link_form),
-        Route::post("/staff-link/{token}", Action::EnterSite, staff::set_password_by_link),
+        Route::post("/own-phone", Action::OwnThings, own_phone::sign_out_own_phones).no_public_text(),
+        Route::get("/staff-link/{token}", Action::EnterSite, MenuEntry::Mine, staff::show_set_password_by_link_form)
+            .marked(Mark::SignInStep),
+        Route::post("/staff-link/{token}", Action::EnterSite, staff::set_password_by_link).no_public_text(),
         Route::get("/password", Action::OwnThings, MenuEntry::Mine, staff::show_password_form),
-        Route::post("/password", Action::OwnThings, staff::change_password),
-        Route::get("/factors", Action::OwnThings, MenuEntry::Mine, factors::show_factors),
-        Route::post("/factors/confirm", Action::OwnThings, confirm::reauthenticate),
-        Route::get("/factors/app", Action::OwnThings, MenuEntry::Mine, enrol::show_authenticator_app_form),
-        Route::post("/factors/app", Action::OwnThings, enrol::enrol_authenticator_app),
-        Route::post("/factors/passkey", Action::OwnThings, enrol::enrol_passkey),
-        Route::post("/factors/recovery", Action::OwnThings, enrol::regenerate_recovery_codes),
-        Route::post("/factors/remove", Action::OwnThings, factors::remove_credential),
+        Route::post("/password", Action::OwnThings, staff::change_password).no_public_text(),
+        Route::get("/factors", Action::OwnThings, MenuEntry::Mine, factors::show_factors).marked(Mark::EnrolsFactor),
+        Route::post("/factors/confirm", Action::OwnThings, confirm::reauthenticate)
+            .no_public_text()
+            .marked(Mark::EnrolsFactor),
+        Route::get("/factors/app", Action::OwnThings, MenuEntry::Mine, enrol::show_authenticator_app_form)
+            .marked(Mark::EnrolsFactor),
+        Route::post("/factors/app", Action::OwnThings, enrol::enrol_authenticator_app).no_public_text(),
+        Route::post("/factors/passkey", Action::OwnThings, enrol::enrol_passkey)
+            .no_public_text()
+            .marked(Mark::EnrolsFactor),
+        Route::post("/factors/recovery", Action::OwnThings, enrol::regenerate_recovery_codes)
+            .no_public_text()
+            .marked(Mark::EnrolsFactor),
+        Route::post("/factors/remove", Action::OwnThings, factors::remove_credential)
+            .no_public_text()
+            .marked(Mark::EnrolsFactor),
         Route::get("/operator/factors", Action::Operate, MenuEntry::Operator, factor_rule::show_second_factor_policy),
-        Route::post("/operator/factors", Action::Operate, factor_rule::update_second_factor_policy),
+        Route::post("/operator/factors", Action::Operate, factor_rule::update_second_factor_policy).no_public_text(),
         Route::get(
             "/terms/{id}/factors",
             Action::KeepOrganisation,
             MenuEntry::Organisations,
             term_reset::show_reset_form,
         ),
-        Route::post("/terms/{id}/factors", Action::KeepOrganisation, term_reset::reset_term_account_factors),
-        Route::get("/demo", Action::EnterSite, MenuEntry::Help, demo::show_demo_page),
-        Route::post("/demo", Action::EnterSite, demo::sign_in_as_role),
-        Route::post("/demo/days", Action::EnterSite, demo::advance_demo_clock),
-        Route::get("/sign-in/wechat", Action::EnterSite, MenuEntry::Mine, wechat::sign_in_or_link),
+        Route::post("/terms/{id}/factors", Action::KeepOrganisation, term_reset::reset_term_account_factors)
+            .no_public_text(),
+        Route::get("/demo", Action::EnterSite, MenuEntry::Help, demo::show_demo_page)
+            .marked(Mark::SignInStep)
+            .marked(Mark::Showcase),
+        Route::post("/demo", Action::EnterSite, demo::sign_in_as_role).no_public_text(),
+        Route::post("/demo/days", Action::EnterSite, demo::advance_demo_clock).no_public_text(),
+        Route::get("/sign-in/wechat", Action::EnterSite, MenuEntry::Mine, wechat::sign_in_or_link)
+            .marked(Mark::SignInStep),
         Route::get("/mine/wechat", Action::OwnThings, MenuEntry::Mine, wechat::show_link),
-        Route::post("/mine/wechat", Action::OwnThings, wechat::remove_link),
+        Route::post("/mine/wechat", Action::OwnThings, wechat::remove_link).no_public_text(),
         Route::get("/MP_verify_{name}", Action::EnterSite, MenuEntry::Help, wechat::serve_verification_file),
     ]
 }

@@ -46,23 +46,29 @@ const COMMITTEE_MEMBERS_MAX: usize = 15;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list_appointments),
-        Route::post("/standings", Action::GrantStanding, create_appointment),
-        Route::post("/standings/change", Action::GrantStanding, replace_committee),
+        Route::post("/standings", Action::GrantStanding, create_appointment).no_public_text(),
+        Route::post("/standings/change", Action::GrantStanding, replace_committee).no_public_text(),
         Route::get("/standings/import", Action::GrantStanding, MenuEntry::Appointments, import::show_import_form),
-        Route::post("/standings/import", Action::GrantStanding, import::import_staff).with_table_upload(),
+        Route::post("/standings/import", Action::GrantStanding, import::import_staff)
+            .no_public_text()
+            .with_table_upload(),
         Route::get("/standings/links", Action::GrantStanding, MenuEntry::Appointments, links::show_password_links_form),
-        Route::post("/standings/links", Action::GrantStanding, links::print_password_links),
-        Route::post("/standings/{standing}/end", Action::GrantStanding, end_appointment),
+        Route::post("/standings/links", Action::GrantStanding, links::print_password_links).no_public_text(),
+        Route::post("/standings/{standing}/end", Action::GrantStanding, end_appointment).no_public_text(),
         Route::get(
             "/standings/account/{account}",
             Action::GrantStanding,
             MenuEntry::Appointments,
             account::show_staff_account,
         ),
-        Route::post("/standings/account/{account}/link", Action::GrantStanding, account::issue_password_link),
-        Route::post("/standings/account/{account}/reset", Action::GrantStanding, account::reset_staff_factors),
-        Route::post("/standings/account/{account}/own-phone", Action::GrantStanding, account::sign_out_staff_phones),
-        Route::post("/standings/account/{account}/close", Action::GrantStanding, account::close_staff_account),
+        Route::post("/standings/account/{account}/link", Action::GrantStanding, account::issue_password_link)
+            .no_public_text(),
+        Route::post("/standings/account/{account}/reset", Action::GrantStanding, account::reset_staff_factors)
+            .no_public_text(),
+        Route::post("/standings/account/{account}/own-phone", Action::GrantStanding, account::sign_out_staff_phones)
+            .no_public_text(),
+        Route::post("/standings/account/{account}/close", Action::GrantStanding, account::close_staff_account)
+            .no_public_text(),
     ]
 }
 

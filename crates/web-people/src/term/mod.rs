@@ -18,19 +18,21 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Organisations,
             create::list_account_terms,
         ),
-        Route::post("/organisations/{id}/terms", Action::KeepOrganisation, create::create_account_term),
+        Route::post("/organisations/{id}/terms", Action::KeepOrganisation, create::create_account_term)
+            .no_public_text(),
         Route::get(
             "/organisations/accounts",
             Action::KeepOrganisation,
             MenuEntry::Organisations,
             sheet::show_sheet_form,
         ),
-        Route::post("/organisations/accounts", Action::KeepOrganisation, sheet::give_accounts_and_print_slips),
+        Route::post("/organisations/accounts", Action::KeepOrganisation, sheet::give_accounts_and_print_slips)
+            .no_public_text(),
         Route::get("/terms/{id}", Action::KeepOrganisation, MenuEntry::Organisations, page::show_account_term),
-        Route::post("/terms/{id}/link", Action::KeepOrganisation, page::issue_password_link),
-        Route::post("/terms/{id}/until", Action::KeepOrganisation, page::update_term_end_date),
-        Route::post("/terms/{id}/hand-over", Action::KeepOrganisation, page::hand_over_account_term),
-        Route::post("/terms/{id}/end", Action::KeepOrganisation, page::end_account_term),
+        Route::post("/terms/{id}/link", Action::KeepOrganisation, page::issue_password_link).no_public_text(),
+        Route::post("/terms/{id}/until", Action::KeepOrganisation, page::update_term_end_date).no_public_text(),
+        Route::post("/terms/{id}/hand-over", Action::KeepOrganisation, page::hand_over_account_term).no_public_text(),
+        Route::post("/terms/{id}/end", Action::KeepOrganisation, page::end_account_term).no_public_text(),
     ]
 }
 
