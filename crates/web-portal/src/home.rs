@@ -22,14 +22,20 @@ use store::programme::announcement::ListedAnnouncement;
 use store::wait::ListedPendingTask;
 use web::agenda::{self, Agenda, AgendaDayView, PendingTaskView};
 use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
-use web::{MenuEntry, Page, PageLayout, RequestContext, Route};
+use web::{Mark, MenuEntry, Page, PageLayout, RequestContext, Route};
 use web_works::evaluate::load_place_brands;
 use web_works::programme::announcement::{AnnouncementItemView as News, list_home_announcements as announced};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/", Action::ReadPublic, MenuEntry::Place, show_start_page).with_page_caching(),
-        Route::get("/p/{code}", Action::ReadPublic, MenuEntry::Place, show_place_home_page).with_page_caching(),
+        Route::get("/", Action::ReadPublic, MenuEntry::Place, show_start_page)
+            .marked(Mark::InlinesStyle)
+            .marked(Mark::Home)
+            .with_page_caching(),
+        Route::get("/p/{code}", Action::ReadPublic, MenuEntry::Place, show_place_home_page)
+            .marked(Mark::InlinesStyle)
+            .marked(Mark::Home)
+            .with_page_caching(),
     ]
 }
 

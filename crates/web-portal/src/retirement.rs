@@ -11,14 +11,15 @@ use civic::retirement::{self as law, RetirableFeature, RetirementNotice};
 use civic::token::StrEnum;
 use store::{Tx, retirement};
 use web::parts::retirement::format_retirement_headline;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/retirements", Action::ReadPublic, MenuEntry::Rules, list_retirement_notices).with_page_caching(),
         Route::get("/operator/retirements", Action::Operate, MenuEntry::Operator, show_manage_page),
-        Route::post("/operator/retirements", Action::Operate, announce_feature_retirement),
-        Route::post("/operator/retirements/call-off", Action::Operate, cancel_feature_retirement),
+        Route::post("/operator/retirements", Action::Operate, announce_feature_retirement)
+            .texts(Texts::public("reason alternative").in_templates("retirement/keep")),
+        Route::post("/operator/retirements/call-off", Action::Operate, cancel_feature_retirement).no_public_text(),
     ]
 }
 

@@ -38,6 +38,7 @@ pub fn routes() -> Vec<Route> {
             [
                 Route::get(path, action, entry, move |ctx, ids| show_chat_list_form(ctx, ids, of)),
                 Route::post(path, action, move |ctx, ids, form| preview_or_save_chat_list(ctx, ids, form, of))
+                    .no_public_text()
                     .with_table_upload(),
             ]
         })

@@ -14,23 +14,25 @@ use civic::people::departure::Departure;
 use civic::people::standing::{Action, Visibility};
 use store::decide::poll_paper;
 use store::people::{account, notification, place};
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, SignedInUser, staff_role_label};
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, SignedInUser, staff_role_label};
 
 /// Maximum number of notifications on the page. "My data" lists them all.
 const LISTED_NOTIFICATIONS_MAX: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/mine", Action::OwnThings, MenuEntry::Mine, show_personal_page),
+        Route::get("/mine", Action::OwnThings, MenuEntry::Mine, show_personal_page)
+            .marked(Mark::OwnThings)
+            .marked(Mark::DisplaySettings),
         Route::get("/privacy", Action::EnterSite, MenuEntry::Help, data::privacy::show_privacy_rules)
             .with_page_caching(),
-        Route::get("/mine/data", Action::OwnThings, MenuEntry::Mine, data::show_my_data),
+        Route::get("/mine/data", Action::OwnThings, MenuEntry::Mine, data::show_my_data).marked(Mark::OwnThings),
         Route::get("/mine/openings", Action::OwnThings, MenuEntry::Mine, openings::show_access_log),
-        Route::post("/mine/name", Action::OwnThings, data::request_name_change),
+        Route::post("/mine/name", Action::OwnThings, data::request_name_change).no_public_text(),
         Route::get("/mine/export", Action::OwnThings, MenuEntry::Mine, data::download_own_data),
-        Route::post("/mine/consent", Action::OwnThings, data::withdraw_consent),
+        Route::post("/mine/consent", Action::OwnThings, data::withdraw_consent).no_public_text(),
         Route::get("/mine/erase", Action::OwnThings, MenuEntry::Mine, data::show_erase_form),
-        Route::post("/mine/erase", Action::OwnThings, data::erase_own_data),
+        Route::post("/mine/erase", Action::OwnThings, data::erase_own_data).no_public_text(),
     ]
 }
 

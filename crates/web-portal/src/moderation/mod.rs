@@ -10,22 +10,23 @@ mod mine;
 mod request;
 
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route};
 
 pub(crate) use mine::{MentionView, count_pending_consents, list_mentions};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/mine/texts", Action::OwnThings, MenuEntry::Mine, mine::show_my_held_texts),
-        Route::post("/mine/texts/answer", Action::OwnThings, mine::answer_mention_consent_request),
-        Route::post("/mine/texts/drop", Action::OwnThings, mine::discard_held_text),
+        Route::post("/mine/texts/answer", Action::OwnThings, mine::answer_mention_consent_request).no_public_text(),
+        Route::post("/mine/texts/drop", Action::OwnThings, mine::discard_held_text).no_public_text(),
         Route::get("/clearances/{id}", Action::ClearText, MenuEntry::Work, clearance::show_moderation_review),
-        Route::post("/clearances/{id}", Action::ClearText, clearance::decide_moderation_review),
+        Route::post("/clearances/{id}", Action::ClearText, clearance::decide_moderation_review).no_public_text(),
         Route::get("/removal", Action::ReadPublic, MenuEntry::Needs, request::show_removal_request_form)
             .with_browser_history_restore(),
-        Route::post("/removal", Action::ReadPublic, request::create_removal_request),
-        Route::get("/removal/{code}", Action::ReadPublic, MenuEntry::Needs, request::show_removal_receipt),
+        Route::post("/removal", Action::ReadPublic, request::create_removal_request).no_public_text(),
+        Route::get("/removal/{code}", Action::ReadPublic, MenuEntry::Needs, request::show_removal_receipt)
+            .marked(Mark::Slip),
         Route::get("/removals/{id}", Action::DecideRemoval, MenuEntry::Work, decision::show_removal_request),
-        Route::post("/removals/{id}", Action::DecideRemoval, decision::decide_removal_request),
+        Route::post("/removals/{id}", Action::DecideRemoval, decision::decide_removal_request).no_public_text(),
     ]
 }

@@ -17,7 +17,7 @@ use civic::time::Day;
 use civic::token::StrEnum;
 use store::people::county_setting;
 use store::{UnauditedWriteReason, backup, jobs, record};
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, redirect_see_other};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write, redirect_see_other};
 
 /// Maximum number of failed jobs listed. The others are only counted.
 const LISTED_JOBS_MAX: u32 = 50;
@@ -29,11 +29,12 @@ const LISTED_ROUTES_MAX: usize = 12;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/operator", Action::Operate, MenuEntry::Operator, show_operator_page),
-        Route::post("/operator/again", Action::Operate, retry_job),
-        Route::post("/operator/mended", Action::Operate, clear_fault),
-        Route::post("/operator/name", Action::Operate, name_operator),
+        Route::post("/operator/again", Action::Operate, retry_job).no_public_text(),
+        Route::post("/operator/mended", Action::Operate, clear_fault).no_public_text(),
+        Route::post("/operator/name", Action::Operate, name_operator)
+            .texts(Texts::public("").signed("operator contact").in_templates("operator/operator")),
         Route::get("/operator/services", Action::Operate, MenuEntry::Operator, connections::show_services),
-        Route::post("/operator/services", Action::Operate, connections::update_service),
+        Route::post("/operator/services", Action::Operate, connections::update_service).no_public_text(),
     ]
 }
 

@@ -12,6 +12,7 @@ mod upload;
 
 use app::{Error, Result};
 use civic::hex::encode_hex;
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use civic::pile::{ScannedBatchRefusal, ScannedSheetPhoto};
 use sha2::{Digest, Sha256};
@@ -36,9 +37,12 @@ pub fn routes() -> Vec<Route> {
         [
             Route::get(photos, action, entry, move |ctx, ids, asked| page::show_scan_batch(ctx, ids, asked, of)),
             Route::post(photos, action, move |ctx, ids, form| upload::upload_photos(ctx, ids, form, of))
+                .no_public_text()
                 .with_file_uploads(),
-            Route::post(settle, action, move |ctx, ids, form| review::submit_scan_review_action(ctx, ids, form, of)),
-            Route::post(confirm, action, move |ctx, ids, form| page::confirm_scan_batch(ctx, ids, form, of)),
+            Route::post(settle, action, move |ctx, ids, form| review::submit_scan_review_action(ctx, ids, form, of))
+                .no_public_text(),
+            Route::post(confirm, action, move |ctx, ids, form| page::confirm_scan_batch(ctx, ids, form, of))
+                .no_public_text(),
         ]
     };
     let meeting = ["/meetings/{id}/photos", "/meetings/{id}/photos/settle", "/meetings/{id}/photos/confirm"];
@@ -61,7 +65,7 @@ pub fn routes() -> Vec<Route> {
         declare(PileOf::Poll, Action::KeepPoll, MenuEntry::Consultations, poll),
         declare(PileOf::Survey, Action::HostSurvey, MenuEntry::Consultations, survey),
     ];
-    let pages = [ballots, signatures];
+    let pages = [ballots.never_logged(), signatures.always_logged(AccessedDataKind::Roll)];
     pages.into_iter().chain(ballot_forms).chain(signature_forms).chain(others.into_iter().flatten()).collect()
 }
 

@@ -10,7 +10,7 @@ use app::Locale;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
 use civic::token::StrEnum;
-use web::{MenuEntry, Route};
+use web::{MenuEntry, Route, Texts};
 
 /// The routes of revisions. `{key}` is the public number of a matter or facility, else the id.
 pub fn routes() -> Vec<Route> {
@@ -19,7 +19,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/history/{kind}/{key}", Action::ReadPublic, MenuEntry::Matters, history::show_history)
             .with_page_caching(),
         Route::get("/history/{kind}/{key}/correct", Action::Revise, MenuEntry::Matters, form::show_correction_form),
-        Route::post("/history/{kind}/{key}/correct", Action::Revise, form::submit_correction).with_file_uploads(),
+        Route::post("/history/{kind}/{key}/correct", Action::Revise, form::submit_correction)
+            .texts(Texts::public("text reason").in_templates("revision/"))
+            .with_file_uploads(),
     ]
 }
 

@@ -31,16 +31,18 @@ use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::lifecycle::stages::check_gate;
 use store::people::place;
 use store::{Tx, stage as waivers};
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
 use web_intake::matter_status::describe_matter_state;
 use web_intake::need::matter_kind_options;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, MenuEntry::Matters, show_stage_entry_conditions),
-        Route::post("/m/{number}/stages/{stage}/open", Action::OpenStage, open_stage),
-        Route::post("/m/{number}/stages/{stage}/waive", Action::Waive, waive_condition),
-        Route::post("/m/{number}/stages/{stage}/kind", Action::ChangeKind, change_matter_kind),
+        Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, MenuEntry::Matters, show_stage_entry_conditions)
+            .marked(Mark::Showcase),
+        Route::post("/m/{number}/stages/{stage}/open", Action::OpenStage, open_stage).no_public_text(),
+        Route::post("/m/{number}/stages/{stage}/waive", Action::Waive, waive_condition)
+            .texts(Texts::public("reason").signed("name").in_templates("stage/gate")),
+        Route::post("/m/{number}/stages/{stage}/kind", Action::ChangeKind, change_matter_kind).no_public_text(),
     ]
 }
 

@@ -26,8 +26,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/p/{code}/loud", Action::ReadPublic, MenuEntry::Notices, today::show_daily_loudspeaker_script)
             .with_page_caching(),
         Route::get("/messages", Action::Subscribe, MenuEntry::Mine, subscription::show_subscription),
-        Route::post("/messages", Action::Subscribe, subscription::update_subscription),
+        Route::post("/messages", Action::Subscribe, subscription::update_subscription).no_public_text(),
         Route::get("/stop", Action::EnterSite, MenuEntry::Mine, subscription::show_unsubscribe_form),
-        Route::post("/stop", Action::EnterSite, subscription::unsubscribe),
+        Route::post("/stop", Action::EnterSite, subscription::unsubscribe).no_public_text(),
     ]
 }

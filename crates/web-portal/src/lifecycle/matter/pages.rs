@@ -33,7 +33,7 @@ use web::parts::place::build_place_header;
 use web::parts::revision::{self, HistoryLink};
 use web::pattern::Link;
 use web::{
-    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit,
+    ExportFormat, FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit,
     redirect_see_other,
 };
 
@@ -42,9 +42,12 @@ const MATTER_ROWS_PER_PAGE: u32 = 20;
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/p/{code}/matters", Action::ReadPublic, MenuEntry::Matters, list_matters).with_page_caching(),
-        Route::get("/m/{number}", Action::ReadPublic, MenuEntry::Matters, show_matter).with_page_caching(),
+        Route::get("/m/{number}", Action::ReadPublic, MenuEntry::Matters, show_matter)
+            .marked(Mark::InlinesStyle)
+            .marked(Mark::Showcase)
+            .with_page_caching(),
         Route::get("/m/{number}/follow", Action::OwnThings, MenuEntry::Matters, super::follow::show_follow_form),
-        Route::post("/m/{number}/follow", Action::OwnThings, super::follow::update_following),
+        Route::post("/m/{number}/follow", Action::OwnThings, super::follow::update_following).no_public_text(),
     ]
 }
 

@@ -3,6 +3,7 @@
 mod publish;
 mod upload;
 
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use web::{MenuEntry, Route};
 
@@ -10,9 +11,13 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/photo/{n}", Action::ReadPublic, MenuEntry::Matters, upload::download_photo),
         Route::get("/m/{number}/pictures", Action::HandleNeeds, MenuEntry::Matters, upload::show_picture_form),
-        Route::post("/m/{number}/pictures", Action::HandleNeeds, upload::upload_picture).with_file_uploads(),
-        Route::get("/needs/{id}/publish", Action::HandleNeeds, MenuEntry::Needs, publish::show_publish_form),
+        Route::post("/m/{number}/pictures", Action::HandleNeeds, upload::upload_picture)
+            .no_public_text()
+            .with_file_uploads(),
+        Route::get("/needs/{id}/publish", Action::HandleNeeds, MenuEntry::Needs, publish::show_publish_form)
+            .always_logged(AccessedDataKind::Need),
         Route::post("/needs/{id}/publish", Action::HandleNeeds, publish::publish_need_photo_and_location)
+            .no_public_text()
             .with_file_uploads(),
     ]
 }

@@ -8,17 +8,22 @@ mod sections;
 mod setup;
 mod start;
 
+use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use civic::retirement::RetirableFeature;
+use web::{MenuEntry, Route, Texts};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/work", Action::ReadWork, MenuEntry::Work, pages::show_work_list)
+            .logged_as(AccessedDataKind::Need)
             .open_on_own_phone("the desk then shows ordinary needs, and only counts all else"),
         Route::get("/work.csv", Action::ReadWork, MenuEntry::Work, pages::download_work_list),
         Route::get("/work/digest", Action::ReadWork, MenuEntry::Mine, digest::show_digest_form),
-        Route::post("/work/digest", Action::ReadWork, digest::save_digest_settings),
+        Route::post("/work/digest", Action::ReadWork, digest::save_digest_settings).no_public_text(),
         Route::get("/p/{code}/start", Action::KeepCash, MenuEntry::Places, start::show_start_form),
-        Route::post("/p/{code}/start", Action::KeepCash, start::start_village),
+        Route::post("/p/{code}/start", Action::KeepCash, start::start_village)
+            .texts(Texts::public("hamlets office name").private("phone amount").in_templates("lifecycle/work/start"))
+            .retires_with(RetirableFeature::Installation),
     ]
 }

@@ -10,6 +10,7 @@ use axum::response::{IntoResponse, Response};
 use civic::id::{DossierId, PlaceId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
+use civic::people::opening::AccessedDataKind;
 use civic::people::place::{Place, format_full_place_name};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::dossier::{AttachmentKind, Dossier, DossierRefusal};
@@ -26,8 +27,9 @@ const ARCHIVE_DOWNLOAD_DAYS: i32 = 6;
 pub(crate) fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/dossier", Action::ReadRecord, MenuEntry::Matters, show_dossiers),
-        Route::post("/m/{number}/dossier", Action::ReadRecord, create_dossier),
-        Route::get("/dossiers/{id}", Action::ReadRecord, MenuEntry::Record, download_dossier),
+        Route::post("/m/{number}/dossier", Action::ReadRecord, create_dossier).no_public_text(),
+        Route::get("/dossiers/{id}", Action::ReadRecord, MenuEntry::Record, download_dossier)
+            .always_logged(AccessedDataKind::Papers),
     ]
 }
 
