@@ -18,18 +18,23 @@ use store::evaluate::survey;
 use store::lifecycle::matter;
 use store::people::place;
 use web::parts::matter::{load_authorised_matter, parse_date_fields};
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
 
 /// Maximum number of people that can be entered as having been asked in a follow-up poll.
 const FOLLOW_UP_POLL_PEOPLE_MAX: u32 = 9_999;
 
+pub(super) const RECTIFICATION_TEXTS: Texts =
+    Texts::public("own lot_method agreed_by issue owner evidence finding").in_templates("evaluate/new evaluate/rectif");
+
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/rectify", Action::KeepSurvey, MenuEntry::Matters, show_new_form),
-        Route::post("/m/{number}/rectify", Action::KeepSurvey, create_rectification),
+        Route::get("/m/{number}/rectify", Action::KeepSurvey, MenuEntry::Matters, show_new_form)
+            .marked(Mark::AsksForDoer),
+        Route::post("/m/{number}/rectify", Action::KeepSurvey, create_rectification).texts(RECTIFICATION_TEXTS),
         Route::get("/rectifications/{id}", Action::ReadPublic, MenuEntry::Consultations, show_rectification),
-        Route::post("/rectifications/{id}/done", Action::KeepSurvey, report_rectification_done),
-        Route::post("/rectifications/{id}/recheck", Action::Recheck, recheck_rectification),
+        Route::post("/rectifications/{id}/done", Action::KeepSurvey, report_rectification_done)
+            .texts(RECTIFICATION_TEXTS),
+        Route::post("/rectifications/{id}/recheck", Action::Recheck, recheck_rectification).texts(RECTIFICATION_TEXTS),
     ]
 }
 

@@ -13,15 +13,20 @@ use civic::share::benefit::{self as law, BeneficiaryCountsForm};
 use civic::stage::Stage;
 use store::share::benefit;
 use web::parts::matter::load_authorised_matter;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
 
 /// The largest count that the form accepts.
 const BENEFICIARY_COUNT_MAX: u32 = 9_999_999;
 
+pub(super) const SHARING_TEXTS: Texts =
+    Texts::public("basis source title problem process money result failed contact reason")
+        .private("income")
+        .in_templates("share/benefit share/case-form");
+
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/benefit", Action::WriteCase, MenuEntry::Matters, show_benefit_form),
-        Route::post("/m/{number}/benefit", Action::WriteCase, publish_benefit),
+        Route::post("/m/{number}/benefit", Action::WriteCase, publish_benefit).texts(SHARING_TEXTS),
     ]
 }
 

@@ -8,20 +8,24 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::{Action, StaffRole};
-use civic::record::AuditVerb;
-use civic::share::case::{self as law, CaseStep, CaseStudyForm};
+use civic::record::{AuditVerb, EntityKind};
+use civic::share::case::{CaseStep, CaseStudyForm, self as law};
 use civic::stage::{Stage, StageCondition};
 use civic::steps::Steps;
 use store::share::case;
+use web::parts::matrix_permissions::LEAD_ROLES;
 use web::parts::matter::load_authorised_matter;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, StoredText, Texts, idempotent_write};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/case", Action::WriteCase, MenuEntry::Matters, show_case_study_form),
-        Route::post("/m/{number}/case", Action::WriteCase, save_case_study),
-        Route::post("/m/{number}/case/publish", Action::WriteCase, publish_case_study),
-        Route::get("/cases", Action::ReadPublic, MenuEntry::Cases, case_library::list_case_studies),
+        Route::get("/m/{number}/case", Action::WriteCase, MenuEntry::Matters, show_case_study_form)
+            .open_to_roles(LEAD_ROLES),
+        Route::post("/m/{number}/case", Action::WriteCase, save_case_study).texts(super::benefit::SHARING_TEXTS),
+        Route::post("/m/{number}/case/publish", Action::WriteCase, publish_case_study)
+            .texts(Texts::stored(StoredText::Draft(EntityKind::Case))),
+        Route::get("/cases", Action::ReadPublic, MenuEntry::Cases, case_library::list_case_studies)
+            .marked(Mark::FirstPage),
         Route::get("/cases/{id}", Action::ReadPublic, MenuEntry::Cases, case_page::show_case_study),
         Route::get("/cases/{id}/copy", Action::KeepFacility, MenuEntry::Cases, super::case_copy::show_copy_choices),
     ]

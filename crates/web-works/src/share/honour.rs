@@ -13,7 +13,8 @@ use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::{Place, PlaceCode, find_village};
 use civic::people::standing::{Action, Visibility};
 use civic::record::AuditVerb;
-use civic::share::honour::{self as law, Honour, HonourConsent, HonourRefusal, HonourState, HonourStep};
+use civic::retirement::{RetirableFeature};
+use civic::share::honour::{Honour, HonourConsent, HonourRefusal, HonourState, HonourStep, self as law};
 use civic::stage::Stage;
 use civic::steps::Steps;
 use civic::text;
@@ -25,7 +26,8 @@ use web::parts::matter::load_authorised_matter;
 use web::parts::notification::notify_resident;
 use web::parts::place::build_place_header;
 use web::{
-    FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write, idempotent_write,
+    FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_unaudited_write,
+    idempotent_write,
 };
 
 /// Maximum number of honours on one page of a board.
@@ -33,15 +35,18 @@ const HONOURS_PER_PAGE: u32 = 20;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
-        Route::get("/m/{number}/honour", Action::WriteCase, MenuEntry::Matters, show_honour_form),
-        Route::post("/m/{number}/honour", Action::WriteCase, create_honour),
-        Route::post("/m/{number}/honour/{id}/agreed", Action::WriteCase, record_oral_consent),
-        Route::post("/m/{number}/honour/{id}/remove", Action::WriteCase, remove_honour),
+        Route::get("/m/{number}/honour", Action::WriteCase, MenuEntry::Matters, show_honour_form)
+            .marked(Mark::OutlivesRetirement),
+        Route::post("/m/{number}/honour", Action::WriteCase, create_honour)
+            .texts(Texts::public("words").signed("name").in_templates("share/honour-form"))
+            .retires_with(RetirableFeature::Honour),
+        Route::post("/m/{number}/honour/{id}/agreed", Action::WriteCase, record_oral_consent).no_public_text(),
+        Route::post("/m/{number}/honour/{id}/remove", Action::WriteCase, remove_honour).no_public_text(),
         Route::get("/p/{code}/honours", Action::ReadPublic, MenuEntry::Cases, show_honour_board).with_page_caching(),
         Route::get("/mine/honours", Action::OwnThings, MenuEntry::Mine, list_own_honours),
-        Route::post("/mine/honours/allow", Action::OwnThings, end_own_honour_cooldown),
-        Route::post("/mine/honours/{id}/agree", Action::OwnThings, consent_to_own_honour),
-        Route::post("/mine/honours/{id}/remove", Action::OwnThings, remove_own_honour),
+        Route::post("/mine/honours/allow", Action::OwnThings, end_own_honour_cooldown).no_public_text(),
+        Route::post("/mine/honours/{id}/agree", Action::OwnThings, consent_to_own_honour).no_public_text(),
+        Route::post("/mine/honours/{id}/remove", Action::OwnThings, remove_own_honour).no_public_text(),
     ]
 }
 

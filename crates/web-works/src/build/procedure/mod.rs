@@ -8,24 +8,33 @@ mod outlook;
 mod page;
 
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{MenuEntry, Route, Texts};
 
 pub(super) use labels::{describe_step_states, format_project_splitting_warning};
 pub(crate) use load::load_procurement_thresholds;
 pub(super) use outlook::render_procedure_preview;
 
+const PROCEDURE_TEXTS: Texts = Texts::public("reason opinion note struck_because fewer why chosen_by")
+    .signed("bidder")
+    .in_templates("build/procedure/ decide/resolution/ruling");
+
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/projects/{id}/procedure", Action::ReadPublic, MenuEntry::Works, page::show_procedure)
             .with_page_caching(),
-        Route::post("/projects/{id}/appraisal", Action::PlanProject, forms::request_appraisal),
-        Route::post("/projects/{id}/review", Action::ReviewProject, forms::answer_appraisal_request),
-        Route::post("/projects/{id}/approve", Action::ApproveProject, forms::answer_appraisal_request),
-        Route::post("/projects/{id}/tender/offer", Action::PlanProject, forms::add_tender_bid),
-        Route::post("/projects/{id}/tender/end", Action::PlanProject, forms::end_contract),
-        Route::post("/projects/{id}/tender/strike", Action::PlanProject, forms::cancel_tender_bid),
-        Route::post("/projects/{id}/tender/fewer", Action::ReviewProject, forms::allow_fewer_bids),
-        Route::post("/projects/{id}/tender/choose", Action::PlanProject, forms::choose_winning_bid),
-        Route::post("/projects/{id}/tender/sign", Action::PlanProject, forms::record_contract),
+        Route::post("/projects/{id}/appraisal", Action::PlanProject, forms::request_appraisal).texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/review", Action::ReviewProject, forms::answer_appraisal_request)
+            .texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/approve", Action::ApproveProject, forms::answer_appraisal_request)
+            .texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/offer", Action::PlanProject, forms::add_tender_bid).texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/end", Action::PlanProject, forms::end_contract).texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/strike", Action::PlanProject, forms::cancel_tender_bid)
+            .texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/fewer", Action::ReviewProject, forms::allow_fewer_bids)
+            .texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/choose", Action::PlanProject, forms::choose_winning_bid)
+            .texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/sign", Action::PlanProject, forms::record_contract).texts(PROCEDURE_TEXTS),
     ]
 }

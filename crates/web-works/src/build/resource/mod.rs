@@ -11,24 +11,29 @@ use civic::build::resource::ResourceSide;
 use civic::id::{ResidentId, ResourceId};
 use civic::people::place::Place;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::retirement::RetirableFeature;
 use store::UnitOfWork;
 use store::build::resource::ListedResource;
 use store::people::place;
-use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, RequestContext, Route, Texts, idempotent_write};
 
 pub(super) use board::list_project_wants;
+
+const OFFER_TEXTS: Texts = Texts::public("description").in_templates("build/resource/post");
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/offers", Action::ReadPublic, MenuEntry::Offers, board::show_board),
         Route::get("/offers/new", Action::Contribute, MenuEntry::Offers, post::show_offer_form),
-        Route::post("/offers/new", Action::Contribute, post::post_offer),
+        Route::post("/offers/new", Action::Contribute, post::post_offer).texts(OFFER_TEXTS),
         Route::get("/offers/own", Action::Contribute, MenuEntry::Offers, own::list_own_offers),
-        Route::post("/offers/own", Action::Contribute, own::answer_or_withdraw),
+        Route::post("/offers/own", Action::Contribute, own::answer_or_withdraw).no_public_text(),
         Route::get("/offers/want", Action::PlanProject, MenuEntry::Offers, post::show_want_form),
-        Route::post("/offers/want", Action::PlanProject, post::post_want),
+        Route::post("/offers/want", Action::PlanProject, post::post_want)
+            .texts(OFFER_TEXTS)
+            .retires_with(RetirableFeature::Installation),
         Route::get("/offers/{id}", Action::ReadPublic, MenuEntry::Offers, introduce::show_resource),
-        Route::post("/offers/{id}", Action::PlanProject, introduce::act_on_want),
+        Route::post("/offers/{id}", Action::PlanProject, introduce::act_on_want).no_public_text(),
     ]
 }
 

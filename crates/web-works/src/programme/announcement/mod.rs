@@ -10,19 +10,27 @@ mod sheets;
 mod subject;
 
 use civic::people::standing::Action;
+use civic::retirement::RetirableFeature;
 use subject::AskedAbout;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route, Texts};
 
 pub use list::{AnnouncementItemView, list_home_announcements};
+
+pub(super) const ANNOUNCEMENT_TEXTS: Texts = Texts::public("title plain document original reason").in_templates(
+    "programme/announcement/new programme/announcement/correct programme/announcement/end programme/disclosure/",
+);
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/announcements", Action::ReadPublic, MenuEntry::Notices, list::list_announcements)
             .with_page_caching(),
         Route::get("/announcements/new", Action::Announce, MenuEntry::Notices, forms::show_create_form),
-        Route::post("/announcements/new", Action::Announce, forms::new).with_file_uploads(),
+        Route::post("/announcements/new", Action::Announce, forms::new)
+            .texts(ANNOUNCEMENT_TEXTS)
+            .retires_with(RetirableFeature::Installation)
+            .with_file_uploads(),
         Route::get("/announcements/{id}/files", Action::Announce, MenuEntry::Notices, files::show_form),
-        Route::post("/announcements/{id}/files", Action::Announce, files::publish_or_take_down),
+        Route::post("/announcements/{id}/files", Action::Announce, files::publish_or_take_down).no_public_text(),
         Route::get("/announcements/{id}/files/{file}", Action::ReadPublic, MenuEntry::Notices, files::download_file),
         Route::get("/announcements/{id}", Action::ReadPublic, MenuEntry::Notices, pages::show_announcement)
             .with_page_caching(),
@@ -31,9 +39,10 @@ pub fn routes() -> Vec<Route> {
         Route::get("/announcements/{id}/loud", Action::ReadPublic, MenuEntry::Notices, sheets::print_loudspeaker_text)
             .with_page_caching(),
         Route::get("/announcements/{id}/correct", Action::Announce, MenuEntry::Notices, forms::show_correction_form),
-        Route::post("/announcements/{id}/correct", Action::Announce, forms::correct_announcement),
+        Route::post("/announcements/{id}/correct", Action::Announce, forms::correct_announcement)
+            .texts(ANNOUNCEMENT_TEXTS),
         Route::get("/announcements/{id}/end", Action::Announce, MenuEntry::Notices, forms::show_end_announcement_form),
-        Route::post("/announcements/{id}/end", Action::Announce, forms::end_announcement),
+        Route::post("/announcements/{id}/end", Action::Announce, forms::end_announcement).texts(ANNOUNCEMENT_TEXTS),
         Route::get("/announcements/{id}/ask", Action::AskQuestion, MenuEntry::Notices, |ctx, id| {
             question::show_question_form(ctx, id, AskedAbout::Announcement)
         })
@@ -41,13 +50,15 @@ pub fn routes() -> Vec<Route> {
         Route::post("/announcements/{id}/ask", Action::AskQuestion, |ctx, id, form| {
             question::create_question(ctx, id, form, AskedAbout::Announcement)
         })
+        .no_public_text()
         .with_file_uploads(),
         Route::get("/announcements/{id}/ask-for", Action::RecordQuestion, MenuEntry::Notices, |ctx, id| {
             question::show_record_question_form(ctx, id, AskedAbout::Announcement)
         }),
         Route::post("/announcements/{id}/ask-for", Action::RecordQuestion, |ctx, id, form| {
             question::record_question(ctx, id, form, AskedAbout::Announcement)
-        }),
+        })
+        .no_public_text(),
         Route::get("/movements/{id}/ask", Action::AskQuestion, MenuEntry::Cash, |ctx, id| {
             question::show_question_form(ctx, id, AskedAbout::Movement)
         })
@@ -55,19 +66,23 @@ pub fn routes() -> Vec<Route> {
         Route::post("/movements/{id}/ask", Action::AskQuestion, |ctx, id, form| {
             question::create_question(ctx, id, form, AskedAbout::Movement)
         })
+        .no_public_text()
         .with_file_uploads(),
         Route::get("/movements/{id}/ask-for", Action::RecordQuestion, MenuEntry::Cash, |ctx, id| {
             question::show_record_question_form(ctx, id, AskedAbout::Movement)
         }),
         Route::post("/movements/{id}/ask-for", Action::RecordQuestion, |ctx, id, form| {
             question::record_question(ctx, id, form, AskedAbout::Movement)
-        }),
+        })
+        .no_public_text(),
         Route::get("/questions/{id}", Action::Announce, MenuEntry::Notices, question::show_answer_form),
-        Route::post("/questions/{id}", Action::Announce, question::publish_answer),
+        Route::post("/questions/{id}", Action::Announce, question::publish_answer)
+            .texts(Texts::public("public_text answer").in_templates("programme/announcement/answer")),
         Route::get("/questions/{id}/voice", Action::Announce, MenuEntry::Notices, question::download_voice_note),
-        Route::post("/questions/{id}/transcript", Action::Announce, question::save_transcript),
-        Route::post("/questions/{id}/told", Action::Announce, question::record_answer_given_by_phone),
-        Route::get("/q/{code}", Action::ReadPublic, MenuEntry::Notices, question::show_question_receipt),
-        Route::post("/q/{code}/withdraw", Action::AskQuestion, question::withdraw_question),
+        Route::post("/questions/{id}/transcript", Action::Announce, question::save_transcript).no_public_text(),
+        Route::post("/questions/{id}/told", Action::Announce, question::record_answer_given_by_phone).no_public_text(),
+        Route::get("/q/{code}", Action::ReadPublic, MenuEntry::Notices, question::show_question_receipt)
+            .marked(Mark::Slip),
+        Route::post("/q/{code}/withdraw", Action::AskQuestion, question::withdraw_question).no_public_text(),
     ]
 }

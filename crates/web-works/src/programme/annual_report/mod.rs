@@ -13,18 +13,25 @@ use civic::id::{AnnualReportId, OrganisationId, PlaceId};
 use civic::people::responsibility::{ResponsibilityRole, ResponsibilitySubjectKind};
 use civic::people::standing::{Action, role_representing_place_level};
 use civic::programme::annual_report::AnnualReport;
+use civic::record::EntityKind;
 use std::collections::BTreeSet;
 use store::people::responsibility;
 use web::parts::place::{EntityWithPlace, list_own_appointment_places};
-use web::{MenuEntry, RequestContext, Route};
+use web::{MenuEntry, RequestContext, Route, StoredText, Texts};
+
+const ANNUAL_REPORT_TEXTS: Texts = Texts::public(
+    "opening problems next_steps reason organisation_text decide_text build_text manage_text evaluate_text share_text",
+)
+.in_templates("programme/annual_report/");
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/annual-reports", Action::ReadPublic, MenuEntry::AnnualReports, pages::list_reports),
         Route::get("/annual-reports/new", Action::KeepOrganisation, MenuEntry::AnnualReports, forms::show_form),
-        Route::post("/annual-reports/new", Action::KeepOrganisation, forms::save_draft),
+        Route::post("/annual-reports/new", Action::KeepOrganisation, forms::save_draft).texts(ANNUAL_REPORT_TEXTS),
         Route::get("/annual-reports/{id}", Action::ReadPublic, MenuEntry::AnnualReports, pages::show_report),
-        Route::post("/annual-reports/{id}", Action::KeepOrganisation, forms::publish_report),
+        Route::post("/annual-reports/{id}", Action::KeepOrganisation, forms::publish_report)
+            .texts(Texts::stored(StoredText::Draft(EntityKind::AnnualReport)).private("quote")),
         Route::get(
             "/annual-reports/{id}/{figure}",
             Action::ReadPublic,

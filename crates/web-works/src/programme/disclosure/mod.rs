@@ -7,7 +7,7 @@ mod list;
 use app::{Error, Result};
 use civic::id::DisclosureId;
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{Mark, MenuEntry, Route};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
@@ -19,7 +19,9 @@ pub(super) fn routes() -> Vec<Route> {
             MenuEntry::Disclosures,
             forms::show_publish_disclosure_form,
         ),
-        Route::post("/disclosures/{id}/hang-out", Action::Post, forms::publish_disclosure),
+        Route::post("/disclosures/{id}/hang-out", Action::Post, forms::publish_disclosure)
+            .texts(super::announcement::ANNOUNCEMENT_TEXTS)
+            .marked(Mark::Discloses),
     ]
 }
 
