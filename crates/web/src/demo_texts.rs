@@ -89,9 +89,7 @@ pub(crate) async fn translate_response(ctx: &RequestContext, response: Response)
 
     let is_html =
         response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
-    let is_showcase =
-        ["/demo", "/m/{number}", "/m/{number}/stages/{stage}", "/doorstep/{id}", "/promises/{id}", "/f/{number}"]
-            .contains(&ctx.route.as_str());
+    let is_showcase = ctx.is_marked(crate::Mark::Showcase);
     if !is_html || !(is_showcase || crate::demo_tour::TourPosition::from_cookie(ctx).is_some()) {
         return response;
     }

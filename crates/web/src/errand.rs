@@ -27,12 +27,6 @@ use store::{Tx, UnauditedWriteReason, UnitOfWork};
 #[derive(Clone, Copy)]
 pub struct DelegatedTaskContinuesMarker;
 
-/// Public pages with buttons that a helper may press for a resident, each with its errand type.
-const DELEGATED_TASK_PAGES: [(&str, DelegatedTask); 3] = [
-    ("/bookables/{id}", DelegatedTask::Turn),
-    ("/rosters/{id}", DelegatedTask::Turn),
-    ("/panels/{id}", DelegatedTask::Panel),
-];
 /// Prefixes of routes that never act on a resident's behalf, whatever their action: the helper's own pages, and pages
 /// opened with a receipt (slip) code.
 const NON_DELEGATED_ROUTE_PREFIXES: [&str; 3] = ["/helper", "/s/", "/q/"];
@@ -79,8 +73,7 @@ async fn run_on_behalf_of_resident(
         }
         return Ok(handler(request, app).await);
     };
-    let errand =
-        needed.or_else(|| DELEGATED_TASK_PAGES.iter().find(|(page, _)| *page == path).map(|(_, errand)| *errand));
+    let errand = needed.or(ctx.properties().errand);
     let Some((errand, given)) = errand.zip(helped.consents.iter().find(|one| one.errand == errand).cloned()) else {
         return match needed {
             Some(_) => refuse_or_replay_first_response(&ctx, request, ConsentRefusal::OtherErrand).await,

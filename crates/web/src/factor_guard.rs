@@ -1,7 +1,7 @@
 //! Guard for accounts that must have a second factor but have none: they may only enrol one. Their session has no staff
 //! roles until then, so this guard only needs to redirect the user.
 
-use super::{FormState, RequestContext, redirect_see_other};
+use super::{FormState, Mark, RequestContext, redirect_see_other};
 use app::{App, Error, Result};
 use axum::extract::{FromRequest, Request};
 use axum::response::Response;
@@ -13,13 +13,10 @@ const FACTOR_ENROL_PATH: &str = "/factors";
 
 /// Returns the request context if the request must not reach its route because the account lacks a required second
 /// factor.
-pub(super) fn find_request_lacking_second_factor(
-    (action, path): (Action, &str),
-    request: &Request,
-) -> Option<RequestContext> {
+pub(super) fn find_request_lacking_second_factor(action: Action, request: &Request) -> Option<RequestContext> {
     let ctx = request.extensions().get::<RequestContext>()?;
     let owes = ctx.signed.as_ref().is_some_and(|signed| signed.owes_factor);
-    (owes && action != Action::EnterSite && !path.starts_with(FACTOR_ENROL_PATH)).then(|| ctx.clone())
+    (owes && action != Action::EnterSite && !ctx.is_marked(Mark::EnrolsFactor)).then(|| ctx.clone())
 }
 
 /// Redirects a page request to the enrolment. Refuses a form or an API request.

@@ -512,8 +512,7 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
     let waits = sent.as_ref().is_some_and(|sent| sent.form.is_some());
     let sign_in = matches!(error, Error::SignIn) && !waits;
     let from = ctx.header("referer").split_once(&ctx.host()).map(|(_, path)| local_path_or_root(path).to_owned());
-    let takes_dangers =
-        ["/danger", "/need", "/need/help", "/f/{number}/report", "/s/{code}/danger"].contains(&&*ctx.route);
+    let takes_dangers = ctx.is_marked(crate::Mark::TakesDangers);
 
     let page = ErrorPage {
         may_hide_danger: status.is_server_error() || (takes_dangers && saved.is_none()),

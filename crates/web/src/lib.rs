@@ -7,10 +7,11 @@
 //!    parses its form (`FormState`), calls `RequestContext::authorise`, lets `store` load, `civic` decide and
 //!    `store` write, and renders a template.
 //! 2. Add a `Route` with path, `Action` and `MenuEntry` to the module's `routes()`, which the crate's `routes()` must
-//!    include. The authorisation matrix test fails if the handler responds without calling `authorise`.
+//!    include. The authorisation matrix test fails if the handler responds without calling `authorise`. A POST route
+//!    compiles only with `.texts(..)` or `.no_public_text()`. Exceptions such as `.retires_with(..)` follow there.
 //! 3. Put a template that extends `frame/layout.html` in that crate's `templates/`. Every text is a key in
 //!    `crates/app/words/zh-CN/` and `crates/app/words/en/`.
-//! 4. Declare a form's route and text fields as public or private in `moderation::forms`.
+//! 4. Give each new route a row in the stories' `matrix.rs`, and each POST route its way back in `way_back`.
 
 // Templates name this crate as `web`, whichever crate renders them.
 extern crate self as web;
@@ -73,7 +74,6 @@ mod unread_body;
 mod url_punctuation;
 pub mod way_back;
 
-pub use access_log::{ALWAYS_LOGGED_ROUTES, UNLOGGED_ROUTES};
 pub use assets::{
     icon_path, kit_path, office_style_path, offline_kit_worker_script, outbox_path, passkey_script_path,
     recount_script_path, script_path, style_path,
@@ -105,9 +105,9 @@ pub use photo::{
 pub use preview::load_printable_photo;
 pub use preview::serve_photo;
 pub use request_context::{DisplayMode, RequestContext, Theme, derive_csrf_token};
-pub use retired_routes::{RETIRABLE_CREATION_ROUTES, matches_route};
+pub use retired_routes::matches_route;
 pub use route::{Route, add_security_headers, assemble_router, assemble_router_with_timeout};
-pub use route_properties::{AccessLog, Mark, RouteProperties, StoredText, Texts};
+pub use route_properties::{AccessLog, Mark, RouteProperties, StoredText, Texts, UndeclaredTexts, collect_properties};
 pub use session::{SESSION_COOKIE, SignedInUser, begin_session, begin_timed_session, end_session, with_session_cookie};
 pub use stream::stream_download;
 pub use submitted_form::{PENDING_FORM_FIELD_NAME as SENT, SubmittedForm};

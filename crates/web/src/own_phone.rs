@@ -1,8 +1,8 @@
 //! Guard for a sign-in that stays on a village post's own phone. Once an ordinary session would have ended, a request
 //! counts as a visitor's unless its route opts in with `Route::open_on_own_phone` (decision 0476).
 
-use crate::RequestContext;
 use crate::route::RouteTable;
+use crate::{Mark, RequestContext};
 use app::Result;
 use axum::http::Method;
 use civic::decide::promise::source::PromiseSource;
@@ -63,7 +63,7 @@ impl RequestContext {
 
 /// Where the strip above a page asks for the password; `None` if the page has no such strip.
 pub(super) fn find_strip_href(ctx: &RequestContext) -> Option<String> {
-    if !ctx.is_desk_only() || crate::plain_http::is_sign_in_route(&ctx.route) {
+    if !ctx.is_desk_only() || ctx.is_marked(Mark::SignInStep) {
         return None;
     }
 

@@ -5,11 +5,6 @@ use app::AppDependencies;
 use axum::http::{HeaderMap, Uri};
 use std::net::IpAddr;
 
-/// Whether a route is a step of signing in.
-pub(super) fn is_sign_in_route(route: &str) -> bool {
-    route.starts_with("/sign-in") || route.starts_with("/staff-link/") || route == "/demo"
-}
-
 /// Whether the session cookie may be set without `Secure`. Allowed in a demo or on the server's own machine, and never
 /// with an https `base_url`.
 pub(super) fn allows_non_secure_cookie(setup: &AppDependencies, headers: &HeaderMap) -> bool {

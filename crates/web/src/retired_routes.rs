@@ -2,55 +2,15 @@
 //! disabled creation forms.
 
 use super::request_context::RequestContext;
+use super::{Mark, RouteProperties};
 use app::{OrRefuse, Result};
 use civic::retirement::{RetirableFeature, check_not_retired};
 
-/// The routes that create something new, each with the feature whose retirement disables it. Every other route stays
-/// open.
-pub const RETIRABLE_CREATION_ROUTES: &[(&str, RetirableFeature)] = &[
-    ("/m/{number}/poll", RetirableFeature::Poll),
-    ("/m/{number}/conversation", RetirableFeature::Conversation),
-    ("/m/{number}/panel", RetirableFeature::Panel),
-    ("/f/{number}/roster", RetirableFeature::Roster),
-    ("/rosters/{id}/slots", RetirableFeature::Roster),
-    ("/projects/{id}/roster", RetirableFeature::Roster),
-    ("/f/{number}/bookable", RetirableFeature::Installation),
-    (HONOUR_ROUTE, RetirableFeature::Honour),
-    ("/bases/new", RetirableFeature::PracticeBase),
-    ("/programmes/new", RetirableFeature::Programme),
-    ("/programmes/{id}/join", RetirableFeature::Programme),
-    ("/programmes/{id}/tasks/import", RetirableFeature::Programme),
-    ("/programmes/{id}/task", RetirableFeature::Programme),
-    ("/meetings/new", RetirableFeature::Installation),
-    ("/m/{number}/topic", RetirableFeature::Installation),
-    ("/m/{number}/project", RetirableFeature::Installation),
-    ("/talks/{id}/doorstep", RetirableFeature::Installation),
-    ("/m/{number}/job", RetirableFeature::Installation),
-    ("/m/{number}/survey", RetirableFeature::Installation),
-    ("/surveys/new", RetirableFeature::Installation),
-    ("/p/{code}/facility", RetirableFeature::Installation),
-    ("/p/{code}/cashbook", RetirableFeature::Installation),
-    ("/p/{code}/start", RetirableFeature::Installation),
-    ("/f/{number}/convention", RetirableFeature::Installation),
-    ("/announcements/new", RetirableFeature::Installation),
-    ("/organisations/import", RetirableFeature::Installation),
-    ("/offers/want", RetirableFeature::Installation),
-    ("/organisations/new", RetirableFeature::Installation),
-    ("/organisations/{id}/activity", RetirableFeature::Installation),
-    ("/roll/import", RetirableFeature::Installation),
-    ("/roll/import/take", RetirableFeature::Installation),
-];
-
-/// The honour page stays readable after retirement, because the committee uses it to remove an honour for a person who
-/// has no phone.
-const HONOUR_ROUTE: &str = "/m/{number}/honour";
-
-/// Returns the feature whose retirement disables this route, if any.
-pub(super) fn retirable_feature_for_route(route: &str, writes: bool) -> Option<RetirableFeature> {
-    RETIRABLE_CREATION_ROUTES
-        .iter()
-        .find(|(path, _)| *path == route && (writes || route != HONOUR_ROUTE))
-        .map(|(_, function)| *function)
+impl RouteProperties {
+    /// The feature whose retirement closes the page, or the form that is sent to it.
+    pub(super) fn find_retirement(&self, writes: bool) -> Option<RetirableFeature> {
+        self.retires_with.filter(|_| writes || !self.has(Mark::OutlivesRetirement))
+    }
 }
 
 /// Refuses the request if the feature is retired. Queries the database, so that all server processes agree.
@@ -78,10 +38,8 @@ impl RequestContext {
         if self.notices.is_empty() {
             return true;
         }
-        let route = RETIRABLE_CREATION_ROUTES.iter().find(|(route, _)| matches_route(route, href));
-        route
-            .and_then(|(route, _)| retirable_feature_for_route(route, false))
-            .is_none_or(|function| self.is_feature_active(function))
+        let pages = self.routes.properties.iter().filter_map(|(route, own)| Some((route, own.find_retirement(false)?)));
+        pages.filter(|(route, _)| matches_route(route, href)).all(|(_, function)| self.is_feature_active(function))
     }
 
     /// The shutdown banner shown on every page: during the notice period for a single feature, and permanently for the

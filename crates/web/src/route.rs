@@ -1,5 +1,4 @@
-//! Route declarations. Each route names its required `Action` in one place, which both the authorisation check and the
-//! permission matrix test read.
+//! Route declarations. Each route names its required `Action` and its properties in one place, beside its handler.
 
 use super::form_state::{
     FORM_BYTES_MAX, FileUploadRouteMarker, FormState, OptionalFilesRouteMarker, PastedTableRouteMarker,
@@ -8,7 +7,8 @@ use super::form_state::{
 use super::handler::{PageHandler, ResponseFuture, error_to_response};
 use super::page_cache::CacheableResponseMarker;
 use super::request_context::{RequestContext, RouteDeclaredAction, middleware::request_middleware};
-use super::{MenuEntry, RouteProperties, factor_guard, plain_http, retired_routes};
+use super::route_properties::{Mark, RouteProperties, UndeclaredTexts, collect_properties};
+use super::{MenuEntry, factor_guard, plain_http, retired_routes};
 use app::stylesheet::stylesheet_css;
 use app::{App, Error};
 use axum::Router;
@@ -41,7 +41,7 @@ pub struct Route {
     pub menu_entry: Option<MenuEntry>,
     /// Why a phone that stayed signed in opens this route without the password. `None` is the default.
     pub own_phone_reason: Option<&'static str>,
-    pub properties: RouteProperties,
+    pub(crate) properties: RouteProperties,
     handler: MethodRouter<App>,
     keepable: bool,
 }
@@ -50,7 +50,8 @@ pub struct Route {
 pub(super) type ErasedHandler = Arc<dyn Fn(Request, App) -> ResponseFuture + Send + Sync>;
 
 /// What the middleware knows about each path pattern before a handler runs.
-pub(super) struct RouteTable {
+pub(crate) struct RouteTable {
+    pub(super) properties: HashMap<&'static str, RouteProperties>,
     pub(super) cacheable: HashSet<&'static str>,
     pub(super) menu_entries: HashMap<&'static str, MenuEntry>,
     pub(super) open_on_own_phone: HashSet<(Method, &'static str)>,
@@ -64,6 +65,7 @@ impl RouteTable {
             parents.find_map(|parent| pages.get(parent).copied())
         };
         Self {
+            properties: collect_properties(routes),
             cacheable: routes.iter().filter(|route| route.keepable).map(|route| route.path).collect(),
             open_on_own_phone: routes
                 .iter()
@@ -86,12 +88,12 @@ impl Route {
     {
         Self { menu_entry: Some(entry), ..Self::new(Method::GET, MethodFilter::GET, path, action, handler) }
     }
-    /// Declares a POST route.
-    pub fn post<H, T>(path: &'static str, action: Action, handler: H) -> Self
+    /// Declares a POST route, which must go on with `.texts(..)` or `.no_public_text()`.
+    pub fn post<H, T>(path: &'static str, action: Action, handler: H) -> UndeclaredTexts
     where
         H: PageHandler<T>,
     {
-        Self::new(Method::POST, MethodFilter::POST, path, action, handler)
+        UndeclaredTexts(Self::new(Method::POST, MethodFilter::POST, path, action, handler))
     }
     fn new<H, T>(method: Method, filter: MethodFilter, path: &'static str, action: Action, handler: H) -> Self
     where
@@ -107,22 +109,21 @@ impl Route {
         action: Action,
         own: ErasedHandler,
     ) -> Self {
-        let begins = retired_routes::retirable_feature_for_route(path, method == Method::POST);
+        let writes = method == Method::POST;
         let handler = on(filter, async move |State(app): State<App>, request: Request| {
-            // Refuse a sign-in whose cookie the browser would drop before the handler runs, so that no one-time link,
-            // sign-in card or code is used up.
-            if plain_http::is_sign_in_route(path)
+            let ctx = request.extensions().get::<RequestContext>();
+            if ctx.is_some_and(|ctx| ctx.is_marked(Mark::SignInStep))
                 && plain_http::would_drop_session_cookie(app.setup(), request.headers())
             {
                 return error_to_response(Error::PlainHttp);
             }
-            if let Some(ctx) = factor_guard::find_request_lacking_second_factor((action, path), &request) {
+            if let Some(ctx) = factor_guard::find_request_lacking_second_factor(action, &request) {
                 return Box::pin(factor_guard::redirect_to_enrolment_or_refuse(ctx, request, app))
                     .await
                     .unwrap_or_else(error_to_response);
             }
             let guarded =
-                begins.and_then(|function| Some((request.extensions().get::<RequestContext>()?.clone(), function)));
+                ctx.and_then(|ctx| ctx.properties().find_retirement(writes).map(|function| (ctx.clone(), function)));
             if let Some((ctx, function)) = guarded
                 && let Err(error) = retired_routes::refuse_if_feature_retired(&ctx, function).await
             {

@@ -7,6 +7,7 @@ use civic::people::opening::AccessedDataKind;
 use civic::people::responsibility::ResponsibilityRole;
 use civic::record::EntityKind;
 use civic::retirement::RetirableFeature;
+use std::collections::HashMap;
 
 /// A page and the form that is sent to its address share their properties, so either of them declares one.
 #[derive(Clone, Debug, Default)]
@@ -24,7 +25,7 @@ impl RouteProperties {
         self.marks.contains(&mark)
     }
 
-    pub(crate) fn merge(&mut self, other: &Self) {
+    fn merge(&mut self, other: &Self) {
         self.texts = self.texts.or(other.texts);
         self.retires_with = self.retires_with.or(other.retires_with);
         self.access_log = self.access_log.or(other.access_log);
@@ -32,6 +33,15 @@ impl RouteProperties {
         self.errand = self.errand.or(other.errand);
         self.marks.extend(&other.marks);
     }
+}
+
+/// The properties of each path pattern.
+pub fn collect_properties(routes: &[Route]) -> HashMap<&'static str, RouteProperties> {
+    let mut table = HashMap::<_, RouteProperties>::new();
+    for route in routes {
+        table.entry(route.path).or_default().merge(&route.properties);
+    }
+    table
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,15 +165,19 @@ fn names_field(list: &str, field: &str) -> bool {
     list.split_whitespace().any(|name| name.replace('#', "") == field)
 }
 
-impl Route {
+/// A writing route that has yet to say which of its texts become public. No table of routes takes it before that.
+#[must_use]
+pub struct UndeclaredTexts(pub(crate) Route);
+
+impl UndeclaredTexts {
     pub fn texts(mut self, texts: Texts) -> Route {
-        self.properties.texts = Some(texts);
-        self
+        self.0.properties.texts = Some(texts);
+        self.0
     }
 
     /// A resident's statement, proposal or pledge also counts as none: it is checked when an officer shows or confirms it.
     pub fn no_public_text(self) -> Route {
-        self
+        self.0
     }
 }
 

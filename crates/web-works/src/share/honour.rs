@@ -35,6 +35,7 @@ const HONOURS_PER_PAGE: u32 = 20;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
+        // The committee needs the page after a retirement, to remove the honour of a person without a phone.
         Route::get("/m/{number}/honour", Action::WriteCase, MenuEntry::Matters, show_honour_form)
             .marked(Mark::OutlivesRetirement),
         Route::post("/m/{number}/honour", Action::WriteCase, create_honour)

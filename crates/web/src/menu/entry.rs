@@ -93,7 +93,6 @@ impl MenuEntry {
     /// Whether `route` is a page that the menu opens for this entry. Such a page shows the section's other entries.
     pub(super) fn is_first_page(self, route: &str) -> bool {
         self.target().0.split('?').next() == Some(route)
-            || matches!(route, "/cashbooks/{id}" | "/heard" | "/ideas" | "/cases" | "/brands")
     }
 
     /// At most three further pages for each reader, that the entry's first page links to.

@@ -2,7 +2,7 @@
 
 use super::MenuEntry;
 use super::section::{BOARD, MONEY, MenuSection, RESIDENT, Sections, find_staff_sections};
-use crate::{ListItemLinkView, NavLink, RequestContext};
+use crate::{ListItemLinkView, Mark, NavLink, RequestContext};
 use app::Result;
 use civic::id::CashbookId;
 use civic::people::place::{PlaceCode, PlaceLevel};
@@ -179,7 +179,7 @@ impl Menu {
     fn is_on_first_page(&self) -> bool {
         let is_own =
             self.ctx.acting_organisation().is_some_and(|own| self.ctx.path == format!("/organisations/{}", own.id));
-        is_own || self.ctx.menu_entry.is_first_page(&self.ctx.route)
+        is_own || self.ctx.is_marked(Mark::FirstPage) || self.ctx.menu_entry.is_first_page(&self.ctx.route)
     }
 
     /// The entries of the current section. Empty on the pages below an entry, and in a section of one entry.
@@ -236,7 +236,7 @@ impl Menu {
 
     /// Whether a visitor came by a link, and has not seen a home page that says what this site is.
     pub(crate) fn introduces_site(&self) -> bool {
-        let explains_itself = matches!(self.ctx.route.as_str(), "/" | "/p/{code}")
+        let explains_itself = self.ctx.is_marked(Mark::Home)
             || matches!(self.ctx.menu_entry, MenuEntry::Needs | MenuEntry::Mine | MenuEntry::Help);
         self.ctx.signed.is_none() && self.ctx.cookie("place").is_none() && !explains_itself
     }
@@ -247,6 +247,6 @@ impl Menu {
 
     /// A visitor's tab "mine" opens the sign-in page, so the display settings stand there too.
     pub(crate) fn shows_display_settings(&self) -> bool {
-        matches!(self.ctx.route.as_str(), "/mine" | "/sign-in")
+        self.ctx.is_marked(Mark::DisplaySettings)
     }
 }

@@ -2,9 +2,8 @@
 //! validated, and rolls back if a flagged sentence has not been cleared by a review. So only somebody who may publish
 //! at a place can learn that a name is in its household register.
 
-use super::forms::{self, ExtraModeratedTextSource, FormModerationSpec};
 use crate::parts::notification::notify_once_per_day;
-use crate::{FormState, RequestContext};
+use crate::{FormState, Mark, RequestContext, StoredText, Texts};
 use app::moderation::forms::FieldVisibility;
 use app::moderation::gate::{FormBlockedByModeration, ModerationClearanceKey, PublicFormText};
 use app::{Error, Result};
@@ -31,17 +30,9 @@ pub(super) const SPOKEN_CONSENT_BUTTON_NAME: &str = "named_agreed";
 /// How much of an announcement names its review.
 const REVIEW_TITLE_CHARS_MAX: usize = 60;
 
-/// Whether a field names the host of a meeting, or the volunteer who takes on a point of a talk.
-pub(super) fn is_host_or_volunteer_field(route: &str, field: Option<&str>) -> bool {
-    let field = field.unwrap_or_default().trim_end_matches(|c: char| c.is_ascii_digit());
-    (route.starts_with("/talks/") && matches!(field, "venue" | "yard" | "taken_by" | "taken_by_"))
-        || (route.starts_with("/meetings/") && field == "venue")
-        || field == "host-"
-}
-
 /// The moderation check for one submitted form.
 pub struct FormModerationCheck {
-    form: &'static FormModerationSpec,
+    form: Texts,
     fields: FormState,
     ctx: RequestContext,
     /// The sender's account and place, if the sender acts in a staff role.
@@ -53,7 +44,7 @@ impl FormModerationCheck {
     pub(crate) fn for_request(ctx: &RequestContext, fields: &FormState) -> Option<Self> {
         let officer = ctx.account().ok().zip(ctx.authorised_place());
         Some(Self {
-            form: forms::find_moderation_spec_by_route(&ctx.route)?,
+            form: ctx.properties().texts?,
             fields: FormState::from_pairs(fields.pairs().to_vec()),
             officer,
             ctx: ctx.clone(),
@@ -63,8 +54,8 @@ impl FormModerationCheck {
     fn find_speaker(&self) -> Speaker {
         let is_resident = self.officer.is_none() && self.ctx.acting_organisation().is_none();
         match self.form.stored {
-            ExtraModeratedTextSource::Draft(EntityKind::Idea) => Speaker::ReviewedResident,
-            ExtraModeratedTextSource::Statement => Speaker::Resident,
+            Some(StoredText::Draft(EntityKind::Idea)) => Speaker::ReviewedResident,
+            Some(StoredText::Statement) => Speaker::Resident,
             _ if is_resident => Speaker::Resident,
             _ => Speaker::InPower,
         }
@@ -100,12 +91,13 @@ impl FormModerationCheck {
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
         let writes_announcement = place.is_some() && writes_to_announcement_page(tx, entries)?;
-        let announces = writes_announcement && self.ctx.route != "/disclosures/{id}/hang-out";
+        let announces = writes_announcement && !self.ctx.is_marked(Mark::Discloses);
         let collections = match place.filter(|_| announces) {
             Some(village) => store::cash::levy::list_running_collections(tx, village)?,
             None => Vec::new(),
         };
-        let organisation_calls = organisation.is_some() && (writes_announcement || self.ctx.route.ends_with("/call"));
+        let organisation_calls =
+            organisation.is_some() && (writes_announcement || self.ctx.is_marked(Mark::CallsMeeting));
         // A listed word names its own cause, and brings its own review.
         let is_doubtful = announces
             && entries.iter().any(|(kind, ..)| *kind == EntityKind::Announcement)
@@ -130,10 +122,7 @@ impl FormModerationCheck {
                 });
             }
             for alarm in alarms {
-                if let Some(who) = alarm
-                    .resident
-                    .filter(|_| agreed && is_host_or_volunteer_field(&self.ctx.route, part.field.as_deref()))
-                {
+                if let Some(who) = alarm.resident.filter(|_| agreed && self.form.may_name_host(part.field.as_deref())) {
                     notify_once_per_day(tx, &self.ctx, who, ActionOnBehalfKind::Named, &self.ctx.path)?;
                     continue;
                 }
@@ -174,7 +163,7 @@ impl FormModerationCheck {
     }
 
     fn opens_doubtful_survey(&self, tx: &mut Tx<'_>, entries: &[(EntityKind, AuditVerb, Uuid)]) -> Result<bool> {
-        let opens = matches!(self.form.stored, ExtraModeratedTextSource::Draft(EntityKind::Survey));
+        let opens = matches!(self.form.stored, Some(StoredText::Draft(EntityKind::Survey)));
         let Some((.., id)) = entries.iter().find(|(kind, ..)| opens && *kind == EntityKind::Survey) else {
             return Ok(false);
         };
@@ -200,8 +189,8 @@ impl FormModerationCheck {
         let written =
             |noun| entries.iter().find(|(of, verb, _)| *of == noun && *verb != AuditVerb::End).map(|(.., id)| *id);
         match self.form.stored {
-            ExtraModeratedTextSource::Nothing => {}
-            ExtraModeratedTextSource::TriagedRows => {
+            None => {}
+            Some(StoredText::TriagedRows) => {
                 for (name, value) in self.fields.pairs() {
                     if name
                         .strip_prefix("title-")
@@ -212,21 +201,21 @@ impl FormModerationCheck {
                 }
                 return Ok(parts);
             }
-            ExtraModeratedTextSource::Need => {
+            Some(StoredText::Need) => {
                 if let Some(id) = written(EntityKind::Need)
                     && tx.get(NeedId::from(id))?.shown() == DossierTextVisibility::Nothing
                 {
                     return Ok(Vec::new());
                 }
             }
-            ExtraModeratedTextSource::Draft(noun) => {
+            Some(StoredText::Draft(noun)) => {
                 let texts =
                     place.map(|place| published::list_texts(tx, place, Some(noun))).transpose()?.unwrap_or_default();
                 for one in texts.iter().filter(|one| Some(one.id) == written(noun)) {
                     add(None, &one.text, self.form.field_visibility(one.column).unwrap_or(FieldVisibility::Public));
                 }
             }
-            ExtraModeratedTextSource::Statement => {
+            Some(StoredText::Statement) => {
                 if let Some(id) = written(EntityKind::Conversation).filter(|_| self.fields.has_value("find", "show")) {
                     let position = self.fields.value("position").parse::<i64>().ok();
                     for one in conversation::list_statements(tx, id.into())?

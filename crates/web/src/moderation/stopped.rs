@@ -153,7 +153,7 @@ fn render_blocked_form_page(
         }
     }
     let names_helper = |part: &app::moderation::gate::PublicFormText| {
-        super::gate::is_host_or_volunteer_field(&ctx.route, part.field.as_deref())
+        ctx.properties().texts.is_some_and(|texts| texts.may_name_host(part.field.as_deref()))
             && part.alarms.iter().all(|one| one.harm == HarmKind::Name)
     };
     let may_note_consent = stopped.place.is_some() && stopped.parts.iter().all(names_helper);

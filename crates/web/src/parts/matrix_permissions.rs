@@ -1,5 +1,4 @@
-//! Decides what a signed-in organisation may do, based on the responsibility matrix. All such permissions are in this
-//! file.
+//! Decides what a signed-in organisation may do, based on the responsibility matrix.
 
 use crate::RequestContext;
 use app::Result;
@@ -23,55 +22,6 @@ pub const ADVISER_ROLES: &[ResponsibilityRole] = &[ResponsibilityRole::Advise];
 /// The role of a monitoring group.
 pub const MONITOR_ROLES: &[ResponsibilityRole] = &[ResponsibilityRole::Check];
 
-/// The routes that an organisation may use, each with the responsibility roles that grant access. None of these routes
-/// shows resident data.
-pub const ROLES_BY_ROUTE: &[(&str, &[ResponsibilityRole])] = &[
-    ("/m/{number}/prepare", LEAD_ROLES),
-    ("/m/{number}/topic", LEAD_ROLES),
-    ("/m/{number}/option", LEAD_ROLES),
-    ("/m/{number}/case", LEAD_ROLES),
-    ("/m/{number}/conversation", LEAD_ROLES),
-    ("/programmes/new", LEAD_ROLES),
-    ("/programmes/{id}/task", LEAD_ROLES),
-    ("/programmes/{id}/tasks/import", LEAD_ROLES),
-    ("/programmes/{id}/matters", LEAD_ROLES),
-    ("/tasks/{id}", LEAD_ROLES),
-    ("/tasks/{id}/show", LEAD_ROLES),
-    ("/tasks/{id}/drop", LEAD_ROLES),
-    ("/m/{number}/options/note", ADVISER_ROLES),
-    ("/projects/{id}/works/new", DIARY_WRITER_ROLES),
-    ("/defects/{id}/mended", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/photos", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/close", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/reopen", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/convention", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/conventions/{id}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/roster", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/rosters/{id}/slots", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/rosters/{id}/close", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/rosters/{id}/slots/{slot}/off", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/works/{id}", DIARY_WRITER_ROLES),
-    ("/works/{id}/voice", DIARY_WRITER_ROLES),
-    ("/works/{id}/transcript", DIARY_WRITER_ROLES),
-    ("/milestones/{id}/check", MONITOR_ROLES),
-    ("/projects/{id}/roster", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/projects/{id}/milestones", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/milestones/{id}", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/milestones/{id}/move", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/milestones/{id}/drop", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/inspection-plan", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/inspection-plans/{id}", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/inspection-plans/{id}/done", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/inspection-plans/{id}/end", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/work-order", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/work-orders/{id}/done", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/work-orders/{id}/cancel", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/f/{number}/bookable", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/bookables/{id}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
-    ("/bookables/{id}/keep", MAINTENANCE_RESPONSIBILITY_ROLES),
-];
-
 /// Whether the user's organisation has one of `roles` today. Runs no query for other users.
 pub async fn has_responsibility_role(
     ctx: &RequestContext,
@@ -83,16 +33,16 @@ pub async fn has_responsibility_role(
     ctx.read_transaction(move |tx| Ok(responsibility::holds_role(tx, own, subject, &roles, today)?)).await
 }
 
-/// Like `RequestContext::authorise` for the subject of a matrix, but also admits an organisation with a role listed in
-/// `ROLES_BY_ROUTE`.
+/// Like `RequestContext::authorise` for the subject of a matrix, but also admits an organisation with a role that the
+/// route names in `open_to_roles`.
 pub async fn authorise_by_responsibility_role(
     ctx: &RequestContext,
     subject: Uuid,
     path: &[PlaceId],
     visibility: Visibility,
 ) -> Result<Option<StaffRole>> {
-    let passes = match ROLES_BY_ROUTE.iter().find(|(route, _)| *route == ctx.route) {
-        Some((_, roles)) => has_responsibility_role(ctx, subject, roles).await?,
+    let passes = match ctx.properties().roles {
+        Some(roles) => has_responsibility_role(ctx, subject, roles).await?,
         None => false,
     };
     ctx.authorise_with_owning_organisation(

@@ -1,6 +1,6 @@
 //! What several pages need about organisations: the path of their work list, and form fields that name them.
 
-use crate::{FormState, PageLayout, RequestContext};
+use crate::{FormState, Mark, PageLayout, RequestContext};
 use app::{Locale, Result};
 use civic::id::OrganisationId;
 use store::people::responsibility;
@@ -9,13 +9,6 @@ use store::people::responsibility;
 const OFFICE_NAME: &str = "村委会";
 pub const WORK_LIST_PATH: &str = "/work/organisation";
 
-/// The routes whose page can have a "who does it" field (`field::doer`, `field::body`).
-const BODY_FIELD_ROUTES: &str = "/m/{number}/resolve /meetings/{id}/resolve /talks/new /talks/{id} /talks/{id}/note /talks/{id}/point
-    /talks/{id}/point/{point} /talks/{id}/point/{point}/correct /talks/{id}/doorstep /m/{number}/project /projects/{id}/edit
-    /m/{number}/rectify /m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/work-order /f/{number}/inspection-plan
-    /m/{number}/findings/{id}
-    /needs/spot /needs/{id} /needs/{id}/sort /needs/{id}/answer /m/{number}/job /doorstep/{id} /doorstep/{id}/done /promises/{id}/done /projects/{id}/done";
-
 fn name_office(w: &Locale) -> String {
     w.vocabulary().reword(OFFICE_NAME).into_owned()
 }
@@ -23,7 +16,7 @@ fn name_office(w: &Locale) -> String {
 /// Loads the names that a "who does it" field suggests: the register around the user's post, or the user's own organisation.
 pub(crate) async fn load_register_names(ctx: &RequestContext) -> Result<Option<Vec<String>>> {
     let Some(signed) = &ctx.signed else { return Ok(None) };
-    if !BODY_FIELD_ROUTES.split_whitespace().any(|route| route == ctx.route) {
+    if !ctx.is_marked(Mark::AsksForDoer) {
         return Ok(None);
     }
     let Some(at) = signed.standings.first().map(|post| post.place) else {

@@ -1,11 +1,9 @@
 //! Tells residents and staff of a restore, on the pages where their own things stand.
 
-use crate::RequestContext;
+use crate::{Mark, RequestContext};
 
 use store::record::restore::RestoreKind;
 
-const ROUTES: [&str; 2] = ["/mine", "/mine/data"];
-const SLIP_ROUTES: [&str; 4] = ["/s/{code}", "/q/{code}", "/reports/{code}", "/removal/{code}"];
 const ANSWER_ROUTE_STARTS: [&str; 3] = ["/polls/", "/surveys/", "/conversations/"];
 
 fn describe_held_answers(ctx: &RequestContext) -> Option<String> {
@@ -20,8 +18,8 @@ pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
     }
 
     let is_own_page =
-        ctx.signed.is_some() && (ROUTES.contains(&ctx.route.as_str()) || ctx.menu_entry == crate::MenuEntry::Work);
-    let is_slip = SLIP_ROUTES.contains(&ctx.route.as_str());
+        ctx.signed.is_some() && (ctx.is_marked(Mark::OwnThings) || ctx.menu_entry == crate::MenuEntry::Work);
+    let is_slip = ctx.is_marked(Mark::Slip);
     let restore =
         ctx.county_facts.restore.filter(|one| is_own_page || (is_slip && one.kind == RestoreKind::RestoreInDoubt))?;
     let today = ctx.today;

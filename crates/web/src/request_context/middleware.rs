@@ -79,7 +79,7 @@ pub(crate) async fn request_middleware(
 /// Builds the request context, runs the handler, and renders any error in the user's language.
 async fn handle_request(
     app: &App,
-    routes: &RouteTable,
+    routes: &Arc<RouteTable>,
     mut request: Request,
     next: Next,
     reached: &mut Option<CountyId>,
@@ -195,6 +195,7 @@ async fn handle_request(
         here,
         path: path.clone(),
         route: route.clone(),
+        routes: routes.clone(),
         menu_entry: routes.menu_entries.get(route.as_str()).copied().unwrap_or(crate::MenuEntry::Help),
         signed: None,
         phone_owner: None,
@@ -285,16 +286,16 @@ async fn handle_request(
         }
     } else if !reads && response.status() == StatusCode::UNPROCESSABLE_ENTITY {
         // A redisplayed form page may show people's names, so log the access.
-        access_log::log_access_for_redisplayed_form(&ctx, &route);
+        access_log::log_access_for_redisplayed_form(&ctx);
         response = append_submitted_text_if_missing(&ctx, response).await;
     } else if reads && response.status().is_success() {
-        access_log::log_personal_data_access(&ctx, &route);
+        access_log::log_personal_data_access(&ctx);
         response = crate::in_browser::hand_over_if_needed(&ctx, response)
             .await
             .unwrap_or_else(|error| render_error(&ctx, &method, &error));
     } else if response.status().is_success() {
         // A POST can also return personal data: a form preview, or the data pack of the offline meeting app (kit).
-        access_log::log_access_for_redisplayed_form(&ctx, &route);
+        access_log::log_access_for_redisplayed_form(&ctx);
     } else if !reads {
         crate::next_task::remember_saved_form(&ctx, &mut response);
     }

@@ -10,6 +10,8 @@ use super::origin::{self};
 use super::session::SignedInUser;
 use super::submitted_form::SubmittedForm;
 use crate::county_facts::CountyFacts;
+use crate::route::RouteTable;
+use crate::{Mark, RouteProperties};
 use app::opaque_arc::OpaqueArc;
 use app::{App, Error, Lang, Locale, Result};
 use axum::extract::FromRequestParts;
@@ -25,7 +27,7 @@ use civic::steps::Steps;
 use civic::time::{CountyTimeZone, Day, Timestamp};
 use sha2::{Digest, Sha256};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, LazyLock, Mutex};
 use store::people::county::County;
 use subtle::ConstantTimeEq;
 
@@ -94,8 +96,9 @@ pub struct RequestContext {
     pub theme: Theme,
     /// The requested path.
     pub path: String,
-    /// The matched route pattern, with `{name}` placeholders.
-    pub route: String,
+    /// The matched route pattern, with `{name}` placeholders. Not public, so that no handler can branch on it.
+    pub(crate) route: String,
+    pub(crate) routes: Arc<RouteTable>,
     pub(crate) menu_entry: super::MenuEntry,
     /// Path and query, for links back to this page.
     pub here: String,
@@ -129,6 +132,16 @@ impl RequestContext {
     /// The locale for the request's language.
     pub fn locale(&self) -> Locale {
         self.locale.with_language(self.lang)
+    }
+
+    /// What the matched route declares.
+    pub(crate) fn properties(&self) -> &RouteProperties {
+        static NONE: LazyLock<RouteProperties> = LazyLock::new(RouteProperties::default);
+        self.routes.properties.get(self.route.as_str()).unwrap_or(&*NONE)
+    }
+
+    pub(crate) fn is_marked(&self, mark: Mark) -> bool {
+        self.properties().has(mark)
     }
 
     pub fn cookie(&self, name: &str) -> Option<&str> {
@@ -440,6 +453,6 @@ pub(super) fn is_first_visit(headers: &HeaderMap) -> bool {
 impl RequestContext {
     /// The pages to which posters and chat messages lead bring their style along, which saves a slow phone a round trip.
     pub(crate) fn inlines_style(&self) -> bool {
-        ["/", "/p/{code}", "/m/{number}", "/danger"].contains(&self.route.as_str()) && is_first_visit(&self.cookies)
+        self.is_marked(Mark::InlinesStyle) && is_first_visit(&self.cookies)
     }
 }

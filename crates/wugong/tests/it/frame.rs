@@ -204,8 +204,8 @@ fn with_routes(town: &Town) -> Visitor {
     }
     let routes = vec![
         Route::get("/forgetful", Action::ReadPublic, MenuEntry::Help, forgetful),
-        Route::post("/forgetful", Action::EnterSite, forgetful_form),
-        Route::post("/form", Action::HandleNeeds, form),
+        Route::post("/forgetful", Action::EnterSite, forgetful_form).no_public_text(),
+        Route::post("/form", Action::HandleNeeds, form).no_public_text(),
         Route::get("/own", Action::OwnThings, MenuEntry::Help, own),
         Route::get("/api/own", Action::OwnThings, MenuEntry::Help, own),
     ];

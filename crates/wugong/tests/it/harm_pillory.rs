@@ -120,7 +120,7 @@ fn an_announcement_that_pillories_is_stopped_and_goes_out_masked_in_one_press() 
 #[test]
 fn a_name_is_stopped_in_each_public_field_of_forms_of_different_kinds() {
     use app::moderation::forms::FieldVisibility;
-    use web::moderation::forms::FORMS_PUBLISHING_TEXT;
+    let properties = web::collect_properties(&site::routes());
     on_both(|town| {
         let (who, passed, _, posting) = crate::resolution::resolved_and_posted(town);
         let (_, facility) = crate::manage::old(town);
@@ -147,7 +147,7 @@ fn a_name_is_stopped_in_each_public_field_of_forms_of_different_kinds() {
             ),
         ];
         for (route, form) in forms {
-            let declared = FORMS_PUBLISHING_TEXT.iter().find(|one| one.routes.contains(route)).unwrap();
+            let declared = properties[route].texts.unwrap();
             let fields: Vec<_> = form
                 .typed()
                 .into_iter()

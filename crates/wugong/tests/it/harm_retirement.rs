@@ -8,7 +8,13 @@ use crate::town::{Town, on_both};
 use civic::people::standing::{Action, StaffRole};
 use civic::retirement::RetirableFeature;
 use civic::token::StrEnum;
-use web::RETIRABLE_CREATION_ROUTES;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+static RETIRABLE: LazyLock<BTreeMap<&str, RetirableFeature>> = LazyLock::new(|| {
+    let properties = web::collect_properties(&site::routes());
+    properties.into_iter().filter_map(|(route, own)| Some((route, own.retires_with?))).collect()
+});
 
 const KEEP: &str = "/operator/retirements";
 
@@ -78,7 +84,7 @@ fn each_retirement_closes_only_its_beginnings_and_every_public_page_stays() {
             town.at("2026-01-05 9:00");
             notice(town, function.as_str(), 60).send().is(303);
             town.put_clock(now);
-            for (route, begins) in RETIRABLE_CREATION_ROUTES {
+            for (route, begins) in &*RETIRABLE {
                 let way = ways.iter().find(|way| !way.get && way.route == *route).unwrap();
                 let closed =
                     way.who.post(&way.path, &[("csrf", &way.who.csrf())]).html().contains("已经停用，不能再开新的");
@@ -88,20 +94,13 @@ fn each_retirement_closes_only_its_beginnings_and_every_public_page_stays() {
                     "{function:?} {route}"
                 );
             }
-            assert!(
-                RETIRABLE_CREATION_ROUTES.iter().any(|(_, begins)| begins == function),
-                "{function:?} closes nothing"
-            );
+            assert!(RETIRABLE.values().any(|begins| begins == function), "{function:?} closes nothing");
             if *function != RetirableFeature::Installation {
                 call_off(town);
             }
         }
         for ((way, before), after) in ways.iter().filter(|way| way.get).zip(before).zip(answers()) {
-            assert!(
-                before == after || RETIRABLE_CREATION_ROUTES.iter().any(|(route, _)| *route == way.route),
-                "{}",
-                way.route
-            );
+            assert!(before == after || RETIRABLE.contains_key(way.route), "{}", way.route);
         }
     });
 }
@@ -114,9 +113,7 @@ fn no_route_of_residents_can_be_retired() {
     let today = civic::time::Day::new(2026, 4, 12).unwrap();
     let serves =
         [Action::HelpRaise, Action::HandleNeeds, Action::RecordObjection, Action::AnswerObjection, Action::ReadRecord];
-    for route in
-        site::routes().iter().filter(|route| RETIRABLE_CREATION_ROUTES.iter().any(|(path, _)| *path == route.path))
-    {
+    for route in site::routes().iter().filter(|route| RETIRABLE.contains_key(route.path)) {
         let own =
             matches!(decide_access(&resident, route.action, &home, Visibility::Public, today), AccessDecision::Yes(_));
         assert!(!own && !serves.contains(&route.action), "{}", route.path);

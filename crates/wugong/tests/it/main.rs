@@ -197,6 +197,7 @@ mod revision;
 mod revocation;
 mod rolling;
 mod room;
+mod route_tables;
 mod same_facts;
 mod scanned_pdf;
 mod search;

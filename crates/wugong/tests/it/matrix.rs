@@ -2349,16 +2349,6 @@ fn a_county_that_nobody_asked_for_by_name_is_not_guessed() {
     });
 }
 
-/// A list that names a route which is gone leaves the page that replaced it under another rule.
-#[test]
-fn lists_of_routes_name_only_routes_that_exist() {
-    let logged = web::ALWAYS_LOGGED_ROUTES.iter().map(|(route, _)| route);
-    let by_role = web::parts::matrix_permissions::ROLES_BY_ROUTE.iter().map(|(route, _)| route);
-    for route in web::UNLOGGED_ROUTES.iter().chain(logged).chain(by_role) {
-        assert!(crate::crawl::ROUTES.iter().any(|known| known.path == *route), "{route}");
-    }
-}
-
 fn make_county_half(town: &Town, number: &str, organisation: &str, county: &Visitor) -> Vec<(&'static str, String)> {
     let staff = town.staff(StaffRole::Committee, town.village);
     let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "桥头41号"), "闵秋生"));

@@ -78,8 +78,8 @@ fn what_was_typed_while_the_program_could_not_take_it_is_sent_again_with_one_pre
     on_both(|town| {
         TIMES.store(0, Ordering::SeqCst);
         let routes = vec![
-            Route::post("/busy", Action::HandleNeeds, busy).with_file_uploads(),
-            Route::post("/secret", Action::HandleNeeds, secret),
+            Route::post("/busy", Action::HandleNeeds, busy).no_public_text().with_file_uploads(),
+            Route::post("/secret", Action::HandleNeeds, secret).no_public_text(),
         ];
         let visitor = Visitor::new(assemble_router(town.app.clone(), routes), town.runtime.clone(), HOST);
         let signed_in = town.staff(StaffRole::Committee, town.village);
@@ -192,8 +192,8 @@ fn what_is_too_large_is_refused_and_read_no_further_than_its_page_needs_to_be_se
     }
     on_both(|town| {
         let routes = vec![
-            Route::post("/texts", Action::ReadPublic, form),
-            Route::post("/photos", Action::ReadPublic, form).with_file_uploads(),
+            Route::post("/texts", Action::ReadPublic, form).no_public_text(),
+            Route::post("/photos", Action::ReadPublic, form).no_public_text().with_file_uploads(),
         ];
         let visitor = Visitor::new(assemble_router(town.app.clone(), routes), town.runtime.clone(), HOST);
         let send = |path: &str, pieces: usize, said: Option<usize>, file: &str| {

@@ -1,9 +1,63 @@
 //! Every form says which of its text becomes public, so that none goes round the check of public texts.
 
 use crate::{finds, none, tree};
-use web::moderation::forms::{FORMS_PUBLISHING_TEXT, PRIVATE_TEXT_FIELDS_BY_TEMPLATE, ROUTES_WITHOUT_PUBLIC_TEXT};
+use std::sync::LazyLock;
+use web::Texts;
 
-const WHERE: &str = "is declared neither public nor private in crates/web/src/moderation/forms.rs";
+const WHERE: &str =
+    "is declared neither public nor private, in its route's `Texts` or in PRIVATE_TEXT_FIELDS_BY_TEMPLATE";
+
+static TEXTS: LazyLock<Vec<Texts>> =
+    LazyLock::new(|| web::collect_properties(&site::routes()).values().filter_map(|route| route.texts).collect());
+
+/// The text fields of the routes without public text, by template path prefix.
+const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
+    ("people/hand_over/", "consent document remark"),
+    ("operator/connections", "app_id model key_id verification template keywords signature name.as_str() phone"),
+    ("cash/audit_bundle/", "seed"),
+    ("cash/export/", "price document"),
+    ("chat_list/", "list name said"),
+    ("cash/month_end/till", "balance"),
+    ("cash/levy/household", "amount number task reason asked_by q"),
+    ("cash/levy/own", "amount"),
+    ("cash/sharing/import", "ground"),
+    ("cash/levy/checks", "reason q"),
+    ("pile/rows", "asked_by"),
+    ("intake/complaint/", "referred_to reply"),
+    ("decide/conversation/answer", "text"),
+    ("intake/danger/", "what phone"),
+    // These fields stay on the phone in the offline meeting app. Those that become public are checked later, on the
+    // page that merges the phones' notes.
+    (
+        "decide/kit_shell/",
+        "chair recorder venue text by mover seconder teller scrutineer dissent units_area in_favour_area against_area abstained_area invalid_area",
+    ),
+    ("intake/need/form", "what where name phone"),
+    ("intake/need/look-up", "code"),
+    ("intake/need/comeback intake/need/private", "note who"),
+    ("decide/objection/object", "text"),
+    ("frame/outbox", "what where"),
+    ("decide/objection/record", "text"),
+    ("intake/open311/", "address jurisdiction"),
+    ("decide/poll/", "sheets"),
+    ("lifecycle/work/digest", "phone"),
+    ("evaluate/answer", "words"),
+    ("evaluate/keep", "sheets words"),
+    ("manage/inspection/report", "words"),
+    ("map/point", "numbers"),
+    ("people/mine/data", "name"),
+    ("people/roll/", "name label table people phone to approval"),
+    ("people/sign_in/", "name phone card login"),
+    ("people/visit_note/", "words"),
+    ("people/helper/ask", "approval"),
+    ("people/helper/relatives lifecycle/matter/follow", "phone"),
+    ("people/standing/", "name login document people"),
+    ("people/term/", "name"),
+    ("programme/announcement/ask", "text phone"),
+    ("intake/follow_up/", "phone"),
+    ("week/", "phone"),
+    ("moderation/", "reason words note answer"),
+];
 
 /// Fields whose name a template computes: the template, the expression, and the names that it stands for.
 const COMPUTED: &[(&str, &str, &str)] = &[
@@ -53,7 +107,7 @@ fn undeclared(page: &str, source: &str) -> Vec<String> {
         let field =
             COMPUTED.iter().find(|(at, name, _)| page.starts_with(at) && *name == field).map_or(field, |one| one.2);
         let here = |pages: &str| pages.split_whitespace().any(|at| page.starts_with(at));
-        FORMS_PUBLISHING_TEXT.iter().any(|form| here(form.pages) && form.field_visibility(field).is_some())
+        TEXTS.iter().any(|form| here(form.templates) && form.field_visibility(field).is_some())
             || PRIVATE_TEXT_FIELDS_BY_TEMPLATE
                 .iter()
                 .any(|(at, names)| here(at) && names.split_whitespace().any(|name| name == field))
@@ -63,22 +117,6 @@ fn undeclared(page: &str, source: &str) -> Vec<String> {
         .filter(|field| !declared(field))
         .map(|field| format!("{page}: {field} {WHERE}"))
         .collect()
-}
-
-#[test]
-fn every_route_that_takes_a_form_is_declared_public_or_private_once() {
-    let declared: Vec<&str> = FORMS_PUBLISHING_TEXT
-        .iter()
-        .map(|form| form.routes)
-        .chain([ROUTES_WITHOUT_PUBLIC_TEXT])
-        .flat_map(str::split_whitespace)
-        .collect();
-    let routes: Vec<&str> =
-        site::routes().iter().filter(|route| route.method == "POST").map(|route| route.path).collect();
-    let lacking = routes.iter().filter(|route| !declared.contains(route)).map(|route| format!("{route} {WHERE}"));
-    let stale = declared.iter().filter(|route| !routes.contains(route)).map(|route| format!("{route} is no route"));
-    none(&lacking.chain(stale).collect::<Vec<_>>());
-    assert_eq!(declared.len(), routes.len(), "a route is declared twice");
 }
 
 #[test]

@@ -19,7 +19,7 @@ use store::moderation::known;
 /// Maximum number of flagged texts on one page. Further ones are masked and truncated automatically.
 const FLAGGED_TEXTS_MAX: usize = 100;
 
-/// A text's audience and maximum length. The audience is a field name from `moderation::forms`.
+/// A text's audience and maximum length. The audience is a field name from the route's `Texts`.
 type TextModerationRule = (&'static str, usize);
 const SIGNER_NAME_MODERATION_RULE: TextModerationRule = ("signed", OFFICER_NAME_CHARS_MAX);
 

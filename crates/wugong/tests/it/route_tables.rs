@@ -1,66 +1,27 @@
-//! Declares which fields of which form become public. A test fails if a route or text field is not declared here.
-//!
-//! Lists are whitespace-separated. In a field name, `#` stands for a row number.
+//! The tables that the routes declare equal the lists that they replace.
 
-use app::moderation::forms::FieldVisibility;
+use civic::people::errand::DelegatedTask;
+use civic::people::opening::AccessedDataKind;
+use civic::people::responsibility::ResponsibilityRole;
 use civic::record::EntityKind;
+use civic::retirement::RetirableFeature;
+use std::collections::BTreeSet;
+use web::parts::matrix_permissions::{
+    ADVISER_ROLES, DIARY_WRITER_ROLES, LEAD_ROLES, MAINTENANCE_RESPONSIBILITY_ROLES, MONITOR_ROLES,
+};
+use web::{AccessLog, Mark, StoredText, Texts};
 
-/// Which stored data the moderation check reads for a form, besides the submitted fields.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum ExtraModeratedTextSource {
-    Nothing,
-    /// The form's fields are public only if the need that it concerns is public.
-    Need,
-    /// The form publishes texts that were saved earlier.
-    Draft(EntityKind),
-    /// The form approves a resident's conversation statement, which makes its stored text public.
-    Statement,
-    /// The form publishes only the rows for which a way of triage was chosen.
-    TriagedRows,
-}
-
-/// The moderation declaration for a group of forms that share their fields.
-pub struct FormModerationSpec {
-    pub routes: &'static str,
-    /// Path prefixes of the forms' templates.
-    pub pages: &'static str,
+struct FormModerationSpec {
+    routes: &'static str,
+    pages: &'static str,
     public: &'static str,
     signed: &'static str,
     private: &'static str,
-    pub(super) stored: ExtraModeratedTextSource,
+    stored: Option<StoredText>,
 }
-
-impl FormModerationSpec {
-    /// The visibility of a field; `None` if it is not declared.
-    pub fn field_visibility(&self, field: &str) -> Option<FieldVisibility> {
-        let field = field.replace(|c: char| c.is_ascii_digit(), "");
-        let lists = [
-            (self.public, FieldVisibility::Public),
-            (self.signed, FieldVisibility::Signed),
-            (self.private, FieldVisibility::Private),
-        ];
-        lists
-            .into_iter()
-            .find(|(list, _)| list.split_whitespace().any(|name| name.replace('#', "") == field))
-            .map(|(_, reach)| reach)
-    }
-}
-
-/// The declaration for a route, if the route publishes text.
-pub(super) fn find_moderation_spec_by_route(route: &str) -> Option<&'static FormModerationSpec> {
-    FORMS_PUBLISHING_TEXT.iter().find(|form| form.routes.split_whitespace().any(|own| own == route))
-}
-
-const EMPTY_MODERATION_SPEC: FormModerationSpec = FormModerationSpec {
-    routes: "",
-    pages: "",
-    public: "",
-    signed: "",
-    private: "",
-    stored: ExtraModeratedTextSource::Nothing,
-};
-
-pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
+const EMPTY_MODERATION_SPEC: FormModerationSpec =
+    FormModerationSpec { routes: "", pages: "", public: "", signed: "", private: "", stored: None };
+const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/announcements/new /announcements/{id}/correct /announcements/{id}/end /disclosures/{id}/hang-out",
         pages: "programme/announcement/new programme/announcement/correct programme/announcement/end
@@ -164,21 +125,21 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         pages: "intake/need/need intake/need/outcome intake/need/spot",
         public: "title public_text referred_to reply reason result_name",
         private: "number what name",
-        stored: ExtraModeratedTextSource::Need,
+        stored: Some(StoredText::Need),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
         routes: "/needs/sort",
         pages: "intake/need/batch",
         public: "title-",
-        stored: ExtraModeratedTextSource::TriagedRows,
+        stored: Some(StoredText::TriagedRows),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
         routes: "/referrals/{id}/answer /referrals/{id}/hand-on /referrals/{id}/progress",
         pages: "intake/referral/referral intake/referral/progress",
         public: "title reply reason answer why note result_name",
-        stored: ExtraModeratedTextSource::Need,
+        stored: Some(StoredText::Need),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -243,7 +204,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec { routes: "/m/{number}/conversation", pages: "decide/conversation/new", public: "title statements", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/conversations/{id}/look /conversations/{id}/refusals",
-        stored: ExtraModeratedTextSource::Statement,
+        stored: Some(StoredText::Statement),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec { routes: "/m/{number}/stages/{stage}/waive", pages: "stage/gate", public: "reason", signed: "name", ..EMPTY_MODERATION_SPEC },
@@ -276,7 +237,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/projects/{id}/publish",
         signed: "safety",
-        stored: ExtraModeratedTextSource::Draft(EntityKind::Project),
+        stored: Some(StoredText::Draft(EntityKind::Project)),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -299,7 +260,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     FormModerationSpec {
         routes: "/gifts/{id}/confirm",
         signed: "giver_name",
-        stored: ExtraModeratedTextSource::Draft(EntityKind::Contribution),
+        stored: Some(StoredText::Draft(EntityKind::Contribution)),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -341,7 +302,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         public: "parties area what how_often money trouble agreed_by filing reason",
         ..EMPTY_MODERATION_SPEC
     },
-    FormModerationSpec { routes: "/conventions/{id}/force", stored: ExtraModeratedTextSource::Draft(EntityKind::Convention), ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec { routes: "/conventions/{id}/force", stored: Some(StoredText::Draft(EntityKind::Convention)), ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/f/{number}/roster /projects/{id}/roster /rosters/{id}/slots",
         pages: "manage/roster/",
@@ -389,7 +350,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
         private: "income",
         ..EMPTY_MODERATION_SPEC
     },
-    FormModerationSpec { routes: "/m/{number}/case/publish", stored: ExtraModeratedTextSource::Draft(EntityKind::Case), ..EMPTY_MODERATION_SPEC },
+    FormModerationSpec { routes: "/m/{number}/case/publish", stored: Some(StoredText::Draft(EntityKind::Case)), ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/m/{number}/honour", pages: "share/honour-form", public: "words", signed: "name", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec {
         routes: "/organisations/import /programmes/{id}/tasks/import",
@@ -405,7 +366,7 @@ pub const FORMS_PUBLISHING_TEXT: &[FormModerationSpec] = &[
     },
     FormModerationSpec {
         routes: "/ideas/{id}/review",
-        stored: ExtraModeratedTextSource::Draft(EntityKind::Idea),
+        stored: Some(StoredText::Draft(EntityKind::Idea)),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -429,7 +390,7 @@ FormModerationSpec {
     },
     FormModerationSpec {
         routes: "/annual-reports/{id}",
-        stored: ExtraModeratedTextSource::Draft(EntityKind::AnnualReport),
+        stored: Some(StoredText::Draft(EntityKind::AnnualReport)),
         // A quote passed the check where it was first written.
         private: "quote",
         ..EMPTY_MODERATION_SPEC
@@ -445,7 +406,7 @@ FormModerationSpec {
     },
     FormModerationSpec {
         routes: "/surveys/{id}/open",
-        stored: ExtraModeratedTextSource::Draft(EntityKind::Survey),
+        stored: Some(StoredText::Draft(EntityKind::Survey)),
         ..EMPTY_MODERATION_SPEC
     },
     FormModerationSpec {
@@ -465,10 +426,7 @@ FormModerationSpec {
     FormModerationSpec { routes: "/operator/retirements", pages: "retirement/keep", public: "reason alternative", ..EMPTY_MODERATION_SPEC },
     FormModerationSpec { routes: "/operator/name", pages: "operator/operator", signed: "operator contact", ..EMPTY_MODERATION_SPEC },
 ];
-
-/// The routes that publish no text. A resident's statement, proposal or pledge is checked when an officer shows or confirms it. A
-/// partner's closing note is masked instead, because no author is present to correct it.
-pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
+const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /notifications /polls/{id}/check /polls/{id}/object /polls/{id}/withdraw /polls/{id}/witness
     /acceptances/{id}/confirm /activities/{id}/held /announcements/{id}/ask /announcements/{id}/ask-for
     /projects/{id}/bridge /projects/{id}/bridge/repay /claims/{id}/settle
@@ -549,52 +507,224 @@ pub const ROUTES_WITHOUT_PUBLIC_TEXT: &str = "
     /surveys/{id}/paper /surveys/{id}/hand-out /tasks/{id}/show /m/{number}/we-too /visits /visits/new /mine/visits /operator/mended /s/{code}/danger
     /hand-overs /organisations/{id}/hand-over /bills/{id}/bank /held-access
     /roll/person/{resident}/stay /departures /mine/departure /surveys/{id}/dispute /surveys/{id}/retype /work/digest";
-
-/// The text fields of `ROUTES_WITHOUT_PUBLIC_TEXT`, by template path prefix.
-pub const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
-    ("people/hand_over/", "consent document remark"),
-    ("operator/connections", "app_id model key_id verification template keywords signature name.as_str() phone"),
-    ("cash/audit_bundle/", "seed"),
-    ("cash/export/", "price document"),
-    ("chat_list/", "list name said"),
-    ("cash/month_end/till", "balance"),
-    ("cash/levy/household", "amount number task reason asked_by q"),
-    ("cash/levy/own", "amount"),
-    ("cash/sharing/import", "ground"),
-    ("cash/levy/checks", "reason q"),
-    ("pile/rows", "asked_by"),
-    ("intake/complaint/", "referred_to reply"),
-    ("decide/conversation/answer", "text"),
-    ("intake/danger/", "what phone"),
-    // These fields stay on the phone in the offline meeting app. Those that become public are checked later, on the
-    // page that merges the phones' notes.
-    (
-        "decide/kit_shell/",
-        "chair recorder venue text by mover seconder teller scrutineer dissent units_area in_favour_area against_area abstained_area invalid_area",
-    ),
-    ("intake/need/form", "what where name phone"),
-    ("intake/need/look-up", "code"),
-    ("intake/need/comeback intake/need/private", "note who"),
-    ("decide/objection/object", "text"),
-    ("frame/outbox", "what where"),
-    ("decide/objection/record", "text"),
-    ("intake/open311/", "address jurisdiction"),
-    ("decide/poll/", "sheets"),
-    ("lifecycle/work/digest", "phone"),
-    ("evaluate/answer", "words"),
-    ("evaluate/keep", "sheets words"),
-    ("manage/inspection/report", "words"),
-    ("map/point", "numbers"),
-    ("people/mine/data", "name"),
-    ("people/roll/", "name label table people phone to approval"),
-    ("people/sign_in/", "name phone card login"),
-    ("people/visit_note/", "words"),
-    ("people/helper/ask", "approval"),
-    ("people/helper/relatives lifecycle/matter/follow", "phone"),
-    ("people/standing/", "name login document people"),
-    ("people/term/", "name"),
-    ("programme/announcement/ask", "text phone"),
-    ("intake/follow_up/", "phone"),
-    ("week/", "phone"),
-    ("moderation/", "reason words note answer"),
+const RETIRABLE_CREATION_ROUTES: &[(&str, RetirableFeature)] = &[
+    ("/m/{number}/poll", RetirableFeature::Poll),
+    ("/m/{number}/conversation", RetirableFeature::Conversation),
+    ("/m/{number}/panel", RetirableFeature::Panel),
+    ("/f/{number}/roster", RetirableFeature::Roster),
+    ("/rosters/{id}/slots", RetirableFeature::Roster),
+    ("/projects/{id}/roster", RetirableFeature::Roster),
+    ("/f/{number}/bookable", RetirableFeature::Installation),
+    ("/m/{number}/honour", RetirableFeature::Honour),
+    ("/bases/new", RetirableFeature::PracticeBase),
+    ("/programmes/new", RetirableFeature::Programme),
+    ("/programmes/{id}/join", RetirableFeature::Programme),
+    ("/programmes/{id}/tasks/import", RetirableFeature::Programme),
+    ("/programmes/{id}/task", RetirableFeature::Programme),
+    ("/meetings/new", RetirableFeature::Installation),
+    ("/m/{number}/topic", RetirableFeature::Installation),
+    ("/m/{number}/project", RetirableFeature::Installation),
+    ("/talks/{id}/doorstep", RetirableFeature::Installation),
+    ("/m/{number}/job", RetirableFeature::Installation),
+    ("/m/{number}/survey", RetirableFeature::Installation),
+    ("/surveys/new", RetirableFeature::Installation),
+    ("/p/{code}/facility", RetirableFeature::Installation),
+    ("/p/{code}/cashbook", RetirableFeature::Installation),
+    ("/p/{code}/start", RetirableFeature::Installation),
+    ("/f/{number}/convention", RetirableFeature::Installation),
+    ("/announcements/new", RetirableFeature::Installation),
+    ("/organisations/import", RetirableFeature::Installation),
+    ("/offers/want", RetirableFeature::Installation),
+    ("/organisations/new", RetirableFeature::Installation),
+    ("/organisations/{id}/activity", RetirableFeature::Installation),
+    ("/roll/import", RetirableFeature::Installation),
+    ("/roll/import/take", RetirableFeature::Installation),
 ];
+const UNLOGGED_ROUTES: &[&str] = &[
+    "/need/help",
+    "/roll/import",
+    "/meetings/{id}/tally",
+    "/meetings/{id}/motion/{motion}/ballot",
+    "/meetings/{id}/motion/{motion}/photos",
+    "/r/{id}/certify",
+    "/postings/{id}/object-for",
+    "/final-accounts/{id}/object-for",
+    "/levies/{id}/object-for",
+    "/talks/new",
+];
+const ALWAYS_LOGGED_ROUTES: &[(&str, AccessedDataKind)] = &[
+    ("/projects/{id}/gifts", AccessedDataKind::Contribution),
+    ("/projects/{id}/gifts/import", AccessedDataKind::Contribution),
+    ("/levies/{id}/labourers", AccessedDataKind::Roll),
+    ("/levies/{id}/households", AccessedDataKind::Roll),
+    ("/ideas/{id}/signatures", AccessedDataKind::Roll),
+    ("/levies/{id}/signatures", AccessedDataKind::Roll),
+    ("/levies/{id}/signed", AccessedDataKind::Roll),
+    ("/levies/{id}/photos", AccessedDataKind::Roll),
+    ("/levies/{id}/households/{household}", AccessedDataKind::Household),
+    ("/levies/{id}/checks", AccessedDataKind::Papers),
+    ("/receipts/{id}/photo", AccessedDataKind::Papers),
+    ("/reliefs/{id}/photo", AccessedDataKind::Papers),
+    ("/complaints/{id}", AccessedDataKind::Complaint),
+    ("/complaints/{id}/voice", AccessedDataKind::Complaint),
+    ("/complaints/{id}/photo", AccessedDataKind::Complaint),
+    ("/needs/{id}/photo", AccessedDataKind::Need),
+    ("/needs/{id}/publish", AccessedDataKind::Need),
+    ("/complaints/{id}/note", AccessedDataKind::Complaint),
+    ("/complaints/{id}/hand-over", AccessedDataKind::Complaint),
+    ("/complaints/{id}/answer", AccessedDataKind::Complaint),
+    ("/complaints/{id}/arrived", AccessedDataKind::Complaint),
+    ("/complaints/{id}/pass", AccessedDataKind::Complaint),
+    ("/objections/{id}", AccessedDataKind::Objection),
+    ("/objections/{id}/voice", AccessedDataKind::Objection),
+    ("/needs/{id}/note", AccessedDataKind::Need),
+    ("/needs/sort", AccessedDataKind::Need),
+    ("/referrals/{id}", AccessedDataKind::Need),
+    ("/referrals/{id}/photo", AccessedDataKind::Need),
+    ("/referrals/{id}/voice", AccessedDataKind::Need),
+    ("/gifts/{id}", AccessedDataKind::Contribution),
+    ("/faults/{id}", AccessedDataKind::Fault),
+    ("/faults/{id}/photo", AccessedDataKind::Fault),
+    ("/faults/{id}/voice", AccessedDataKind::Fault),
+    ("/r/{id}/scan/{n}", AccessedDataKind::Papers),
+    ("/bills/{id}/paper/{n}", AccessedDataKind::Papers),
+    ("/acceptances/{id}/paper/{n}", AccessedDataKind::Papers),
+    ("/dossiers/{id}", AccessedDataKind::Papers),
+    ("/audit-bundles/{id}", AccessedDataKind::Papers),
+];
+const ROLES_BY_ROUTE: &[(&str, &[ResponsibilityRole])] = &[
+    ("/m/{number}/prepare", LEAD_ROLES),
+    ("/m/{number}/topic", LEAD_ROLES),
+    ("/m/{number}/option", LEAD_ROLES),
+    ("/m/{number}/case", LEAD_ROLES),
+    ("/m/{number}/conversation", LEAD_ROLES),
+    ("/programmes/new", LEAD_ROLES),
+    ("/programmes/{id}/task", LEAD_ROLES),
+    ("/programmes/{id}/tasks/import", LEAD_ROLES),
+    ("/programmes/{id}/matters", LEAD_ROLES),
+    ("/tasks/{id}", LEAD_ROLES),
+    ("/tasks/{id}/show", LEAD_ROLES),
+    ("/tasks/{id}/drop", LEAD_ROLES),
+    ("/m/{number}/options/note", ADVISER_ROLES),
+    ("/projects/{id}/works/new", DIARY_WRITER_ROLES),
+    ("/defects/{id}/mended", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/photos", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/close", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/reopen", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/convention", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/conventions/{id}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/roster", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/rosters/{id}/slots", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/rosters/{id}/close", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/rosters/{id}/slots/{slot}/off", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/works/{id}", DIARY_WRITER_ROLES),
+    ("/works/{id}/voice", DIARY_WRITER_ROLES),
+    ("/works/{id}/transcript", DIARY_WRITER_ROLES),
+    ("/milestones/{id}/check", MONITOR_ROLES),
+    ("/projects/{id}/roster", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/projects/{id}/milestones", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/milestones/{id}", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/milestones/{id}/move", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/milestones/{id}/drop", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/inspection-plan", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/inspection-plans/{id}", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/inspection-plans/{id}/done", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/inspection-plans/{id}/end", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/work-order", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/work-orders/{id}/done", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/work-orders/{id}/cancel", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/f/{number}/bookable", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/bookables/{id}/edit", MAINTENANCE_RESPONSIBILITY_ROLES),
+    ("/bookables/{id}/keep", MAINTENANCE_RESPONSIBILITY_ROLES),
+];
+const BODY_FIELD_ROUTES: &str = "/m/{number}/resolve /meetings/{id}/resolve /talks/new /talks/{id} /talks/{id}/note /talks/{id}/point
+    /talks/{id}/point/{point} /talks/{id}/point/{point}/correct /talks/{id}/doorstep /m/{number}/project /projects/{id}/edit
+    /m/{number}/rectify /m/{number}/facility /p/{code}/facility /f/{number}/edit /f/{number}/work-order /f/{number}/inspection-plan
+    /m/{number}/findings/{id}
+    /needs/spot /needs/{id} /needs/{id}/sort /needs/{id}/answer /m/{number}/job /doorstep/{id} /doorstep/{id}/done /promises/{id}/done /projects/{id}/done";
+const DELEGATED_TASK_PAGES: [(&str, DelegatedTask); 3] = [
+    ("/bookables/{id}", DelegatedTask::Turn),
+    ("/rosters/{id}", DelegatedTask::Turn),
+    ("/panels/{id}", DelegatedTask::Panel),
+];
+
+fn find<T: Copy>(list: &[(&str, T)], path: &str) -> Option<T> {
+    list.iter().find(|(known, _)| *known == path).map(|(_, value)| *value)
+}
+
+fn old_access_log(path: &str) -> Option<AccessLog> {
+    let kind = match path {
+        "/roll" | "/roll/members" | "/departures" => Some(AccessedDataKind::Roll),
+        "/roll/household/{household}" => Some(AccessedDataKind::Household),
+        "/roll/person/{resident}" | "/helper" | "/helper/{resident}" => Some(AccessedDataKind::Resident),
+        "/work" | "/needs" | "/needs/{id}" | "/needs/{id}/voice" => Some(AccessedDataKind::Need),
+        "/needs/answers" | "/needs/answers/print" => Some(AccessedDataKind::Answers),
+        _ => None,
+    };
+    find(ALWAYS_LOGGED_ROUTES, path)
+        .map(AccessLog::Always)
+        .or(UNLOGGED_ROUTES.contains(&path).then_some(AccessLog::Never))
+        .or(kind.map(AccessLog::As))
+}
+
+fn old_marks(path: &str) -> [(Mark, bool); 14] {
+    let among = |list: &str| list.split_whitespace().any(|known| known == path);
+    [
+        (Mark::SignInStep, path.starts_with("/sign-in") || path.starts_with("/staff-link/") || path == "/demo"),
+        (Mark::EnrolsFactor, path.starts_with("/factors")),
+        (Mark::OutlivesRetirement, path == "/m/{number}/honour"),
+        (Mark::AsksForDoer, among(BODY_FIELD_ROUTES)),
+        (Mark::TakesDangers, among("/danger /need /need/help /f/{number}/report /s/{code}/danger")),
+        (Mark::CallsMeeting, path.ends_with("/call")),
+        (Mark::Discloses, path == "/disclosures/{id}/hang-out"),
+        (Mark::InlinesStyle, among("/ /p/{code} /m/{number} /danger")),
+        (Mark::OwnThings, among("/mine /mine/data")),
+        (Mark::Slip, among("/s/{code} /q/{code} /reports/{code} /removal/{code}")),
+        (
+            Mark::Showcase,
+            among("/demo /m/{number} /m/{number}/stages/{stage} /doorstep/{id} /promises/{id} /f/{number}"),
+        ),
+        (Mark::FirstPage, among("/cashbooks/{id} /heard /ideas /cases /brands")),
+        (Mark::Home, among("/ /p/{code}")),
+        (Mark::DisplaySettings, among("/mine /sign-in")),
+    ]
+}
+
+fn describe(texts: Texts) -> String {
+    format!("{:?}", texts.hosts("")).replace("\\n", " ").split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn the_declared_tables_equal_the_old_lists() {
+    let routes = site::routes();
+    let table = web::collect_properties(&routes);
+    let forms: BTreeSet<_> = routes.iter().filter(|route| route.method == "POST").map(|route| route.path).collect();
+    let listed = FORMS_PUBLISHING_TEXT.iter().map(|form| form.routes).chain([ROUTES_WITHOUT_PUBLIC_TEXT]);
+    assert_eq!(forms, listed.flat_map(str::split_whitespace).collect::<BTreeSet<_>>());
+
+    for (&path, declared) in &table {
+        let form = FORMS_PUBLISHING_TEXT.iter().find(|form| form.routes.split_whitespace().any(|known| known == path));
+        let texts = form.map(|form| {
+            let texts = Texts::public(form.public).signed(form.signed).private(form.private).in_templates(form.pages);
+            form.stored.map_or(texts, |stored| texts.reading(stored))
+        });
+        assert_eq!(declared.texts.map(describe), texts.map(describe), "{path}");
+        for field in form.iter().flat_map(|form| form.public.split_whitespace().chain(form.signed.split_whitespace())) {
+            let field = field.replace('#', "7");
+            let bare = field.trim_end_matches('7');
+            let is_host = (path.starts_with("/talks/") && matches!(bare, "venue" | "yard" | "taken_by" | "taken_by_"))
+                || (path.starts_with("/meetings/") && bare == "venue")
+                || bare == "host-";
+            assert_eq!(declared.texts.unwrap().may_name_host(Some(&field)), is_host, "{path} {field}");
+        }
+        assert_eq!(declared.retires_with, find(RETIRABLE_CREATION_ROUTES, path), "{path}");
+        assert_eq!(declared.access_log, old_access_log(path), "{path}");
+        assert_eq!(declared.roles, find(ROLES_BY_ROUTE, path), "{path}");
+        assert_eq!(declared.errand, find(&DELEGATED_TASK_PAGES, path), "{path}");
+        for (mark, expected) in old_marks(path) {
+            assert_eq!(declared.has(mark), expected, "{path} {mark:?}");
+        }
+    }
+    println!("{} routes at {} addresses, {} forms", routes.len(), table.len(), forms.len());
+}
