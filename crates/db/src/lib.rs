@@ -218,7 +218,8 @@ pub type DbFuture<T, E> = Pin<Box<dyn Future<Output = std::result::Result<T, E>>
 #[derive(Default)]
 struct DbCounters {
     statements: AtomicU64,
-    sqlite_steps: AtomicU64,
+    /// `None` unless a test counts them.
+    sqlite_steps: Mutex<Option<BTreeMap<&'static str, u64>>>,
     /// Statements that a single read ran repeatedly (N+1 queries).
     repeated: Mutex<BTreeSet<&'static str>>,
     commits: AtomicU64,
@@ -237,7 +238,13 @@ impl DbCounters {
     /// Adds a unit's statements to the counters.
     fn add_statement_counts(&self, tx: &Tx<'_>) {
         self.statements.fetch_add(tx.statements, Ordering::SeqCst);
-        self.sqlite_steps.fetch_add(tx.sqlite_steps, Ordering::Relaxed);
+        if cfg!(debug_assertions)
+            && let Some(counts) = self.sqlite_steps.lock().unwrap_or_else(PoisonError::into_inner).as_mut()
+        {
+            for &(sql, steps) in &tx.sqlite_steps {
+                *counts.entry(sql).or_default() += steps;
+            }
+        }
         for sql in tx.repeated_statements() {
             if let Ok(mut all) = self.repeated.lock() {
                 all.insert(sql);
@@ -332,10 +339,14 @@ impl Db {
         self.0.counters.statements.load(Ordering::SeqCst)
     }
 
-    /// The instructions that SQLite has run for queries. Unlike a time, this cost is the same on every machine.
+    /// The instructions that SQLite runs for each query during `work`. Unlike a time, this cost is the same on every machine.
     #[doc(hidden)]
-    pub fn sqlite_step_count(&self) -> u64 {
-        self.0.counters.sqlite_steps.load(Ordering::Relaxed)
+    pub fn count_sqlite_steps<T>(&self, work: impl FnOnce() -> T) -> (T, BTreeMap<&'static str, u64>) {
+        let counts = || self.0.counters.sqlite_steps.lock().unwrap_or_else(PoisonError::into_inner);
+        *counts() = Some(BTreeMap::new());
+        let result = work();
+        let steps = counts().take().unwrap_or_default();
+        (result, steps)
     }
 
     #[doc(hidden)]

@@ -66,7 +66,8 @@ pub(crate) struct Tx<'c> {
     county: Option<Uuid>,
     writes: bool,
     pub(crate) statements: u64,
-    pub(crate) sqlite_steps: u64,
+    /// The instructions that SQLite ran for each query. Tracked in debug builds only.
+    pub(crate) sqlite_steps: Vec<(&'static str, u64)>,
     /// Whether a statement ran that may have written something.
     pub(crate) changed: bool,
     pub(crate) written: WrittenRanges,
@@ -92,7 +93,7 @@ impl<'c> Tx<'c> {
             county,
             writes,
             statements: 0,
-            sqlite_steps: 0,
+            sqlite_steps: Vec::new(),
             changed: false,
             written: WrittenRanges::default(),
             left: PendingWakeUpHints::default(),
@@ -132,8 +133,10 @@ impl<'c> Tx<'c> {
                         }
                     }
                     drop(rows);
-                    self.sqlite_steps +=
-                        u64::from(statement.reset_status(rusqlite::StatementStatus::VmStep).unsigned_abs());
+                    if cfg!(debug_assertions) {
+                        let steps = statement.reset_status(rusqlite::StatementStatus::VmStep);
+                        self.sqlite_steps.push((sql, steps.unsigned_abs().into()));
+                    }
                     Ok(Ok(()))
                 };
                 read().map_err(|e| remember_first_error(&mut self.broken, Error::from_sqlite(&e)))?
@@ -197,7 +200,7 @@ impl<'c> Tx<'c> {
         // A panic can leave a dry run open.
         self.dry_run = None;
         self.statements = 0;
-        self.sqlite_steps = 0;
+        self.sqlite_steps.clear();
         self.ran.clear();
     }
 

@@ -147,6 +147,7 @@ mod operation;
 mod opinion;
 mod organisation;
 mod organisations_act;
+mod other_villages;
 mod outbox;
 mod overlay;
 mod overview;
