@@ -12,9 +12,6 @@ use web::{Mark, MenuEntry, Route, Texts};
 
 pub(crate) const RESOLUTION_TEXTS: Texts =
     Texts::public("text who_acts hangs_at reason").in_templates("decide/resolution/ decide/posting/");
-const PROCEDURE_TEXTS: Texts = Texts::public("reason opinion note struck_because fewer why chosen_by")
-    .signed("bidder")
-    .in_templates("build/procedure/ decide/resolution/ruling");
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -33,7 +30,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/r/{id}/certify", Action::KeepMeeting, MenuEntry::Meetings, forms::show_certify_form)
             .never_logged(),
         Route::get("/r/{id}/payments", Action::ReviewProject, MenuEntry::Works, ruling::show_form),
-        Route::post("/r/{id}/payments", Action::ReviewProject, ruling::rule_on_payments).texts(PROCEDURE_TEXTS),
+        Route::post("/r/{id}/payments", Action::ReviewProject, ruling::rule_on_payments)
+            .texts(Texts::public("reason").in_templates("decide/resolution/ruling")),
         Route::post("/r/{id}/certify", Action::KeepMeeting, forms::upload_signed_sheet_photos)
             .no_public_text()
             .with_file_uploads(),

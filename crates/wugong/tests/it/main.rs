@@ -198,7 +198,6 @@ mod revision;
 mod revocation;
 mod rolling;
 mod room;
-mod route_tables;
 mod same_facts;
 mod scanned_pdf;
 mod search;

@@ -16,7 +16,7 @@ pub(super) use outlook::render_procedure_preview;
 
 const PROCEDURE_TEXTS: Texts = Texts::public("reason opinion note struck_because fewer why chosen_by")
     .signed("bidder")
-    .in_templates("build/procedure/ decide/resolution/ruling");
+    .in_templates("build/procedure/");
 
 pub fn routes() -> Vec<Route> {
     vec![
