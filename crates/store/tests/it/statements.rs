@@ -200,19 +200,16 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT DISTINCT a.name FROM place p ", "it walks the places, when a survey's remarks are routed"),
     ("SELECT x.household_id, COUNT(*) FROM place p ", "it walks the places, when a survey opens"),
     ("SELECT h.id, p.id, p.village_id, p.township_id FROM place p ", "the same"),
-    ("SELECT b.id,\n", "it walks the places, and reads the books of those that fit"),
     ("SELECT DISTINCT x.area, ", "it walks the places, to find a collector's areas"),
     ("WITH doer AS ", "it walks the register and the small tables of deeds, and scans its own lists"),
     ("WITH act (", "it scans its own list of the deeds of some records"),
     ("WITH deed_matter AS ", "some hundred rows a year, when a task gets evidence"),
-    ("WITH joined AS ", "it walks the places, and reads the matters of those that joined"),
     ("SELECT v.figure, ", "it walks the places, once for a report"),
     ("SELECT p.id FROM place p WHERE p.county_id = $1 AND p.id = p.village_id", "once a night"),
     (
         "SELECT id FROM idea WHERE county_id = $1 AND place_id IS NOT NULL",
         "once a night, over rows that live for 180 days",
     ),
-    ("SELECT COUNT(CASE WHEN i.state = 'waiting'", "an index holds the proposals alone"),
     ("WITH came AS ", "it scans its own list for one matter"),
     ("WITH people AS ", "it scans its own list for one village"),
     ("WITH covered AS ", "once for an export, which reads the whole record"),
@@ -223,7 +220,6 @@ const WALKS: &[(&str, &str)] = &[
         "a county puts a few dozen packs into force in ten years",
     ),
     ("SELECT DISTINCT t.", "a removal reads every text of a place; it is rare, and requests are limited"),
-    ("SELECT DISTINCT r.id, r.name FROM resident r", "places are some thousand rows; their people are found by key"),
     ("WITH RECURSIVE letter ", "it walks through a text, and finds names by an index"),
     (
         "SELECT CAST(1 AS BIGINT) FROM entry WHERE county_id = $1 AND seq IS NULL",
@@ -290,22 +286,10 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT w.village_id, w.township_id, ", "the worker sums all duties for the overview"),
     ("SELECT COUNT(*) FROM wait_unfilled ", "one row a county"),
     ("DELETE FROM wait_unfilled ", "one row a county"),
-    (
-        "SELECT o.id, o.kind, o.name, ",
-        "the register: a county has some hundred organisations, and it is cut after every page",
-    ),
     ("WITH recount AS ", "verify counts every need again"),
-    ("SELECT o.kind, o.branch,", "the register counts all of them"),
     (
         "SELECT id FROM place WHERE county_id = $1 AND abbreviation",
         "places are some thousand rows, and one is named a few times a year",
-    ),
-    ("SELECT b.id, b.place_id, b.name, b.theme,", "a county has some practice bases"),
-    ("SELECT s.id, s.place_id, s.kind, s.should,", "what was judged of a place and below, some dozen rows"),
-    ("SELECT COUNT(DISTINCT m.resident_id) FROM membership m", "once, when a survey is made"),
-    (
-        "SELECT p.id, p.village_id, p.township_id, COUNT(DISTINCT m.resident_id)",
-        "once, when the lists of a panel are made",
     ),
     ("SELECT l.kind, g.place_id, ", "it scans its own result: the pieces of one window, found by index"),
     (
@@ -319,8 +303,6 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
-    ("SELECT s.account_id,\n", "staff are some thousand rows, and a sheet of links is printed once"),
-    ("SELECT s.post, l.name, ", "the same"),
     (
         "SELECT id, kind, code, name, abbreviation, parent_id, valid_from, valid_until, became_id, phone, declines_cashbook, \
          version FROM place WHERE county_id = $1 ORDER",
@@ -338,16 +320,11 @@ const WALKS: &[(&str, &str)] = &[
         "the newest matters with pictures, in the order of their index",
     ),
     ("SELECT (SELECT COUNT(*) FROM appraisal ", "it scans its own one row"),
-    ("SELECT c.id FROM place l JOIN cashbook c ", "a village has at most two cash books"),
     (
         "SELECT m.id, m.cashbook_id, m.number, m.voucher, m.moved_on, m.amount_fen, m.from_till_id, m.from_purse_id, m.to_till_id, \
          m.to_purse_id, m.item, m.cause, m.cause_id, m.project_id, m.facility_id, m.matter_id, m.words, m.reference, m.corrects_id, \
          m.reverses_id, m.entered_by, m.recorded_at, g.total",
         "it scans its own result: one row for each purse of a month",
-    ),
-    (
-        "SELECT t.name, v.name, CASE WHEN l.id <> l.village_id",
-        "a county has some hundred claims a year, and reports them once",
     ),
     ("INSERT INTO bank_check ", "once, in a restore"),
     ("DELETE FROM held_access WHERE county_id = $1", "the same"),
@@ -428,7 +405,11 @@ fn statements_over_years_of_history_read_one_range_of_an_index_on_sqlite() {
     let ground = ground::on_sqlite();
     let conn = rusqlite::Connection::open(ground.sqlite.as_ref().unwrap()).unwrap();
     conn.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true).unwrap();
-    let statements = all();
+    // A figure of one village or matter starts from its subject instead. `page_growth.rs` measures those.
+    let mut statements = all();
+    statements.retain(|statement| {
+        !["$5 AND p.id IN", "$5 AND m.id = $2"].iter().any(|narrowed| statement.text.contains(narrowed))
+    });
     for (mark, range) in [
         (
             "AND r.merged_into IS NULL AND r.created_on BETWEEN $3 AND $4 AND TRUE GROUP",
