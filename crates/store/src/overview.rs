@@ -10,6 +10,7 @@ use crate::programme::measures;
 use crate::{Db, FromRow, Result, RowReader, Tx, UnauditedWriteReason, args, sql, wait};
 use civic::id::{CountyId, PlaceId};
 use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, Period, format_month_key};
+use civic::people::place::PlaceLevel;
 use civic::programme::annual_report::first_day_of_year;
 use civic::programme::measure::Measure;
 use civic::stage::Stage;
@@ -88,6 +89,7 @@ impl MonthlyTotals {
 /// Counts at the place `within` and below it.
 struct Tally {
     within: PlaceId,
+    level: PlaceLevel,
     today: Day,
     totals: TotalsByPlace,
 }
@@ -109,6 +111,8 @@ impl Tally {
 
     /// `statement` gives the monthly totals of one or more measures.
     fn add_measures(&mut self, tx: &mut Tx<'_>, statement: &'static str, period: Period) -> Result<()> {
+        let statement =
+            if self.level >= PlaceLevel::Village { measures::narrow_to_village(statement) } else { statement };
         let rows: Vec<(_, _, String, i64, String)> =
             tx.fetch_whole(statement, args![self.within, period.from, period.until, uuid::Uuid::nil()])?;
         for (village, township, month, n, token) in rows {
@@ -120,7 +124,7 @@ impl Tally {
     }
 
     fn add_delays(&mut self, tx: &mut Tx<'_>) -> Result<()> {
-        for count in wait::count_delays(tx, self.within, self.today)? {
+        for count in wait::count_delays(tx, self.within, self.level, self.today)? {
             let area = [count.village, count.township];
             self.add_today(area, count.measure.stored_name(), count.n);
             if let Some(due) = count.first_due {
@@ -134,7 +138,7 @@ impl Tally {
             }
         }
 
-        for matter in wait::list_late_matters(tx, self.within, self.today)? {
+        for matter in wait::list_late_matters(tx, self.within, self.level, self.today)? {
             if let Some(stage) = matter.position.open_stage() {
                 self.add_today([matter.village, matter.township], &name_late_matters(stage), 1);
             }
@@ -200,7 +204,7 @@ fn load_mark(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<CountedMark> 
 
 /// Computes all totals of a county.
 fn compute_totals(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<TotalsByPlace> {
-    let mut tally = Tally { within: root, today, totals: TotalsByPlace::new() };
+    let mut tally = Tally { within: root, level: PlaceLevel::County, today, totals: TotalsByPlace::new() };
     tally.add_measures(
         tx,
         measures::MONTHLY_OF_EXPORT.as_str(),
@@ -332,6 +336,7 @@ pub fn load_totals_by_place(tx: &mut Tx<'_>, own: PlaceId, deep: bool, period: P
 pub struct BoardQuery {
     pub root: PlaceId,
     pub place: PlaceId,
+    pub level: PlaceLevel,
     /// Begins on a month's first day, and ends on a month's last day or today.
     pub period: Period,
     pub today: Day,
@@ -339,7 +344,7 @@ pub struct BoardQuery {
 
 impl BoardQuery {
     fn start_tally(self) -> Tally {
-        Tally { within: self.place, today: self.today, totals: TotalsByPlace::new() }
+        Tally { within: self.place, level: self.level, today: self.today, totals: TotalsByPlace::new() }
     }
 
     fn is_current(self, mark: &CountedMark) -> bool {

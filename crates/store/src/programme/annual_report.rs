@@ -1,11 +1,11 @@
 //! Stores the year's report, and counts its figures in the database, so that the server need not load the records.
 
-use super::measures::find_statements;
+use super::measures::{find_statements, narrow_to_matter};
 use crate::entity::{Entity, entity_table};
 use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
-use civic::id::{AnnualReportId, OrganisationId, PlaceId};
+use civic::id::{AnnualReportId, MatterId, OrganisationId, PlaceId};
 use civic::people::deed::DeedKind;
 use civic::programme::annual_report::{
     AnnualReport, CountedFigure, Measure, decode_figures, encode_figures, first_day_of_year,
@@ -183,6 +183,17 @@ pub fn list_editions(
 pub fn count_figure(tx: &mut Tx<'_>, figure: Measure, subject: Uuid, from: Day, until: Day) -> Result<i64> {
     find_statements(figure)
         .map_or(Ok(0), |statements| tx.fetch_number(statements.count, args![subject, from, until, Uuid::nil()]))
+}
+
+pub fn count_figure_of_matter(
+    tx: &mut Tx<'_>,
+    figure: Measure,
+    matter: MatterId,
+    from: Day,
+    until: Day,
+) -> Result<i64> {
+    let Some(statements) = find_statements(figure) else { return Ok(0) };
+    tx.fetch_number(narrow_to_matter(statements.count), args![matter, from, until, Uuid::nil()])
 }
 
 /// The state that the audit log gives an organisation or a base on `day`.

@@ -1,7 +1,7 @@
 //! The records that a measure counts today, for any place or organisation and period.
 
 use super::annual_report::FigureRecord;
-use super::measures::find_statements;
+use super::measures::{find_statements, narrow_to_village};
 use crate::{Result, Tx, args};
 use civic::overview::Period;
 use civic::programme::measure::Measure;
@@ -12,6 +12,8 @@ pub struct FigureQuery {
     pub measure: Measure,
     /// A place or an organisation.
     pub subject: Uuid,
+    /// Whether the subject is a village or a hamlet.
+    pub is_within_village: bool,
     pub period: Period,
     pub rows_max: u32,
 }
@@ -29,8 +31,11 @@ pub struct FigureList {
 pub fn load(tx: &mut Tx<'_>, query: FigureQuery) -> Result<Option<FigureList>> {
     let Some(statements) = find_statements(query.measure) else { return Ok(None) };
     let Period { from, until } = query.period;
+    let narrow = |statement| if query.is_within_village { narrow_to_village(statement) } else { statement };
 
-    let (record_count, total) = tx.fetch_one(statements.size, args![query.subject, from, until, Uuid::nil()])?;
-    let records = tx.fetch_all(statements.records, args![query.subject, from, until, Uuid::nil(), query.rows_max])?;
+    let (record_count, total) =
+        tx.fetch_one(narrow(statements.size), args![query.subject, from, until, Uuid::nil()])?;
+    let records =
+        tx.fetch_all(narrow(statements.records), args![query.subject, from, until, Uuid::nil(), query.rows_max])?;
     Ok(Some(FigureList { records, record_count, total }))
 }

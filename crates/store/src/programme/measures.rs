@@ -6,6 +6,7 @@
 use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, TABLE_MEASURES};
 use civic::programme::annual_report::Measure;
 use civic::token::StrEnum;
+use std::collections::HashMap;
 use std::sync::LazyLock;
 
 pub(crate) struct FigureStatements {
@@ -72,7 +73,8 @@ macro_rules! figure {
                 " JOIN place p ON p.county_id = $1 AND p.id = ", $place, " WHERE r.county_id = $1 AND r.id = k.record_id ORDER BY r.id LIMIT $8"
             ),
             concat!(
-                "SELECT r.id, ", $day, ", ", $shows, ", COALESCE(", $($number, ", ",)? "'', ''), COALESCE(", $($detail, ", ",)? "'', ''), ",
+                // The day is an expression, or SQLite reads the county's records in its order to save the sort.
+                "SELECT r.id, ", $day, " || '', ", $shows, ", COALESCE(", $($number, ", ",)? "'', ''), COALESCE(", $($detail, ", ",)? "'', ''), ",
                 village_name!(), ", TRUE, CAST(COALESCE(", $($amount, ", ",)? "1, 1) AS BIGINT) FROM ", $from,
                 " JOIN place p ON p.county_id = $1 AND p.id = ", $place, " WHERE r.county_id = $1 AND ", within!($own, $condition),
                 " ORDER BY 2 DESC, 1 DESC LIMIT $6"
@@ -389,7 +391,7 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
         }
         F::Awards => {
             sum_by_matter!(from "payment r", on "r.paid_on", adds "CASE WHEN r.kind = 'back' THEN -r.amount_fen ELSE r.amount_fen END",
-            if "r.state = 'confirmed'")
+            if "r.state || '' = 'confirmed'")
         }
         F::Waivers => sum_by_matter!(from "waiver r", on "r.waived_on", adds "1", if "TRUE"),
         F::Jobs => {
@@ -514,19 +516,51 @@ pub(crate) static MONTHLY_OF_TABLE: LazyLock<String> = LazyLock::new(|| join_mon
 pub(crate) static MONTHLY_OF_EXPORT: LazyLock<String> =
     LazyLock::new(|| join_monthly(EXPORTED_MEASURES.map(|(measure, _)| measure)));
 
+/// Adds a condition that the subject implies and that an index can serve. `within!` alone makes SQLite read the county's period.
+fn narrow_each(statements: impl Iterator<Item = &'static str>, condition: &str) -> HashMap<&'static str, String> {
+    let narrowed = format!("p.id <> $5 AND {condition} AND");
+    statements.map(|statement| (statement, statement.replace("p.id <> $5 AND", &narrowed))).collect()
+}
+
+fn list_all() -> impl Iterator<Item = FigureStatements> {
+    Measure::ALL.iter().copied().filter_map(find_statements)
+}
+
+/// The same statement for a subject that is a village or a hamlet.
+pub(crate) fn narrow_to_village(statement: &'static str) -> &'static str {
+    static NARROWED: LazyLock<HashMap<&str, String>> = LazyLock::new(|| {
+        let lists = list_all().flat_map(|figure| [figure.size, figure.records]);
+        let boards = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
+        narrow_each(
+            lists.chain(boards),
+            "p.id IN (SELECT id FROM place WHERE county_id = $1 AND (id = $2 OR village_id = $2))",
+        )
+    });
+    NARROWED.get(statement).map_or(statement, String::as_str)
+}
+
+/// The same count for a subject that is a matter, if it sums by matter.
+pub(crate) fn narrow_to_matter(statement: &'static str) -> &'static str {
+    static NARROWED: LazyLock<HashMap<&str, String>> = LazyLock::new(|| {
+        let sums = list_all()
+            .map(|figure| figure.count)
+            .filter(|count| count.contains(concat!("root_id) OR ", in_matter!("m.id"))));
+        narrow_each(sums, "m.id = $2")
+    });
+    NARROWED.get(statement).map_or(statement, String::as_str)
+}
+
 /// For the tests that check every statement.
 #[doc(hidden)]
-pub fn list_joined_statements() -> [&'static str; 3] {
-    [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str(), MONTHLY_OF_EXPORT.as_str()]
+pub fn list_joined_statements() -> [&'static str; 5] {
+    let [head, table] = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
+    [head, table, MONTHLY_OF_EXPORT.as_str(), narrow_to_village(head), narrow_to_village(table)]
 }
 
 /// For the tests that check every statement.
 #[doc(hidden)]
 pub fn list_figure_statements() -> Vec<[&'static str; 6]> {
-    Measure::ALL
-        .iter()
-        .copied()
-        .filter_map(find_statements)
-        .map(|one| [one.count, one.freeze, one.list, one.monthly, one.size, one.records])
-        .collect()
+    let wide = list_all()
+        .map(|figure| [figure.count, figure.freeze, figure.list, figure.monthly, figure.size, figure.records]);
+    wide.flat_map(|all| [all, all.map(narrow_to_village).map(narrow_to_matter)]).collect()
 }

@@ -5,6 +5,7 @@ use crate::lifecycle::matter_counts::read_position;
 use crate::people::place::read_short_name;
 use crate::{FromRow, Result, RowReader, Tx, args};
 use civic::id::PlaceId;
+use civic::people::place::PlaceLevel;
 use civic::programme::measure::Measure;
 use civic::stage::MatterPosition;
 use civic::time::Day;
@@ -32,13 +33,23 @@ impl FromRow for DelayCount {
     }
 }
 
-pub(crate) fn count_delays(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<DelayCount>> {
-    tx.fetch_whole(text::DELAY_COUNTS_SQL, args![today, within])
+fn choose_sql(level: PlaceLevel) -> text::DelaySql {
+    if level >= PlaceLevel::Village { text::VILLAGE_DELAY_SQL } else { text::WIDE_DELAY_SQL }
+}
+
+pub(crate) fn count_delays(tx: &mut Tx<'_>, within: PlaceId, level: PlaceLevel, today: Day) -> Result<Vec<DelayCount>> {
+    tx.fetch_whole(choose_sql(level).counts, args![today, within])
 }
 
 /// Lists the delays of one of `DELAY_MEASURES`, the earliest deadline first.
-pub fn list_delays(tx: &mut Tx<'_>, within: PlaceId, measure: Measure, today: Day) -> Result<Vec<ListedPendingTask>> {
-    tx.fetch_whole(text::DELAYS_SQL, args![today, within, measure.as_str()])
+pub fn list_delays(
+    tx: &mut Tx<'_>,
+    within: PlaceId,
+    level: PlaceLevel,
+    measure: Measure,
+    today: Day,
+) -> Result<Vec<ListedPendingTask>> {
+    tx.fetch_whole(choose_sql(level).list, args![today, within, measure.as_str()])
 }
 
 /// A public matter with an overdue public duty.
@@ -69,8 +80,8 @@ impl FromRow for LateMatter {
 }
 
 /// Lists the open matters that are late, the earliest deadline first.
-pub fn list_late_matters(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<LateMatter>> {
-    let mut matters: Vec<LateMatter> = tx.fetch_whole(text::LATE_MATTERS_SQL, args![today, within])?;
+pub fn list_late_matters(tx: &mut Tx<'_>, within: PlaceId, level: PlaceLevel, today: Day) -> Result<Vec<LateMatter>> {
+    let mut matters: Vec<LateMatter> = tx.fetch_whole(choose_sql(level).late_matters, args![today, within])?;
     matters.retain(|matter| matter.position.open_stage().is_some());
     Ok(matters)
 }

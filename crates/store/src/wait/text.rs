@@ -302,11 +302,12 @@ pub(super) const PENDING_TASK_COUNTS_SQL: &str = concat!(
 /// The FROM and WHERE clauses for today's duties in the county, township or village `$3`. `m` is the duty's matter, and `v` the
 /// one into which that was merged.
 macro_rules! duties_within {
-    () => {
+    ($narrow:literal) => {
         concat!(
             " FROM wait w LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into
             WHERE", current!(), "AND w.post IS NOT NULL AND w.audience IN ('public', 'staff') AND w.kind <> 'step_in'
-                AND ($3 IN (w.village_id, w.township_id) OR EXISTS (SELECT 1 FROM place c WHERE c.county_id = $1 AND c.id = $3 AND c.parent_id IS NULL)) "
+                AND ($3 IN (w.village_id, w.township_id) OR EXISTS (SELECT 1 FROM place c WHERE c.county_id = $1 AND c.id = $3 AND c.parent_id IS NULL)) ",
+            $narrow
         )
     };
 }
@@ -335,36 +336,43 @@ macro_rules! delay_measure {
 
 /// The FROM and WHERE clauses for the duties that may be delays. The index alone decides this part.
 macro_rules! delays {
-    () => {
-        concat!(duties_within!(), "AND (w.due_on < $2 OR", decides_claim!(), ") AND", delay_measure!())
+    ($narrow:literal) => {
+        concat!(duties_within!($narrow), "AND (w.due_on < $2 OR", decides_claim!(), ") AND", delay_measure!())
     };
 }
 
-pub(super) const DELAY_COUNTS_SQL: &str = concat!(
-    "SELECT w.village_id, w.township_id, ",
-    delay_measure!(),
-    ", COUNT(*), MIN(NULLIF(w.due_on, '9999-12-31'))",
-    delays!(),
-    "IS NOT NULL GROUP BY 1, 2, 3 LIMIT 100000"
-);
+pub(super) struct DelaySql {
+    pub counts: &'static str,
+    /// Selects the delays of the measure `$4`.
+    pub list: &'static str,
+    /// Selects the public matters with a duty that may be shown as overdue.
+    pub late_matters: &'static str,
+}
 
-/// Selects the delays of the measure `$4`.
-pub(super) const DELAYS_SQL: &str = listed!(
-    "FALSE",
-    concat!("SELECT w.*", delays!(), "= CAST($4 AS TEXT)"),
-    "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100000"
-);
+/// `$narrow` repeats the place in a form that an index can serve.
+macro_rules! delay_statements {
+    ($narrow:literal) => {
+        DelaySql {
+            counts: concat!(
+                "SELECT w.village_id, w.township_id, ", delay_measure!(), ", COUNT(*), MIN(NULLIF(w.due_on, '9999-12-31'))",
+                delays!($narrow), "IS NOT NULL GROUP BY 1, 2, 3 LIMIT 100000"
+            ),
+            list: listed!("FALSE", concat!("SELECT w.*", delays!($narrow), "= CAST($4 AS TEXT)"), "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100000"),
+            late_matters: concat!(
+                "SELECT t.village_id, t.township_id, t.plan, t.build, t.manage, t.evaluate, t.share, COALESCE(t.outcome = 'failed', FALSE),
+                    t.number, t.title, l.name, k.due_on
+                FROM (SELECT COALESCE(v.id, m.id) AS id, MIN(w.due_on) AS due_on", duties_within!($narrow),
+                    "AND w.audience = 'public' AND w.due_on < $2 AND", staffed!(), "GROUP BY 1) k CROSS JOIN matter t CROSS JOIN place l
+                WHERE t.county_id = $1 AND t.id = k.id AND t.number IS NOT NULL AND l.county_id = $1 AND l.id = t.place_id
+                    AND $3 IN (l.village_id, l.township_id, l.root_id)
+                ORDER BY k.due_on, t.number LIMIT 100000"
+            ),
+        }
+    };
+}
 
-/// Selects the public matters with a duty that may be shown as overdue.
-pub(super) const LATE_MATTERS_SQL: &str = concat!(
-    "SELECT t.village_id, t.township_id, t.plan, t.build, t.manage, t.evaluate, t.share, COALESCE(t.outcome = 'failed', FALSE),
-        t.number, t.title, l.name, k.due_on
-    FROM (SELECT COALESCE(v.id, m.id) AS id, MIN(w.due_on) AS due_on", duties_within!(), "AND w.audience = 'public' AND w.due_on < $2 AND", staffed!(),
-        "GROUP BY 1) k CROSS JOIN matter t CROSS JOIN place l
-    WHERE t.county_id = $1 AND t.id = k.id AND t.number IS NOT NULL AND l.county_id = $1 AND l.id = t.place_id
-        AND $3 IN (l.village_id, l.township_id, l.root_id)
-    ORDER BY k.due_on, t.number LIMIT 100000"
-);
+pub(super) const WIDE_DELAY_SQL: DelaySql = delay_statements!("");
+pub(super) const VILLAGE_DELAY_SQL: DelaySql = delay_statements!("AND w.village_id = $3 ");
 
 /// Every statement of this file, for the tests that prepare and explain them.
 #[doc(hidden)]
@@ -376,7 +384,7 @@ pub fn list_all_sql_statements() -> Vec<&'static str> {
         .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
     lists
         .chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL])
-        .chain([DELAY_COUNTS_SQL, DELAYS_SQL, LATE_MATTERS_SQL])
+        .chain([WIDE_DELAY_SQL, VILLAGE_DELAY_SQL].into_iter().flat_map(|sql| [sql.counts, sql.list, sql.late_matters]))
         .collect()
 }
 

@@ -69,7 +69,13 @@ impl BoardPlace {
     }
 
     fn query(&self, period: Period, today: Day) -> BoardQuery {
-        BoardQuery { root: self.ancestors.last().unwrap_or(&self.own).id, place: self.own.id, period, today }
+        BoardQuery {
+            root: self.ancestors.last().unwrap_or(&self.own).id,
+            place: self.own.id,
+            level: self.own.kind.level(),
+            period,
+            today,
+        }
     }
 
     /// A village has none, because a hamlet is too small to be counted separately.

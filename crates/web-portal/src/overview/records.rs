@@ -165,15 +165,17 @@ async fn load_delays(ctx: &RequestContext, place: &BoardPlace, request: &FigureR
     let w = ctx.locale();
     let today = ctx.today;
     let within = place.own.id;
+    let level = place.own.kind.level();
     let measure = request.measure;
 
     if measure == Measure::LateMatters {
-        let mut matters = ctx.read_transaction(move |tx| Ok(wait::list_late_matters(tx, within, today)?)).await?;
+        let mut matters =
+            ctx.read_transaction(move |tx| Ok(wait::list_late_matters(tx, within, level, today)?)).await?;
         matters.retain(|matter| request.stage.is_none() || matter.position.open_stage() == request.stage);
         return Ok(FigureContent::List(request.list_whole(matters, |matter| build_late_matter_row(matter, today, &w))));
     }
 
-    let duties = ctx.read_transaction(move |tx| Ok(wait::list_delays(tx, within, measure, today)?)).await?;
+    let duties = ctx.read_transaction(move |tx| Ok(wait::list_delays(tx, within, level, measure, today)?)).await?;
     if measure.is_private() && !place.is_workplace(ctx) {
         let count = i64::try_from(duties.len()).unwrap_or(i64::MAX);
         return Ok(FigureContent::Number(describe_if_small(count, &w).unwrap_or_else(|| w.t1("stage-n", "n", count))));
@@ -186,6 +188,7 @@ async fn load_records(ctx: &RequestContext, place: &BoardPlace, request: &Figure
     let query = FigureQuery {
         measure: request.measure,
         subject: request.organisation.map_or_else(|| place.own.id.uuid(), |id| id.uuid()),
+        is_within_village: request.organisation.is_none() && place.own.kind.level() >= PlaceLevel::Village,
         period: request.period,
         rows_max: request.page * ROWS_PER_PAGE,
     };

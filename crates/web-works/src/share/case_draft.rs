@@ -48,7 +48,7 @@ fn tell_money(
     let count = |measure| {
         Ok(CountedFigure::new(
             measure,
-            store::programme::annual_report::count_figure(tx, measure, matter.uuid(), from, today)?,
+            store::programme::annual_report::count_figure_of_matter(tx, measure, matter, from, today)?,
         ))
     };
     let figures = SOURCES.into_iter().map(count).collect::<Result<Vec<_>>>()?;

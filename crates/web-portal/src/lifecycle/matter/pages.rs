@@ -151,9 +151,10 @@ async fn link_late_matters(ctx: &RequestContext, own: &Place, measure: Measure) 
     }
 
     let within = own.id;
+    let level = own.kind.level();
     let today = ctx.today;
     let stage = measure.counted_stage();
-    let late = ctx.read_transaction(move |tx| Ok(store::wait::list_late_matters(tx, within, today)?)).await?;
+    let late = ctx.read_transaction(move |tx| Ok(store::wait::list_late_matters(tx, within, level, today)?)).await?;
     let count = late.iter().filter(|matter| stage.is_none() || matter.position.open_stage() == stage).count();
 
     let href = format!("/p/{}/figures/late_matters?stage={}", own.code, stage.map(StrEnum::as_str).unwrap_or_default());
