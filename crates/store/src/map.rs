@@ -189,12 +189,22 @@ pub fn list_matters_in_bounds(
     [from, to]: [GeoPoint; 2],
     rows_max: u32,
 ) -> Result<Vec<ListedMatter>> {
+    if let Some(place) = within {
+        return tx.fetch_all(
+            sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM place p CROSS JOIN matter m
+                 WHERE p.county_id = $1 AND (p.township_id = $6 OR p.village_id = $6) AND m.county_id = $1 AND m.place_id = p.id
+                     AND m.lon >= $2 AND m.lon <= $3 AND m.lat >= $4 AND m.lat <= $5 AND m.number IS NOT NULL AND m.merged_into IS NULL
+                 ORDER BY m.moved_at DESC, m.id DESC LIMIT $7"),
+            args![from.lon, to.lon, from.lat, to.lat, place, rows_max],
+        );
+    }
+
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.lon IS NOT NULL AND m.lon >= $2 AND m.lon <= $3 AND m.lat >= $4 AND m.lat <= $5
-                 AND m.number IS NOT NULL AND m.merged_into IS NULL AND ($6 OR m.township_id = $7 OR m.village_id = $7)
-             ORDER BY m.moved_at DESC, m.id DESC LIMIT $8"),
-        args![from.lon, to.lon, from.lat, to.lat, within.is_none(), within, rows_max],
+                 AND m.number IS NOT NULL AND m.merged_into IS NULL
+             ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"),
+        args![from.lon, to.lon, from.lat, to.lat, rows_max],
     )
 }
 
@@ -205,11 +215,21 @@ pub fn list_facilities_in_bounds(
     [from, to]: [GeoPoint; 2],
     rows_max: u32,
 ) -> Result<Vec<Facility>> {
+    if let Some(place) = within {
+        return tx.fetch_all(
+            sql!(Facility, "SELECT {f} FROM place p CROSS JOIN facility f
+                 WHERE p.county_id = $1 AND (p.township_id = $6 OR p.village_id = $6) AND f.county_id = $1 AND f.place_id = p.id
+                     AND f.lon >= $2 AND f.lon <= $3 AND f.lat >= $4 AND f.lat <= $5 AND f.state <> 'removed'
+                 ORDER BY f.id DESC LIMIT $7"),
+            args![from.lon, to.lon, from.lat, to.lat, place, rows_max],
+        );
+    }
+
     tx.fetch_all(
-        sql!(Facility, "SELECT {f} FROM facility f JOIN place p ON p.county_id = f.county_id AND p.id = f.place_id
+        sql!(Facility, "SELECT {f} FROM facility f
              WHERE f.county_id = $1 AND f.lon IS NOT NULL AND f.lon >= $2 AND f.lon <= $3 AND f.lat >= $4 AND f.lat <= $5
-                 AND f.state <> 'removed' AND ($6 OR p.township_id = $7 OR p.village_id = $7)
-             ORDER BY f.id DESC LIMIT $8"),
-        args![from.lon, to.lon, from.lat, to.lat, within.is_none(), within, rows_max],
+                 AND f.state <> 'removed'
+             ORDER BY f.id DESC LIMIT $6"),
+        args![from.lon, to.lon, from.lat, to.lat, rows_max],
     )
 }

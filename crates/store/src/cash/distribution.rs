@@ -98,7 +98,7 @@ pub fn list_open_matters(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<(Matte
              AND m.place_id IN (SELECT p.id FROM place p WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2)
                  AND SUBSTR(p.code, 1, 12) = (SELECT o.code FROM place o WHERE o.county_id = $1 AND o.id = $2))
              AND m.kind = 'allocation' AND m.number IS NOT NULL
-             AND m.merged_into IS NULL AND m.plan IN ('sorted', 'answered', 'topic', 'deliberated') AND NOT EXISTS
+             AND m.merged_into IS NULL AND m.plan || '' IN ('sorted', 'answered', 'topic', 'deliberated') AND NOT EXISTS
              (SELECT 1 FROM distribution d WHERE d.county_id = $1 AND d.matter_id = m.id AND d.state <> 'withdrawn') LIMIT 50"),
         args![village],
     )

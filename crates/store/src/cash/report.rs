@@ -95,7 +95,7 @@ pub fn list_project_funding(
                  LEFT JOIN place t ON t.county_id = l.county_id AND t.id = l.township_id
                  LEFT JOIN place v ON v.county_id = l.county_id AND v.id = l.village_id
              WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2 OR l.township_id = $2 OR l.root_id = $2)
-                 AND f.state = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4
+                 AND f.state || '' = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4
              ORDER BY l.code, p.id LIMIT $5"
         ),
         args![place, period.from, period.until, rows_max],
@@ -103,11 +103,12 @@ pub fn list_project_funding(
     let income: Vec<ProjectIncomeRow> = tx.fetch_all(
         sql!(
             "SELECT p.id, i.kind, i.amount_fen, i.quarters
-             FROM place l JOIN project p ON p.county_id = l.county_id AND p.place_id = l.id
+             FROM place l CROSS JOIN project p
                  JOIN final_account f ON f.county_id = p.county_id AND f.project_id = p.id
-                 JOIN final_account_income i ON i.county_id = f.county_id AND i.final_account_id = f.id
-             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2 OR l.township_id = $2 OR l.root_id = $2)
-                 AND f.state = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4 AND i.kind <> 'fiscal_award'
+                 CROSS JOIN final_account_income i
+             WHERE i.county_id = $1 AND i.final_account_id = f.id AND p.county_id = $1 AND p.place_id = l.id
+                 AND l.county_id = $1 AND (l.id = $2 OR l.village_id = $2 OR l.township_id = $2 OR l.root_id = $2)
+                 AND f.state || '' = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4 AND i.kind <> 'fiscal_award'
              ORDER BY p.id, i.position LIMIT $5"
         ),
         args![place, period.from, period.until, REPORT_DETAIL_ROWS_MAX],
@@ -119,7 +120,7 @@ pub fn list_project_funding(
                  JOIN final_account f ON f.county_id = p.county_id AND f.project_id = p.id
                  JOIN contribution g ON g.county_id = p.county_id AND g.project_id = p.id AND g.kind = 'thing'
              WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2 OR l.township_id = $2 OR l.root_id = $2)
-                 AND f.state = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4 AND g.state = 'confirmed' AND g.tenure = 'given'
+                 AND f.state || '' = 'checked' AND f.posted_on >= $3 AND f.posted_on <= $4 AND g.state = 'confirmed' AND g.tenure = 'given'
              ORDER BY p.id, g.id LIMIT $5"
         ),
         args![place, period.from, period.until, REPORT_DETAIL_ROWS_MAX],

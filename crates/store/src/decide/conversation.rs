@@ -141,10 +141,9 @@ pub fn list_open_conversations(
 ) -> Result<Vec<(ConversationId, String)>> {
     tx.fetch_all(
         sql!(
-            "SELECT v.id, v.title FROM conversation v
-             JOIN place p ON p.county_id = v.county_id AND p.id = v.place_id
-             JOIN place o ON o.county_id = v.county_id AND o.id = $2
-             WHERE v.county_id = $1 AND v.state = 'open' AND v.until_on >= $3
+            "SELECT v.id, v.title FROM place o CROSS JOIN place p CROSS JOIN conversation v
+             WHERE o.county_id = $1 AND o.id = $2 AND p.county_id = $1 AND v.county_id = $1 AND v.place_id = p.id
+                 AND v.state = 'open' AND v.until_on >= $3
                  AND (p.id = o.id OR p.village_id = o.id OR p.township_id = o.id OR p.root_id = o.id
                      OR o.village_id = p.id OR o.township_id = p.id OR o.root_id = p.id)
              ORDER BY v.until_on, v.id LIMIT $4"

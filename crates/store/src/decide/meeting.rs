@@ -309,8 +309,8 @@ pub fn list_draft_and_postponed(
     tx.fetch_all(
         sql!(Meeting, "SELECT {e}, p.name, (SELECT MIN(m.title) FROM meeting_matter l JOIN matter m ON m.county_id = l.county_id AND m.id = l.matter_id
                   WHERE l.county_id = $1 AND l.meeting_id = e.id)
-             FROM meeting e JOIN place p ON p.county_id = e.county_id AND p.id = e.place_id
-             WHERE e.county_id = $1 AND e.village_id = $2 AND e.state IN ($5, $6) AND e.id > $3
+             FROM place p CROSS JOIN meeting e
+             WHERE p.county_id = $1 AND p.village_id = $2 AND e.county_id = $1 AND e.place_id = p.id AND e.state IN ($5, $6) AND e.id > $3
              ORDER BY e.id LIMIT $4"
         ),
         args![

@@ -38,9 +38,9 @@ pub fn count_needs_in_year(tx: &mut Tx<'_>, place: PlaceId, year: i16) -> Result
     tx.fetch_all(
         sql!(
             "SELECT t.code, t.name, v.code, v.name, h.door, h.category, h.n
-             FROM heard_count h CROSS JOIN place v CROSS JOIN place t
+             FROM place v CROSS JOIN heard_count h CROSS JOIN place t
              WHERE h.county_id = $1 AND h.year = $3 AND h.n > 0 AND v.county_id = $1 AND v.id = h.village_id
-                 AND $2 IN (v.id, v.township_id, v.root_id) AND t.county_id = $1 AND t.id = v.township_id LIMIT 500000"
+                 AND (v.id = $2 OR v.township_id = $2 OR v.root_id = $2) AND t.county_id = $1 AND t.id = v.township_id LIMIT 500000"
         ),
         args![place, i64::from(year)],
     )
@@ -76,15 +76,21 @@ pub(crate) fn scan_subjects(
     let mut counts = BTreeMap::<_, SubjectCount>::new();
     let mut after = (from, Uuid::nil());
 
+    // A village starts from its places, and empties the second half's range of days. That half reads the county's matters in order.
     loop {
         let rows: Vec<(Day, Uuid, String, String, bool)> = tx.fetch_all(
             sql!(
-                "SELECT m.created_on, m.id, COALESCE(m.title, ''), m.categories, COALESCE(m.outcome = 'done', FALSE) FROM matter m CROSS JOIN place p
-                 WHERE m.county_id = $1 AND m.created_on BETWEEN $3 AND $5 AND (m.created_on > $3 OR m.id > $4)
+                "SELECT m.created_on, m.id, COALESCE(m.title, ''), m.categories, COALESCE(m.outcome = 'done', FALSE) FROM place p CROSS JOIN matter m
+                 WHERE p.county_id = $1 AND p.village_id = $2 AND m.county_id = $1 AND m.place_id = p.id AND m.number IS NOT NULL
+                     AND m.merged_into IS NULL AND m.created_on || '' BETWEEN $3 AND $5 AND (m.created_on > $3 OR m.id > $4)
+                 UNION ALL SELECT m.created_on, m.id, COALESCE(m.title, ''), m.categories, COALESCE(m.outcome = 'done', FALSE)
+                 FROM matter m CROSS JOIN place p
+                 WHERE m.county_id = $1 AND (m.created_on > $3 OR m.id > $4)
+                     AND m.created_on BETWEEN $3 AND COALESCE((SELECT '' FROM place v WHERE v.county_id = $1 AND v.id = $2 AND v.village_id = $2), $5)
                      AND m.number IS NOT NULL AND m.merged_into IS NULL AND p.county_id = $1 AND p.id = m.place_id
-                     AND ($2 IN (p.village_id, p.township_id, p.root_id) OR EXISTS (SELECT 1 FROM annual_report_row r
+                     AND ($2 IN (p.township_id, p.root_id) OR EXISTS (SELECT 1 FROM annual_report_row r
                          WHERE r.county_id = $1 AND r.report_id = $2 AND r.figure = 'matters' AND r.record_id = m.id))
-                 ORDER BY m.created_on, m.id LIMIT $6"
+                 ORDER BY 1, 2 LIMIT $6"
             ),
             args![within, after.0, after.1, until, TITLES_PER_READ],
         )?;

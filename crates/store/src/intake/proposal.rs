@@ -83,7 +83,8 @@ pub fn list_shown(tx: &mut Tx<'_>, place: PlaceId, before: Option<IdeaId>, rows_
         sql!(
             IdeaLinks,
             "SELECT {i} FROM place p JOIN idea i ON i.county_id = $1 AND i.place_id = p.id WHERE p.county_id = $1 AND i.state = 'shown' AND i.id < $3
-               AND ($2 IN (p.id, p.village_id, p.township_id, p.root_id) OR p.id = (SELECT village_id FROM place WHERE county_id = $1 AND id = $2))
+               AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2
+                   OR p.id = (SELECT village_id FROM place WHERE county_id = $1 AND id = $2))
              ORDER BY i.id DESC LIMIT $4"
         ),
         args![place, before.map_or(Uuid::max(), IdeaId::uuid), rows_max],
@@ -96,7 +97,8 @@ pub fn count_unshown(tx: &mut Tx<'_>, place: PlaceId, today: Day) -> Result<(i64
         sql!(
             "SELECT COUNT(CASE WHEN i.state = 'waiting' AND (i.since < $3 OR i.desk <> 'village') THEN 1 END),
                COUNT(CASE WHEN i.state = 'declined' THEN i.fault END)
-             FROM place p JOIN idea i ON i.county_id = $1 AND i.place_id = p.id WHERE p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id)"
+             FROM place p JOIN idea i ON i.county_id = $1 AND i.place_id = p.id WHERE p.county_id = $1
+               AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)"
         ),
         args![place, today],
     )

@@ -37,17 +37,20 @@ pub fn list_within_place(
     before: Option<Uuid>,
     rows_max: u32,
 ) -> Result<Vec<ListedConsultation>> {
-    // CROSS JOIN makes SQLite begin with the consultations. Otherwise it reads every matter.
     tx.fetch_all(
         sql!(
-            "SELECT c.id, c.kind, COALESCE(c.title, m.title, ''), c.until_on, p.name FROM (
-                 SELECT id, 'poll' AS kind, title, until_on, matter_id, place_id FROM poll WHERE county_id = $1 AND id < $3
-                 UNION ALL SELECT id, 'conversation', title, until_on, matter_id, place_id FROM conversation WHERE county_id = $1 AND id < $3
-                 UNION ALL SELECT id, 'panel', title, until_on, matter_id, place_id FROM panel WHERE county_id = $1 AND id < $3
-                 UNION ALL SELECT id, 'survey', title, until_on, matter_id, place_id FROM survey WHERE county_id = $1 AND id < $3 AND state <> 'draft'
-             ) c CROSS JOIN place p CROSS JOIN place o LEFT JOIN matter m ON m.county_id = $1 AND m.id = c.matter_id
-             WHERE p.county_id = $1 AND p.id = c.place_id AND o.county_id = $1 AND o.id = $2
-               AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2 OR p.id IN (o.township_id, o.root_id))
+            "WITH near AS (SELECT p.id, p.name FROM place o CROSS JOIN place p WHERE o.county_id = $1 AND o.id = $2 AND p.county_id = $1
+                 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2 OR p.id = o.township_id OR p.id = o.root_id))
+             SELECT c.id, c.kind, COALESCE(c.title, m.title, ''), c.until_on, c.name FROM (
+                 SELECT v.id, 'poll' AS kind, v.title, v.until_on, v.matter_id, p.name FROM near p CROSS JOIN poll v
+                     WHERE v.county_id = $1 AND v.place_id = p.id AND v.id < $3
+                 UNION ALL SELECT v.id, 'conversation', v.title, v.until_on, v.matter_id, p.name FROM near p CROSS JOIN conversation v
+                     WHERE v.county_id = $1 AND v.place_id = p.id AND v.id < $3
+                 UNION ALL SELECT v.id, 'panel', v.title, v.until_on, v.matter_id, p.name FROM near p CROSS JOIN panel v
+                     WHERE v.county_id = $1 AND v.place_id = p.id AND v.id < $3
+                 UNION ALL SELECT v.id, 'survey', v.title, v.until_on, v.matter_id, p.name FROM near p CROSS JOIN survey v
+                     WHERE v.county_id = $1 AND v.place_id = p.id AND v.id < $3 AND v.state <> 'draft'
+             ) c LEFT JOIN matter m ON m.county_id = $1 AND m.id = c.matter_id
              ORDER BY c.id DESC LIMIT $4"
         ),
         args![place, before.unwrap_or(Uuid::max()), rows_max],

@@ -163,8 +163,8 @@ pub fn list_unconfirmed_registrations(
         sql!(
             Account,
             "SELECT {a}, p.name
-             FROM account a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
-             WHERE a.county_id = $1 AND a.state = 'waiting' AND p.village_id = $2 AND a.id > $3
+             FROM place p CROSS JOIN account a
+             WHERE p.county_id = $1 AND a.county_id = $1 AND a.place_id = p.id AND a.state = 'waiting' AND p.village_id = $2 AND a.id > $3
              ORDER BY a.id LIMIT $4"
         ),
         args![village, after.map_or_else(uuid::Uuid::nil, AccountId::uuid), rows_max],

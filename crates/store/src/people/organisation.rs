@@ -231,14 +231,14 @@ pub fn list_state_history(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Organis
     let entries = tx.fetch_all(
         sql!(
             "SELECT e.facts, NULL, e.noun_id AS noun_id, e.turn AS turn
-             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
-                 JOIN entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
-             WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
+             FROM place p CROSS JOIN organisation o CROSS JOIN entry e
+             WHERE p.county_id = $1 AND o.county_id = $1 AND o.place_id = p.id AND e.county_id = $1 AND e.noun = 'organisation' AND e.noun_id = o.id
+                 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
              UNION ALL SELECT e.facts, e.packed_facts, e.noun_id, e.turn
-             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
-                 JOIN attic_entry e ON e.county_id = o.county_id AND e.noun = 'organisation' AND e.noun_id = o.id
-             WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
+             FROM place p CROSS JOIN organisation o CROSS JOIN attic_entry e
+             WHERE p.county_id = $1 AND o.county_id = $1 AND o.place_id = p.id AND e.county_id = $1 AND e.noun = 'organisation' AND e.noun_id = o.id
+                 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                  AND o.kind IN ('chamber', 'intellectuals', 'new_strata', 'worthies')
              ORDER BY noun_id, turn LIMIT 20000"
         ),

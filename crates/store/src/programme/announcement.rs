@@ -134,7 +134,7 @@ pub fn list_by_place_and_ancestors(
     tx.fetch_all(
         sql!(Announcement, "SELECT {a}, p.name, (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'),
                  (SELECT COUNT(*) FROM question q WHERE q.county_id = $1 AND q.announcement_id = a.id AND q.state = 'waiting'
-                     AND q.due_on < $6)
+                     AND q.due_on || '' < $6)
              FROM announcement a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
              WHERE a.county_id = $1 AND a.place_id IN ($2, $3, $4, $5)
                  AND $7 = (a.state = 'standing' AND a.until_on >= $6) AND (a.published_on, a.id) < ($8, $9)

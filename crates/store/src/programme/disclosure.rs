@@ -320,23 +320,23 @@ pub fn load_period_report(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPe
         )?,
         awards: tx.fetch_all(
             sql!(
-                "SELECT m.number, COALESCE(m.title, ''),
+                "SELECT m.number || '', COALESCE(m.title, ''),
                      CAST(SUM(CASE WHEN y.kind = 'back' THEN -y.amount_fen ELSE y.amount_fen END) AS BIGINT)
                  FROM matter m JOIN payment y ON y.county_id = m.county_id AND y.matter_id = m.id
-                 WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND y.state = 'confirmed' AND y.paid_on >= $3
+                 WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND y.state || '' = 'confirmed' AND y.paid_on >= $3
                      AND y.paid_on <= $4
-                 GROUP BY m.number, m.title ORDER BY m.number LIMIT $5"
+                 GROUP BY 1, 2 ORDER BY 1 LIMIT $5"
             ),
             within,
         )?,
         accounts: tx.fetch_all(
             sql!(
-                "SELECT m.number, COALESCE(m.title, ''), COALESCE(CAST(SUM(l.amount_fen) AS BIGINT), 0)
+                "SELECT m.number || '', COALESCE(m.title, ''), COALESCE(CAST(SUM(l.amount_fen) AS BIGINT), 0)
                  FROM matter m JOIN final_account f ON f.county_id = m.county_id AND f.matter_id = m.id
                      JOIN final_account_line l ON l.county_id = f.county_id AND l.final_account_id = f.id
-                 WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND f.state = 'checked' AND f.posted_on >= $3
+                 WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND f.state || '' = 'checked' AND f.posted_on >= $3
                      AND f.posted_on <= $4
-                 GROUP BY m.number, m.title ORDER BY m.number LIMIT $5"
+                 GROUP BY 1, 2 ORDER BY 1 LIMIT $5"
             ),
             within,
         )?,

@@ -203,12 +203,16 @@ pub fn count(tx: &mut Tx<'_>, within: PlaceListScope, part: PromiseListSection, 
             ),
             args![shelf, first, last, COUNTED_PROMISES_MAX, village, whole, hamlet],
         ),
-        PlaceScopeSqlParams::Wide(whole, township) => tx.fetch_number(
+        PlaceScopeSqlParams::Wide(true, _) => tx.fetch_number(
+            sql!("SELECT COUNT(*) FROM (SELECT id FROM promise WHERE county_id = $1 AND shelf = $2 AND shelf_on >= $3 AND shelf_on <= $4 LIMIT $5) counted"),
+            args![shelf, first, last, COUNTED_PROMISES_MAX],
+        ),
+        PlaceScopeSqlParams::Wide(false, township) => tx.fetch_number(
             sql!(
                 "SELECT COUNT(*) FROM (SELECT id FROM promise WHERE county_id = $1 AND shelf = $2 AND shelf_on >= $3 AND shelf_on <= $4
-                     AND ($6 OR township_id = $7) LIMIT $5) counted"
+                     AND township_id = $6 LIMIT $5) counted"
             ),
-            args![shelf, first, last, COUNTED_PROMISES_MAX, whole, township],
+            args![shelf, first, last, COUNTED_PROMISES_MAX, township],
         ),
     }
 }

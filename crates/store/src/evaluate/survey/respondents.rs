@@ -156,19 +156,19 @@ pub fn count_eligible_respondents(tx: &mut Tx<'_>, place: PlaceId, frame: Sampli
     match frame {
         SamplingFrame::Household => tx.fetch_number(
             sql!(
-                "SELECT COUNT(DISTINCT m.household_id) FROM membership m
-                 JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-                 WHERE m.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
+                "SELECT COUNT(DISTINCT m.household_id) FROM place p CROSS JOIN membership m
+                 WHERE p.county_id = $1 AND m.county_id = $1 AND m.place_id = p.id
+                     AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                      AND m.household_id IS NOT NULL AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)"
             ),
             args![place, today],
         ),
         SamplingFrame::Person => tx.fetch_number(
             sql!(
-                "SELECT COUNT(DISTINCT m.resident_id) FROM membership m
-                 JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+                "SELECT COUNT(DISTINCT m.resident_id) FROM place p CROSS JOIN membership m
                  JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
-                 WHERE m.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
+                 WHERE p.county_id = $1 AND m.county_id = $1 AND m.place_id = p.id
+                     AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
                      AND r.adult_from <= $3 AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)"
             ),
             args![place, today],
