@@ -5,6 +5,9 @@
 use crate::town::Town;
 use rusqlite::Connection;
 
+/// The county's map and rules, whose rows name no place above the villages.
+const COUNTY_TABLES: [&str; 4] = ["layer", "layer_piece", "overlay", "rule_activation"];
+
 pub struct OtherVillages {
     connection: Connection,
     tables: Vec<Table>,
@@ -35,8 +38,10 @@ impl Column {
                 "IIF({name} IS NULL OR {name} IN above, {name}, unhex(substr(hex({name}), 1, 14) || 'C0{copy:02X}' || substr(hex({name}), 19)))"
             ),
             _ if table == "place" && self.name == "code" => {
-                format!("(substr(code, 1, 12) + 20 * {copy}) || substr(code, 13)")
+                format!("(substr(code, 1, 12) + 50 * {copy}) || substr(code, 13)")
             }
+            // Other villages lie elsewhere on the map.
+            _ if self.name == "lon" => format!("lon + 1000000 * {copy}"),
             _ if table == "place" || !self.is_unique => name,
             "TEXT" => format!("char(64 + {copy}) || {name}"),
             "BIGINT" => format!("{name} + 10000000 * {copy}"),
@@ -87,6 +92,7 @@ impl OtherVillages {
         let sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE '%county_id%'";
         let names: Vec<String> = list_texts(&connection, sql);
         let mut tables: Vec<_> = names.into_iter().map(|name| Table::load(&connection, name)).collect();
+        tables.retain(|table| !COUNTY_TABLES.contains(&table.name.as_str()));
         tables.retain(|table| table.has("county_id") && table.columns.iter().any(Column::is_id));
 
         let start =

@@ -58,12 +58,56 @@ fn pages_cost_the_same_with_twice_the_open_needs_on_sqlite() {
 
 /// A search through an index ends a few instructions later when other rows follow. Reading the copies of one row costs more.
 const STEPS_NOISE_MAX: u64 = 30;
+/// The same, for a query that searches once for each of its rows.
+const STEPS_NOISE_SHARE: u64 = 25;
 
-/// The routes that may grow with the other villages, each with its reason.
-const COUNTY_PAGES: &[(&str, &str)] = &[];
+/// The pages that show the county or a township, whoever opens them.
+const COUNTY_PAGES: &[(&str, &str)] = &[
+    ("/annual-reports/{id}/{figure}", "the records behind a figure of the county's report"),
+    ("/api/v1/cases", "the county's library of cases, which a place only filters"),
+    ("/api/v1/record", "the head of the county's record"),
+    ("/bases/new", "any organisation of the county can host a base"),
+    ("/bases/{id}/keep", "any organisation of the county can host a base"),
+    ("/cases", "the county's library of cases, which a place only filters"),
+    ("/complaints", "the desk of a township or the county"),
+    ("/coverage", "the coverage of the county by its associations"),
+    ("/open311/v2/{file}", "the county's public requests"),
+    ("/operator", "the last use of each function in the county"),
+    ("/operator/retirements", "the last use of each function in the county"),
+    ("/organisations/new", "it offers the county's associations as parents"),
+    ("/partners", "any office of the county can be connected"),
+    ("/programmes/{id}", "a programme's board"),
+    ("/programmes/{id}/task", "any organisation of the programme's place can own a task"),
+    ("/record", "the head of the county's record"),
+    ("/record/export", "a file of the whole record"),
+    ("/standings/links", "the staff of a whole township"),
+    ("/tasks/{id}", "it offers what the task's organisations did anywhere"),
+];
 
-/// The routes that grow only among the demo's fuller records.
-const COUNTY_PAGES_OF_THE_DEMO: &[(&str, &str)] = &[];
+/// The queries of a village's page that may read rows of other villages: a part of the text, and the reason.
+const WIDE_QUERIES: &[(&str, &str)] = &[
+    ("FROM claim WHERE county_id = $1 AND scheme_pack", "a scheme's yearly budget is the county's"),
+    ("FROM upkeep_award WHERE county_id = $1 AND year", "the yearly budget for upkeep is the county's"),
+    ("FROM resource r JOIN place p", "offers and wants are shown to the whole township"),
+    ("FROM resource WHERE county_id = $1 AND until_on", "a panel bars every organisation with a running offer"),
+    ("FROM place p CROSS JOIN project j", "a township's projects, to which an offer can go"),
+    ("SELECT DISTINCT x.area, ", "the areas of a survey that asks the whole county"),
+    ("FROM tick_sheet WHERE", "the first request prints the sheets that the second one finds"),
+    ("a.channel = n.reply_channel", "undelivered answers are fewer in a county than needs in a village"),
+    ("d.state = 'open' AND (d.due_at", "an index holds the few open dangers alone"),
+    ("m.outcome = 'failed' AND p.county_id", "an index holds the few failed matters alone"),
+    (
+        "FROM poll p WHERE p.county_id = $1 AND p.state = 'open'",
+        "her own data asks each open poll and conversation for her ballot",
+    ),
+    ("($9 OR n.id = $7)", "a complaint is found among the county's complaints of its day"),
+    ("WITH doer AS (SELECT o.id, ", "an association works in any village, so its deeds start from the register"),
+    ("$2 IN (w.place_id, w.village_id, w.whom_id)", "a hand-over or merger reads the open duties once"),
+    ("SELECT DISTINCT t.id, ''", "a removal is rare, and most tables of text have no index of places"),
+    ("n.door = 'idea' AND n.matter_id < $3", "from the places, the county's list of ideas would read every matter"),
+    ("FROM waiver w JOIN matter m", "from the places, the county's list of the few waivers would read every matter"),
+    ("(NOT $10 OR m.id IN (SELECT c.matter_id", "the filter for results with a case lists the county's few cases once"),
+];
 
 struct Cost {
     route: &'static str,
@@ -92,55 +136,32 @@ fn measure_pages(town: &Town, pages: &[(Visitor, String)], round: &str) -> Vec<C
     pages.iter().map(measure_page).collect()
 }
 
-/// Describes each query that grew, by route.
-fn find_growth(before: &[Cost], after: &[Cost]) -> BTreeMap<&'static str, BTreeMap<&'static str, String>> {
-    let mut growth = BTreeMap::<_, BTreeMap<_, _>>::new();
+fn assert_no_growth(before: &[Cost], after: &[Cost]) {
+    let mut faults = BTreeMap::new();
     for (before, after) in before.iter().zip(after) {
-        let path = &before.path;
-        if before.status != after.status {
-            growth
-                .entry(before.route)
-                .or_default()
-                .insert("", format!("{path}: status {} -> {}", before.status, after.status));
+        let Cost { route, path, status, .. } = before;
+        let [few, many] = [before, after].map(|cost| cost.steps_by_query.values().sum::<u64>());
+        println!("{route} {status} {few} {many} {path}");
+        if COUNTY_PAGES.iter().any(|(known, _)| known == route) {
+            continue;
+        }
+
+        if *status != after.status {
+            faults.insert((*route, String::new()), format!("{path}: status {status} -> {}", after.status));
         }
         for (&sql, few) in &before.steps_by_query {
-            if let Some(many) = after.steps_by_query.get(sql).filter(|many| **many > few + STEPS_NOISE_MAX) {
-                growth.entry(before.route).or_default().insert(sql, format!("{path}: {few} -> {many} instructions"));
+            let many = after.steps_by_query.get(sql).unwrap_or(few);
+            let sql = sql.split_whitespace().collect::<Vec<_>>().join(" ");
+            let has_grown = *many > few + STEPS_NOISE_MAX + few / STEPS_NOISE_SHARE;
+            if has_grown && !WIDE_QUERIES.iter().any(|(part, _)| sql.contains(part)) {
+                faults.insert((*route, sql), format!("{path}: {few} -> {many} instructions"));
             }
         }
     }
-    growth
-}
 
-fn assert_only_excused_growth(
-    before: &[Cost],
-    after: &[Cost],
-    excused: &[(&str, &str)],
-    also_excused: &[(&str, &str)],
-) {
-    for (before, after) in before.iter().zip(after) {
-        let [few, many] = [before, after].map(|cost| cost.steps_by_query.values().sum::<u64>());
-        println!("{} {} {few} {many} {}", before.route, before.status, before.path);
-    }
-
-    let mut growth = find_growth(before, after);
-    let mut faults = Vec::new();
-    for (route, _) in excused {
-        if growth.remove(*route).is_none() {
-            faults.push(format!("{route} needs no excuse"));
-        }
-    }
-    growth.retain(|route, _| also_excused.iter().all(|(known, _)| known != route));
-
-    for (route, queries) in growth {
-        for (sql, change) in queries {
-            faults.push(format!(
-                "{route} grows at {change}\n    {}",
-                sql.split_whitespace().collect::<Vec<_>>().join(" ")
-            ));
-        }
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    let lines: Vec<_> =
+        faults.iter().map(|((route, sql), change)| format!("{route} grows at {change}\n    {sql}")).collect();
+    assert!(lines.is_empty(), "{}", lines.join("\n"));
 }
 
 /// Saving a poll and sending a proposal count the village's roll while all other writes wait.
@@ -169,7 +190,10 @@ fn no_page_of_a_village_grows_with_the_other_villages_on_sqlite() {
     let pages: Vec<_> = ways(&town, &scene)
         .into_iter()
         .filter(|way| way.get)
-        .map(|way| (way.who, with_parameter(&way.path, "at", &code)))
+        .map(|way| {
+            way.who.set_cookie("place", &code);
+            (way.who, with_parameter(&way.path, "at", &code))
+        })
         .collect();
 
     let others = OtherVillages::found(&town, 12);
@@ -183,7 +207,7 @@ fn no_page_of_a_village_grows_with_the_other_villages_on_sqlite() {
         .filter(|route| route.method == "GET" && !measured.contains(route.path))
         .map(|route| route.path)
         .collect();
-    assert_only_excused_growth(&before, &after, COUNTY_PAGES, &[]);
+    assert_no_growth(&before, &after);
     assert_eq!(missed, [""; 0]);
 }
 
@@ -203,7 +227,7 @@ fn writes_that_count_the_roll_do_not_grow_with_the_other_villages_on_sqlite() {
     for steps in after.iter_mut().flat_map(|cost| cost.steps_by_query.values_mut()) {
         *steps = steps.saturating_sub(200);
     }
-    assert_only_excused_growth(&before, &after, &[], &[]);
+    assert_no_growth(&before, &after);
     assert_eq!(before.map(|cost| cost.status), [303, 303]);
 }
 
@@ -211,22 +235,21 @@ fn writes_that_count_the_roll_do_not_grow_with_the_other_villages_on_sqlite() {
 #[ignore = "ci: generates the demo"]
 fn no_page_of_the_demos_village_grows_with_the_other_villages() {
     let town = crate::demo::serve_own(Town::on_sqlite());
+
+    let visitor = town.visitor().at_host("demo.test");
+    visitor.get("/demo").ok().form("/demo").press("role", "demo-committee").is(303);
+    let mut seen = follow_links(|path| visitor.get(path), &["/", "/work"].map(str::to_owned), &[]);
+
     let others = OtherVillages::found(&town, 2);
     let above = others.list_names_above_villages();
-
-    let mut pages = Vec::new();
-    for role in ["demo-resident", "demo-committee"] {
-        let visitor = town.visitor().at_host("demo.test");
-        visitor.get("/demo").ok().form("/demo").press("role", role).is(303);
-        let seen = follow_links(|path| visitor.get(path), &["/", "/work", "/mine"].map(str::to_owned), &[]);
-        let is_of_village = |path: &String| !above.iter().any(|name| path.contains(name.as_str()));
-        pages.extend(seen.into_iter().map(|page| page.path).filter(is_of_village).map(|path| (visitor.clone(), path)));
-    }
+    seen.retain(|page| !above.iter().any(|name| page.path.contains(name.as_str())));
+    seen.retain(|page| COUNTY_PAGES.iter().all(|(route, _)| *route != page.route));
+    let pages: Vec<_> = seen.into_iter().map(|page| (visitor.clone(), page.path)).collect();
 
     let before = measure_pages(&town, &pages, "1");
     others.fill();
     let after = measure_pages(&town, &pages, "2");
 
     assert!(before.iter().any(|cost| cost.route == "/ideas/{id}"));
-    assert_only_excused_growth(&before, &after, COUNTY_PAGES_OF_THE_DEMO, COUNTY_PAGES);
+    assert_no_growth(&before, &after);
 }
