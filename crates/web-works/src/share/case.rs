@@ -9,7 +9,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::{Action, StaffRole};
 use civic::record::{AuditVerb, EntityKind};
-use civic::share::case::{CaseStep, CaseStudyForm, self as law};
+use civic::share::case::{self as law, CaseStep, CaseStudyForm};
 use civic::stage::{Stage, StageCondition};
 use civic::steps::Steps;
 use store::share::case;

@@ -8,6 +8,7 @@ use super::run::{Actor, Outcome, Run};
 use crate::page::Page;
 use civic::id::{AccountId, PlaceId};
 use civic::lifecycle::work::TaskEffectOnMatter;
+use civic::money::Fen;
 use civic::people::standing::StaffRole;
 use civic::refusal::RefusalKind;
 use civic::time::Day;
@@ -18,6 +19,8 @@ use uuid::Uuid;
 
 /// Each duty can cause the next one, through the whole method.
 const DUTIES_PER_RUN_MAX: usize = 30;
+/// A sum can be paid off in many small parts.
+const TURNS_PER_KIND_MAX: u64 = 8;
 const LINKS_PER_DUTY_MAX: usize = 6;
 const FORMS_PER_DUTY_MAX: usize = 20;
 
@@ -39,6 +42,7 @@ struct Duty {
     barred: Option<Uuid>,
     place: PlaceId,
     page: Uuid,
+    amount: Option<Fen>,
     due: Option<Day>,
     until: Option<Day>,
 }
@@ -54,6 +58,7 @@ impl store::FromRow for Duty {
             barred: row.get()?,
             place: row.get()?,
             page: row.get()?,
+            amount: row.get()?,
             due: row.get()?,
             until: row.get()?,
         })
@@ -62,7 +67,8 @@ impl store::FromRow for Duty {
 
 fn list_duties(run: &Run) -> Vec<Duty> {
     run.query(
-        "SELECT noun_id, kind, post, whom_id, barred_id, place_id, page_id, NULLIF(due_on, '9999-12-31'), NULLIF(until_on, '9999-12-31') FROM wait
+        "SELECT noun_id, kind, post, whom_id, barred_id, place_id, page_id, amount_fen,
+             NULLIF(due_on, '9999-12-31'), NULLIF(until_on, '9999-12-31') FROM wait
          WHERE county_id = $1 AND post IS NOT NULL AND from_on <= $2 AND until_on >= $2 ORDER BY due_on, noun_id, nth",
     )
 }
@@ -78,7 +84,7 @@ pub fn work_off(run: &mut Run, seed: u64) {
         let kinds = list_duties(run).into_iter().map(|duty| duty.kind).filter(|kind| !waiting.contains(kind));
         let Some(kind) = kinds.min_by_key(|kind| (turns.get(kind).copied(), draw(seed, kind.as_str()))) else {
             if waiting.is_empty() || ended == ended_before_waiting {
-                run.log.are_desks_worked_off = true;
+                run.log.are_desks_worked_off = turns.values().all(|turn| *turn < TURNS_PER_KIND_MAX);
                 return;
             }
             waiting.clear();
@@ -89,7 +95,7 @@ pub fn work_off(run: &mut Run, seed: u64) {
         let worked = run.log.duties.len();
         run.take(&Step { act: kind.as_str().to_owned(), seed: draw(seed + turn, kind.as_str()) % 1000 });
 
-        if let [(_, DutyOutcome::Ended)] = run.log.duties[worked..] {
+        if matches!(run.log.duties[worked..], [(_, DutyOutcome::Ended)]) && turn < TURNS_PER_KIND_MAX {
             ended += 1;
         } else {
             if waiting.is_empty() {
@@ -112,9 +118,10 @@ pub fn work_on(run: &mut Run, kind: PendingTaskKind, seed: u64) -> bool {
 /// Finds the person on whose own desk the duty stands, and the row's link.
 fn find_row(run: &mut Run, duty: &Duty, seed: u64) -> Option<(Actor, String)> {
     let is_own = |href: &String| [duty.noun, duty.page].iter().any(|id| href.contains(&id.to_string()));
-    let seat = run.find_code(run.find_seat(duty.post, duty.place));
+    let seat = run.find_seat(duty.post, duty.place);
+    let code = run.find_code(seat);
     let read_desk = |run: &mut Run, actor: Actor| {
-        let page = run.visit(&actor, &format!("/work?tab=all&who=me&at={seat}&kind={}", duty.kind.as_str()))?;
+        let page = run.visit(&actor, &format!("/work?tab=all&who=me&at={code}&kind={}", duty.kind.as_str()))?;
         let href = if page.path.starts_with("/work?") {
             let hrefs: Vec<_> = crate::work_list::rows(&page)
                 .iter()
@@ -136,6 +143,8 @@ fn find_row(run: &mut Run, duty: &Duty, seed: u64) -> Option<(Actor, String)> {
     addressee
         .and_then(|(_, account)| read_desk(run, run.sign_in("the addressee", *account)))
         .or_else(|| read_desk(run, run.holder(duty.post, duty.place, duty.barred, seed)))
+        // A holder can be kept from a complaint by another post.
+        .or_else(|| read_desk(run, run.sign_in("a new colleague", run.town.staff_account(duty.post, seat))))
 }
 
 /// The work on one row.
@@ -156,37 +165,36 @@ impl Errand<'_> {
         Some((position, !offer.form.action.contains(&self.duty.noun.to_string())))
     }
 
-    /// Finds the form whose route the duty names first, on these pages or one link further.
+    /// Finds the form whose route the duty names first. It follows the links to pages on which the stories met such forms.
     fn find_offer(&self, run: &mut Run, mut pages: Vec<Page>) -> Option<Offer> {
-        let source = format!("a link on {}", name_route("GET", &pages.last()?.path));
         let find_position = |link: &Link| {
-            self.routes.iter().position(|route| {
+            let shows = |route: &&str| {
                 *route == link.route || index::list_entries(route).iter().any(|entry| entry.page == link.route)
-            })
+            };
+            self.routes.iter().position(shows).filter(|_| !link.href.contains("as="))
         };
-
         let mut seen = BTreeSet::from_iter(pages.iter().map(|page| page.path.clone()));
-        let links = pages
-            .iter()
-            .flat_map(list_links)
-            .filter(|link| !link.href.contains("as=") && seen.insert(link.href.clone()));
-        let mut links: Vec<_> = links.filter_map(|link| Some((find_position(&link)?, link.href))).collect();
-        links.sort_by_key(|(position, _)| *position);
+        let mut links = Vec::new();
+        let mut offers = Vec::new();
 
-        let find_best = |pages: &[Page]| {
-            pages
-                .iter()
-                .flat_map(list_offers)
-                .filter_map(|offer| Some((self.rank(&offer)?, offer)))
-                .min_by_key(|(rank, _)| *rank)
-        };
-        for (position, href) in links.into_iter().take(LINKS_PER_DUTY_MAX) {
-            if find_best(&pages).is_some_and(|((best, _), _)| best <= position) {
+        for _ in 0..=LINKS_PER_DUTY_MAX {
+            for page in pages.drain(..) {
+                let source = format!("a link on {}", name_route("GET", &page.path));
+                let unseen = list_links(&page).into_iter().filter(|link| seen.insert(link.href.clone()));
+                links.extend(unseen.filter_map(|link| Some((find_position(&link)?, link.href, source.clone()))));
+                offers.extend(list_offers(&page).into_iter().filter_map(|offer| Some((self.rank(&offer)?, offer))));
+            }
+            links.sort_by_key(|(position, ..)| *position);
+            offers.sort_by_key(|(rank, _)| *rank);
+
+            if links.first().is_none_or(|(position, ..)| offers.first().is_some_and(|((best, _), _)| best <= position))
+            {
                 break;
             }
+            let (_, href, source) = links.remove(0);
             pages.extend(run.follow(&self.actor, &href, Some(&source)));
         }
-        find_best(&pages).map(|(_, offer)| offer)
+        offers.into_iter().next().map(|(_, offer)| offer)
     }
 }
 
@@ -199,12 +207,13 @@ fn gives_way(run: &Run, duty: &Duty) -> bool {
 
 fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
     let kind = duty.kind.as_str();
-    let Ending { routes, awaits } = find_ending(duty.kind);
+    let Ending { routes, sentences, earlier_duties } = find_ending(duty.kind);
     let list_open = |run: &Run| Vec::from_iter(list_duties(run).into_iter().filter(|open| open.kind == duty.kind));
     let before = list_open(run);
 
     let Some((actor, href)) = find_row(run, duty, seed) else {
-        if gives_way(run, duty) {
+        // An invitation lapses by itself if its addressee has no desk.
+        if gives_way(run, duty) || duty.addressee.is_some() && duty.until.is_some() {
             return DutyOutcome::Awaits;
         }
         run.report(
@@ -245,7 +254,8 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
     let names_day =
         if routes.is_empty() { duty.until.is_some() } else { is_untouched && duty.due > Some(run.town.today()) };
     let names_obstacle = page.refusals.iter().any(|shown| shown.kind != RefusalKind::Invalid);
-    if names_day || names_obstacle || awaits.iter().any(|key| run.says(&page, key)) {
+    let follows_duty = list_duties(run).iter().any(|open| earlier_duties.contains(&open.kind));
+    if names_day || names_obstacle || follows_duty || sentences.iter().any(|key| run.says(&page, key)) {
         return DutyOutcome::Awaits;
     }
 

@@ -7,18 +7,37 @@ pub struct Ending {
     /// In the order in which they are tried. A row without any must have a last day.
     pub routes: &'static [&'static str],
     /// The keys of the sentences with which its page says what it awaits. A refusal in the place of a button says that too.
-    pub awaits: &'static [&'static str],
+    pub sentences: &'static [&'static str],
+    /// It is there to watch these, and stays while one of them is open.
+    pub earlier_duties: &'static [PendingTaskKind],
 }
 
 const fn by(routes: &'static [&'static str]) -> Ending {
-    Ending { routes, awaits: &[] }
+    Ending { routes, sentences: &[], earlier_duties: &[] }
 }
 
-pub const fn find_ending(kind: PendingTaskKind) -> Ending {
+impl Ending {
+    const fn or_says(self, sentences: &'static [&'static str]) -> Self {
+        Self { sentences, ..self }
+    }
+
+    const fn or_follows(self, earlier_duties: &'static [PendingTaskKind]) -> Self {
+        Self { earlier_duties, ..self }
+    }
+}
+
+/// A county can demand many offers before the choice.
+const TENDER_ROUTES: [&str; 11] = {
+    let mut routes = ["/projects/{id}/tender/offer"; 11];
+    routes[0] = "/projects/{id}/tender/choose";
+    routes
+};
+
+pub fn find_ending(kind: PendingTaskKind) -> Ending {
     use PendingTaskKind as K;
     match kind {
         K::NeedSort => by(&["/needs/{id}/sort"]),
-        K::NeedAnswer => by(&["/needs/{id}/answer"]),
+        K::NeedAnswer => by(&["/needs/{id}/answer", "/needs/{id}/sort", "/referrals/{id}/answer"]),
         K::AnswerHand => by(&["/needs/{id}/hand-over", "/needs/{id}/arrived"]),
         K::ComplaintAnswer => by(&[
             "/complaints/{id}/take",
@@ -27,8 +46,10 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
             "/complaints/{id}/arrived",
         ]),
         K::StepIn => by(&["/referrals/{id}/answer", "/referrals/{id}/danger"]),
-        K::PointSettle => by(&["/meetings/{id}/point/{point}", "/talks/{id}/point/{point}"]),
+        K::PointSettle => by(&["/meetings/{id}/point/{point}", "/talks/{id}/point/{point}", "/promises/{id}/done"]),
         K::MeetingKeep => by(&[
+            "/talks/{id}/end",
+            "/talks/{id}/point",
             "/talks/{id}/end",
             "/meetings/{id}/freeze",
             "/meetings/{id}/open",
@@ -37,12 +58,12 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
             "/meetings/{id}/motion/{motion}/count",
             "/meetings/{id}/close",
         ]),
-        K::KitEnter => by(&["/meetings/{id}/join"]),
+        K::KitEnter => by(&["/meetings/{id}/join"]).or_follows(&[K::TextClear]),
         K::Resolve => by(&["/m/{number}/resolve", "/meetings/{id}/resolve"]),
         K::Certify => by(&["/r/{id}/certify"]),
         K::Post => by(&["/r/{id}/post"]),
         K::PostingCorrect => by(&["/postings/{id}/correct"]),
-        K::FaultMend => by(&["/faults/{id}/mend"]),
+        K::FaultMend => by(&["/faults/{id}/mend", "/referrals/{id}/answer", "/referrals/{id}/progress"]),
         K::InspectionDue => by(&["/inspection-plans/{id}/done"]),
         K::WorkOrderDo => by(&["/work-orders/{id}/done"]),
         K::MilestoneReach => by(&["/projects/{id}/works/new", "/milestones/{id}/drop"]),
@@ -59,7 +80,7 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
         K::BillCheck => by(&["/bills/{id}/check"]),
         K::BillApprove => by(&["/bills/{id}/agreed", "/bills/{id}/resolution", "/bills/{id}/approve"]),
         K::BillMend => by(&["/bills/{id}/answer", "/bills/{id}/correct", "/bills/{id}/withdraw"]),
-        K::BillPay => by(&["/bills/{id}/pay"]),
+        K::BillPay => by(&["/bills/{id}/pay"]).or_follows(&[K::DistributionPay]),
         K::BillHand => by(&["/cashbooks/{id}/bundles"]),
         K::BillTake => by(&["/bills/{id}/take"]),
         K::PollCheck => by(&["/polls/{id}/check"]),
@@ -84,17 +105,14 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ProjectPublish => by(&["/projects/{id}/publish"]),
         K::ProjectReview => by(&["/projects/{id}/review"]),
         K::ProjectApprove => by(&["/projects/{id}/approve"]),
-        K::TenderChoose => by(&[
-            "/projects/{id}/tender/offer",
-            "/projects/{id}/tender/offer",
-            "/projects/{id}/tender/offer",
-            "/projects/{id}/tender/choose",
-        ]),
+        K::TenderChoose => by(&TENDER_ROUTES),
         K::TenderSign => by(&["/projects/{id}/tender/sign"]),
         K::DoorstepDo => by(&["/doorstep/{id}/done"]),
         K::DoorstepLook => by(&["/doorstep/{id}/look"]),
-        K::ProjectBegin => by(&["/projects/{id}/begin"]),
-        K::ProjectDecideAgain => by(&["/projects/{id}/resolution", "/projects/{id}/stop"]),
+        K::ProjectBegin => by(&["/projects/{id}/begin"]).or_says(&["project-gate-text"]),
+        K::ProjectDecideAgain => {
+            by(&["/projects/{id}/resolution", "/projects/{id}/stop"]).or_says(&["project-meet-again"])
+        }
         K::ProjectFinish => by(&["/projects/{id}/built", "/projects/{id}/done"]),
         K::ProjectAccept => by(&["/projects/{id}/acceptance/new", "/projects/{id}/done"]),
         K::AcceptanceConfirm => by(&["/acceptances/{id}/confirm"]),
@@ -115,17 +133,25 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ActivityReport => by(&["/activities/{id}/held"]),
         K::TermRenew => by(&["/terms/{id}/until"]),
         K::ResponsibilityFill => by(&["/responsibilities/{id}/hand-over", "/responsibilities/{id}/end"]),
-        K::TaskDo => by(&["/tasks/{id}/show", "/tasks/{id}/drop"]),
+        K::TaskDo => by(&["/tasks/{id}/show", "/tasks/{id}/drop"]).or_says(&["task-standing"]),
         K::ProgrammeClose => by(&["/programmes/{id}/close"]),
         K::ReportPublish => by(&["/annual-reports/{id}"]),
         K::MatterTalk => by(&["/talks/call"]),
         K::MatterDecide => by(&["/meetings/new"]),
-        K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"]),
-        K::MatterManage => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/facility"]),
-        K::MatterEvaluate => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/survey"]),
-        K::MatterShare => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/case"]),
+        K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"])
+            .or_says(&["gate-missing-note"]),
+        K::MatterManage => {
+            by(&["/m/{number}/stages/{stage}/open", "/m/{number}/facility"]).or_says(&["gate-missing-note"])
+        }
+        K::MatterEvaluate => {
+            by(&["/m/{number}/stages/{stage}/open", "/m/{number}/survey"]).or_says(&["gate-missing-note"])
+        }
+        K::MatterShare => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/case"]).or_says(&["gate-missing-note"]),
         K::ProposalReview => by(&["/ideas/{id}/review"]),
-        K::ProposalTakeUp | K::PetitionConvene => by(&["/ideas/{id}/option"]),
+        K::ProposalTakeUp => by(&["/ideas/{id}/option"]),
+        K::PetitionConvene => {
+            by(&["/ideas/{id}/option", "/meetings/new"]).or_follows(&[K::MeetingCall, K::MeetingKeep])
+        }
         K::PetitionCheck => by(&["/ideas/{id}/signatures"]),
         K::StatementConfirm => by(&["/conversations/{id}/refusals"]),
         K::FindingAnswer => by(&["/m/{number}/findings/{id}", "/panels/{id}/advice/{point}"]),
@@ -142,7 +168,7 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
         K::ContractPay | K::RetentionPay | K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
         K::ContractEnd => by(&["/projects/{id}/tender/end"]),
-        K::PaymentsRule => by(&["/r/{id}/payments"]),
+        K::PaymentsRule => by(&["/r/{id}/payments"]).or_says(&["ruling-hold"]),
         K::RestReturn => by(&["/projects/{id}/rest"]),
         K::SurveyCheck => by(&["/surveys/{id}/retype"]),
         K::DepartureConfirm => by(&["/departures", "/held-access"]),
@@ -153,11 +179,15 @@ pub const fn find_ending(kind: PendingTaskKind) -> Ending {
         K::MonthDoubt | K::MonthGap => by(&["/month-ends/{id}/review"]),
         K::CashConfirm | K::TransferConfirm => by(&["/cashbooks/{id}/cash-seen"]),
         K::DistributionResult | K::DistributionFile | K::DistributionDispute => by(&["/distributions/{id}/review"]),
-        K::DistributionPlan | K::DistributionPay => by(&["/distributions/{id}/keep"]),
+        K::DistributionPlan => by(&["/distributions/{id}/keep"]),
+        K::DistributionPay => {
+            by(&["/distributions/{id}/keep"]).or_follows(&[K::BillWitness, K::BillCheck, K::BillApprove, K::BillMend])
+        }
         K::DistributionCheck => by(&["/distributions/{id}/check"]),
         K::UpkeepAwardDecide => by(&["/upkeep-awards/{id}/decide"]),
         K::UpkeepAwardReceive => by(&["/upkeep-awards/{id}/receive"]),
-        K::CashLate | K::ProposalLate => by(&[]),
+        K::CashLate => by(&[]).or_follows(&[K::MonthClose, K::MonthCheck]),
+        K::ProposalLate => by(&[]).or_follows(&[K::ProposalTakeUp, K::PetitionConvene]),
         K::ActivityAttend
         | K::SurveyCollect
         | K::SelectionEnter

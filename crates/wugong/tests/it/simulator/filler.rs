@@ -30,7 +30,7 @@ fn invent_text(name: &str, tag: &str, attempt: usize, seed: u64) -> String {
         serial.to_string()
     } else if tag.contains("inputmode") || tag.contains("\"number\"") {
         NUMBERS[attempt % NUMBERS.len()].to_owned()
-    } else if tag.starts_with("textarea") {
+    } else if tag.starts_with("textarea") || attempt % 2 == 1 {
         format!("照实写的第{serial}条")
     } else {
         pick(serial, NAMES).unwrap().to_owned()

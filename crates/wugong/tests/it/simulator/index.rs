@@ -9,7 +9,20 @@ use std::sync::LazyLock;
 pub const STATES_PER_ROUTE: usize = 2;
 
 /// The writing routes without a state, each with its reason.
-const UNRECORDED: &[(&str, &str)] = &[];
+const UNRECORDED: &[(&str, &str)] = &[
+    ("/factors/passkey", "the browser's authenticator signs a fresh challenge"),
+    ("/kit/{kit}/files/{sha256}", "the kit's script uploads it, without a page"),
+    ("/kit/{kit}/jottings", "the kit's script sends its notes, without a page"),
+    ("/map/picker", "the map's script asks it, and it writes nothing"),
+    ("/meetings/{id}/kit", "the kit's script asks for its pack, without a page"),
+    ("/needs/alike", "the script asks it while somebody types, and it writes nothing"),
+    ("/open311/v2/{file}", "a partner's program sends it"),
+    ("/operator/services", "it needs a mock of the service, which a state does not hold"),
+    ("/partners/{id}/endpoint", "it needs a mock of the partner, which a state does not hold"),
+    ("/sign-in/code", "the code is drawn anew, and arrives by text message"),
+    ("/sign-in/register", "it follows a code that arrives by text message"),
+    ("/talks/kit", "the kit's script asks for a blank pack, without a page"),
+];
 
 /// The moment before a story sends one of its forms.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

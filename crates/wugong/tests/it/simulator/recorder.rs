@@ -52,12 +52,13 @@ pub fn count_nouns(scene: &Scene) -> i64 {
     scene.app.db().read_blocking(scene.county, |tx| tx.fetch_number(sql, &[])).unwrap_or(0)
 }
 
-/// Keeps the richest states of a route, each from another story.
+/// Keeps the richest states of a route, each from another story. States with as many nouns mostly come from one shared beginning.
 fn rank(mut candidates: Vec<(i64, Start)>) -> Vec<(i64, Start)> {
     candidates.sort_by_key(|(nouns, start)| (-nouns, start.clone()));
 
     let mut stories = BTreeSet::new();
     candidates.retain(|(_, start)| stories.insert(start.story.clone()));
+    candidates.dedup_by_key(|(nouns, _)| *nouns);
     candidates.truncate(CANDIDATES_PER_ROUTE);
     candidates
 }

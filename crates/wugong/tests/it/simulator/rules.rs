@@ -55,6 +55,7 @@ const WINDING_UP: &[(&str, &str)] = &[
     ("contribution withdrawn", "it ends a gift"),
     ("contribution returned", "it ends a gift"),
     ("tender open", "an ended contract leaves the tender without a sum"),
+    ("facility", "a thing that was built is kept up, whatever became of its resolution"),
     ("claim refused", "it ends a claim"),
     ("levy closed", "it ends a levy"),
     ("roster closed", "it ends a roster"),

@@ -172,6 +172,11 @@ impl Run {
             entries.iter().map(|entry| Filling { answers: entry.typed.clone(), files: Vec::new() }).collect();
         fillings.resize_with(index::STATES_PER_ROUTE, Filling::default);
 
+        // The page suggests the sum or day of its own thing, which is better than that of another.
+        let is_suggested = |name: &str| {
+            offer.form.typed().contains(&name) && offer.form.value(name).is_some_and(|value| !value.is_empty())
+        };
+        fillings[0].answers.0.retain(|name, _| !is_suggested(name));
         for filling in &mut fillings {
             filling.count_everybody(&offer.form);
         }
@@ -190,6 +195,8 @@ impl Run {
     /// Returns the page that the form leads to, or the answer that refuses it.
     pub fn post(&mut self, actor: &Actor, offer: &Offer, filled: &Form) -> Result<Option<Box<Page>>, Box<Page>> {
         self.log.requests += 1;
+        // Things are ordered by their time.
+        self.town.put_clock(self.town.now().plus_seconds(1));
         let answer = filled.send();
         if answer.status.is_server_error() {
             self.report(
