@@ -152,7 +152,7 @@ async fn show_public_feed(ctx: RequestContext, Path(code): Path<String>, asked: 
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let (kind, today) = (parse_query_param(&asked, "kind", SearchListingKind::parse)?, ctx.today);
-    let (ancestors, rows) = ctx
+    let (ancestors, titles, rows) = ctx
         .read_transaction(move |tx| {
             let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
             let mut rows = list_latest(tx, PlaceListScope::from_ancestors(&ancestors), kind, None, FUTURE_ENTRIES_MAX)?;
@@ -164,15 +164,16 @@ async fn show_public_feed(ctx: RequestContext, Path(code): Path<String>, asked: 
                 Some(lowest_sort_key_of_day(today.plus_days(1))),
                 FEED_ENTRIES_MAX,
             )?);
-            Ok((ancestors, rows))
+            Ok((ancestors, store::search::list_titles(tx, &rows)?, rows))
         })
         .await?;
     let w = ctx.locale();
     let entries = rows
         .iter()
-        .map(|row| FeedEntryView {
+        .zip(&titles)
+        .map(|(row, title)| FeedEntryView {
             id: format!("urn:uuid:{}", search_hit::stable_public_id(row)),
-            title: w.join_list(&[&w.enum_label(row.kind), &row.title]),
+            title: w.join_list(&[&w.enum_label(row.kind), &w.format_title(title)]),
             href: ctx.absolute_url_for(&search_hit::build_href(row)),
             updated: ctx.zone.start_of_day(row.day),
             text: w.join_list(&[&row.place_name, &row.day.to_string(), &search_hit::summarise_text(row)]),

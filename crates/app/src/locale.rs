@@ -7,6 +7,7 @@ use civic::people::vocabulary::Vocabulary;
 use civic::refusal::{RefusalMessageValue, Refuse};
 use civic::rules::BilingualText;
 use civic::time::{CountyTimeZone, Day, Timestamp};
+use civic::title::{Title, Titled};
 use civic::token::StrEnum;
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
@@ -280,6 +281,15 @@ impl Locale {
     /// The translated name of an enum value.
     pub fn enum_label(&self, token: impl StrEnum) -> String {
         self.t(&token.key())
+    }
+
+    /// The one place that prints the title of a thing that can be overturned or stopped.
+    pub fn format_title(&self, thing: &impl Titled) -> String {
+        let Title { bare, ground } = thing.to_title();
+        if ground.holds() {
+            return bare;
+        }
+        self.t2("title-with-ground", "title", bare.trim_end_matches(['。', '.']), "ground", self.enum_label(ground))
     }
 
     pub fn name_subject(&self, subject: Option<civic::synonyms::Subject>) -> String {

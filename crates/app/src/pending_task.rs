@@ -12,9 +12,10 @@ use uuid::Uuid;
 /// Formats the title of a pending task. A staff task prefers its matter's title, and an invitation to take part prefers
 /// its own.
 pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String {
-    let (own, matter) = (wait.title.as_ref(), wait.matter_title.as_ref());
+    let own = wait.title.clone();
+    let matter = wait.matter_title.as_ref().map(|title| w.format_title(title));
     let title = if wait.role.is_some() { matter.or(own) } else { own.or(matter) };
-    title.cloned().unwrap_or_else(|| {
+    title.unwrap_or_else(|| {
         w.t(match wait.kind {
             PendingTaskKind::NeedSort => "work-title-new",
             PendingTaskKind::ComplaintAnswer if wait.urgent => "complaint-danger-title",

@@ -45,6 +45,7 @@ pub mod stage;
 mod states;
 pub mod steps;
 pub mod synonyms;
+pub mod title;
 pub mod token;
 pub mod transcript;
 pub mod wait;

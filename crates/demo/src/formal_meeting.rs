@@ -797,7 +797,7 @@ impl MatterSimulation<'_> {
         format!(
             "{}定了：{}\n应到{}{unit}，到会{}{unit}；同意{}，不同意{}，弃权{}。\n谁来做：{}。",
             deciding_body_chinese_name(gathering.body),
-            resolution.text,
+            resolution.bare_text,
             count.roll.units,
             count.came.units,
             tally.in_favour.units,

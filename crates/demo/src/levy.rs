@@ -240,10 +240,11 @@ impl LevyContext<'_> {
         let (matter, id) = self.create_posted_levy(uow, form, 9)?;
         let cause = self.hold_meeting(uow, matter, "门口塘清淤、砌坎，按公示的方案筹资筹劳。")?;
         operations::adopt_levy_plan(uow, &self.rules, id, cause.id)?;
-        let hung =
-            PublicNoticeInput {
-                text: cause.text.clone(), hangs_at: "塆口公示栏".to_owned(), posted_on: uow.today
-            };
+        let hung = PublicNoticeInput {
+            text: cause.bare_text.clone(),
+            hangs_at: "塆口公示栏".to_owned(),
+            posted_on: uow.today,
+        };
         let in_force = self.rules.rules_in_force_at(&place::ancestor_ids(uow.tx, self.hamlet)?, uow.today);
         let sheet =
             posting::post_resolution_notice(&cause, hung, &in_force, uow.today, uow.new_id(), uow.now).refuse()?;

@@ -58,7 +58,7 @@ fn generate_milestones(uow: &mut UnitOfWork<'_, '_>, project: &Project, supervis
     }
     let list = roster::create_project_roster(
         &project.in_force().refuse()?,
-        &project.plan.title,
+        &project.plan.bare_title,
         "戴手套，两个人抬一块",
         uow.new_id(),
     )?;

@@ -4,10 +4,12 @@
 use crate::encrypted::{Binding, decrypt};
 use crate::{Error, Result, Value};
 use civic::cash::Month;
+use civic::ground::Ground;
 use civic::id::Id;
 use civic::money::Fen;
 use civic::people::sign_in::CodeHashingKey;
 use civic::time::{Day, Timestamp};
+use civic::title::Title;
 use civic::token::StrEnum;
 use db::{NativeColumn, Row};
 use uuid::Uuid;
@@ -76,6 +78,18 @@ impl<'r> RowReader<'r> {
         let at = self.at;
         let word: Option<String> = self.get()?;
         word.map(|word| T::parse(&word).ok_or_else(|| self.corrupt_error_at(at))).transpose()
+    }
+
+    /// Reads two columns: a title and its ground.
+    pub fn get_title(&mut self) -> Result<Title> {
+        Ok(Title { bare: self.get()?, ground: self.get_enum()? })
+    }
+
+    /// Like `get_title`, after an outer join. The ground is NULL for a kind of thing that has none.
+    pub fn get_title_or_none(&mut self) -> Result<Option<Title>> {
+        let bare: Option<String> = self.get()?;
+        let ground = self.get_enum_or_none()?.unwrap_or(Ground::Holds);
+        Ok(bare.map(|bare| Title { bare, ground }))
     }
 
     /// The next column as a narrower integer type.
@@ -179,6 +193,13 @@ impl<T: FromRow, C: Column> FromRow for RowWithExtraColumn<T, C> {
     const TABLE: &'static str = T::TABLE;
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
         Ok(Self(T::from_row(row)?, row.get()?))
+    }
+}
+
+impl<T: FromRow> FromRow for RowWithExtraColumn<T, Title> {
+    const TABLE: &'static str = T::TABLE;
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self(T::from_row(row)?, row.get_title()?))
     }
 }
 

@@ -98,7 +98,7 @@ async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> 
     let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
     let rows = found.iter().map(|store::RowWithExtraColumn(levy, place_name)| ListItemLinkView {
         href: format!("/levies/{}", levy.id),
-        name: levy.plan.title.clone(),
+        name: w.format_title(levy),
         text: w.join_list(&[&format_levy_state(levy, &w), place_name]),
     });
     Page(LinkListPage {

@@ -56,7 +56,7 @@ fn project_summary_to_json(row: project::ListedProject) -> ProjectLine {
     ProjectLine {
         id: one.to_string(),
         matter: row.number,
-        title: plan.title,
+        title: plan.bare_title,
         place: row.official_place_name,
         state: row.project.state.as_str().to_owned(),
         ground: row.project.ground.as_str().to_owned(),
@@ -131,7 +131,7 @@ pub(crate) async fn one_project(ctx: RequestContext, Path(id): Path<String>) -> 
     json_response(&Project {
         id: id.to_string(),
         matter: about.number.as_ref().map(ToString::to_string).unwrap_or_default(),
-        title: one.plan.title.clone(),
+        title: one.plan.bare_title.clone(),
         state: one.state.as_str().to_owned(),
         ground: one.ground.as_str().to_owned(),
         edition: one.edition,

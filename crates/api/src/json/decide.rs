@@ -250,7 +250,7 @@ fn resolution_summary_to_json(
         matter,
         title,
         place,
-        text: one.text.clone(),
+        text: one.bare_text.clone(),
         who_acts: one.who_acts.clone(),
         due_on: format_day(one.deadline),
         resolved_on: one.resolved_on.to_string(),

@@ -69,7 +69,7 @@ pub(crate) async fn matrix(ctx: RequestContext, Path((kind, key)): Path<(String,
     let about: SubjectWithResponsibilities =
         ctx.read_transaction(move |tx| load_subject_by_key(tx, &kind, &key)).await?;
     ctx.authorise(&about.place_path(), Visibility::Public)?;
-    let subject = (about.title.as_str(), about.key.as_str());
+    let subject = (about.title.bare.as_str(), about.key.as_str());
     let items = about
         .matrix
         .iter()
@@ -94,7 +94,12 @@ pub(crate) async fn answers_for(ctx: RequestContext, Path(id): Path<String>, ask
         .await?;
     let shape = |one: ResponsibilityWithSubject| {
         let key = one.number.unwrap_or_else(|| one.line.subject.id.to_string());
-        Some(responsibility_to_json(&one.line, (&one.title.unwrap_or_default(), &key), Some(&name), today))
+        Some(responsibility_to_json(
+            &one.line,
+            (&one.title.map(|title| title.bare).unwrap_or_default(), &key),
+            Some(&name),
+            today,
+        ))
     };
     render_json_page((&ctx, &asked, &[]), rows, |last| last.line.id.to_string(), shape)
 }

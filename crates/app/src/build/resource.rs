@@ -83,9 +83,11 @@ pub fn propose_matches(all: &[ListedResource], trade: Trade, today: Day, w: &Loc
     let explain_missing = |reason: Missing| match reason {
         Missing::Nobody | Missing::NoWeight => w.t("resource-why-nobody"),
         Missing::AllGiven => w.t("resource-why-all-given"),
-        Missing::TakenFrom { need, .. } => {
-            w.t1("resource-why-taken", "title", wants.get(need).and_then(|it| it.title.as_deref()).unwrap_or_default())
-        }
+        Missing::TakenFrom { need, .. } => w.t1(
+            "resource-why-taken",
+            "title",
+            wants.get(need).and_then(|it| Some(w.format_title(it.title.as_ref()?))).unwrap_or_default(),
+        ),
     };
     let explain_unused =
         |reason: Unused| w.t(if reason == Unused::NoNeed { "resource-why-no-need" } else { "resource-why-filled" });

@@ -115,7 +115,12 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
                 if let Some(day) = day {
                     events.push(TimelineEvent {
                         id: format!("project-{name}-{}", one.id),
-                        say: w.t1(key, "title", &one.plan.title),
+                        // The sentence of a stop says so itself.
+                        say: w.t1(
+                            key,
+                            "title",
+                            if name == "stop" { one.plan.bare_title.clone() } else { w.format_title(one) },
+                        ),
                         figure,
                         details,
                         ..TimelineEvent::on_day(day, w, today)
@@ -255,7 +260,7 @@ pub fn build_events(built: &BuildStageRecords, w: &Locale, today: Day) -> Vec<Ti
         let Some(of) = built.projects.iter().find(|one| one.id == order.project) else { continue };
         events.push(TimelineEvent {
             id: format!("order-{}", order.id),
-            say: w.t1("project-say-changed", "title", &of.plan.title),
+            say: w.t1("project-say-changed", "title", w.format_title(of)),
             figure: build_budget_figure(of, order.edition, w),
             details: vec![
                 EventDetail::Text(order.reason.clone()),

@@ -126,7 +126,7 @@ pub fn adopt(uow: &mut UnitOfWork<'_, '_>, one: Distribution, id: Option<Resolut
     if is_plan_stale(uow.tx, &one)? {
         return Err(Error::invalid("sharing-stale", None));
     }
-    super::sharing_motion::check_motion_adopts_plan(&one, &resolution.text).refuse()?;
+    super::sharing_motion::check_motion_adopts_plan(&one, &resolution.bare_text).refuse()?;
     let resolution = resolution.in_force().refuse()?;
     let one = one.adopt(&resolution, (body, uow.get(resolution.count)?.roll.units), holdings, uow.today).refuse()?;
     set_money_apart(uow, &one)?;
@@ -190,8 +190,8 @@ pub fn check_allocation_is_paid(tx: &mut Tx<'_>, id: ResolutionId) -> Result<()>
         None if about.kind != MatterKind::Allocation => true,
         // Stalls and plots are allocated too, and their resolutions can name a rent.
         None => {
-            let pays = ["分红", "发", "分给", "分到", "分配"].iter().any(|word| resolution.text.contains(word))
-                && !importers::cues::list_amounts(&resolution.text).is_empty();
+            let pays = ["分红", "发", "分给", "分到", "分配"].iter().any(|word| resolution.bare_text.contains(word))
+                && !importers::cues::list_amounts(&resolution.bare_text).is_empty();
             (!pays && resolution.sum.is_none_or(|sum| sum == Fen::default()))
                 || distribution::sum_paid_on_resolution(tx, id)? > Fen::default()
         }

@@ -7,6 +7,7 @@ use civic::id::PlaceId;
 use civic::lifecycle::matter::Matter;
 use civic::people::place::{Place, find_village};
 use civic::time::{CountyTimeZone, Day};
+use civic::title::{Title, Titled};
 use civic::wait::PendingTaskKind;
 use store::Tx;
 use store::decide::promise::list::{self, PromiseListSection};
@@ -63,8 +64,7 @@ impl WeeklyNews {
             )? {
                 let one = row.promise;
                 let Some(day) = one.ended.filter(|day| *day >= from) else { continue };
-                let title =
-                    moved.iter().find(|row| Some(row.matter.id) == one.matter).and_then(|row| row.matter.title.clone());
+                let about = moved.iter().find(|row| Some(row.matter.id) == one.matter).map(|row| row.matter.to_title());
                 let is_finished = |row: &ListedMatter| {
                     Some(row.matter.id) == one.matter && row.matter.is_small && row.matter.is_work_done()
                 };
@@ -74,14 +74,14 @@ impl WeeklyNews {
                     w.enum_label(one.state)
                 };
                 let promised = w.t1("week-promised", "what", one.title().trim_end_matches(['。', '.']));
-                outcomes.push(WeeklyOutcomeItem {
-                    day,
-                    title: match title {
-                        Some(title) => w.t2("duty-about", "title", title, "sentence", promised),
-                        None => promised,
-                    },
-                    state,
-                });
+                let own = one.to_title().ground;
+                let title = match about {
+                    Some(about) => {
+                        Title::new(w.t2("duty-about", "title", about.bare, "sentence", promised), own.max(about.ground))
+                    }
+                    None => Title::new(promised, own),
+                };
+                outcomes.push(WeeklyOutcomeItem { day, title: w.format_title(&title), state });
                 told.extend(one.matter);
             }
         }

@@ -20,6 +20,7 @@ use crate::rules::thresholds::ProjectCostThresholds;
 use crate::rules::{RuleRef, ValueWithRuleRef};
 use crate::steps::Steps;
 use crate::time::Day;
+use crate::title::Title;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, Waits};
 use crate::{refusals, str_enum, text};
 use uuid::Uuid;
@@ -321,7 +322,7 @@ impl HouseholdWorksJob {
         let left = Fen::new(
             self.cost_limit().as_i64() - sum_amounts(bills.iter().map(Bill::paid_or_requested_amount)).as_i64(),
         );
-        let (title, open) = (Some(self.title.clone()), self.can_add_bill(bills, book));
+        let (title, open) = (Some(Title::without_ground(&self.title)), self.can_add_bill(bills, book));
         NewBillContext {
             title,
             open,

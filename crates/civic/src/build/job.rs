@@ -161,8 +161,8 @@ pub fn choose_job_road(
 impl Job {
     pub fn to_plan(&self, resolution: &Resolution, spot: &str, nature: ConstructionType, today: Day) -> ProjectPlan {
         ProjectPlan {
-            title: self.title.clone(),
-            what: resolution.text.clone(),
+            bare_title: self.title.clone(),
+            what: resolution.bare_text.clone(),
             spot: spot.to_owned(),
             lead: self.doer.clone(),
             partners: None,

@@ -47,7 +47,8 @@ pub struct Resolution {
     pub motion: MotionId,
     pub count: CountId,
     /// The text of the decision, at most [`RESOLUTION_TEXT_CHARS_MAX`] characters.
-    pub text: String,
+    /// Pages print it through [`crate::title::Titled`], which adds the ground.
+    pub bare_text: String,
     /// The body or role that must act, at most [`RESPONSIBLE_NAME_CHARS_MAX`] characters.
     pub who_acts: String,
     /// The spending limit for all of the matter's projects together, if the resolution names a sum (see
@@ -153,7 +154,7 @@ pub fn create_resolution_from_motion(
         meeting: meeting.id,
         motion: motion.id,
         count: count.id,
-        text: resolved.text,
+        bare_text: resolved.text,
         who_acts: resolved.who_acts,
         sum: resolved.sum,
         deadline: resolved.deadline,
@@ -305,7 +306,7 @@ impl Waits for Resolution {
         let duty = |kind| {
             PendingTask::new_staff_task(kind, self.place)
                 .with_matter(self.matter)
-                .with_detail(&self.text)
+                .with_detail(&self.bare_text)
                 .with_pending_since_day(self.resolved_on)
         };
         let mut waits = duty(PendingTaskKind::Post)
@@ -338,7 +339,7 @@ impl Auditable for Resolution {
         sheet.write_id("meeting", self.meeting);
         sheet.write_id("motion", self.motion);
         sheet.write_id("count", self.count);
-        sheet.write_text_digest("text", &self.text);
+        sheet.write_text_digest("text", &self.bare_text);
         sheet.write_text_digest("who_acts", &self.who_acts);
         // Log `sum` only if present, so that audit log entries that predate it still verify.
         if let Some(sum) = self.sum {
@@ -368,7 +369,7 @@ impl Public for Resolution {
             .into_child_listing(self.matter);
         Some(
             listing
-                .with_searchable_texts([&self.text, &self.who_acts])
+                .with_searchable_texts([&self.bare_text, &self.who_acts])
                 .unindexed_unless(self.state != ResolutionState::Void),
         )
     }

@@ -143,7 +143,7 @@ impl Revisable for point::DiscussionPoint {
 impl Revisable for project::Project {
     fn texts(&mut self) -> Vec<(RevisableField, Option<&mut String>)> {
         vec![
-            (single_line_field("title", project::PROJECT_TITLE_CHARS_MAX), Some(&mut self.plan.title)),
+            (single_line_field("title", project::PROJECT_TITLE_CHARS_MAX), Some(&mut self.plan.bare_title)),
             (multiline_field("what", project::PLAN_TEXT_CHARS_MAX), Some(&mut self.plan.what)),
             (single_line_field("spot", project::PLAN_LINE_CHARS_MAX), Some(&mut self.plan.spot)),
             (single_line_field("lead", project::PLAN_LINE_CHARS_MAX), Some(&mut self.plan.lead)),

@@ -11,6 +11,7 @@ use civic::build::workday::Workdays;
 use civic::id::{AccountId, ContributionId, Id, MatterId, ProjectId, ResidentId};
 use civic::money::Fen;
 use civic::time::Day;
+use civic::title::Title;
 use civic::token::StrEnum;
 use uuid::Uuid;
 
@@ -251,9 +252,9 @@ pub fn list_by_resident(
     resident: ResidentId,
     after: Option<ContributionId>,
     rows_max: u32,
-) -> Result<Vec<RowWithExtraColumn<Contribution, String>>> {
+) -> Result<Vec<RowWithExtraColumn<Contribution, Title>>> {
     tx.fetch_all(
-        sql!(Contribution, "SELECT {c}, p.title FROM contribution c JOIN project p ON p.county_id = c.county_id AND p.id = c.project_id
+        sql!(Contribution, "SELECT {c}, p.title, p.ground FROM contribution c JOIN project p ON p.county_id = c.county_id AND p.id = c.project_id
              WHERE c.county_id = $1 AND c.resident_id = $2 AND c.id < $3 ORDER BY c.id DESC LIMIT $4"
         ),
         args![resident, after.map_or(Uuid::max(), |id| id.uuid()), rows_max],

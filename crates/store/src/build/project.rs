@@ -24,7 +24,7 @@ entity_table! {
         place: fixed "place_id",
         resolution: mutable "resolution_id",
         plan: {
-            title: mutable = one.plan.title.as_str(),
+            title: mutable = one.plan.bare_title.as_str(),
             what: mutable = one.plan.what.as_str(),
             spot: mutable = one.plan.spot.as_str(),
             lead: mutable "lead_body" = one.plan.lead.as_str(),
@@ -37,7 +37,7 @@ entity_table! {
             upkeep: mutable = one.plan.upkeep.as_deref(),
             safety: mutable = one.plan.safety.as_deref(),
             result: mutable = one.plan.result.as_deref(),
-        } => ProjectPlan { title, what, spot, lead, partners, nature, purpose, scale, from, until, upkeep, safety, result },
+        } => ProjectPlan { bare_title: title, what, spot, lead, partners, nature, purpose, scale, from, until, upkeep, safety, result },
         // Lines and sources have their own tables; `load_budget` loads them.
         budget: {} => Budget::default(),
         edition: mutable,

@@ -16,6 +16,7 @@ use civic::lifecycle::matter::Matter;
 use civic::programme::evidence::{join_ids_with_commas, parse_comma_separated_ids};
 use civic::record::AuditVerb;
 use civic::time::Day;
+use civic::title::Title;
 
 entity_table! {
     Resource in "resource", |row, one| {
@@ -91,7 +92,7 @@ impl LoadWaitContext<Resource> for i64 {
 pub struct ListedResource {
     pub one: Resource,
     /// The title of what a want is for, or the offering organisation's name.
-    pub title: Option<String>,
+    pub title: Option<Title>,
     pub place_name: String,
     /// The place and its ancestors.
     pub path: Vec<PlaceId>,
@@ -102,7 +103,7 @@ pub struct ListedResource {
 impl FromRow for ListedResource {
     const TABLE: &'static str = "resource";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        let (one, title, place_name) = (Resource::from_row(row)?, row.get()?, read_short_name(row)?);
+        let (one, title, place_name) = (Resource::from_row(row)?, row.get_title_or_none()?, read_short_name(row)?);
         let path = [Some(one.place), row.get()?, row.get()?, row.get()?].into_iter().flatten().collect();
         Ok(Self { one, title, place_name, path, is_live: row.get()? })
     }
@@ -113,7 +114,7 @@ pub fn list_in_area(tx: &mut Tx<'_>, area: PlaceId, (from, until): (Day, Day)) -
     tx.fetch_all(
         sql!(
             Resource,
-            "SELECT {r}, COALESCE(j.title, b.name, m.title, o.name), p.name, p.village_id, p.township_id, p.root_id,
+            "SELECT {r}, COALESCE(j.title, b.name, m.title, o.name), j.ground, p.name, p.village_id, p.township_id, p.root_id,
                COALESCE(j.state, 'planned') IN ('planned', 'building') AND COALESCE(j.ground, 'holds') = 'holds' AND COALESCE(o.state, '') <> 'dissolved'
              FROM resource r JOIN place p ON p.county_id = r.county_id AND p.id = r.place_id
                LEFT JOIN project j ON j.county_id = r.county_id AND j.id = r.project_id

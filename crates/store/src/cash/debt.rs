@@ -11,11 +11,12 @@ use civic::cash::cashbook::Cashbook;
 use civic::id::ProjectId;
 use civic::money::{Fen, sum_amounts};
 use civic::time::Day;
+use civic::title::{Title, Titled};
 
 #[derive(Clone, Debug)]
 pub struct ContractDebt {
     pub project: ProjectId,
-    pub title: String,
+    pub title: Title,
     pub contractor: String,
     pub amount: Fen,
     pub due: Day,
@@ -36,7 +37,7 @@ fn find_retention(tx: &mut Tx<'_>, one: &Tender) -> Result<Option<ContractDebt>>
     let amount = compute_owed_retention(&contract, &offer.bidder, due, &bill::list_by_project(tx, project.id)?);
     Ok((amount > Fen::default()).then(|| ContractDebt {
         project: project.id,
-        title: project.plan.title,
+        title: project.to_title(),
         contractor: offer.bidder.clone(),
         amount,
         due,
@@ -57,7 +58,7 @@ fn list_by_tender(tx: &mut Tx<'_>, one: &Tender) -> Result<Vec<ContractDebt>> {
         if amount > Fen::default() && super::cashbook::find_serving(tx, &project)?.is_some() {
             debts.push(ContractDebt {
                 project: project.id,
-                title: project.plan.title,
+                title: project.to_title(),
                 contractor: claim.contractor.to_owned(),
                 amount,
                 due,

@@ -216,18 +216,3 @@ pub fn list_matters_ready_to_disclose(
     )?;
     Ok(rows.into_iter().map(|(id,)| id).collect())
 }
-
-/// Lists the ids of these matters' postings whose resolution is overturned, and the ids of those resolutions.
-pub fn list_overturned_ids(tx: &mut Tx<'_>, matters: &[Uuid]) -> Result<Vec<Uuid>> {
-    let mut ids = Vec::new();
-    for six in matters.chunks(6) {
-        let rows: Vec<(Uuid, Uuid)> = tx.fetch_all(
-            sql!("SELECT p.id, r.id FROM posting p CROSS JOIN resolution r
-                 WHERE p.county_id = $1 AND p.matter_id IN ($2, $3, $4, $5, $6, $7) AND r.county_id = $1 AND r.id = p.resolution_id
-                     AND r.ground <> 'holds' LIMIT 600"),
-            &crate::pad_id_list::<6>(six),
-        )?;
-        ids.extend(rows.into_iter().flat_map(<[Uuid; 2]>::from));
-    }
-    Ok(ids)
-}

@@ -22,7 +22,7 @@ entity_table! {
         meeting: fixed "meeting_id",
         motion: fixed "motion_id",
         count: mutable "count_id",
-        text: fixed,
+        bare_text: fixed "text",
         who_acts: fixed,
         sum: fixed "sum_fen",
         deadline: mutable "deadline_on",

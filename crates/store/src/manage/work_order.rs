@@ -10,6 +10,7 @@ use civic::manage::work_order::{WorkOrder, WorkOrderStep};
 use civic::money::Fen;
 use civic::steps::Steps;
 use civic::time::Day;
+use civic::title::Title;
 use civic::wait::PendingTaskParent;
 
 entity_table! {
@@ -106,7 +107,7 @@ pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: WorkOrderId, base: NewBillC
     Ok(NewBillContext {
         open: one.allows(WorkOrderStep::Bill),
         left: Some(one.unbilled_cost(bills.iter().map(Bill::paid_or_requested_amount))),
-        title: Some(one.what),
+        title: Some(Title::without_ground(one.what)),
         facility: Some(one.facility),
         item: Some(CashCategory::Upkeep),
         ..base

@@ -9,6 +9,7 @@ use civic::people::place::find_village;
 use civic::people::responsibility::{Responsibility, ResponsibilityRole, ResponsibilitySubject};
 use civic::record::AuditVerb;
 use civic::time::Day;
+use civic::title::Title;
 use civic::token::StrEnum;
 use civic::wait::PendingTaskParent;
 use uuid::Uuid;
@@ -81,14 +82,14 @@ pub fn list_by_subject(tx: &mut Tx<'_>, subject: Uuid) -> Result<Vec<Responsibil
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResponsibilityWithSubject {
     pub line: Responsibility,
-    pub title: Option<String>,
+    pub title: Option<Title>,
     pub number: Option<String>,
 }
 
 impl FromRow for ResponsibilityWithSubject {
     const TABLE: &'static str = "responsibility";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { line: Responsibility::from_row(row)?, title: row.get()?, number: row.get()? })
+        Ok(Self { line: Responsibility::from_row(row)?, title: row.get_title_or_none()?, number: row.get()? })
     }
 }
 
@@ -103,7 +104,7 @@ pub fn list_by_organisation(
     tx.fetch_all(
         sql!(
             Responsibility,
-            "SELECT {r}, COALESCE(f.name, p.title, m.title, g.name), COALESCE(f.number, m.number) FROM responsibility r
+            "SELECT {r}, COALESCE(f.name, p.title, m.title, g.name), COALESCE(p.ground, m.ground), COALESCE(f.number, m.number) FROM responsibility r
                  LEFT JOIN matter m ON m.county_id = r.county_id AND m.id = r.about_id
                  LEFT JOIN project p ON p.county_id = r.county_id AND p.id = r.about_id
                  LEFT JOIN facility f ON f.county_id = r.county_id AND f.id = r.about_id

@@ -20,6 +20,7 @@ use civic::people::resident::Resident;
 use civic::people::standing::StaffRole;
 use civic::persons::{MyDataPageVisibility, PersonalDataColumns, PersonalDataKind};
 use civic::time::Day;
+use civic::title::Title;
 use uuid::Uuid;
 
 /// All stored rows about one person, at most 1,000 per kind of data. The caller removes what the current sign-in method
@@ -40,7 +41,7 @@ pub struct PersonalDataRows {
     /// method used.
     pub cast: Vec<(Uuid, Vec<u8>)>,
     /// The person's contributions, each with the title of its project.
-    pub contributions: Vec<RowWithExtraColumn<Contribution, String>>,
+    pub contributions: Vec<RowWithExtraColumn<Contribution, Title>>,
     pub turns: Vec<roster::ResidentShift>,
     pub notes: Vec<Inspection>,
     pub honour_pause: Option<Day>,

@@ -25,5 +25,5 @@ pub use find::{HITS_COUNTED_MAX, SearchCursor, SearchHit, SearchQuery, SearchRes
 pub use latest::list_latest;
 pub(crate) use rebuild::verify_index;
 pub use rebuild::{REBUILD_INDEX_JOB_KIND, rebuild_index};
-pub use shared::{find_document, find_excerpt};
+pub use shared::{Excerpt, find_document, find_excerpt, list_titles};
 pub use texts::{SearchDocument, delete_document, lowest_sort_key_of_day, upsert_document};

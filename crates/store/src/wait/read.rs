@@ -8,6 +8,7 @@ use civic::id::{AccountId, MatterId, OrganisationId, PlaceId, ResidentId};
 use civic::money::Fen;
 use civic::people::standing::StaffRole;
 use civic::time::Day;
+use civic::title::Title;
 use civic::token::StrEnum;
 use civic::wait::{PendingTaskKind, PendingTaskVisibility};
 use uuid::Uuid;
@@ -36,7 +37,7 @@ pub struct ListedPendingTask {
     pub office: Option<String>,
     /// The public number of the task's matter, or of the matter that it was merged into.
     pub number: Option<String>,
-    pub matter_title: Option<String>,
+    pub matter_title: Option<Title>,
     pub is_small_matter: bool,
     pub place_name: String,
     /// The division code of the task's place. A hamlet's code is its village's code, a hyphen and its own suffix.
@@ -72,7 +73,7 @@ impl FromRow for ListedPendingTask {
             barred: row.get()?,
             office: row.get()?,
             number: row.get()?,
-            matter_title: row.get()?,
+            matter_title: row.get_title_or_none()?,
             is_small_matter: row.get()?,
             place_name: read_short_name(row)?,
             place_code: row.get()?,

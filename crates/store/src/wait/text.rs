@@ -39,7 +39,7 @@ macro_rules! listed {
                     WHEN w.kind = 'point_settle' THEN (SELECT p.taken_by FROM point p WHERE p.county_id = $1 AND p.id = w.noun_id)
                     WHEN w.kind IN ('matter_build', 'project_begin', 'project_finish', 'milestone_reach') THEN (SELECT p.who_acts FROM promise p
                         WHERE p.county_id = $1 AND p.matter_id = w.matter_id AND p.source = 'resolution' AND p.ended_on IS NULL ORDER BY p.id DESC LIMIT 1) END,
-                COALESCE(v.number, m.number), COALESCE(v.title, m.title), COALESCE(v.is_small, m.is_small, FALSE),
+                COALESCE(v.number, m.number), COALESCE(v.title, m.title), COALESCE(v.ground, m.ground), COALESCE(v.is_small, m.is_small, FALSE),
                 l.name, l.code, l.id, l.village_id, l.township_id, l.root_id, ",
             $more, " FROM (", $rows, ") w
                 LEFT JOIN place l ON l.county_id = $1 AND l.id = w.origin_id

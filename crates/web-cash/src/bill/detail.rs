@@ -8,12 +8,12 @@ use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
 use civic::cash::bill::{Bill, SignerRole};
 use civic::cash::till::Till;
-use civic::ground::Ground;
 use civic::id::BillId;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::refusal::Refuse;
 use civic::rules::Rules;
 use civic::time::Day;
+use civic::title::Title;
 use store::Tx;
 use store::cash::bill::{self, BillReviewRequirements};
 use store::cash::purse::{self, FundWithTitle};
@@ -166,7 +166,7 @@ impl BillDetail {
             .facing
             .project_title
             .as_ref()
-            .map(|title| w.join_list(&[title, says.line.as_deref().unwrap_or_default()]));
+            .map(|title| w.join_list(&[&w.format_title(title), says.line.as_deref().unwrap_or_default()]));
         add("bill-for", project, bill.project.map(|id| format!("/projects/{id}")));
         add(
             "bill-for",
@@ -177,7 +177,11 @@ impl BillDetail {
         add("bill-receipt", private(says.receipt.as_ref()), None);
         let part = |whole| w.t2("bill-part-of", "whole", w.format_money(&whole), "part", w.format_money(&says.amount));
         add("bill-part", says.whole.map(part), None);
-        let resolution = self.facing.resolution_text.as_ref().map(|text| labels::truncate_text(text));
+        let resolution = self
+            .facing
+            .resolution_text
+            .as_ref()
+            .map(|text| w.format_title(&Title::new(labels::truncate_text(&text.bare), text.ground)));
         add("bill-resolution", resolution, bill.resolution.map(|id| format!("/r/{id}")));
         if let Some(paid) = paid.filter(|_| bill.is_payout()) {
             let batches = bill.subject.map(|(kind, id)| job_or_work_order_url(kind, id));
@@ -250,7 +254,6 @@ impl BillDetail {
             .into_iter()
             .chain(self.facing.stop.as_ref().map(|stop| w.t(stop.key())))
             .chain(overrun)
-            .chain((self.facing.ground == Ground::Stopped).then(|| w.enum_label(self.facing.ground)))
             .chain(self.bill.is_late().then(|| w.t("refusal-bill-late")))
             .chain(self.objections.map(|status| status.describe(w)))
             .chain(self.other_motions.iter().map(|text| w.t1("sharing-other-motion", "text", text)))

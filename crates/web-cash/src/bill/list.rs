@@ -64,7 +64,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
         } else {
             Vec::new()
         },
-        about: title,
+        about: title.map(|title| w.format_title(&title)),
         lines: build_bill_items(&ctx, &path, &bills),
         new: ctx.is_allowed(Action::WriteBill, &path).then(|| new_bill_url(book, about)),
         bundles: staff.then(|| bundle::handover_batches_url(book)),

@@ -19,6 +19,7 @@ use civic::id::PlaceId;
 use civic::people::standing::Action;
 use civic::people::standing::StaffRole;
 use civic::steps::Steps;
+use civic::title::Title;
 use civic::token::StrEnum;
 use store::cash::bill;
 use store::files;
@@ -244,7 +245,10 @@ pub(super) async fn render_bill_page(
             .map(|one| {
                 (
                     one.id.to_string(),
-                    w.join_list(&[&w.format_day(&one.resolved_on, &today), &labels::truncate_text(&one.text)]),
+                    w.join_list(&[
+                        &w.format_day(&one.resolved_on, &today),
+                        &w.format_title(&Title::new(labels::truncate_text(&one.bare_text), one.ground)),
+                    ]),
                 )
             })
             .collect(),

@@ -131,7 +131,10 @@ async fn build_form_page(
     Ok(Page(BillFormPage {
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
         title: w.t(if old.is_some() { "bill-correct" } else { "bill-new" }),
-        about: w.join_list(&[&loaded.name(&w), ground.title.as_deref().unwrap_or_default()]),
+        about: w.join_list(&[
+            &loaded.name(&w),
+            &ground.title.as_ref().map(|title| w.format_title(title)).unwrap_or_default(),
+        ]),
         back: own.clone().unwrap_or_else(|| bill_list_url(book)),
         action: own.map_or_else(|| new_bill_url(book, about), |own| format!("{own}/correct")),
         lead: match (old, ground.way) {

@@ -58,7 +58,7 @@ fn list_fund_choices(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<FundWithTit
         let inside = (served.contains(&(one.place, true)) && book.was_created_before_project(&one))
             || all.iter().any(|named| named.purse.earmark.project() == Some(one.id));
         if inside && one.state != ProjectState::Stopped {
-            more.push((FundPurpose::Public(Some(one.id)), Some(one.plan.title)));
+            more.push((FundPurpose::Public(Some(one.id)), Some(one.plan.bare_title)));
         }
     }
     for row in facility::list_by_place(tx, village, None, None, None, PROJECTS_OR_FACILITIES_LOADED_MAX)? {

@@ -77,7 +77,7 @@ fn load_filter_title_and_totals(
             let money =
                 load_project_finances(tx, &project)?.filter(|money| money.book == book.id).ok_or(Error::NotFound)?;
             let all = label_amounts(labels("cash-left-now"), [money.total_available(), money.spent, money.left]);
-            (project.plan.title, Some(format!("/projects/{id}")), all)
+            (w.format_title(&project), Some(format!("/projects/{id}")), all)
         }
         MovementFilter::Purse(id) => {
             let named = purse::list_by_book(tx, book.id)?

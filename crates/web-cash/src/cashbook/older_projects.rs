@@ -9,6 +9,7 @@ use civic::cash::CashRefusal;
 use civic::cash::cashbook::Cashbook;
 use civic::id::ProjectId;
 use civic::money::Fen;
+use civic::title::{Title, Titled};
 use store::Tx;
 use store::cash::cashbook::UnsettledProject;
 
@@ -19,16 +20,17 @@ pub(crate) struct OlderProject {
     pub id: ProjectId,
     /// Taking it in again then corrects its opening voucher.
     pub is_in_book: bool,
-    title: String,
+    title: Title,
     gifts: Option<Fen>,
 }
 
 impl OlderProject {
     pub(super) fn describe(&self, w: &Locale) -> String {
+        let title = w.format_title(&self.title);
         match self.gifts {
-            _ if self.is_in_book => w.t1("cash-older-project-inside", "title", &self.title),
-            Some(sum) => w.t2("cash-older-project-gifts", "title", &self.title, "money", w.format_money(&sum)),
-            None => self.title.clone(),
+            _ if self.is_in_book => w.t1("cash-older-project-inside", "title", title),
+            Some(sum) => w.t2("cash-older-project-gifts", "title", title, "money", w.format_money(&sum)),
+            None => title,
         }
     }
 }
@@ -63,7 +65,7 @@ pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Ve
         let is_in_book = inside.contains(&one.id);
         let can_come_in =
             one.state != ProjectState::Accepted && (one.state != ProjectState::Stopped || gifts.is_some());
-        (is_in_book || can_come_in).then_some(OlderProject { id: one.id, is_in_book, title: one.plan.title, gifts })
+        (is_in_book || can_come_in).then_some(OlderProject { id: one.id, is_in_book, title: one.to_title(), gifts })
     });
     Ok(listed.collect())
 }

@@ -229,7 +229,7 @@ fn build_income_rows(w: &Locale, today: Day, read: &MonthData, journal: &str) ->
 fn build_debt_row(one: &ContractDebt, w: &Locale) -> MovementRowView {
     MovementRowView {
         href: Some(format!("/projects/{}/procedure", one.project)),
-        title: one.title.clone(),
+        title: w.format_title(&one.title),
         amount: w.format_money(&one.amount),
         text: w.t2(
             if one.is_retention { "cash-debt" } else { "cash-debt-settled" },

@@ -45,7 +45,7 @@ fn push_levy_row(grid: &mut SheetGrid, keys: &[SheetCell], owed: MoneyAndDays, p
 pub(super) fn load_totals_grid(tx: &mut Tx<'_>, labels: &CashbookExportLabels, _: Period) -> Result<SheetGrid> {
     let mut grid = new_grid_with_header(labels, "export-levies", None, LEVY_TOTALS_COLUMNS);
     for one in list_book_levies(tx, labels)? {
-        let keys = cells![one.plan.title.clone(), one.plan.from.year().to_string()];
+        let keys = cells![labels.w.format_title(&one), one.plan.from.year().to_string()];
         push_levy_row(&mut grid, &keys, one.sums.owed, receipt::sum_confirmed_money_and_days(tx, one.id)?);
     }
     grid.push_column_totals(&labels.w.t("export-total"), &[2, 3, 4, 5, 6, 7]);

@@ -340,7 +340,7 @@ pub(super) async fn print_signature_sheet(
         back: format!("{}/households", loaded.href()),
         sheet: w.t("levy-signature-sheet"),
         organ: format_letterhead(&loaded.ancestors),
-        title: one.plan.title.clone(),
+        title: ctx.locale().format_title(one),
         note: format!("{} {}", describe_rate(&w, one.plan.rate), w.t("levy-not-secret")),
         foot: format!("{} ____________________  {} ______________", w.t("levy-asked-by"), w.t("levy-signed-day")),
     };
@@ -361,7 +361,7 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
     Ok(ScanBatchTarget {
         about: derive_plan_posting_id(one),
         within: one.id.uuid(),
-        title: one.plan.title.clone(),
+        title: ctx.locale().format_title(one),
         here: format!("{href}/photos"),
         sheet: format!("{href}/signatures"),
         by_hand: format!("{href}/households"),

@@ -72,7 +72,7 @@ async fn build_manage_page(
                 let later = store::effect::list_valid_resolutions(tx, own.matter.id)?
                     .into_iter()
                     .filter(|it| it.resolved_on > until);
-                resolved = later.map(|it| (it.id, it.resolved_on, it.text)).collect();
+                resolved = later.map(|it| (it.id, it.resolved_on, it.bare_text)).collect();
             } else if let (LevyState::Closed, Some(project), Some(from)) = (one.state, one.project, one.started_on) {
                 let works = tx.get(project)?;
                 (resolved, rest) = (
@@ -98,7 +98,7 @@ async fn build_manage_page(
         .await?;
     let one = &loaded.levy;
     let choices: Vec<(String, String)> = if one.state == LevyState::Approved {
-        projects.into_iter().filter(|it| it.takes_help()).map(|it| (it.id.to_string(), it.plan.title)).collect()
+        projects.into_iter().filter(|it| it.takes_help()).map(|it| (it.id.to_string(), it.plan.bare_title)).collect()
     } else {
         let words =
             |day, text: String| w.join_list(&[&w.format_day(&day, &today), &text.chars().take(80).collect::<String>()]);

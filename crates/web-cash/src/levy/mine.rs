@@ -51,7 +51,7 @@ async fn render_list_page(
     let line = |RowWithExtraColumn(one, _): RowWithExtraColumn<Levy, HouseholdId>| ListItemLinkView {
         href: format!("/mine/levies/{}", one.id),
         text: format_levy_state(&one, &w),
-        name: one.plan.title,
+        name: w.format_title(&one),
     };
     Page(OwnLeviesPage { layout: PageLayout::new(ctx), lines: levies.into_iter().map(line).collect(), outside })
         .render_ok()

@@ -119,7 +119,7 @@ pub struct LevyPageHeader {
 
 fn build_levy_header(loaded: &LevyWithMatterAndPlace, ctx: &RequestContext) -> (PageLayout, LevyPageHeader) {
     let w = ctx.locale();
-    let title = loaded.levy.plan.title.clone();
+    let title = w.format_title(&loaded.levy);
     let halt = describe_halt(&loaded.levy, &w);
     let state = format_levy_state(&loaded.levy, &w);
     (

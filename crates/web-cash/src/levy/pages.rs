@@ -92,7 +92,7 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
     );
     let line = |one: &Levy| ListItemLinkView {
         href: format!("/levies/{}", one.id),
-        name: one.plan.title.clone(),
+        name: w.format_title(one),
         text: w.join_list(&[&format_levy_state(one, &w), &format_money_and_days(&w, one.sums.owed)]),
     };
     let possible = case.can_raise_levy() && case.matter.kind == MatterKind::Works && terms.blocked.is_none();
@@ -173,7 +173,7 @@ pub(super) async fn load_summary_view(
             .push((format!("/m/{}", loaded.number()), w.t1("levy-step-refund", "money", w.format_money(&rest.amount))));
     } else if let Some(rest) = one.rest {
         // The program cannot tell whether the resolution says so, but the reader can.
-        let text = ctx.read_transaction(move |tx| Ok(tx.get(rest.resolution)?.text)).await?;
+        let text = w.format_title(&ctx.read_transaction(move |tx| Ok(tx.get(rest.resolution)?)).await?);
         let said = w.t3(
             "levy-step-rest",
             "money",

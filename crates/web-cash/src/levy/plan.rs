@@ -100,7 +100,7 @@ fn prefill_from_plan(form: FormState, plan: &LevyPlan) -> FormState {
     let others = OTHER_FUNDING_SOURCES.into_iter().zip(plan.others);
     others
         .fold(form, |form, ((_, field), amount)| form.with_value(field, yuan(amount)))
-        .with_replaced_value("title", &plan.title)
+        .with_replaced_value("title", &plan.bare_title)
         .with_value("aim", plan.aim.as_str())
         .with_value("nature", plan.nature.as_str())
         .with_replaced_value("spot", &plan.spot)
@@ -126,7 +126,7 @@ pub(super) async fn show_new_plan_form(ctx: RequestContext, Path(number): Path<S
         .with_value("proposer", "committee");
     let form = match projects.last().map(|one| &one.plan) {
         Some(plan) => form
-            .with_replaced_value("title", &plan.title)
+            .with_replaced_value("title", &plan.bare_title)
             .with_value("nature", plan.nature.as_str())
             .with_replaced_value("spot", &plan.spot)
             .with_replaced_value("scale", &plan.scale)

@@ -119,9 +119,9 @@ pub(super) async fn build_manage_page(
         Some(w.t2(
             "sharing-resolution-unfit",
             "text",
-            &it.text,
+            &w.format_title(it),
             "why",
-            w.refusal_message(&check_motion_adopts_plan(one, &it.text).err()?, &today),
+            w.refusal_message(&check_motion_adopts_plan(one, &it.bare_text).err()?, &today),
         ))
     };
     let unfit_resolutions = resolutions.iter().filter_map(explain).collect();
@@ -180,7 +180,7 @@ pub(super) async fn build_manage_page(
         bases: vec![("total".to_owned(), w.t("sharing-base-total")), ("share".to_owned(), w.t("sharing-base-share"))],
         resolutions: resolutions
             .iter()
-            .map(|it| (it.id.to_string(), w.join_list(&[&w.format_day(&it.resolved_on, &today), &it.text])))
+            .map(|it| (it.id.to_string(), w.join_list(&[&w.format_day(&it.resolved_on, &today), &w.format_title(&it)])))
             .collect(),
         tills: tills
             .iter()

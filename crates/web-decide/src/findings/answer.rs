@@ -61,7 +61,7 @@ async fn build_page(
         resolutions
             .iter()
             .filter(|_| is_advice)
-            .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", &own.text))),
+            .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", w.format_title(&own)))),
     );
     Ok(Page(AnswerPage {
         layout: PageLayout::for_place(ctx, &about.ancestors),

@@ -67,7 +67,7 @@ fn load_findings(tx: &mut Tx<'_>, matter: MatterId, w: &Locale, today: Day) -> R
         let resolved = resolutions
             .iter()
             .find(|own| Some(own.motion) == one.motion)
-            .map(|own| (w.t1("finding-resolved", "text", &own.text), Some(format!("/r/{}", own.id))));
+            .map(|own| (w.t1("finding-resolved", "text", w.format_title(own)), Some(format!("/r/{}", own.id))));
         let settled = one
             .outcome
             .map(|outcome| (w.join_list(&[&w.enum_label(outcome), one.reason.as_deref().unwrap_or_default()]), None));

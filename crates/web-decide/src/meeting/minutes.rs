@@ -216,7 +216,7 @@ fn build_motion_view(
     if let Some(made) =
         beside.resolutions.iter().find(|one| one.motion == motion.id && one.state != ResolutionState::Void)
     {
-        after.push(w.t2("minutes-resolved", "text", &made.text, "who", &made.who_acts));
+        after.push(w.t2("minutes-resolved", "text", w.format_title(made), "who", &made.who_acts));
         after.extend(made.deadline.map(|day| w.t1("resolution-deadline-is", "day", w.format_full_day(&day))));
     }
     let count = |count: &&MotionVoteCount| {

@@ -26,6 +26,7 @@ use civic::revision::RevisablePageKind;
 use civic::rules::{DecisionBody, ProxyRule, RuleRef, Rules, RulesInForce, VoteCountingMode, VoteShareMeasure};
 use civic::steps::Steps;
 use civic::time::Day;
+use civic::title::Title;
 use web::parts::revision::{self, HistoryLink};
 use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
@@ -218,6 +219,7 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
     let chat =
         crate::meeting::chat_sums::render_meeting_straw_polls(&ctx, &loaded.meeting, &loaded.place_path()).await?;
     let Page(mut page) = build_meeting_page(&ctx, &loaded, (&points, revised), &rules)?;
+    add_grounds_to_motions(&ctx, &loaded, &mut page.motions).await?;
     if page.reconvene.is_some() {
         // Another body may have become competent since, and is then called from the matter.
         let again = civic::decide::meeting::reconvene_meeting(&loaded.meeting, id, ctx.now).refuse()?;
@@ -238,6 +240,23 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
         Vec::new()
     };
     Page(MeetingPage { chat, kit, missing_proposals, ..page }).render_ok()
+}
+
+/// A passed motion has the words of its resolution, and falls with it.
+async fn add_grounds_to_motions(ctx: &RequestContext, loaded: &MeetingData, motions: &mut [MotionView]) -> Result<()> {
+    if loaded.counts.is_empty() {
+        return Ok(());
+    }
+
+    let id = loaded.meeting.id;
+    let resolutions = ctx.read_transaction(move |tx| Ok(store::decide::resolution::list_by_meeting(tx, id)?)).await?;
+    for motion in motions {
+        let grounds = resolutions.iter().filter(|made| made.motion.to_string() == motion.id).map(|made| made.ground);
+        if let Some(ground) = grounds.min() {
+            motion.text = ctx.locale().format_title(&Title::new(&motion.text, ground));
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn build_meeting_notice_view(w: &Locale, made: &MeetingNotice, today: &Day) -> MeetingNoticeView {

@@ -174,7 +174,7 @@ impl ObjectionTargetData {
             ObjectionTargetContent::Posting(text, _) | ObjectionTargetContent::Selection(text) => text.clone(),
             ObjectionTargetContent::Account(one) => summarise_final_account(one, w),
             ObjectionTargetContent::Levy(one) => {
-                w.join_list(&[&one.plan.title, &web::parts::levy::describe_rate(w, one.plan.rate)])
+                w.join_list(&[&w.format_title(&**one), &web::parts::levy::describe_rate(w, one.plan.rate)])
             }
         }
     }

@@ -67,7 +67,7 @@ pub(super) async fn show_post_resolution_form(ctx: RequestContext, Path(id): Pat
         return Ok(redirect_see_other(&format!("/postings/{}", hung.id)));
     }
     let form = FormState::empty(&ctx.app)
-        .with_value("text", &loaded.resolution.text)
+        .with_value("text", &loaded.resolution.bare_text)
         .with_value("posted_on", ctx.today.to_string());
     build_post_resolution_page(&ctx, id, &loaded, form).await?.render_ok()
 }
@@ -88,7 +88,7 @@ pub(super) async fn create_posting(
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let made = uow.get(id)?;
             // Marks count too: a comma can turn the sense, and a point a sum.
-            if !hung.text.split_whitespace().eq(made.text.split_whitespace()) {
+            if !hung.text.split_whitespace().eq(made.bare_text.split_whitespace()) {
                 return Err(Error::refused(&law::PublicNoticeRefusal::OtherSense));
             }
             Ok(format!("/postings/{}", save_posting(uow, &rules, &made, hung.clone())?))
@@ -231,7 +231,7 @@ pub(super) async fn submit_correction(
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
             loaded.resolution.check_posting_correctable(recounted).refuse()?;
-            let voted = &loaded.resolution.text;
+            let voted = &loaded.resolution.bare_text;
             let stands = loaded.resolution.state != civic::decide::resolution::ResolutionState::Void;
             let earlier_note = hung.text.strip_prefix(voted.as_str()).unwrap_or_default();
             // Postings of earlier releases have words of their own around the voted ones.

@@ -3,10 +3,12 @@
 use app::{Locale, Result, cells};
 use askama::Template;
 use axum::response::Response;
+use civic::ground::Ground;
 use civic::id::{PlaceId, PostingId};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::Visibility;
 use civic::time::Day;
+use civic::title::Title;
 use store::Tx;
 use store::decide::posting::{self, ListedPosting};
 use store::lifecycle::matter::PlaceListScope;
@@ -156,9 +158,10 @@ fn take_page_rows<'a>(
 fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowView {
     let posting = &line.posting;
     let left = today.days_until(posting.until);
+    let ground = if line.is_overturned { Ground::Overturned } else { Ground::Holds };
     PostingRowView {
         href: format!("/postings/{}", posting.id),
-        title: line.title.clone().unwrap_or_default(),
+        title: w.format_title(&Title::new(line.title.clone().unwrap_or_default(), ground)),
         number: line.number.clone().unwrap_or_default(),
         place: line.place_name.clone(),
         span: w.t2(
@@ -168,10 +171,6 @@ fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowVie
             "until",
             w.format_last_day(&posting.posted_on, &posting.until, &today),
         ),
-        left: if line.is_overturned {
-            Some(w.t("resolution-overturned"))
-        } else {
-            (left >= 0).then(|| w.format_days_left(left))
-        },
+        left: (ground.holds() && left >= 0).then(|| w.format_days_left(left)),
     }
 }

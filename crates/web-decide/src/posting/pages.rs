@@ -118,7 +118,7 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         matter_href: format!("/m/{number}"),
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: posting.text.clone(),
-        voted: quote_voted_words(&loaded.resolution.text, &corrections, &w),
+        voted: quote_voted_words(&loaded.resolution.bare_text, &corrections, &w),
         status,
         recorded: (status == ResolutionStatus::Recorded).then(|| w.t("resolution-note-recorded")),
         span: w.t2(

@@ -123,7 +123,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         sources.push(posting_source);
     }
     let sources: Vec<&str> = sources.iter().map(String::as_str).collect();
-    let voted = quote_voted_words(&loaded.resolution.text, &corrections, &w);
+    let voted = quote_voted_words(&loaded.resolution.bare_text, &corrections, &w);
     let is_overturned = loaded.status.is_overturned();
     let said = posting.text.chars().count()
         + voted.as_deref().map_or(0, |text| text.chars().count())

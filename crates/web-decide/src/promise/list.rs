@@ -150,7 +150,16 @@ async fn export_promises(w: &Locale, file: ExportFormat, all: Vec<ListedPromise>
     let lines = all.into_iter().map(|row| {
         let (one, reminders) = (row.promise, view::format_reminder_count(row.reminders, w));
         let who = app::decide::promise::responsible_body_name(&one, w);
-        cells![one.what, row.circle_name, who, one.due, w.enum_label(one.state), one.ended, one.note, reminders]
+        cells![
+            w.format_title(&one.to_whole_title()),
+            row.circle_name,
+            who,
+            one.due,
+            w.enum_label(one.state),
+            one.ended,
+            one.note,
+            reminders
+        ]
     });
     export_list(w, file, "promises", head, lines).await
 }

@@ -105,7 +105,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         saved: query.has_value("saved", "1"),
         origin: format_promise_day_and_source(one, &ctx),
         reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
-        whole: (view.what != one.what).then(|| one.what.clone()),
+        whole: (one.title() != one.what).then(|| ctx.locale().format_title(&one.to_whole_title())),
         promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
         links: links.into_iter().flatten().collect(),
         layout: placed.page_layout(&ctx),

@@ -130,7 +130,7 @@ pub(super) async fn resolve_and_post_motions(
                 }
                 if let Some(hangs_at) = hangs_at.clone() {
                     let made = uow.get(made)?;
-                    let input = PublicNoticeInput { text: made.text.clone(), hangs_at, posted_on: uow.today };
+                    let input = PublicNoticeInput { text: made.bare_text.clone(), hangs_at, posted_on: uow.today };
                     save_posting(uow, &rules, &made, input)?;
                 }
             }

@@ -290,7 +290,7 @@ async fn build_certify_page(
     ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     Ok(Page(CertifyResolutionPage {
         about: loaded.matter_caption(&ctx.locale()),
-        text: loaded.resolution.text,
+        text: ctx.locale().format_title(&loaded.resolution),
         back: format!("/r/{id}"),
         action: format!("/r/{id}/certify"),
         again: !loaded.resolution.scans.is_empty(),

@@ -8,6 +8,7 @@ use axum::response::Response;
 use civic::id::ResolutionId;
 use civic::people::standing::Visibility;
 use civic::time::Day;
+use civic::title::Title;
 use store::decide::resolution;
 use store::lifecycle::matter::PlaceListScope;
 use web::parts::place::read_at_requested_place;
@@ -59,7 +60,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
                 line.title,
                 line.place_name,
                 one.resolved_on,
-                one.text,
+                w.format_title(&one),
                 state,
                 one.who_acts,
                 one.deadline
@@ -79,7 +80,7 @@ pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> R
                 let one = &line.resolution;
                 ListItemLinkView {
                     href: format!("/r/{}", one.id),
-                    name: line.title.clone(),
+                    name: w.format_title(&Title::new(&line.title, one.ground)),
                     text: w.join_list(&[
                         &line.number,
                         &w.format_day(&one.resolved_on, &today),

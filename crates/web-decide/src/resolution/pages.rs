@@ -123,7 +123,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         taken_up: crate::findings::list_taken_up(&ctx, &loaded.resolution).await?,
         matter_href: format!("/m/{number}"),
         matter_title: loaded.matter.title.clone().unwrap_or_default(),
-        text: loaded.resolution.text.clone(),
+        text: w.format_title(&loaded.resolution),
         void,
         certified: loaded.status == ResolutionStatus::Certified,
         state_title: loaded.status.format_label(&w),

@@ -58,7 +58,7 @@ fn build_responsibility_page(ctx: &RequestContext, loaded: &ResponsibilityData) 
         form: FormState::empty(&ctx.app).with_value("day", own.line.from.max(ctx.today).to_string()),
         g: FormState::empty(&ctx.app).with_value("day", ctx.today.to_string()),
         back: about.url(),
-        title: about.title.clone(),
+        title: ctx.locale().format_title(&about.title),
         line: ResponsibilityView::build(own, &about.matrix, &about.ancestors, ctx),
         offices: build_office_options(candidates, &about.ancestors, &ctx.locale()),
     }

@@ -74,7 +74,7 @@ fn build_matrix_page(
         saved,
         here: about.url(),
         back: subject_url(about.subject.kind, &about.key),
-        title: about.title.clone(),
+        title: w.format_title(&about.title),
         effect: w.t(&format!("matrix-effect-{}", about.subject.kind.as_str())),
         roles: roles.into_iter().map(|(role, lines)| (w.enum_label(role), meaning(role), lines)).collect(),
         past: build_history_views(&about.matrix, &about.ancestors, ctx),

@@ -83,7 +83,7 @@ pub(super) async fn print_matrix(
         layout: PageLayout::for_place(&ctx, &about.ancestors).with_print_style("sheet rows"),
         back: about.url(),
         organ: format_letterhead(&about.ancestors),
-        title: about.title,
+        title: w.format_title(&about.title),
         head: COLUMN_HEADER_TRANSLATION_KEYS.map(|key| w.t(key)).into(),
         tables,
         qr: qr.map_err(|error| Error::Internal(error.to_string()))?,

@@ -55,7 +55,7 @@ pub(crate) async fn list_organisation_responsibilities(
         let subject = one.line.subject;
         ListItemLinkView {
             href: subject_url(subject.kind, &one.number.unwrap_or_else(|| subject.id.to_string())),
-            name: one.title.unwrap_or_default(),
+            name: one.title.map(|title| w.format_title(&title)).unwrap_or_default(),
             text: w.join_list(&[
                 &w.enum_label(subject.kind),
                 &w.enum_label(one.line.role),

@@ -267,7 +267,7 @@ pub(super) fn build_chat_list_page(
         }
         ChatListSubject::Motion(_, motion) => ("hands", motion.current_wording().to_owned()),
         ChatListSubject::Matter(one, _) => ("hands", one.title.clone().unwrap_or_default()),
-        ChatListSubject::Project(one) => ("giving", one.plan.title.clone()),
+        ChatListSubject::Project(one) => ("giving", w.format_title(&**one)),
     };
     Page(ChatListPage {
         action: ctx.path.clone(),

@@ -144,7 +144,7 @@ fn load_revisable_page(
                 return Err(Error::NotFound);
             }
             let one = loaded.project;
-            (id()?, one.place, Some(one.matter), one.plan.title, format!("/projects/{key}"))
+            (id()?, one.place, Some(one.matter), w.format_title(&one), format!("/projects/{key}"))
         }
         RevisablePageKind::Doorstep => {
             let one = tx.get(civic::id::DoorstepId::from(id()?))?;
@@ -153,7 +153,7 @@ fn load_revisable_page(
         RevisablePageKind::Works => {
             let note = tx.get(WorksId::from(id()?))?;
             let one = tx.get(note.project)?;
-            let title = w.join_list(&[&one.plan.title, &w.format_full_day(&note.on)]);
+            let title = w.join_list(&[&w.format_title(&one), &w.format_full_day(&note.on)]);
             (id()?, one.place, Some(one.matter), title, format!("/projects/{}/works", one.id))
         }
         RevisablePageKind::Announcement => {
@@ -162,7 +162,7 @@ fn load_revisable_page(
         }
         RevisablePageKind::Promise => {
             let one: &Promise = promise.insert(tx.get(PromiseId::from(id()?))?);
-            (id()?, one.place, one.matter, one.what.clone(), format!("/promises/{key}"))
+            (id()?, one.place, one.matter, w.format_title(&one.to_whole_title()), format!("/promises/{key}"))
         }
         RevisablePageKind::Need => {
             let one = store::intake::need::get_excluding_complaints(tx, id()?.into())?;
@@ -171,11 +171,11 @@ fn load_revisable_page(
         }
         RevisablePageKind::Resolution => {
             let one = tx.get(ResolutionId::from(id()?))?;
-            (id()?, one.place, Some(one.matter), one.text, format!("/r/{key}"))
+            (id()?, one.place, Some(one.matter), w.format_title(&one), format!("/r/{key}"))
         }
         RevisablePageKind::Levy => {
             let one = Some(tx.get(LevyId::from(id()?))?).filter(Levy::is_public).ok_or(Error::NotFound)?;
-            (id()?, one.place, Some(one.matter), one.plan.title, format!("/levies/{key}"))
+            (id()?, one.place, Some(one.matter), w.format_title(&one), format!("/levies/{key}"))
         }
         RevisablePageKind::Gift => {
             let gift = tx.get(ContributionId::from(id()?))?;
@@ -186,7 +186,7 @@ fn load_revisable_page(
                 w.enum_label(gift.contributed.kind())
             };
             let title = w.join_list(&[
-                &works.plan.title,
+                &w.format_title(&works),
                 &sum,
                 &gift.receipt.map(|number| format!("No. {number}")).unwrap_or_default(),
             ]);

@@ -9,6 +9,7 @@ use axum::response::Response;
 use civic::people::standing::{Action, Visibility};
 use civic::public::SearchListingKind;
 use civic::stage::Stage;
+use civic::title::Title;
 use civic::token::StrEnum;
 use store::Tx;
 use store::search::{self, HITS_COUNTED_MAX, SearchCursor, SearchQuery, SearchResults, cut as words_of};
@@ -109,26 +110,18 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let stage = Stage::parse(fields.value("stage"));
     let after = parse_cursor(fields.value("after"));
     let question = q.clone();
-    let (ancestors, (words, up, mut hits, overturned)) =
-        read_at_requested_place(&ctx, &fields, move |tx, _, ancestors| {
-            let words = words_of::tokenise_query(&question);
-            // An empty path means the whole county.
-            let path = if ancestors.len() > 1 { ancestors.iter().map(|place| place.id).collect() } else { Vec::new() };
-            let asked = SearchQuery { words, kind, path, stage };
-            let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
-            let marked: Vec<String> =
-                asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
-            let decided = hits
-                .rows
-                .iter()
-                .filter(|hit| matches!(hit.kind, SearchListingKind::Resolution | SearchListingKind::Posting));
-            let overturned = store::decide::posting::list_overturned_ids(
-                tx,
-                &decided.filter_map(|hit| hit.parent).collect::<Vec<_>>(),
-            )?;
-            Ok((marked, up, hits, overturned))
-        })
-        .await?;
+    let (ancestors, (words, up, mut hits, titles)) = read_at_requested_place(&ctx, &fields, move |tx, _, ancestors| {
+        let words = words_of::tokenise_query(&question);
+        // An empty path means the whole county.
+        let path = if ancestors.len() > 1 { ancestors.iter().map(|place| place.id).collect() } else { Vec::new() };
+        let asked = SearchQuery { words, kind, path, stage };
+        let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
+        let marked: Vec<String> =
+            asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
+        let titles = store::search::list_titles(tx, &hits.rows)?;
+        Ok((marked, up, hits, titles))
+    })
+    .await?;
     let has_match = hits.n > 0 && !hits.some;
     let w = ctx.locale();
     let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
@@ -172,14 +165,14 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
         hits: hits
             .rows
             .iter()
-            .map(|hit| HitView {
+            .zip(titles)
+            .map(|(hit, title)| HitView {
                 href: build_href(hit),
                 stage: hit.stage.map(StrEnum::as_str).unwrap_or_default(),
-                title: highlight_text(&display_title(hit, &w), &words),
+                title: highlight_text(&w.format_title(&Title { bare: display_title(hit, &w), ..title }), &words),
                 text: highlight_snippet(&hit.text, &words),
                 meta: w.join_list(&[
                     &w.enum_label(hit.kind),
-                    &if overturned.contains(&hit.id) { w.t("resolution-overturned") } else { String::new() },
                     &hit.stage.map(|stage| w.enum_label(stage)).unwrap_or_default(),
                     hit.number.as_deref().unwrap_or_default(),
                     &hit.place_name,

@@ -156,15 +156,7 @@ impl ShareCardData {
             }
             let (ancestors, pair) =
                 (place::ancestors(tx, one.place)?, load_photo_pairs(tx, std::slice::from_ref(&one))?.pop());
-            Ok(Self {
-                title: one.title.unwrap_or_default(),
-                lines,
-                of: to.clone(),
-                query: String::new(),
-                to,
-                ancestors,
-                pair,
-            })
+            Ok(Self { title: w.format_title(&one), lines, of: to.clone(), query: String::new(), to, ancestors, pair })
         })
         .await
     }

@@ -8,10 +8,12 @@ use civic::lifecycle::code::PublicNumber;
 use civic::people::place::PlaceCode;
 use civic::public::{Public, SearchListingKind};
 use civic::time::Day;
+use civic::title::{Title, Titled};
 use store::Tx;
 use store::lifecycle::matter;
 use store::manage::facility;
 use store::people::place;
+use store::search::Excerpt;
 use uuid::Uuid;
 use web::matches_route;
 
@@ -111,10 +113,10 @@ fn load_entity_summary(
     part: Option<String>,
     w: &Locale,
 ) -> Result<(String, String, PlaceId)> {
-    let (title, text, place) = store::search::find_excerpt(tx, kind, id)?.ok_or(Error::NotFound)?;
-    let (name, said) = (part.unwrap_or_else(|| w.enum_label(kind)), build_first_line_excerpt(&text, &title));
+    let Excerpt { title, text, place } = store::search::find_excerpt(tx, kind, id)?.ok_or(Error::NotFound)?;
+    let (name, said) = (part.unwrap_or_else(|| w.enum_label(kind)), build_first_line_excerpt(&text, &title.bare));
     let line = if said.is_empty() { name.clone() } else { w.t2("share-card-quote", "kind", &name, "text", said) };
-    Ok((if title.is_empty() { name } else { title }, line, place))
+    Ok((if title.bare.is_empty() { name } else { w.format_title(&title) }, line, place))
 }
 
 /// Loads the card of the page at `address`. Only the place is taken from the query string, because the rest may be
@@ -180,7 +182,7 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
             let loaded = app::cash::levy::load_levy_with_matter_and_place(tx, id(key)?.into())?;
             let (state, one) = (format_levy_state(&loaded.levy, w), loaded.levy);
             one.public().ok_or(Error::NotFound)?;
-            (one.plan.title, w.join_list(&[&w.t("levy-title"), &state]), one.place)
+            (w.format_title(&one), w.join_list(&[&w.t("levy-title"), &state]), one.place)
         }
         ["distributions", key] => {
             let one = tx.get(civic::id::DistributionId::from(id(key)?))?;
@@ -238,7 +240,7 @@ pub(super) fn load_card(tx: &mut Tx<'_>, address: &str, w: &Locale, today: Day) 
             one.public().ok_or(Error::NotFound)?;
             let due = one.due.map(|day| w.t1("share-card-due", "day", w.format_day(&day, &today))).unwrap_or_default();
             (
-                build_first_line_excerpt(&one.what, ""),
+                w.format_title(&Title { bare: build_first_line_excerpt(&one.what, ""), ..one.to_title() }),
                 w.join_list(&[&w.t("promises-title"), &due, &w.enum_label(one.state)]),
                 one.place,
             )

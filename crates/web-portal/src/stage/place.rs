@@ -155,7 +155,7 @@ fn load_open_activities(
             for state in [ProjectState::Building, ProjectState::Planned] {
                 let listed = project::list_by_place(tx, own, village, Some(state), None, LINKS_PER_GROUP_MAX)?;
                 let wanted = listed.into_iter().filter(|one| one.project.allows(ProjectStep::Pledge));
-                open.projects.extend(wanted.map(|one| (one.project.id, one.project.plan.title)));
+                open.projects.extend(wanted.map(|one| (one.project.id, one.project.plan.bare_title)));
             }
         }
         Stage::Manage => {

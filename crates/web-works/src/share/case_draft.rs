@@ -39,8 +39,9 @@ fn tell_money(
     if lines.is_empty() {
         let projects = project::list_by_matter(tx, matter)?;
         let public = projects.iter().filter(|project| project.is_public());
-        lines
-            .extend(public.map(|project| tell("case-draft-budget", &project.plan.title, project.budget.total_money())));
+        lines.extend(
+            public.map(|project| tell("case-draft-budget", &w.format_title(project), project.budget.total_money())),
+        );
     }
 
     // A gift can be older than the matter's own record.
@@ -73,7 +74,7 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
         process.extend(
             store::effect::list_valid_resolutions(tx, id)?
                 .iter()
-                .map(|one| w.t1("case-draft-resolved", "text", &one.text)),
+                .map(|one| w.t1("case-draft-resolved", "text", w.format_title(&one))),
         );
 
         let result = store::lifecycle::result::load_by_ids(tx, &[id])?.pop();

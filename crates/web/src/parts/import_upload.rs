@@ -93,10 +93,10 @@ impl<'a> ImportPageConfig<'a> {
     }
 
     /// Creates the import pages for a project's subpage, such as `/gifts`.
-    pub fn for_project(words: [&'static str; 3], loaded: &'a ProjectData, page: &str) -> Self {
+    pub fn for_project(w: &app::Locale, words: [&'static str; 3], loaded: &'a ProjectData, page: &str) -> Self {
         Self::new(
             words,
-            (format!("/projects/{}{page}", loaded.project.id), loaded.project.plan.title.clone()),
+            (format!("/projects/{}{page}", loaded.project.id), w.format_title(&loaded.project)),
             &loaded.ancestors,
         )
     }

@@ -34,7 +34,7 @@ pub struct ApprovalProcedureData {
 }
 
 fn as_split_candidate(one: &Project, today: Day) -> SplitDetectionFields<'_> {
-    SplitDetectionFields { title: &one.plan.title, spot: &one.plan.spot, on: one.published_on.unwrap_or(today) }
+    SplitDetectionFields { title: &one.plan.bare_title, spot: &one.plan.spot, on: one.published_on.unwrap_or(today) }
 }
 
 fn detect_project_splitting(

@@ -6,6 +6,7 @@ use app::{Locale, Result};
 use civic::id::PlaceId;
 use civic::manage::roster::RosterSite;
 use civic::people::place::Place;
+use civic::title::{Title, Titled};
 use store::Tx;
 
 pub struct RosterContext {
@@ -14,7 +15,7 @@ pub struct RosterContext {
     pub href: String,
     /// The public number of the facility, or of the project's matter.
     number: String,
-    name: String,
+    name: Title,
     pub spot: String,
     /// The place of the facility or project and its ancestors, innermost first.
     pub ancestors: Vec<Place>,
@@ -31,13 +32,20 @@ impl RosterContext {
     pub fn from_facility(loaded: facility::FacilityData) -> Self {
         let (href, one) = (loaded.href(), loaded.facility);
         let (site, number) = (RosterSite::Facility(one.id), one.number.to_string());
-        Self { site, href, number, name: one.sheet.name, spot: one.sheet.spot, ancestors: loaded.ancestors }
+        Self {
+            site,
+            href,
+            number,
+            name: Title::without_ground(one.sheet.name),
+            spot: one.sheet.spot,
+            ancestors: loaded.ancestors,
+        }
     }
 
     pub fn from_project(loaded: project::ProjectData) -> Self {
         let (number, one) = (loaded.matter_number(), loaded.project);
         let (site, href) = (RosterSite::Project(one.id), format!("/projects/{}/milestones", one.id));
-        Self { site, href, number, name: one.plan.title, spot: one.plan.spot, ancestors: loaded.ancestors }
+        Self { site, href, number, name: one.to_title(), spot: one.plan.spot, ancestors: loaded.ancestors }
     }
 
     pub fn is_for_project(&self) -> bool {
@@ -47,7 +55,7 @@ impl RosterContext {
         self.ancestors.iter().map(|place| place.id).collect()
     }
     pub fn caption(&self, w: &Locale) -> String {
-        w.join_list(&[&self.number, &self.name])
+        w.join_list(&[&self.number, &w.format_title(&self.name)])
     }
     pub fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
         PageLayout::for_place(ctx, &self.ancestors)

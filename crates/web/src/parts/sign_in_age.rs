@@ -6,6 +6,7 @@ use app::{Error, Result};
 use civic::build::contribution::{Contribution, ContributionChannel};
 use civic::people::account::AccountKind;
 use civic::time::{Day, Timestamp};
+use civic::title::Title;
 use store::people::account;
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
@@ -45,7 +46,7 @@ pub fn retain_rows_of_sign_in<T>(
 pub fn retain_contributions_of_sign_in(
     tx: &mut Tx<'_>,
     ctx: &RequestContext,
-    rows: &mut Vec<RowWithExtraColumn<Contribution, String>>,
+    rows: &mut Vec<RowWithExtraColumn<Contribution, Title>>,
 ) -> Result<()> {
     retain_rows_of_sign_in(tx, ctx, rows, |row| (row.0.channel == ContributionChannel::Web).then(|| row.0.id.uuid()))
 }

@@ -96,7 +96,7 @@ fn list_contract_rows(tx: &mut Tx<'_>, labels: &CashbookExportLabels, period: Pe
             );
             rows.push(cells![
                 name,
-                project.plan.title,
+                labels.w.format_title(&project),
                 offer.bidder.clone(),
                 contract.signed_on,
                 contract.sum,

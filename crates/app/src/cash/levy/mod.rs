@@ -33,7 +33,7 @@ pub fn load_levy_with_matter_and_place(tx: &mut Tx<'_>, id: LevyId) -> Result<Le
 }
 
 pub fn format_levy_state(levy: &Levy, w: &crate::Locale) -> String {
-    if levy.is_halted() { w.enum_label(levy.ground) } else { w.enum_label(levy.state) }
+    if levy.is_halted() { w.t("levy-halted") } else { w.enum_label(levy.state) }
 }
 
 impl LevyWithMatterAndPlace {

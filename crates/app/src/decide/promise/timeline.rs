@@ -18,7 +18,7 @@ pub(crate) fn build_events(promises: &[Promise], w: &Locale, today: Day) -> Vec<
         TimelineEvent {
             id: format!("promise-{}", one.id),
             say: append_days_overdue(
-                w.t2("promise-event", "state", state, "what", one.title()),
+                w.t2("promise-event", "state", state, "what", w.format_title(one)),
                 one.due.filter(|due| late && *due < today),
                 w,
                 today,

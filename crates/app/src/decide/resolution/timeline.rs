@@ -45,7 +45,7 @@ pub fn build_events(after: &ResolutionTimelineRecords, w: &Locale, today: Day) -
     for one in &after.resolutions {
         let status = ResolutionStatus::new(one);
         let mut details = vec![
-            EventDetail::Text(one.text.clone()),
+            EventDetail::Text(w.format_title(one)),
             EventDetail::Text(w.t1("resolution-who-acts-is", "who", &one.who_acts)),
         ];
         if let Some(deadline) = one.deadline {

@@ -386,5 +386,6 @@ levy-now-voted = The meeting has voted, and the committee has yet to submit the 
 levy-rest-choose = Choose the resolution that decided on this money. Without one, hold a meeting after the works.
 levy-overturned-next = End this levy below before you write a new plan. Its money stays in the book. Stopped works return it in proportion; after finished works a meeting decides.
 levy-now-halted = { $why }. Nobody need pay or work, and nothing more may be collected.
+levy-halted = Collection halted
 levy-rest-stopped = The works were stopped, so a refund in proportion needs no resolution.
 levy-step-refund = The works were stopped, and the remaining { $money } went back in proportion.

@@ -129,6 +129,7 @@ resolution-overturned = No longer binding
 ground-holds = Its ground holds
 ground-overturned = Resolution overturned
 ground-stopped = Works stopped
+title-with-ground = { $title } ({ $ground })
 refusal-ground-fallen = { $state }, so no more money or labour can be committed, and no award granted.
 refusal-resolution-stands = This resolution stands, so payments go on as usual.
 ruling-title = Pay or hold what is owed

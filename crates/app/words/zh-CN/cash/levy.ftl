@@ -386,5 +386,6 @@ levy-now-voted = 会上已经表决，等村委会往上报。现在不用交。
 levy-rest-choose = 哪条决议定了这笔钱怎么用？请选上。没有，就在完工以后开会定。
 levy-overturned-next = 请先在下面结束这次筹资筹劳，才能写新方案。已收的钱还在账上：停建的按比例退回；完工后有结余的，开会决定。
 levy-now-halted = { $why }。不用再交，也不能再收。
+levy-halted = 已停收
 levy-rest-stopped = 工程停了，按比例退回不用再开会，不必选决议。
 levy-step-refund = 工程停了，剩下的{ $money }按各户交的多少退回。

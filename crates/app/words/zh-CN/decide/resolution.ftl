@@ -126,6 +126,7 @@ resolution-overturned = 已失效
 ground-holds = 依据有效
 ground-overturned = 决议已失效
 ground-stopped = 工程已停建
+title-with-ground = { $title }（{ $ground }）
 refusal-ground-fallen = { $state }，不能再收钱、派工、垫款或批奖补。
 refusal-resolution-stands = 这条决议还算数，照常付款。
 ruling-title = 欠款付不付

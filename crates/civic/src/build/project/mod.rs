@@ -109,7 +109,8 @@ str_enum! {
 /// A project's description, apart from its budget.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProjectPlan {
-    pub title: String,
+    /// Pages print it through [`crate::title::Titled`], which adds the ground.
+    pub bare_title: String,
     /// A description of the works.
     pub what: String,
     /// The location, as free text.
@@ -274,7 +275,7 @@ pub fn parse_plan(form: &PlanForm<'_>) -> Result<ProjectPlan, Vec<ProjectRefusal
     }
     let plan = (|| {
         Some(ProjectPlan {
-            title: title?,
+            bare_title: title?,
             what: what?,
             spot: spot?,
             lead: lead?,
@@ -520,8 +521,9 @@ impl Waits for Project {
     type Known = ProjectWaitContext;
     fn waits(&self, ProjectWaitContext { taken_up, rest }: &ProjectWaitContext) -> Vec<PendingTask> {
         let is_overturned = self.ground.is_overturned() && self.is_public() && !(self.has_ended() && *taken_up);
-        let duty =
-            |kind| PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.plan.title);
+        let duty = |kind| {
+            PendingTask::new_staff_task(kind, self.place).with_matter(self.matter).with_title(&self.plan.bare_title)
+        };
         let mut waits = match self.state {
             _ if self.allows(ProjectStep::Edit) => {
                 vec![duty(PendingTaskKind::ProjectPublish).with_visibility(PendingTaskVisibility::Committee)]
@@ -560,7 +562,7 @@ impl Waits for Project {
                     self.plan.until,
                 )
                 .with_matter(self.matter)
-                .with_title(&self.plan.title),
+                .with_title(&self.plan.bare_title),
             );
         }
         waits
@@ -580,7 +582,7 @@ impl Auditable for Project {
         sheet.write_id("matter", self.matter);
         sheet.write_id("place", self.place);
         sheet.write_optional_id("resolution", self.resolution);
-        sheet.write_text_digest("title", &plan.title);
+        sheet.write_text_digest("title", &plan.bare_title);
         sheet.write_text_digest("what", &plan.what);
         sheet.write_text_digest("spot", &plan.spot);
         sheet.write_text_digest("lead", &plan.lead);
@@ -635,7 +637,7 @@ impl Public for Project {
     fn public(&self) -> Option<SearchListing> {
         let (plan, day) = (&self.plan, self.published_on.filter(|_| self.is_public())?);
         let listing = SearchResultHeading::new(SearchListingKind::Project, day)
-            .with_title(&plan.title)
+            .with_title(&plan.bare_title)
             .with_place(self.place)
             .into_child_listing(self.matter);
         let lines = self.budget.lines.iter().map(|line| &line.name);

@@ -13,6 +13,7 @@ use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::rules::spending::BillSigningOrder;
 use crate::text;
 use crate::time::{Day, Timestamp};
+use crate::title::Title;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -109,7 +110,7 @@ pub struct NewBillContext {
     /// The funds (purses) that may pay the bill, each with its unreserved money.
     pub purses: Vec<(PurseId, Fen)>,
     /// The title of the project, job or work order.
-    pub title: Option<String>,
+    pub title: Option<Title>,
     /// Whether that project, job or work order accepts bills.
     pub open: bool,
     pub matter: Option<MatterId>,

@@ -327,6 +327,6 @@ impl Auditable for Levy {
 impl Public for Levy {
     fn public(&self) -> Option<SearchListing> {
         self.is_public()
-            .then(|| SearchListing::new_part_of_parent(self.matter).with_searchable_texts([&self.plan.title]))
+            .then(|| SearchListing::new_part_of_parent(self.matter).with_searchable_texts([&self.plan.bare_title]))
     }
 }

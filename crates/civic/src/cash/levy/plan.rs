@@ -52,7 +52,8 @@ pub const OTHER_FUNDING_SOURCES: [(FundingSourceKind, &str); 5] = [
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LevyPlan {
-    pub title: String,
+    /// Pages print it through [`crate::title::Titled`], which adds the ground.
+    pub bare_title: String,
     pub aim: LevyPurpose,
     pub nature: ConstructionType,
     pub spot: String,
@@ -177,7 +178,7 @@ pub fn parse_levy_plan(
     }
     let plan = (|| {
         Some(LevyPlan {
-            title: title?,
+            bare_title: title?,
             aim: form.aim,
             nature: form.nature,
             spot: spot?,
@@ -203,7 +204,7 @@ impl LevyPlan {
     }
 
     pub(super) fn write_audit_fields(&self, sheet: &mut AuditFieldWriter<'_>) {
-        sheet.write_text_digest("title", &self.title);
+        sheet.write_text_digest("title", &self.bare_title);
         sheet.write_enum("aim", self.aim);
         sheet.write_enum("nature", self.nature);
         sheet.write_text_digest("spot", &self.spot);

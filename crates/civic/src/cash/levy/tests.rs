@@ -132,7 +132,7 @@ fn resolution(on: &str) -> Resolution {
         meeting: id(9),
         motion: id(9),
         count: id(9),
-        text: String::new(),
+        bare_text: String::new(),
         who_acts: String::new(),
         deadline: None,
         resolved_on: day(on),
@@ -445,7 +445,7 @@ fn the_diagram_draws_what_a_levy_can_do() {
     let (rules, today, at) = (rules(county()), day("2026-04-20"), |state| levy(state).0);
     let (text, in_force) = (String::new, on(&rules, "2026-04-20"));
     let plan = Works {
-        title: text(),
+        bare_title: text(),
         what: text(),
         spot: text(),
         lead: text(),

@@ -113,7 +113,7 @@ impl PromiseTerms {
             matter: Some(one.matter),
             place: one.place,
             role: StaffRole::Committee,
-            what: one.text.clone(),
+            what: one.bare_text.clone(),
             who: Some(one.who_acts.clone()),
             made: one.resolved_on,
             due: one.deadline,
@@ -356,6 +356,30 @@ pub fn follow_doorstep_job(promise: &Promise, job: &HouseholdWorksJob) -> Promis
         HouseholdWorksState::Dropped => PromiseState::GivenUp,
     };
     Promise { state, ended: job.ended_on.filter(|_| state != PromiseState::Open), ..promise.clone() }
+}
+
+impl Promise {
+    /// Staff who give a promise up must say why, so only a stop leaves it without a note.
+    pub fn has_ended_with_works(&self) -> bool {
+        self.source.kind() == PromiseSourceKind::Resolution
+            && self.state == PromiseState::GivenUp
+            && self.note.is_none()
+    }
+
+    /// Gives a resolution's promise up once all its works are stopped, and opens it again when some go on.
+    pub fn follow_works(&self, projects: &[Project], today: Day) -> Option<Self> {
+        let is_own = |project: &&Project| {
+            project.is_public() && project.resolution.map(PromiseSource::Resolution) == Some(self.source)
+        };
+        let works: Vec<&Project> = projects.iter().filter(is_own).collect();
+
+        if self.is_open() && !works.is_empty() && works.iter().all(|project| project.state == ProjectState::Stopped) {
+            return Some(self.end_with_state(PromiseState::GivenUp, None, today));
+        }
+
+        let goes_on = self.has_ended_with_works() && works.iter().any(|project| !project.has_ended());
+        goes_on.then(|| Self { state: PromiseState::Open, ended: None, ..self.clone() })
+    }
 }
 
 /// A job or a resolution says how an earlier yes without a day is kept, and takes its place.

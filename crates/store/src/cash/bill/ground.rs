@@ -22,6 +22,7 @@ use civic::money::sum_amounts;
 use civic::rules::spending::SpendingRule;
 use civic::rules::{DecisionBody, RuleContent, RuleRef, Rules};
 use civic::time::Day;
+use civic::title::{Title, Titled};
 use uuid::Uuid;
 
 /// The number of a village's newest resolutions that a bill without a matter can cite.
@@ -96,9 +97,10 @@ pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChar
             if project.state == ProjectState::Draft || !cashbook::serves(tx, &book, &project)? {
                 return Err(Error::Missing);
             }
+            let title = Some(project.to_title());
             let lines = project.budget.lines.into_iter().filter(|line| line.cover == BudgetResourceKind::Money);
             NewBillContext {
-                title: Some(project.plan.title),
+                title,
                 matter: Some(project.matter),
                 project: Some(id),
                 item: Some(CashCategory::Works),
@@ -134,8 +136,8 @@ pub struct BillReviewRequirements {
     pub others: Vec<Bill>,
     /// Whether the bill cites a resolution that is valid today.
     pub resolved: bool,
-    pub resolution_text: Option<String>,
-    pub project_title: Option<String>,
+    pub resolution_text: Option<Title>,
+    pub project_title: Option<Title>,
     /// The amount by which the bill exceeds the project's contract, if it pays the contractor.
     pub overrun: Option<ContractOverrun>,
     /// Without limits once the approver has signed.
@@ -178,7 +180,7 @@ pub fn load_requirements(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, today: Day
     let mut others = list(tx, bill.place, &bill.says)?;
     others.retain(|other| bill.is_summed_with_for_approval(other, &spending));
     let cited = bill.resolution.map(|id| resolution::get_for_citation(tx, id)).transpose()?;
-    let resolution_text = cited.as_ref().map(|one| one.text.clone());
+    let resolution_text = cited.as_ref().map(Titled::to_title);
     let project = bill.project.map(|id| project::get_without_budget(tx, id)).transpose()?;
     let ground = project.as_ref().map_or(Ground::Holds, |one| one.ground);
     // What a project owed before its resolution fell stays payable.
@@ -202,7 +204,7 @@ pub fn load_requirements(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, today: Day
 
     Ok(BillReviewRequirements {
         resolution_text,
-        project_title: project.map(|one| one.plan.title),
+        project_title: project.map(|one| one.to_title()),
         ground,
         stop: find_payment_stop(tx, bill)?,
         limits,

@@ -28,7 +28,7 @@ entity_table! {
         matter: fixed "matter_id",
         place: fixed "place_id",
         plan: {
-            title: mutable = one.plan.title.as_str(),
+            title: mutable = one.plan.bare_title.as_str(),
             aim: mutable as token = one.plan.aim.as_str(),
             nature: mutable as token = one.plan.nature.as_str(),
             spot: mutable = one.plan.spot.as_str(),
@@ -49,7 +49,7 @@ entity_table! {
             proposer: mutable as token = one.plan.proposer.as_str(),
             proposers: mutable as int = one.plan.proposers,
         } => LevyPlan {
-            title, aim, nature, spot, scale, upkeep,
+            bare_title: title, aim, nature, spot, scale, upkeep,
             rate: LevyRate { each, days: Workdays::from_quarter_days(each_quarters), both },
             others: [award_fen, donation_fen, collective_fen, pooled_fen, other_fen],
             from, until, keeper, checkers, proposer, proposers,

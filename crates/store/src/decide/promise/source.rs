@@ -11,7 +11,7 @@ use crate::people::responsibility;
 use crate::programme::work_plan;
 use crate::{Result, UnitOfWork, args, sql};
 use civic::build::doorstep::HouseholdWorksJob;
-use civic::build::project::{Project, ProjectState};
+use civic::build::project::Project;
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget};
 use civic::decide::point::DiscussionPoint;
@@ -164,10 +164,19 @@ fn sync_promise_with_works(uow: &mut UnitOfWork<'_, '_>, id: ResolutionId, verb:
 }
 
 pub(crate) fn sync_promise_with_project(uow: &mut UnitOfWork<'_, '_>, one: &Project, verb: AuditVerb) -> Result<()> {
-    match (one.resolution, one.state) {
-        (Some(id), ProjectState::Accepted) => sync_promise_with_works(uow, id, verb),
-        _ => Ok(()),
+    let Some(id) = one.resolution.filter(|_| one.is_public()) else { return Ok(()) };
+    if one.has_ended() {
+        sync_promise_with_works(uow, id, verb)?;
     }
+
+    if verb != AuditVerb::Erase
+        && let Some(promise) = find_by_source(uow.tx, PromiseSource::Resolution(id))?
+    {
+        let projects = project::list_by_matter(uow.tx, one.matter)?;
+        let today = uow.today;
+        uow.follow(&promise, |promise| promise.follow_works(&projects, today))?;
+    }
+    Ok(())
 }
 
 pub(crate) fn sync_promise_with_objection(

@@ -59,7 +59,7 @@ impl NextStepsView {
                 view.href.clear();
             }
             // Do not repeat the matter's title in a step, because it is already the page's heading.
-            if one.matter_title.as_ref() == Some(&view.title) {
+            if one.matter_title.as_ref().is_some_and(|title| ctx.locale().format_title(title) == view.title) {
                 view.title = std::mem::take(&mut view.text);
             }
             view

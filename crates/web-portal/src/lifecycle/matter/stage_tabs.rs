@@ -105,6 +105,6 @@ fn build_stage_view(
 
 /// The words of the resolutions in force.
 pub fn describe_decision(valid: &[Resolution], w: &app::Locale) -> Option<String> {
-    let texts: Vec<&str> = valid.iter().map(|one| one.text.as_str()).collect();
+    let texts: Vec<&str> = valid.iter().map(|one| one.bare_text.as_str()).collect();
     (!texts.is_empty()).then(|| w.t1("matter-outcome-decided", "text", texts.join("\n")))
 }

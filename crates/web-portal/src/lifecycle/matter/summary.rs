@@ -82,7 +82,9 @@ fn describe_mandate(loaded: &MatterPageData, w: &Locale, today: Day) -> String {
     let valid = civic::decide::resolution::filter_valid_resolutions(&after.resolutions);
 
     match (valid.last(), find_agreement_day(loaded)) {
-        (Some(one), _) => w.t2("summary-voted", "day", w.format_day(&one.resolved_on, &today), "text", &one.text),
+        (Some(one), _) => {
+            w.t2("summary-voted", "day", w.format_day(&one.resolved_on, &today), "text", w.format_title(one))
+        }
         (None, _) if loaded.has.resolutions => w.t("matter-now-overturned"),
         (None, Some(day)) => w.t1("summary-talked", "day", w.format_day(&day, &today)),
         (None, None) => {
@@ -111,7 +113,7 @@ fn describe_work(ctx: &RequestContext, work: Option<&Promise>, project: Option<&
             .or(project.map(|one| one.plan.until))
             .map_or_else(|| w.t("promise-no-day"), |day| on("promise-due", day)),
     };
-    let what = project.map_or_else(|| work.title(), |one| one.plan.title.clone());
+    let what = project.map_or_else(|| w.format_title(work), |one| w.format_title(one));
     let who = project.map_or_else(|| responsible_body_name(work, &w), |one| one.plan.lead.clone());
     w.t3("summary-work", "what", what.trim_end_matches(['。', '.']), "who", who, "state", state)
 }

@@ -163,7 +163,7 @@ fn withhold_other_work(lines: &mut Vec<TaskListRow>, ctx: &RequestContext) -> Ve
 }
 
 fn has_danger_words(line: &TaskListRow) -> bool {
-    [&line.words, &line.wait.title, &line.wait.matter_title]
+    [line.words.as_ref(), line.wait.title.as_ref(), line.wait.matter_title.as_ref().map(|title| &title.bare)]
         .into_iter()
         .flatten()
         .any(|text| app::intake::need::find_danger_words(text).is_some())

@@ -100,7 +100,10 @@ fn format_distinguishing_details(line: &TaskListRow, title: &str, place: &str, c
     let open = !gift || ctx.is_allowed(Action::KeepBook, &one.path);
     let words = WorkRowView::visible_original_text(line, ctx)
         .or(one.about.as_deref())
-        .or(one.title.as_deref().filter(|own| *own != title))
+        .or(one
+            .title
+            .as_deref()
+            .filter(|own| *own != title && one.matter_title.as_ref().is_none_or(|matter| matter.bare != *own)))
         .filter(|words| open && format_quote(words, &w) != title);
     let parts = [
         Some(place.to_owned()),

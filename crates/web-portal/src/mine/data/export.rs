@@ -61,7 +61,7 @@ pub(crate) async fn download_own_data(ctx: RequestContext, fields: FormState) ->
                     ContributionContent::Thing { item, quantity, .. } => (None, None, Some(format!("{item} {quantity}"))),
                 };
                 serde_json::json!({
-                    "project": project, "kind": g.contributed.kind().as_str(), "fen": fen, "days": days, "words": words, "state": g.state.as_str(),
+                    "project": project.bare, "kind": g.contributed.kind().as_str(), "fen": fen, "days": days, "words": words, "state": g.state.as_str(),
                     "named": g.named, "conditions": g.conditions, "pledged_on": g.pledged_on.map(|d| d.to_string()),
                     "given_on": g.given_on.map(|d| d.to_string()), "receipt": g.receipt,
                 })

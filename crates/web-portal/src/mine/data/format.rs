@@ -158,7 +158,7 @@ fn format_entity_data_lines(ctx: &RequestContext, kept: &OwnPersonalData, holdin
                 let day = one.day_for_sorting().map(|day| w.format_full_day(&day)).unwrap_or_default();
                 join_optional_line_parts(
                     &w,
-                    &w.join_list(&[&day, project, &contribution::describe_contribution(one, &w)]),
+                    &w.join_list(&[&day, &w.format_title(project), &contribution::describe_contribution(one, &w)]),
                     &[&one.conditions],
                 )
             })

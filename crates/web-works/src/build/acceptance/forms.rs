@@ -97,7 +97,7 @@ pub(super) async fn build_form_page(
     Ok(Page(NewAcceptancePage {
         opinions,
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{}/acceptance", loaded.project.id),
         action: format!("/projects/{}/acceptance/new", loaded.project.id),
         levels: w.enum_select_options(AcceptanceLevel::ALL),

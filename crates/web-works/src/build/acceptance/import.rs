@@ -16,7 +16,7 @@ const IMPORT_TRANSLATION_KEYS: [&str; 3] =
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    ImportPageConfig::for_project(IMPORT_TRANSLATION_KEYS, &loaded, "/acceptance")
+    ImportPageConfig::for_project(&ctx.locale(), IMPORT_TRANSLATION_KEYS, &loaded, "/acceptance")
         .show_form(&ctx, FormState::empty(&ctx.app))
 }
 
@@ -31,7 +31,7 @@ pub(super) async fn preview_import(ctx: RequestContext, Path(id): Path<String>, 
     let figures = match read {
         Ok(figures) => figures,
         Err(faults) => {
-            return ImportPageConfig::for_project(IMPORT_TRANSLATION_KEYS, &loaded, "/acceptance")
+            return ImportPageConfig::for_project(&ctx.locale(), IMPORT_TRANSLATION_KEYS, &loaded, "/acceptance")
                 .show_errors(&ctx, f, faults);
         }
     };

@@ -211,7 +211,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
     let page = AcceptancesPage {
         others: load_other_promises(ctx, checks.then_some(loaded.matter.id)).await?,
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         // An unconfirmed acceptance is not public yet.
         list: list
@@ -327,7 +327,7 @@ pub(super) async fn print_acceptance(
     let page = AcceptancePrintPage {
         back: format!("/projects/{project}/acceptance"),
         organ: format_letterhead(&loaded.ancestors),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         number: loaded.matter_number(),
         head: w.t2("acceptance-head", "level", w.enum_label(one.level), "verdict", w.enum_label(one.verdict)),
         when: w.format_full_day(&one.held_on),

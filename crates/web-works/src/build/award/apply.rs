@@ -80,7 +80,7 @@ fn build_claim_form_page(ctx: &RequestContext, asked: &ClaimFormContext, form: F
     let id = loaded.project.id;
     Page(NewClaimPage {
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{id}/award"),
         action: format!("/projects/{id}/award/claim"),
         scheme: scheme_url_key(&asked.ruled.rule),

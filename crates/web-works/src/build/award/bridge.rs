@@ -105,7 +105,6 @@ impl BridgeLoanStatus {
 #[derive(Template)]
 #[template(path = "build/award/bridge.html")]
 struct BridgeLoanPage {
-    is_cause_overturned: bool,
     takes_advance: bool,
     layout: PageLayout,
     form: FormState,
@@ -163,10 +162,9 @@ fn build_bridge_loan_page(
     };
 
     Page(BridgeLoanPage {
-        is_cause_overturned: loaded.is_cause_overturned,
         takes_advance: loaded.project.ground.holds(),
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         project: format!("/projects/{}", loaded.project.id),
         bridge: bridged.map(|one| one.to_view(&w, ctx.today)),
         books: find_village(&loaded.ancestors).map(|village| web::parts::cashbook::village_finances_href(village.code)),
@@ -174,7 +172,7 @@ fn build_bridge_loan_page(
         repay: bridged
             .filter(|one| one.repayable > Fen::default())
             .map(|one| w.t1("bridge-repay", "money", w.format_money(&one.repayable))),
-        resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())).collect(),
+        resolutions: asked.resolutions.iter().map(|one| (one.id.to_string(), w.format_title(one))).collect(),
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })

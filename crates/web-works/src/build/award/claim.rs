@@ -237,7 +237,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
         sources: now.map(|_| build_sources_view(&w, &found.loaded, &found.figures, Some(one.id))),
         id: one.id.to_string(),
         number: found.loaded.matter_number(),
-        title: found.loaded.project.plan.title.clone(),
+        title: w.format_title(&found.loaded.project),
         award: format!("/projects/{}/award", one.project),
         state: describe_claim_state(&w, one),
         facts: all,

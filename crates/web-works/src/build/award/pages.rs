@@ -139,7 +139,6 @@ struct ProjectAwardsPage {
     bridge: Option<BridgeLoanView>,
     /// Whether the current user may record bridge financing.
     bridges: bool,
-    is_overturned: bool,
 }
 
 /// Shows what each applicable scheme would pay for the project, and its claims.
@@ -192,10 +191,9 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
     let is_repayable = bridge.as_ref().is_some_and(|one| one.repayable > Fen::default());
     let page = ProjectAwardsPage {
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         basis: w.t(if uses_recorded_contributions(loaded.project.state) { "award-by-books" } else { "award-by-plan" }),
-        is_overturned: loaded.project.ground.is_overturned(),
         raise: raise.filter(|_| loaded.project.ground.holds()).map(|one| format_funding_outlook(&w, &one)),
         sources: build_sources_view(&w, &loaded, &figures, None),
         bridge: bridge.map(|one| one.to_view(&w, today)),

@@ -49,7 +49,7 @@ fn build_payment_page(ctx: &RequestContext, found: &ClaimData, form: FormState) 
     let paid = |one: &&Payment| one.kind == PaymentKind::Paid && one.state == PaymentState::Confirmed;
     Page(PaymentPage {
         about: found.loaded.matter_caption(&w),
-        title: found.loaded.project.plan.title.clone(),
+        title: w.format_title(&found.loaded.project),
         back: format!("/claims/{id}"),
         action: format!("/claims/{id}/pay"),
         due: if found.loaded.project.ground.is_overturned() {

@@ -63,7 +63,6 @@ struct LedgerView {
 #[derive(Template)]
 #[template(path = "build/contribution/book.html")]
 struct ContributionBookPage {
-    is_cause_overturned: bool,
     layout: PageLayout,
     number: String,
     title: String,
@@ -328,7 +327,7 @@ fn build_printable_ledger(
         name: format!("{title} {}", loaded.matter_number()),
         organ: format_letterhead(&loaded.ancestors),
         title,
-        about: vec![format!("{} {}", loaded.matter_number(), loaded.project.plan.title)],
+        about: vec![format!("{} {}", loaded.matter_number(), w.format_title(&loaded.project))],
         parts,
         ..PrintableDocument::default()
     }
@@ -424,9 +423,8 @@ pub(super) async fn show_contribution_book(
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });
     let page = ContributionBookPage {
-        is_cause_overturned: loaded.is_cause_overturned,
         number: loaded.matter_number(),
-        title: w.t1("book-title", "title", &loaded.project.plan.title),
+        title: w.t1("book-title", "title", w.format_title(&loaded.project)),
         project: format!("/projects/{id}"),
         done: (asked.value("pledged") == "1").then(|| w.t("pledge-done")),
         three: three.into_iter().collect(),

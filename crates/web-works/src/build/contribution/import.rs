@@ -57,7 +57,7 @@ fn build_upload_form<'a>(loaded: &'a ProjectData, w: &Locale) -> ImportPageConfi
     ImportPageConfig {
         ledgers,
         accounts: receiving_account_options(w),
-        ..ImportPageConfig::for_project(words, loaded, "/gifts")
+        ..ImportPageConfig::for_project(w, words, loaded, "/gifts")
     }
 }
 

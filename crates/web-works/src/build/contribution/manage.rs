@@ -97,7 +97,7 @@ pub(super) async fn list_pending_contributions(
     let full = truncate_to_page(&mut rows, PENDING_CONTRIBUTIONS_MAX);
     let page = PendingContributionsPage {
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{id}"),
         here: format!("/projects/{id}/gifts"),
         book: format!("/projects/{id}/book"),
@@ -143,7 +143,7 @@ fn build_entry_page(
     let id = loaded.project.id;
     Page(EntryFormPage {
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{id}/gifts"),
         action: format!("/projects/{id}/gifts/new"),
         choices: ContributionFormOptions::new(&loaded.project, kind, &w),
@@ -393,7 +393,7 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form:
 
     Page(ContributionPage {
         about: found.loaded.matter_caption(&w),
-        project: found.loaded.project.plan.title.clone(),
+        project: w.format_title(&found.loaded.project),
         back: format!("/projects/{}/gifts", one.project),
         heading: w.join_list(&[&describe_contributed_item(&one.contributed, &w), &format_amount(&one.contributed, &w)]),
         state: w.enum_label(one.state),

@@ -10,7 +10,8 @@ use civic::build::contribution::{Contribution, ContributionStep, Giver};
 use civic::id::{ContributionId, ResidentId};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
-use civic::steps::Steps;
+use civic::steps::{Steps};
+use civic::title::{Title};
 use store::build::contribution;
 use store::lifecycle::matter;
 use store::{RowWithExtraColumn, Tx};
@@ -46,9 +47,9 @@ pub fn build_own_contribution_items(
     rows_max: u32,
 ) -> Result<Vec<ListItemLinkView>> {
     let w = ctx.locale();
-    let line = |RowWithExtraColumn(one, project): RowWithExtraColumn<Contribution, String>| ListItemLinkView {
+    let line = |RowWithExtraColumn(one, project): RowWithExtraColumn<Contribution, Title>| ListItemLinkView {
         href: format!("/projects/{}/book", one.project),
-        name: w.join_list(&[&project, &format_amount(&one.contributed, &w)]),
+        name: w.join_list(&[&w.format_title(&project), &format_amount(&one.contributed, &w)]),
         text: w.join_list(&[
             &one.day_for_sorting().map(|day| w.format_day(&day, &ctx.today)).unwrap_or_default(),
             &w.enum_label(one.state),
@@ -90,7 +91,7 @@ async fn build_list_page(ctx: &RequestContext, form: FormState) -> Result<Page<O
                 named: one.named,
                 name: format!("/mine/gifts/{}/name", one.id),
                 take_back: one.allows(ContributionStep::TakeBack).then(|| format!("/mine/gifts/{}/take-back", one.id)),
-                project,
+                project: w.format_title(&project),
             }
         })
         .collect();

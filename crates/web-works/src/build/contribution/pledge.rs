@@ -38,7 +38,6 @@ struct PledgePage {
     name: Option<String>,
     /// Whether the project accepts contributions.
     takes: bool,
-    is_cause_overturned: bool,
     kinds: Vec<(String, String)>,
     choices: Option<ContributionFormOptions>,
 }
@@ -49,13 +48,12 @@ fn build_pledge_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState
     let resident = ctx.signed.as_deref().and_then(|signed| signed.resident.as_ref());
     Page(PledgePage {
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: ctx.locale().format_title(&loaded.project),
         back: format!("/projects/{id}"),
         action: format!("/projects/{id}/pledge"),
         print: format!("/projects/{id}/pledge/print"),
         name: resident.and_then(|resident| resident.name.clone()),
         takes: loaded.project.takes_help(),
-        is_cause_overturned: loaded.is_cause_overturned,
         kinds: ContributionKind::ALL
             .iter()
             .map(|kind| (format!("/projects/{id}/pledge?kind={}", kind.as_str()), w.enum_label(*kind)))
@@ -185,7 +183,7 @@ pub(super) async fn print_pledge_sheet(
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
     let page = PledgeSheetPage {
         organ: format_letterhead(&loaded.ancestors),
-        title: loaded.project.plan.title.clone(),
+        title: ctx.locale().format_title(&loaded.project),
         number: loaded.matter_number(),
         back: format!("/projects/{}", loaded.project.id),
         layout: PageLayout::new(&ctx).with_print_style("sheet rows"),

@@ -19,7 +19,7 @@ const UPLOAD_FORM_TRANSLATION_KEYS: [&str; 3] = ["bank-title", "bank-text", "ban
 
 pub(super) async fn show_bank_statement_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts")
+    ImportPageConfig::for_project(&ctx.locale(), UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts")
         .show_form(&ctx, FormState::empty(&ctx.app))
 }
 
@@ -89,7 +89,7 @@ pub(super) async fn reconcile_bank_statement(
         match web::parts::import_upload::parse_upload(&ctx, text, law::STATEMENT_COLUMNS, law::read_statement).await? {
             Ok(statement) => statement,
             Err(faults) => {
-                return ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts")
+                return ImportPageConfig::for_project(&ctx.locale(), UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts")
                     .show_errors(&ctx, form, faults);
             }
         };
@@ -102,7 +102,7 @@ pub(super) async fn reconcile_bank_statement(
         })
         .await?;
     let (w, found) = (ctx.locale(), reconcile_with_bank_statement(&statement, book));
-    ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts").show_report(
+    ImportPageConfig::for_project(&ctx.locale(), UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/gifts").show_report(
         &ctx,
         form,
         summarise_bank_statement(&statement, &w),

@@ -158,12 +158,12 @@ pub(super) fn build_form_page(
         })
         .collect();
     let mut resolutions = vec![(String::new(), w.t("final-account-no-resolution"))];
-    resolutions.extend(known.resolutions.iter().map(|one| (one.id.to_string(), one.text.clone())));
+    resolutions.extend(known.resolutions.iter().map(|one| (one.id.to_string(), w.format_title(one))));
     Page(NewFinalAccountPage {
         is_stopped: known.loaded.project.state == ProjectState::Stopped,
         has_spent_nothing: known.books.lacks_spending_of(&loaded.project),
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{}/account", loaded.project.id),
         action: format!("/projects/{}/account/new", loaded.project.id),
         income: rows,

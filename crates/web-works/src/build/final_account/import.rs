@@ -17,7 +17,7 @@ const UPLOAD_FORM_TRANSLATION_KEYS: [&str; 3] =
 
 pub(super) async fn show_import_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/account")
+    ImportPageConfig::for_project(&ctx.locale(), UPLOAD_FORM_TRANSLATION_KEYS, &loaded, "/account")
         .show_form(&ctx, FormState::empty(&ctx.app))
 }
 
@@ -34,8 +34,13 @@ pub(super) async fn preview_import(ctx: RequestContext, Path(id): Path<String>, 
         {
             Ok(figures) => figures,
             Err(faults) => {
-                return ImportPageConfig::for_project(UPLOAD_FORM_TRANSLATION_KEYS, &known.loaded, "/account")
-                    .show_errors(&ctx, f, faults);
+                return ImportPageConfig::for_project(
+                    &ctx.locale(),
+                    UPLOAD_FORM_TRANSLATION_KEYS,
+                    &known.loaded,
+                    "/account",
+                )
+                .show_errors(&ctx, f, faults);
             }
         };
     let w = ctx.locale();

@@ -214,7 +214,7 @@ pub(super) async fn render_final_accounts(
         returns_rest: loaded.project.has_ended() && ctx.is_allowed(Action::KeepCash, &path),
         awards,
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         here: format!("/projects/{id}/account"),
         note: objections.iter().find_map(|own| format_objection_confirmation(asked, own, &w, today)),
@@ -331,7 +331,7 @@ pub(super) async fn print_final_account(
         gaps: gaps.iter().map(|gap| w.refusal_message(gap, &ctx.today)).collect(),
         back: format!("/projects/{}/account", one.project),
         organ: format_letterhead(&loaded.ancestors),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         number: loaded.matter_number(),
         state: w.enum_label(one.state),
         when: one.posted_on.zip(one.posted_until).map(|(from, until)| {

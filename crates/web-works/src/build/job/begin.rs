@@ -122,7 +122,7 @@ async fn build_page(
 
     Ok(Page(JobPage {
         grounds: match (&grounds.resolution, &grounds.talk, cap) {
-            (Some(one), ..) => w.t1("matter-outcome-decided", "text", &one.text),
+            (Some(one), ..) => w.t1("matter-outcome-decided", "text", w.format_title(one)),
             _ if grounds.has_voted => w.t("job-grounds-unresolved"),
             (None, _, None) => w.t("job-grounds-no-cap"),
             (None, Some(_), Some(cap)) => w.t1("job-grounds-talk", "cap", cap),

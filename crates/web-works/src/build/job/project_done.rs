@@ -53,7 +53,7 @@ async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState)
         result: Some(JobResultFields::load(ctx, &loaded.matter).await?),
         others: load_other_promises(ctx, Some(loaded.matter.id)).await?,
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: ctx.locale().format_title(&loaded.project),
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
         id,
         form,

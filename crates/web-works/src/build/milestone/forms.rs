@@ -64,7 +64,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormS
     let verdicts =
         [("sound", "milestone-sound"), ("rework", "milestone-rework")].map(|(value, key)| (value.to_owned(), w.t(key)));
     Page(MilestonePage {
-        title: found.loaded.project.plan.title.clone(),
+        title: w.format_title(&found.loaded.project),
         project: format!("/projects/{}", one.project),
         id: one.id,
         one: build_milestone_view(&found.row, found.loaded.project.ended_on.is_none(), &w, ctx.today),

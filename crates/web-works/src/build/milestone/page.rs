@@ -144,7 +144,7 @@ async fn build_list_page(
     let at_work = loaded.project.takes_help();
     Ok(Page(MilestoneListPage {
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         headway: law::compute_progress(&milestones, id).map(|headway| describe_progress(&headway, &w)),
         steps: rows.iter().map(step).collect(),
         plans: builds && at_work,

@@ -197,7 +197,7 @@ fn build_tender_view(ctx: &RequestContext, known: &ApprovalProcedureData, one: &
 
 fn build_project_item(one: &Project, money: Fen, w: &Locale) -> ListItemLinkView {
     let text = w.join_list(&[&w.format_money(&money), &w.enum_label(one.state), &one.plan.spot]);
-    ListItemLinkView { href: format!("/projects/{}/procedure", one.id), name: one.plan.title.clone(), text }
+    ListItemLinkView { href: format!("/projects/{}/procedure", one.id), name: w.format_title(one), text }
 }
 
 /// Sets defaults for the fields that were not submitted.
@@ -239,7 +239,7 @@ pub(super) fn build_procedure_page(
     let parts = known.split.iter().flat_map(|split| &split.parts);
     Page(ProcedurePage {
         number: known.loaded.matter_number(),
-        title: one.plan.title.clone(),
+        title: w.format_title(one),
         here: format!("{project}/procedure"),
         budget: w.format_money(&one.budget.total_money()),
         standing: one

@@ -137,8 +137,9 @@ pub(super) async fn build_form_page(
 
 pub(super) fn list_resolution_options(ctx: &RequestContext, resolutions: &[Resolution]) -> Vec<(String, String)> {
     let w = ctx.locale();
-    let label =
-        |one: &Resolution| w.t2("project-cause", "day", w.format_day(&one.resolved_on, &ctx.today), "text", &one.text);
+    let label = |one: &Resolution| {
+        w.t2("project-cause", "day", w.format_day(&one.resolved_on, &ctx.today), "text", w.format_title(one))
+    };
     resolutions.iter().map(|one| (one.id.to_string(), label(one))).collect()
 }
 
@@ -191,7 +192,7 @@ pub(super) fn default_form_state(ctx: &RequestContext, about: &NewProjectContext
     if let Some(last) = last {
         form = form
             .with_value("resolution", last.id.to_string())
-            .with_value("what", &last.text)
+            .with_value("what", &last.bare_text)
             .with_value("lead", &last.who_acts);
     }
     form
@@ -246,7 +247,7 @@ pub(super) fn edit_form_state(ctx: &RequestContext, loaded: &ProjectData) -> For
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     FormState::empty(&ctx.app)
         .with_value("resolution", loaded.project.resolution.map_or("none".to_owned(), |id| id.to_string()))
-        .with_value("title", &plan.title)
+        .with_value("title", &plan.bare_title)
         .with_value("what", &plan.what)
         .with_value("spot", &plan.spot)
         .with_value("lead", &plan.lead)
@@ -341,7 +342,7 @@ pub(super) async fn build_change_order_page(
         outlook,
         rows: BudgetRowsView::new(&form, &ctx.locale()),
         about: loaded.matter_caption(&ctx.locale()),
-        title: loaded.project.plan.title.clone(),
+        title: ctx.locale().format_title(&loaded.project),
         back: format!("/projects/{}", loaded.project.id),
         action: format!("/projects/{}/change", loaded.project.id),
         import: format!("/projects/{}/budget/import", loaded.project.id),

@@ -91,7 +91,7 @@ pub(super) async fn show_budget_import(ctx: RequestContext, Path(id): Path<Strin
     if loaded.project.state != ProjectState::Draft && !loaded.project.is_planned_or_under_way() {
         return Ok(redirect_see_other(&format!("/projects/{}", loaded.project.id)));
     }
-    ImportPageConfig::for_project(BUDGET_UPLOAD_TRANSLATION_KEYS, &loaded, "")
+    ImportPageConfig::for_project(&ctx.locale(), BUDGET_UPLOAD_TRANSLATION_KEYS, &loaded, "")
         .show_form(&ctx, FormState::empty(&ctx.app))
 }
 
@@ -107,9 +107,8 @@ pub(super) async fn preview_budget_import(
     match filled {
         Ok(form) if draft => build_edit_page(&ctx, &loaded, form).await?.render_ok(),
         Ok(form) => build_change_order_page(&ctx, &loaded, form).await?.render_ok(),
-        Err(faults) => {
-            ImportPageConfig::for_project(BUDGET_UPLOAD_TRANSLATION_KEYS, &loaded, "").show_errors(&ctx, f, faults)
-        }
+        Err(faults) => ImportPageConfig::for_project(&ctx.locale(), BUDGET_UPLOAD_TRANSLATION_KEYS, &loaded, "")
+            .show_errors(&ctx, f, faults),
     }
 }
 
@@ -118,7 +117,7 @@ pub(super) async fn show_budget_changes_import(ctx: RequestContext, Path(id): Pa
     if !loaded.project.is_planned_or_under_way() {
         return Ok(redirect_see_other(&format!("/projects/{}", loaded.project.id)));
     }
-    ImportPageConfig::for_project(CHANGE_ORDER_UPLOAD_TRANSLATION_KEYS, &loaded, "")
+    ImportPageConfig::for_project(&ctx.locale(), CHANGE_ORDER_UPLOAD_TRANSLATION_KEYS, &loaded, "")
         .show_form(&ctx, FormState::empty(&ctx.app))
 }
 
@@ -138,7 +137,7 @@ pub(super) async fn preview_budget_changes_import(
     .await?;
     match filled {
         Ok(form) => build_change_order_page(&ctx, &loaded, form).await?.render_ok(),
-        Err(faults) => ImportPageConfig::for_project(CHANGE_ORDER_UPLOAD_TRANSLATION_KEYS, &loaded, "")
+        Err(faults) => ImportPageConfig::for_project(&ctx.locale(), CHANGE_ORDER_UPLOAD_TRANSLATION_KEYS, &loaded, "")
             .show_errors(&ctx, f, faults),
     }
 }

@@ -54,7 +54,7 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
         ];
         let rows = rows.into_iter().map(|line| {
             let (state, plan) = (format_project_state(&line.project, &w), line.project.plan);
-            cells![line.number, plan.title, line.place_name, state, plan.lead, plan.from, plan.until, line.money]
+            cells![line.number, plan.bare_title, line.place_name, state, plan.lead, plan.from, plan.until, line.money]
         });
         return export_list(&w, file, "projects", head, rows).await;
     }
@@ -70,15 +70,11 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
             .into_iter()
             .map(|line| {
                 let money = line.money.map(|money| w.format_money(&money)).unwrap_or_default();
+                let state = line.project.ground.holds().then(|| w.enum_label(line.project.state));
                 ListItemLinkView {
                     href: format!("/projects/{}", line.project.id),
-                    text: w.join_list(&[
-                        &line.number,
-                        &format_project_state(&line.project, &w),
-                        &line.place_name,
-                        &money,
-                    ]),
-                    name: line.project.plan.title,
+                    text: w.join_list(&[&line.number, &state.unwrap_or_default(), &line.place_name, &money]),
+                    name: w.format_title(&line.project),
                 }
             })
             .collect(),

@@ -387,7 +387,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         matrix,
         history: revision::build_history_link(&ctx, RevisablePageKind::Project, id, &path, revised),
         number: loaded.matter_number(),
-        title: one.plan.title.clone(),
+        title: w.format_title(one),
         state: format_project_state(one, &w),
         what: one.plan.what.clone(),
         facts: build_project_detail_rows(&loaded, &w, today),
@@ -422,7 +422,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         .into_iter()
         .chain(money.map(|money| (money.bills_url(), w.t("bill-list"))))
         .collect(),
-        cause: loaded.cause.as_ref().map(|cause| (format!("/r/{}", cause.id), cause.text.clone())),
+        cause: loaded.cause.as_ref().map(|cause| (format!("/r/{}", cause.id), w.format_title(cause))),
         is_cause_overturned: loaded.is_cause_overturned,
         book: format!("/projects/{id}/book"),
         money: money.map(|money| (money.summary_sentence(&w), money.journal_url())),

@@ -77,7 +77,7 @@ async fn build_state_page(
     Ok(Page(ProjectStatePage {
         about: loaded.matter_caption(&w),
         number: loaded.matter_number(),
-        title: one.plan.title.clone(),
+        title: w.format_title(one),
         back: format!("/projects/{}", one.id),
         state: format_project_state(one, &w),
         begin: (planned && open && held.is_none()).then(|| at("begin")),

@@ -45,8 +45,8 @@ fn find_area(ancestors: &[Place]) -> Result<&Place> {
 /// Says who offers or what wants. A resident has no name here, and no place below the township.
 fn describe_party(listed: &ListedResource, w: &Locale) -> String {
     match (&listed.title, listed.one.side) {
-        (Some(title), ResourceSide::Offer) => title.clone(),
-        (Some(title), ResourceSide::Want) => w.join_list(&[&listed.place_name, title]),
+        (Some(title), ResourceSide::Offer) => w.format_title(title),
+        (Some(title), ResourceSide::Want) => w.join_list(&[&listed.place_name, &w.format_title(title)]),
         (None, _) => w.t1("offer-by-resident", "place", &listed.place_name),
     }
 }

@@ -154,7 +154,7 @@ async fn list_targets(ctx: &RequestContext, form: &FormState) -> Result<(Options
             let lines = one.budget.lines.iter().zip(1..).filter(|(line, _)| line.cover != BudgetResourceKind::Money);
             let lines =
                 lines.map(|(line, n)| (format!("project:{}:{n}", one.id), w.t1("want-for-line", "title", &line.name)));
-            return Ok([(format!("project:{}", one.id), w.t1("want-for-project", "title", &one.plan.title))]
+            return Ok([(format!("project:{}", one.id), w.t1("want-for-project", "title", w.format_title(&one)))]
                 .into_iter()
                 .chain(lines)
                 .collect());

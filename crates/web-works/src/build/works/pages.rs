@@ -151,7 +151,7 @@ pub(super) async fn list_diary_notes(
     };
     let page = ConstructionDiaryPage {
         number: loaded.matter_number(),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         write: (builds && writes).then(|| format!("{here}/new")),
         hears: writes,
@@ -219,7 +219,7 @@ fn build_form_page(
     lines.extend((1..).zip(&loaded.project.budget.lines).map(|(n, line): (i64, _)| (n.to_string(), line.name.clone())));
     Page(NewNotePage {
         about: loaded.matter_caption(&w),
-        title: loaded.project.plan.title.clone(),
+        title: w.format_title(&loaded.project),
         back: format!("/projects/{}/works", loaded.project.id),
         action: format!("/projects/{}/works/new", loaded.project.id),
         lines,

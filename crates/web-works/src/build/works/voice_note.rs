@@ -56,7 +56,7 @@ fn build_transcribe_page(
 ) -> Page<TranscribePage> {
     let w = ctx.locale();
     Page(TranscribePage {
-        about: w.join_list(&[&loaded.project.plan.title, &w.format_day(&note.on, &ctx.today)]),
+        about: w.join_list(&[&w.format_title(&loaded.project), &w.format_day(&note.on, &ctx.today)]),
         back: diary_url(note),
         href: format!("/works/{}", note.id),
         progress: note.progress.clone(),

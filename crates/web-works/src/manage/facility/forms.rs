@@ -158,7 +158,7 @@ fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: Form
             .projects
             .iter()
             .filter(built)
-            .map(|one| (one.id.to_string(), w.join_list(&[&one.plan.title, &w.enum_label(one.state)])))
+            .map(|one| (one.id.to_string(), w.join_list(&[&w.format_title(one), &w.enum_label(one.state)])))
             .collect(),
         old: ground.matter.is_none(),
         service: ground.is_service_matter(),
@@ -215,7 +215,7 @@ pub(super) async fn show_new_facility_form_for_matter(
     } else if let Some(last) = ground.projects.iter().rev().find(|one| one.is_public()) {
         form = form
             .with_value("project", last.id.to_string())
-            .with_value("name", &last.plan.title)
+            .with_value("name", &last.plan.bare_title)
             .with_value("spot", &last.plan.spot);
         form = form.with_value("standard", last.plan.upkeep.clone().unwrap_or_default());
     }

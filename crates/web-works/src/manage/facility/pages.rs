@@ -144,7 +144,7 @@ fn build_origin_links(around: &FacilityPageData, w: &Locale, today: Day) -> Vec<
     let loaded = &around.loaded;
     if let Some(project) = &loaded.project {
         let href = format!("/projects/{}", project.id);
-        links.push(LinkView { href, text: project.plan.title.clone(), note: w.t("facility-back-project") });
+        links.push(LinkView { href, text: w.format_title(project), note: w.t("facility-back-project") });
         if let Some(resolution) = project.resolution {
             let href = format!("/r/{resolution}");
             links.push(LinkView { href, text: project.plan.what.clone(), note: w.t("facility-back-resolution") });

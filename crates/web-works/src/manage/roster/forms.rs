@@ -152,7 +152,7 @@ pub(super) async fn show_project_roster_form(ctx: RequestContext, Path(id): Path
     let (loaded, _) = project::load_authorised_project(&ctx, &id).await?;
     let plan = &loaded.project.plan;
     let form = default_form_state(&ctx, true)
-        .with_value("title", &plan.title)
+        .with_value("title", &plan.bare_title)
         .with_value("care", plan.safety.clone().unwrap_or_default());
     build_form_page(&ctx, &RosterContext::from_project(loaded), None, form).render_ok()
 }

@@ -86,7 +86,7 @@ impl PromiseView {
         };
         Self {
             href: format!("/promises/{}", one.id),
-            what: one.title(),
+            what: w.format_title(one),
             standing: format_status_line(one, &w, |day| w.format_day(day, &today)),
             days,
             late: one.is_late(today),

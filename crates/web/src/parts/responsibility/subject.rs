@@ -8,6 +8,7 @@ use civic::people::organisation::Organisation;
 use civic::people::place::{Place, find_village};
 use civic::people::responsibility::{ResponsibilitySubject, ResponsibilitySubjectKind};
 use civic::people::standing::Visibility;
+use civic::title::{Title, Titled};
 use civic::token::StrEnum;
 use store::Tx;
 use store::lifecycle::matter;
@@ -21,7 +22,7 @@ pub struct SubjectWithResponsibilities {
     pub subject: ResponsibilitySubject,
     /// The subject's place and its ancestors, innermost first.
     pub ancestors: Vec<Place>,
-    pub title: String,
+    pub title: Title,
     /// The subject's public number, or a project's id.
     pub key: String,
     pub matrix: Vec<ResponsibilityWithOrganisation>,
@@ -68,22 +69,22 @@ pub fn load_subject(tx: &mut Tx<'_>, kind: ResponsibilitySubjectKind, id: Uuid) 
     let (place, matter, title, key) = match kind {
         ResponsibilitySubjectKind::Matter => {
             let one = tx.get(MatterId::from(id))?;
-            (one.place, Some(one.id), one.title.unwrap_or_default(), one.number.ok_or(Error::NotFound)?.to_string())
+            (one.place, Some(one.id), one.to_title(), one.number.ok_or(Error::NotFound)?.to_string())
         }
         ResponsibilitySubjectKind::Project => {
             let loaded = project::load_project_data(tx, id.into())?;
             if loaded.visibility() != Visibility::Public {
                 return Err(Error::NotFound);
             }
-            (loaded.project.place, Some(loaded.project.matter), loaded.project.plan.title, id.to_string())
+            (loaded.project.place, Some(loaded.project.matter), loaded.project.to_title(), id.to_string())
         }
         ResponsibilitySubjectKind::Programme => {
             let one = tx.get(ProgrammeId::from(id))?;
-            (one.place, None, one.name, id.to_string())
+            (one.place, None, Title::without_ground(one.name), id.to_string())
         }
         ResponsibilitySubjectKind::Facility => {
             let one = tx.get(FacilityId::from(id))?;
-            (one.place, one.matter, one.sheet.name, one.number.to_string())
+            (one.place, one.matter, Title::without_ground(one.sheet.name), one.number.to_string())
         }
     };
     let (ancestors, matrix) = (place::ancestors(tx, place)?, responsibility::list_with_organisations(tx, id)?);
