@@ -87,6 +87,9 @@ fn build_stage_view(
             Some(one) => (w.enum_label(one.state), "now"),
             None => (w.t("stage-later"), "todo"),
         },
+        (Stage::Build, _) if own == StageState::Open && !loaded.matter.ground.holds() => {
+            (w.enum_label(loaded.matter.ground), stages::state_css_class(own))
+        }
         _ => (w.enum_label(own), stages::state_css_class(own)),
     };
     let key = stage.as_str();

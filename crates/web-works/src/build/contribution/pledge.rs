@@ -181,6 +181,10 @@ pub(super) async fn print_pledge_sheet(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
+    if !loaded.project.ground.holds() {
+        return Ok(web::redirect_see_other(&format!("/projects/{}", loaded.project.id)));
+    }
+
     let page = PledgeSheetPage {
         organ: format_letterhead(&loaded.ancestors),
         title: ctx.locale().format_title(&loaded.project),

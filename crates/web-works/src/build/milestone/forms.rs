@@ -67,7 +67,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormS
         title: w.format_title(&found.loaded.project),
         project: format!("/projects/{}", one.project),
         id: one.id,
-        one: build_milestone_view(&found.row, found.loaded.project.ended_on.is_none(), &w, ctx.today),
+        one: build_milestone_view(&found.row, &found.loaded.project, &w, ctx.today),
         has_diary: has_works_diary(&found.loaded.project),
         open: !checks && one.allows(MilestoneStep::MoveOrDrop),
         verdicts: if checks && one.allows(MilestoneStep::Check) { verdicts.into() } else { Vec::new() },

@@ -5,7 +5,8 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::milestone::{self as law, Milestone, MilestoneState, MilestoneStep};
+use civic::build::milestone::{Milestone, MilestoneState, MilestoneStep, self as law};
+use civic::build::project::{Project};
 use civic::manage::roster::{Roster, RosterState};
 use civic::people::responsibility::{ResponsibilityRole, ResponsibilitySubjectKind};
 use civic::people::standing::Action;
@@ -33,10 +34,10 @@ pub(super) struct MilestoneView {
     pub(super) links: Vec<(String, String)>,
 }
 
-pub(super) fn build_milestone_view(row: &MilestoneDetails, running: bool, w: &Locale, today: Day) -> MilestoneView {
+pub(super) fn build_milestone_view(row: &MilestoneDetails, project: &Project, w: &Locale, today: Day) -> MilestoneView {
     let one = &row.milestone;
     let day = |day: Day| w.format_day(&day, &today);
-    let open = one.state == MilestoneState::Planned;
+    let is_awaited = one.state == MilestoneState::Planned && project.ground.holds();
     let mut notes: Vec<String> = row.progress.iter().filter(|text| !text.is_empty()).cloned().collect();
     if one.planned_on != one.due_on {
         notes.push(w.t1("milestone-first-planned", "day", day(one.planned_on)));
@@ -58,10 +59,11 @@ pub(super) fn build_milestone_view(row: &MilestoneDetails, running: bool, w: &Lo
         what: one.what.clone(),
         state: match one.reached_on {
             Some(on) => w.join_list(&[&day(on), &w.enum_label(one.state)]),
-            None if open => w.t1("milestone-due", "day", day(one.due_on)),
+            None if is_awaited => w.t1("milestone-due", "day", day(one.due_on)),
             None => w.enum_label(one.state),
         },
-        late: (open && running && one.due_on < today).then(|| w.t1("days-over", "n", one.due_on.days_until(today))),
+        late: (is_awaited && project.ended_on.is_none() && one.due_on < today)
+            .then(|| w.t1("days-over", "n", one.due_on.days_until(today))),
         notes,
         photos: (1..=row.photos).filter_map(photo).collect(),
         links: Vec::new(),
@@ -124,7 +126,7 @@ async fn build_list_page(
             || matrix_permissions::has_responsibility_role(ctx, id.uuid(), matrix_permissions::MONITOR_ROLES).await?);
     let (project, running) = (format!("/projects/{id}"), loaded.project.ended_on.is_none());
     let step = |row: &MilestoneDetails| {
-        let (mut view, own) = (build_milestone_view(row, running, &w, today), row.milestone.id);
+        let (mut view, own) = (build_milestone_view(row, &loaded.project, &w, today), row.milestone.id);
         if builds && running && row.milestone.allows(MilestoneStep::MoveOrDrop) {
             view.links.push((format!("/milestones/{own}"), w.t("milestone-handle")));
         }
@@ -145,7 +147,9 @@ async fn build_list_page(
     Ok(Page(MilestoneListPage {
         number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
-        headway: law::compute_progress(&milestones, id).map(|headway| describe_progress(&headway, &w)),
+        headway: law::compute_progress(&milestones, id)
+            .filter(|_| loaded.project.ground.holds())
+            .map(|headway| describe_progress(&headway, &w)),
         steps: rows.iter().map(step).collect(),
         plans: builds && at_work,
         rosters: rosters.iter().map(|row| build_roster_item(row, &w)).collect(),
