@@ -86,6 +86,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         | K::DistributionPlan
         | K::DistributionCheck
         | K::DistributionFile
+        | K::DistributionHeir
         | K::DistributionDispute
         | K::DistributionPay
         | K::DistributionRead => format!("/distributions/{of}"),
@@ -204,6 +205,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         | K::DistributionPlan
         | K::DistributionCheck
         | K::DistributionFile
+        | K::DistributionHeir
         | K::DistributionDispute
         | K::DistributionPay => format!("/distributions/{of}/keep"),
         _ => return None,
@@ -342,6 +344,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::StatementConfirm
         | K::DistributionFile
         | K::TransferConfirm
+        | K::DistributionHeir
         | K::DistributionDispute => "wait-go-review",
         K::BillApprove | K::ProjectApprove | K::ClaimDecide | K::ClaimApprove => "wait-go-approve",
         K::RemovalDecide | K::TenderChoose | K::ConventionAdopt | K::ResponsibilityFill | K::UpkeepAwardDecide => {

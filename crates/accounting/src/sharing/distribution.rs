@@ -253,9 +253,10 @@ civic::steps! {
 }
 
 impl Waits for Distribution {
-    type Known = ();
+    /// Whether an unpaid line can pass to an heir.
+    type Known = bool;
 
-    fn waits(&self, (): &()) -> Vec<PendingTask> {
+    fn waits(&self, has_heir: &bool) -> Vec<PendingTask> {
         let is_overturned = !self.ground.holds() && self.is_decided_and_unpaid();
         let next = self.find_first_allowed([
             (DistributionStep::Check, PendingTaskKind::DistributionCheck),
@@ -289,6 +290,10 @@ impl Waits for Distribution {
                 .with_pending_since_day(self.moved_on)
                 .with_due_day(due)
         });
+        let heir = has_heir.then(|| {
+            PendingTask::new_staff_task(PendingTaskKind::DistributionHeir, self.village)
+                .with_visibility(PendingTaskVisibility::Staff)
+        });
         let invite = |(_, until)| {
             PendingTask::new_participation_opportunity(
                 PendingTaskKind::DistributionRead,
@@ -300,6 +305,7 @@ impl Waits for Distribution {
         [duty]
             .into_iter()
             .chain(dispute)
+            .chain(heir)
             .chain(self.shown.filter(|_| self.state == State::Shown).map(invite))
             .map(|task| task.with_matter(self.matter))
             .collect()

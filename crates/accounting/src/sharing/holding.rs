@@ -35,6 +35,36 @@ pub struct Holding {
     pub version: i64,
 }
 
+/// Somebody who is or was a member of a holding's household.
+pub struct HouseholdMember {
+    /// `None` once it is erased.
+    pub name: Option<String>,
+    /// Whether any membership goes on. A member who moves away keeps that of the collective.
+    pub is_on_roll: bool,
+}
+
+impl Holding {
+    /// Whether the household has lost a member, and nobody who is left has the holder's name. A confirmed death erases the name.
+    pub fn has_lost_holder(&self, household: &[HouseholdMember]) -> bool {
+        let holder = table::plain(&self.certificate.holder);
+        let is_holder = |member: &HouseholdMember| member.name.as_deref().map(table::plain).as_ref() == Some(&holder);
+
+        household.iter().any(|member| !member.is_on_roll && (member.name.is_none() || is_holder(member)))
+            && !household.iter().any(|member| member.is_on_roll && is_holder(member))
+    }
+
+    /// Finds whom the `register` now names on the same certificate, with the same shares.
+    pub fn find_heir<'r>(&self, register: &'r [Self]) -> Option<&'r Self> {
+        self.ended.as_ref()?;
+
+        let old = &self.certificate;
+        let succeeds = |new: &Certificate| {
+            new.number == old.number && new.shares == old.shares && new.holder != old.holder && !new.is_collective
+        };
+        register.iter().find(|holding| holding.ended.is_none() && succeeds(&holding.certificate))
+    }
+}
+
 /// Orders certificate numbers as people do: 9 before 10, and 007 equal to 7.
 pub fn to_certificate_key(number: &str) -> (usize, &str) {
     let bare = number.trim_start_matches('0');

@@ -2,7 +2,7 @@
 
 use super::SharingRefusal;
 use super::distribution::{Distribution, DistributionState};
-use super::holding::{Certificate, Holding};
+use super::holding::Holding;
 use civic::id::HoldingId;
 use civic::money::{Fen, sum_amounts};
 use civic::time::Day;
@@ -114,7 +114,14 @@ impl Distribution {
         self.move_to(state, |it| it.filed_on.is_some() && it.state != DistributionState::Withdrawn, today)
     }
 
-    /// Passes unpaid lines to whom the `register` now names on the same certificate, with the same shares.
+    /// Whether the `register` names an heir for an unpaid line.
+    pub fn has_line_for_heir(&self, register: &[Holding]) -> bool {
+        let unpaid: BTreeSet<HoldingId> =
+            self.lines.iter().filter(|line| line.is_open()).map(|line| line.holding).collect();
+        register.iter().any(|holding| unpaid.contains(&holding.id) && holding.find_heir(register).is_some())
+    }
+
+    /// Passes unpaid lines to the heirs whom the `register` names.
     pub fn pass_lines_to_heirs(
         self,
         numbers: &BTreeSet<usize>,
@@ -128,12 +135,8 @@ impl Distribution {
                 return Err(SharingRefusal::Line { n, state: line.state });
             }
 
-            let old =
-                &register.iter().find(|one| one.id == line.holding).ok_or(SharingRefusal::NoHeir { n })?.certificate;
-            let succeeds = |new: &Certificate| {
-                new.number == old.number && new.shares == old.shares && new.holder != old.holder && !new.is_collective
-            };
-            let heir = register.iter().find(|one| one.ended.is_none() && succeeds(&one.certificate));
+            let heir =
+                register.iter().find(|holding| holding.id == line.holding).and_then(|old| old.find_heir(register));
             Ok(PayoutLine { holding: heir.ok_or(SharingRefusal::NoHeir { n })?.id, ..line })
         })?;
         Ok(Self { state, ..passed })

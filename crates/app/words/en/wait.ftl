@@ -111,6 +111,7 @@ work-kind-upkeep_award_decide = Decide an award for upkeep
 work-kind-upkeep_award_receive = Book the award for upkeep when it arrives
 work-kind-transfer_confirm = Check a transfer
 work-kind-distribution_dispute = Deal with an objection to a dividend
+work-kind-distribution_heir = Pass a dividend on to the heir
 work-kind-cash_late = A village is late with closing or checking its book
 work-kind-proposal_late = A village is late with a proposal or a petition
 work-kind-panel_sit = A drawn panel is to meet and note its advice

@@ -111,6 +111,7 @@ work-kind-upkeep_award_decide = 批管护奖补
 work-kind-upkeep_award_receive = 管护奖补到账后记账
 work-kind-transfer_confirm = 核对转出的钱
 work-kind-distribution_dispute = 处理分红的异议
+work-kind-distribution_heir = 把分红改发给继承人
 work-kind-cash_late = 村里的账超期未结、未核对
 work-kind-proposal_late = 村民的提议、联名过期没办
 work-kind-panel_sit = 小组抽出来了，等合议、记意见

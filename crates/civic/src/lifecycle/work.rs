@@ -327,6 +327,8 @@ ProjectDecideAgain = "project_decide_again",
         TransferConfirm = "transfer_confirm",
         /// The township must settle a disputed payment.
         DistributionDispute = "distribution_dispute",
+        /// The township must pass an unpaid line to the heir whom the register names.
+        DistributionHeir = "distribution_heir",
         /// The background worker must count, close or clean up an entity on its due day.
         Sweep = "sweep",
     }
@@ -410,7 +412,7 @@ impl PendingTaskKind {
             Self::Pledge => Action::Contribute,
             Self::RosterTurn => Action::SignUp,
             Self::Sweep => Action::Operate,
-            Self::DistributionDispute => Action::TakeBill,
+            Self::DistributionDispute | Self::DistributionHeir => Action::TakeBill,
             Self::TransferConfirm => Action::CheckAccount,
             Self::UpkeepAwardReceive => Action::ClaimAward,
             Self::UpkeepAwardDecide => Action::DecideAward,

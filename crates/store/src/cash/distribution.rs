@@ -1,14 +1,16 @@
 //! Distributions of a year's proceeds.
 
 use crate::entity::{Entity, entity_table};
+use crate::wait::LoadWaitContext;
 use crate::{Error, Result, Tx, UnitOfWork, args, sql};
-use accounting::sharing::distribution::Distribution;
+use accounting::sharing::distribution::{Distribution, DistributionStep};
 use accounting::sharing::holding::Holding;
 use accounting::sharing::payout::{format_lines, parse_lines};
 use accounting::sharing::plan::{Plan, PlanTerms, YearResult};
 use civic::id::{DistributionId, MatterId, PlaceId};
 use civic::money::Fen;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::time::Day;
 use std::collections::BTreeMap;
 
@@ -58,6 +60,13 @@ impl Entity for Distribution {
         self.resolution
             .filter(|_| !self.ground.holds())
             .map_or(Ok(()), |id| crate::wait::refresh_pending_tasks(uow.tx, id))
+    }
+}
+
+impl LoadWaitContext<Distribution> for bool {
+    fn load(tx: &mut Tx<'_>, distribution: &Distribution) -> Result<Self> {
+        Ok(distribution.allows(DistributionStep::NameHeir)
+            && distribution.has_line_for_heir(&super::holding::list_by_book(tx, distribution.cashbook, None)?))
     }
 }
 

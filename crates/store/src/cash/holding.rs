@@ -3,11 +3,12 @@
 use crate::entity::{Entity, entity_table};
 use crate::people::place::shorten_names;
 use crate::{Result, Tx, UnitOfWork, args, sql};
-use accounting::sharing::holding::{Certificate, Holding, to_certificate_key};
+use accounting::sharing::holding::{Certificate, Holding, HouseholdMember, to_certificate_key};
 use accounting::sharing::register_import::{RegisterChanges, RollEntry};
-use civic::id::{CashbookId, HoldingId, PlaceId, ResidentId};
+use civic::id::{CashbookId, HoldingId, HouseholdId, PlaceId, ResidentId};
 use civic::record::AuditVerb;
 use civic::time::Day;
+use std::collections::BTreeMap;
 
 entity_table! {
     Holding in "holding", |row, one| {
@@ -78,6 +79,27 @@ pub fn list_roll(tx: &mut Tx<'_>, village: PlaceId, today: Day) -> Result<Vec<Ro
     ).map(|rows: Vec<RollEntry>| shorten_names(rows, |row| &mut row.1))
 }
 
+/// Lists the present and former members of each household that has a holding in the book.
+pub fn list_household_members(
+    tx: &mut Tx<'_>,
+    book: CashbookId,
+    today: Day,
+) -> Result<BTreeMap<HouseholdId, Vec<HouseholdMember>>> {
+    let rows: Vec<(HouseholdId, Option<String>, bool)> = tx.fetch_whole(
+        sql!("SELECT m.household_id, r.name, EXISTS (SELECT 1 FROM membership o WHERE o.county_id = $1 AND o.resident_id = r.id
+                 AND (o.until_day IS NULL OR o.until_day > $3))
+             FROM holding h CROSS JOIN membership m CROSS JOIN resident r WHERE h.county_id = $1 AND h.cashbook_id = $2
+             AND m.county_id = $1 AND m.household_id = h.household_id AND r.county_id = $1 AND r.id = m.resident_id LIMIT 1000000"),
+        args![book, today],
+    )?;
+
+    let mut households: BTreeMap<HouseholdId, Vec<HouseholdMember>> = BTreeMap::new();
+    for (household, name, is_on_roll) in rows {
+        households.entry(household).or_default().push(HouseholdMember { name, is_on_roll });
+    }
+    Ok(households)
+}
+
 /// Applies the changes from the day `from`, on the resolution or paper `ground`.
 pub fn save_changes(
     uow: &mut UnitOfWork<'_, '_>,
@@ -103,7 +125,12 @@ pub fn save_changes(
         };
         uow.insert(&new, AuditVerb::Create)?;
     }
-    changes.relinked.iter().try_for_each(|one| uow.update(one, AuditVerb::Change).map(drop))
+    changes.relinked.iter().try_for_each(|one| uow.update(one, AuditVerb::Change).map(drop))?;
+
+    let village = uow.get(cashbook)?.village;
+    super::distribution::list_by_village(uow.tx, village)?
+        .iter()
+        .try_for_each(|distribution| crate::wait::replace_pending_tasks(uow.tx, distribution))
 }
 
 /// Counts the certificates whose change was typed since a day, and finds the last such day.

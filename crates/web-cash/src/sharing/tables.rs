@@ -149,6 +149,19 @@ pub(super) async fn load_lines(
 pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (data, w) = (load_distribution(&ctx, &id).await?, ctx.locale());
     let all = load_lines(&ctx, &data).await?;
+
+    let book = data.one.cashbook;
+    let today = ctx.today;
+    let households = ctx.read_transaction(move |tx| Ok(holding::list_household_members(tx, book, today)?)).await?;
+    let warn = |line: &PayoutLine, own: &Holding, w: &Locale| {
+        let members = own.household.and_then(|id| households.get(&id));
+        if line.is_open() && members.is_some_and(|members| own.has_lost_holder(members)) {
+            w.t("sharing-holder-gone")
+        } else {
+            String::new()
+        }
+    };
+
     let Some(file) = ExportFormat::from_query(&asked) else {
         let rows = all.iter().map(|(n, line, own)| {
             let name = w.t3(
@@ -160,7 +173,15 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
                 "money",
                 w.format_money(&line.amount),
             );
-            (own, name, w.join_list(&[&w.enum_label(line.state), &describe_certificate(&own.certificate, &w)]))
+            (
+                own,
+                name,
+                w.join_list(&[
+                    &w.enum_label(line.state),
+                    &warn(line, own, &w),
+                    &describe_certificate(&own.certificate, &w),
+                ]),
+            )
         });
         return render_rows(
             &ctx,
@@ -208,7 +229,9 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
         .into_iter()
         .filter(|(_, line, _)| line.is_open())
         .map(|(n, line, own)| {
-            cells![n, own.certificate.holder, String::new(), line.amount, purpose.clone(), own.certificate.number]
+            // The warning stands where the treasurer types the account, so it never reaches the bank.
+            let account = warn(&line, &own, &zh);
+            cells![n, own.certificate.holder, account, line.amount, purpose.clone(), own.certificate.number]
         })
         .collect();
     let name = format!("batch-{}-{}", rows.len(), data.one.sum_lines(PayoutLine::is_open));

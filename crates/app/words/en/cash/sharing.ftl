@@ -286,4 +286,5 @@ sharing-heir = Pay the heir instead
 sharing-heir-hint = The village first enters the heir on this certificate in the register, with the paper. The sum stays.
 sharing-heir-paper = I have seen the paper that the register cites
 sharing-heir-unseen = See the paper of inheritance first.
+sharing-holder-gone = The holder is no longer on the roll; check before paying
 refusal-sharing-no-heir = Line { $n }: the register names no other holder of the same shares on this certificate.

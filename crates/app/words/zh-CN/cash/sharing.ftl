@@ -286,4 +286,5 @@ sharing-heir = 改发给继承人
 sharing-heir-hint = 村里先在股权名册上把这本证改到继承人名下，写明依据。金额不变。
 sharing-heir-paper = 名册上写的继承证明，我看过原件
 sharing-heir-unseen = 要先看过继承证明。
+sharing-holder-gone = 持证人已不在户册上，请先核对再发
 refusal-sharing-no-heir = 第{ $n }行：名册上这本证没有改到别人名下，或者股数变了。
