@@ -9,6 +9,7 @@ use crate::id::{FacilityId, FileId, MatterId, PlaceId, ProjectId};
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::matter::Matter;
 use crate::money::Fen;
+use crate::people::place::{Place, PlaceKind};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -436,6 +437,29 @@ impl Public for Facility {
                 .with_searchable_texts([&self.sheet.spot, &self.sheet.standard])
                 .with_searchable_texts(&self.state_reason),
         )
+    }
+}
+
+impl Facility {
+    /// Names the successor's committee and phone where the sheet gave those of a village that has ended.
+    pub fn pass_to_successor(&self, ended: &Place, successor: &Place) -> Option<Self> {
+        let new =
+            format!("{}{}", successor.name, if successor.kind == PlaceKind::Community { "居委会" } else { "村委会" });
+        let reword = |text: &str| {
+            let mut text = text.to_owned();
+            for body in ["村民委员会", "居民委员会", "村委会", "居委会"] {
+                // 竹溪村村委会 is also written 竹溪村委会.
+                for village in [ended.name.as_str(), ended.name.trim_end_matches('村')] {
+                    text = text.replace(&format!("{village}{body}"), &new);
+                }
+            }
+            ended.phone.as_ref().zip(successor.phone.as_ref()).map_or(text.clone(), |(old, new)| text.replace(old, new))
+        };
+
+        let mut passed = self.clone();
+        passed.sheet.manager = reword(&self.sheet.manager);
+        passed.sheet.contact = reword(&self.sheet.contact);
+        (passed != *self).then_some(passed)
     }
 }
 

@@ -10,6 +10,7 @@ use civic::id::{
 use civic::intake::idea::IdeaLinks;
 use civic::intake::need::Need;
 use civic::lifecycle::matter::Matter;
+use civic::manage::facility::Facility;
 use civic::money::Fen;
 use civic::people::hand_over::{HandOver, HandOverPapers};
 use civic::people::household::Household;
@@ -175,16 +176,17 @@ pub fn count_households(tx: &mut Tx<'_>, within: PlaceId) -> Result<i64> {
     )
 }
 
-pub fn list_facility_numbers(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<String>> {
-    let rows: Vec<(String,)> = tx.fetch_whole(
+/// Without their child rows.
+pub fn list_facilities(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<Facility>> {
+    tx.fetch_whole(
         sql!(
-            "SELECT f.number FROM place p CROSS JOIN facility f
+            Facility,
+            "SELECT {f} FROM place p CROSS JOIN facility f
              WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2)
              AND f.county_id = $1 AND f.place_id = p.id AND f.state <> 'removed' ORDER BY f.number LIMIT 100000"
         ),
         args![within],
-    )?;
-    Ok(rows.into_iter().map(|(number,)| number).collect())
+    )
 }
 
 pub fn list_announcements(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<Announcement>> {

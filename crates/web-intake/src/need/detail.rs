@@ -80,6 +80,15 @@ fn find_account_name(tx: &mut Tx<'_>, id: Option<AccountId>) -> Result<Option<St
     }
 }
 
+/// A member who has left office answers for no open need. The page then names only the body.
+fn find_owner_name(tx: &mut Tx<'_>, need: &Need, today: civic::time::Day) -> Result<Option<String>> {
+    let Some(owner) = need.owner else { return Ok(None) };
+    if need.is_open() && store::people::standing::list_valid_by_account(tx, owner, today)?.is_empty() {
+        return Ok(None);
+    }
+    find_account_name(tx, Some(owner))
+}
+
 /// A survey about a matter may have no title of its own.
 fn link_survey(tx: &mut Tx<'_>, id: SurveyId) -> Result<(String, String)> {
     let survey = tx.get(id)?;
@@ -131,7 +140,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 is_proposal: app::intake::proposal::find_live_proposal(tx, &need)?.is_some(),
                 names_user: user.map(|user| is_account_named(tx, user, &need, today)).transpose()?.unwrap_or_default(),
                 helper: find_account_name(tx, need.helper)?,
-                owner: find_account_name(tx, need.owner)?,
+                owner: find_owner_name(tx, &need, today)?,
                 together: list_answer_recipients(tx, &need, &living)?.len(),
                 places: if need.is_open() && !need.is_public() {
                     filing::list_candidate_places(tx, &ancestors, today)?

@@ -37,7 +37,8 @@ pub fn list_what_is_open(tx: &mut Tx<'_>, one: &Place, today: Day, w: &Locale) -
         lines.push(w.t3("succession-book", "place", village, "body", w.enum_label(book.body), "sum", sum));
     }
 
-    let facilities = rows::list_facility_numbers(tx, one.id)?;
+    let facilities: Vec<String> =
+        rows::list_facilities(tx, one.id)?.iter().map(|facility| facility.number.to_string()).collect();
     lines.push(w.join_list(&[&w.t1("succession-facilities", "n", facilities.len()), &facilities.join(" ")]));
     lines.extend(super::describe_duties(tx, one.id.uuid(), today, w)?);
     Ok(lines)
@@ -188,6 +189,12 @@ fn merge_villages(uow: &mut UnitOfWork<'_, '_>, one: &Place, into: &Place) -> Re
         )?;
         uow.insert(&hamlet, AuditVerb::Create)?;
         move_households(uow, one, hamlet.id)?;
+    }
+
+    for facility in rows::list_facilities(uow.tx, one.id)? {
+        if let Some(passed) = uow.get(facility.id)?.pass_to_successor(one, into) {
+            uow.update(&passed, AuditVerb::Merge)?;
+        }
     }
 
     end(uow, one, into.id)?;
