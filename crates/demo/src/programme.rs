@@ -85,6 +85,8 @@ fn generate_announcement(book: &mut WriteQueue, world: &CountyModel, one: &Annou
             until,
             happens: Some(about),
             reason: reason.to_owned(),
+            original: None,
+            posted_again_until: None,
         };
         let (next, correction) =
             announced.apply_correction(&typed, book.new_id(at), day, at).allowed("a correction of an announcement")?;

@@ -30,6 +30,8 @@ pub const DOCUMENT_REF_CHARS_MAX: usize = 80;
 pub const REASON_CHARS_MAX: usize = 200;
 /// Maximum duration of an announcement. Anything longer is a rule, not an announcement.
 pub const DURATION_DAYS_MAX: i32 = 366;
+/// It leaves room for a new period within [`DURATION_DAYS_MAX`].
+const DISCLOSURE_CORRECTION_DAYS: i32 = 300;
 
 str_enum! {
     /// The state of an announcement. There is no "expired" state, because expiry is computed from the date.
@@ -93,6 +95,9 @@ pub struct AnnouncementCorrection {
     /// The day of the correction.
     pub corrected: Day,
     pub recorded_at: Timestamp,
+    /// [`Announcement::original`] before and after the correction. Both are `None` if it stayed.
+    pub original_before: Option<String>,
+    pub original_after: Option<String>,
 }
 
 refusals! {
@@ -125,6 +130,16 @@ crate::steps! {
     Correct(Announce) | End(Announce):
         if announcement.state == AnnouncementState::Ended => Ended { on: announcement.ended.unwrap_or(today) },
         if announcement.until < today => Over { until: announcement.until };
+    // A wrong figure in a disclosure may be found after its last day, and is then posted again.
+    CorrectDisclosure(Announce):
+        if announcement.state == AnnouncementState::Ended => Ended { on: announcement.ended.unwrap_or(today) },
+        if announcement.until.max(announcement.published.plus_days(DISCLOSURE_CORRECTION_DAYS)) < today => Over { until: announcement.until };
+}
+
+impl AnnouncementStep {
+    pub const fn correcting(is_disclosure: bool) -> Self {
+        if is_disclosure { Self::CorrectDisclosure } else { Self::Correct }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -264,7 +279,7 @@ impl Announcement {
         self.happens.filter(|day| asked <= *day && self.is_valid_on(asked)).map(|day| day.plus_days(-1).max(asked))
     }
 
-    /// Corrects the text or dates. Also returns the correction, which preserves the old values.
+    /// Corrects the texts or dates. Also returns the correction, which preserves the old values.
     pub fn apply_correction(
         &self,
         typed: &CorrectionInput,
@@ -272,21 +287,39 @@ impl Announcement {
         today: Day,
         now: Timestamp,
     ) -> Result<(Self, AnnouncementCorrection), Vec<AnnouncementRefusal>> {
-        self.on(today).check_step(AnnouncementStep::Correct).map_err(|refusal| vec![refusal])?;
+        let step = AnnouncementStep::correcting(typed.posted_again_until.is_some());
+        self.on(today).check_step(step).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<AnnouncementRefusal>::default();
+
+        let original = match &typed.original {
+            Some(typed) => faults.take_value_or_add_error(
+                text::parse_optional_multiline_text(typed, ORIGINAL_TEXT_CHARS_MAX)
+                    .map_err(TextFieldError::for_field("original")),
+            ),
+            None => Some(self.original.clone()),
+        };
+        let has_new_details = original.as_ref() != Some(&self.original);
+        let last_day =
+            typed.posted_again_until.filter(|_| has_new_details).map_or(typed.until, |day| day.max(typed.until));
+
         let after = faults.take_value_or_add_error(validate_plain_language_text(&typed.plain));
-        let until = faults.take_value_or_add_error(check_expiry_day(typed.until, self.published, today));
+        let until = faults.take_value_or_add_error(check_expiry_day(last_day, self.published, today));
         let reason = faults.take_value_or_add_error(
             text::parse_line(&typed.reason, REASON_CHARS_MAX).map_err(TextFieldError::for_field("reason")),
         );
-        let happens = faults.take_value_or_add_error(check_event_day(typed.happens, self.published, typed.until));
-        if after.as_ref() == Some(&self.plain) && until == Some(self.until) && typed.happens == self.happens {
+        let happens = faults.take_value_or_add_error(check_event_day(typed.happens, self.published, last_day));
+        if !has_new_details
+            && after.as_ref() == Some(&self.plain)
+            && until == Some(self.until)
+            && typed.happens == self.happens
+        {
             faults.add(AnnouncementRefusal::Same);
         }
         let corrected = (|| {
             let (after, until_after) = (after?, until?);
             let next = Self {
                 plain: after.clone(),
+                original: original?,
                 until: until_after,
                 happens: happens?,
                 corrections: self.corrections.saturating_add(1),
@@ -304,6 +337,8 @@ impl Announcement {
                 reason: reason?,
                 corrected: today,
                 recorded_at: now,
+                original_before: self.original.clone().filter(|_| has_new_details),
+                original_after: next.original.clone().filter(|_| has_new_details),
             };
             Some((next, correction))
         })();
@@ -323,6 +358,10 @@ impl Announcement {
 pub struct CorrectionInput {
     /// The corrected plain text.
     pub plain: String,
+    /// `None` leaves the original text, which holds the details of a disclosure.
+    pub original: Option<String>,
+    /// For a disclosure: the end of a new posting period. Corrected details stay at least that long.
+    pub posted_again_until: Option<Day>,
     /// The corrected last day.
     pub until: Day,
     pub happens: Option<Day>,
@@ -406,6 +445,12 @@ impl Public for Announcement {
     }
 }
 
+impl AnnouncementCorrection {
+    pub const fn has_new_details(&self) -> bool {
+        self.original_before.is_some() || self.original_after.is_some()
+    }
+}
+
 never_waits!(AnnouncementCorrection);
 
 impl Auditable for AnnouncementCorrection {
@@ -430,6 +475,10 @@ impl Auditable for AnnouncementCorrection {
         sheet.write_text_digest("reason", &self.reason);
         sheet.write_day("corrected", self.corrected);
         sheet.write_timestamp("recorded_at", self.recorded_at);
+        if self.has_new_details() {
+            sheet.write_optional_text_digest("original_before", self.original_before.as_deref());
+            sheet.write_optional_text_digest("original_after", self.original_after.as_deref());
+        }
     }
 }
 
@@ -476,8 +525,14 @@ pub(super) mod tests {
         until: &str,
         today: &str,
     ) -> Option<AnnouncementCorrection> {
-        let typed =
-            CorrectionInput { plain: plain.into(), until: day(until), happens: None, reason: "改到周四".into() };
+        let typed = CorrectionInput {
+            plain: plain.into(),
+            original: None,
+            posted_again_until: None,
+            until: day(until),
+            happens: None,
+            reason: "改到周四".into(),
+        };
         let id = AnnouncementCorrectionId::from(Uuid::from_u128(3));
         announcement.apply_correction(&typed, id, day(today), now()).ok().map(|(_, correction)| correction)
     }

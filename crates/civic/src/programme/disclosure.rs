@@ -164,6 +164,15 @@ impl Disclosure {
         })
     }
 
+    /// Residents must have the whole period to read corrected details.
+    pub fn post_again(&self, days: ValueWithRuleRef<u16>, today: Day) -> Self {
+        Self {
+            hangs_until: self.hangs_until.max(Some(today.period_end(days.value))),
+            posting_rule: Some(days.rule),
+            ..self.clone()
+        }
+    }
+
     /// Checks that an announcement whose last full day is `last` stays posted as long as the law requires.
     pub fn check_minimum_display_period(&self, last: Day) -> Result<(), DisclosureRefusal> {
         match self.hangs_until {

@@ -62,7 +62,7 @@ macro_rules! tables {
 pub(super) static PUBLIC_TEXT_TABLES: &[PublicTextTable] = tables! {
     programme::announcement::Announcement, "announcement" "id" versioned []: "title" "plain" "original" "document" "reason";
     programme::announcement::AnnouncementCorrection, "announcement_correction" "id" fixed ["announcement_id" > "announcement"]:
-        "before_text" "after_text" "reason";
+        "before_text" "after_text" "reason" "original_before" "original_after";
     programme::question::Question, "question" "id" versioned ["announcement_id" > "announcement"]: "public_text" "answer";
     programme::question::Question, "question" "id" versioned []: "public_text" "answer";
     accounting::month_end::MonthEnd, "month_end" "id" versioned []: "remark" "review";

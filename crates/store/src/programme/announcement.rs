@@ -18,7 +18,7 @@ entity_table! {
         place: mutable "place_id",
         title: mutable,
         plain: mutable,
-        original: fixed,
+        original: mutable,
         document: mutable,
         published: fixed "published_on",
         until: mutable "until_on",
@@ -73,6 +73,8 @@ entity_table! {
         reason: fixed,
         corrected: fixed "corrected_on",
         recorded_at: fixed,
+        original_before: fixed,
+        original_after: fixed,
     }
 }
 

@@ -18,6 +18,7 @@ disclosure-plain-hint = A few short sentences in plain words, 45 words each at m
 disclosure-details = The lines for the board
 disclosure-details-hint = Add what is not in here: how money and things from above or from donors were used, what was done for the government, and what people care about. Nothing of who is poor or ill.
 disclosure-details-money-hint = Add what is not in here: what came in, where it went, what is left. Nothing of who is poor or ill.
+disclosure-details-correct-hint = If you change the lines, the posting period begins again today. Print them again for the board.
 disclosure-why = By the rules it hangs { $n ->
     [one] { $n } full day
    *[other] { $n } full days

@@ -18,6 +18,7 @@ disclosure-plain-hint = 几句大白话，每句不超过45个字。
 disclosure-details = 贴在公示栏上的明细
 disclosure-details-hint = 网上没有的请补上：上面拨的、别人捐的钱和东西怎么用的，协助政府办了哪些事，还有大家关心的事。不写谁家困难、谁生病。
 disclosure-details-money-hint = 网上没有的收支请补上：收了什么钱，花在哪里，还剩多少。不写谁家困难、谁生病。
+disclosure-details-correct-hint = 明细改了，公示期从今天起重新计算。请重新打印，贴到公示栏上。
 disclosure-why = 按规定至少贴满{ $n }天，这几天里不能提前揭下。
 disclosure-go = 公开
 disclosure-back = 返回村务公开

@@ -1,6 +1,7 @@
 //! Forms for creating, correcting and ending an announcement.
 
 use super::pages::{AnnouncementWithPlace, load_announcement, parse_announcement_id};
+use app::programme::disclosure::draft::build_disclosure_draft;
 use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -11,6 +12,7 @@ use civic::programme::announcement::{
     self as law, AnnouncementStep, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX,
 };
 use civic::programme::attachment::{ATTACHMENTS_MAX, Attachments};
+use civic::programme::disclosure::Disclosure;
 use civic::record::AuditVerb;
 use civic::steps::Steps;
 use store::files::FileKind;
@@ -143,11 +145,33 @@ struct CorrectionFormPage {
     action: String,
     back: String,
     plain_max: usize,
+    details: Details,
+}
+
+/// What the correction form knows of an announcement's original text.
+#[derive(Default)]
+struct Details {
+    disclosure: Option<Disclosure>,
+    /// The lines that come from the cash book. Nobody types over them.
+    booked: Option<String>,
+}
+
+async fn load_details(ctx: &RequestContext, loaded: &AnnouncementWithPlace) -> Result<Details> {
+    let id = loaded.noun.id;
+    let w = ctx.locale();
+
+    ctx.read_transaction(move |tx| {
+        let Some(disclosure) = disclosure::find_by_announcement(tx, id)? else { return Ok(Details::default()) };
+        let draft = build_disclosure_draft(tx, &w, &disclosure)?;
+        Ok(Details { disclosure: Some(disclosure), booked: draft.from_book.then_some(draft.details) })
+    })
+    .await
 }
 
 fn build_correction_page(
     ctx: &RequestContext,
     loaded: &AnnouncementWithPlace,
+    details: Details,
     form: FormState,
 ) -> Page<CorrectionFormPage> {
     let id = loaded.noun.id;
@@ -156,6 +180,7 @@ fn build_correction_page(
         action: format!("/announcements/{id}/correct"),
         back: format!("/announcements/{id}"),
         plain_max: PLAIN_TEXT_CHARS_MAX,
+        details,
         form,
         layout: loaded.page_layout(ctx),
     })
@@ -164,14 +189,19 @@ fn build_correction_page(
 /// Shows the correction form, prefilled with the current values.
 pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_for_author(&ctx, &id).await?;
-    if !loaded.noun.on(ctx.today).allows(AnnouncementStep::Correct) {
+    let details = load_details(&ctx, &loaded).await?;
+    if !loaded.noun.on(ctx.today).allows(AnnouncementStep::correcting(details.disclosure.is_some())) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
     let one = &loaded.noun;
-    let form =
-        FormState::empty(&ctx.app).with_value("plain", one.plain.as_str()).with_value("until", one.until.to_string());
+    let form = FormState::empty(&ctx.app)
+        .with_value("plain", one.plain.as_str())
+        .with_value("until", one.until.max(ctx.today).to_string());
     let form = form.with_value("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
-    build_correction_page(&ctx, &loaded, form).render_ok()
+
+    let original = one.original.as_deref().unwrap_or_default();
+    let typed = details.booked.as_deref().and_then(|booked| original.strip_prefix(booked.trim())).unwrap_or(original);
+    build_correction_page(&ctx, &loaded, details, form.with_value("original", typed.trim())).render_ok()
 }
 
 /// Corrects an announcement. The previous text stays visible.
@@ -182,12 +212,28 @@ pub(super) async fn correct_announcement(
 ) -> Result<Response> {
     let (loaded, role) = load_for_author(&ctx, &id).await?;
     let w = ctx.locale();
-    // A form without this field leaves the event day unchanged.
+    let details = load_details(&ctx, &loaded).await?;
+
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let days = details
+        .disclosure
+        .as_ref()
+        .map(|_| rules.rules_in_force_at(&loaded.place_path(), ctx.today).decision_posting_days())
+        .transpose()
+        .refuse()?;
+
+    // A form without these fields leaves the original text and the event day unchanged.
+    let original = form
+        .all_values("original")
+        .next()
+        .map(|typed| format!("{}\n\n{typed}", details.booked.as_deref().unwrap_or_default()));
     let sent = form.all_values("happens").next().is_some();
     let happens = if sent { form.parse_optional_day("happens", &w) } else { Some(loaded.noun.happens) };
     if let (Some(happens), Some(until)) = (happens, form.parse_day("until", &w)) {
         let typed = CorrectionInput {
             plain: form.value("plain").to_owned(),
+            original,
+            posted_again_until: days.as_ref().map(|days| ctx.today.period_end(days.value)),
             until,
             happens,
             reason: form.value("reason").to_owned(),
@@ -198,6 +244,9 @@ pub(super) async fn correct_announcement(
             let (next, correction) = old.apply_correction(&typed, uow.new_id(), uow.today, uow.now)?;
             if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
                 disclosed.check_minimum_display_period(next.until).refuse()?;
+                if let Some(days) = days.clone().filter(|_| correction.has_new_details()) {
+                    uow.update(&disclosed.post_again(days, uow.today), AuditVerb::Correct)?;
+                }
             }
             uow.update(&next, AuditVerb::Correct)?;
             uow.insert(&correction, AuditVerb::Create)?;
@@ -213,7 +262,7 @@ pub(super) async fn correct_announcement(
             return Ok(done);
         }
     }
-    build_correction_page(&ctx, &loaded, form).render_unprocessable()
+    build_correction_page(&ctx, &loaded, details, form).render_unprocessable()
 }
 
 #[derive(Template)]

@@ -40,6 +40,7 @@ struct CorrectionView {
     when: String,
     reason: String,
     pieces: Vec<DiffSegment>,
+    details: Vec<DiffSegment>,
     /// One sentence for each date that a correction changed.
     moved: Vec<String>,
 }
@@ -55,6 +56,10 @@ fn build_correction_view(one: &AnnouncementCorrection, w: &Locale, today: Day) -
         when: w.format_day(&one.corrected, &today),
         reason: one.reason.clone(),
         pieces: if one.before == one.after { Vec::new() } else { diff_texts(&one.before, &one.after) },
+        details: diff_texts(
+            one.original_before.as_deref().unwrap_or_default(),
+            one.original_after.as_deref().unwrap_or_default(),
+        ),
         moved: days
             .into_iter()
             .filter(|(_, (before, after))| before != after)
@@ -178,7 +183,7 @@ pub(super) async fn show_announcement(
         print: at("print"),
         loud: at("loud"),
         ask_for: ctx.is_allowed(Action::RecordQuestion, &anywhere).then(|| at("ask-for")),
-        correct: (edits && one.on(today).allows(AnnouncementStep::Correct)).then(|| at("correct")),
+        correct: (edits && one.on(today).allows(AnnouncementStep::correcting(disclosed.is_some()))).then(|| at("correct")),
         end: (edits && one.on(today).allows(AnnouncementStep::End) && hangs.is_none()).then(|| at("end")),
         original_title: w.t(if disclosed.is_some() { "disclosure-details" } else { "announcement-original" }),
         disclosed: disclosed.is_some(),
