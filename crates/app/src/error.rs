@@ -99,7 +99,12 @@ impl Error {
         Self::Refused(Box::new(RefusalMessage::from_refusal(refusal)))
     }
 
-    /// A refusal that no domain rule names. `key` is its translation.
+    /// Like `refused`, for a form whose field has another name than the rule's.
+    pub fn refused_at(refusal: &dyn Refuse, field: &'static str) -> Self {
+        Self::Refused(Box::new(RefusalMessage { field: Some(field), ..RefusalMessage::from_refusal(refusal) }))
+    }
+
+    /// Input that cannot be read, or that changes nothing. `key` is a sentence of `input.ftl`; every rule has a refusal in a pure crate.
     pub fn invalid(key: &'static str, field: Option<&'static str>) -> Self {
         Self::Refused(Box::new(RefusalMessage {
             kind: RefusalKind::Invalid,
@@ -194,10 +199,17 @@ impl From<askama::Error> for Error {
 pub trait OrRefuse<T> {
     /// Returns the value, or converts the refusal into an [`Error`].
     fn refuse(self) -> Result<T>;
+
+    /// Like `refuse`, for a route that was released with status 422 whatever the kind.
+    fn refuse_as_unprocessable(self) -> Result<T>;
 }
 impl<T, R: Refuse> OrRefuse<T> for std::result::Result<T, R> {
     fn refuse(self) -> Result<T> {
         self.map_err(|refusal| Error::refused(&refusal))
+    }
+
+    fn refuse_as_unprocessable(self) -> Result<T> {
+        self.map_err(|refusal| Error::from_refusals(&[refusal]))
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::import::SHOW_WORDS;
 use crate::import::compile;
 use crate::refusal::SurveyRefusal;
+use civic::build::project::{Project};
 use crate::survey::{Subject, SubjectState, Survey, SurveyStep, SurveyTemplate, parse_short_line, to_file};
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget, ObjectionWindow};
 use civic::id::{AccountId, Entropy, OrganisationId, PanelId};
@@ -356,4 +357,19 @@ impl Survey {
         let struck: i64 = self.subjects.iter().map(|one| i64::from(one.state == SubjectState::Struck)).sum();
         if (upheld.min(1)..=upheld).contains(&struck) { Ok(self) } else { Err(SurveyRefusal::Struck { upheld }) }
     }
+}
+
+/// Finds why a matter cannot be judged yet. A third party may judge works that still run.
+pub fn find_obstacle_to_judging(
+    template: SurveyTemplate,
+    projects: &[Project],
+    has_judges: bool,
+) -> Option<SurveyRefusal> {
+    if template == SurveyTemplate::ThirdParty {
+        return (!has_judges).then_some(SurveyRefusal::NoThirdParty);
+    }
+    if projects.iter().all(|project| project.built_on.is_none()) {
+        return Some(SurveyRefusal::WorksUnfinished);
+    }
+    (!has_judges).then_some(SurveyRefusal::NoPanel)
 }

@@ -8,6 +8,11 @@ use civic::time::Day;
 
 refusals! {
     pub enum SurveyRefusal {
+        NoPhoto => Invalid("survey-evidence-no-photo").field("evidence"),
+        NoThirdParty => Conflict("survey-no-third-party"),
+        WorksUnfinished => Conflict("survey-works-unfinished"),
+        NoPanel => Conflict("survey-no-panel"),
+        MeetingNotHeld => Conflict("survey-appraisal-after-meeting"),
         /// The last day is before the first one or too far away.
         Days => Invalid("refusal-survey-days").field("from"),
         /// The questions must be agreed by the survey's first day.

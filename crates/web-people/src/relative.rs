@@ -6,7 +6,9 @@ use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, ResidentId};
 use civic::people::account::{AccountRefusal, create_account_for_phone};
-use civic::people::consent::{Consent, ConsentInput, ConsentKind, ConsentMethod, give_consent};
+use civic::people::consent::{
+    Consent, ConsentInput, ConsentKind, ConsentMethod, ConsentRefusal, check_new_relative, give_consent,
+};
 use civic::people::errand::DelegatedTask;
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::standing::{Action, Visibility};
@@ -18,7 +20,6 @@ use web::parts::notification::notify_resident;
 use web::parts::sign_in_age::check_sign_in_may_change_setting;
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write, redirect_see_other};
 
-const RELATIVES_MAX: usize = 3;
 const SAVED_URL: &str = "/mine/relatives?done=1";
 
 pub fn routes() -> Vec<Route> {
@@ -62,7 +63,7 @@ fn load_delegations(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<Delegat
     let mut consents = consent::list_by_relative(tx, ctx.account()?)?;
     // The card of somebody who has a phone may be in the committee's hands.
     let may_change = match check_sign_in_may_change_setting(tx, ctx) {
-        Err(app::Error::Refused(_)) => false,
+        Err(Error::Faults(_)) => false,
         other => other.map(|()| true)?,
     };
     if let Some(own) = ctx.signed_in_resident_id()?.filter(|_| may_change) {
@@ -117,7 +118,7 @@ async fn show_relatives(ctx: RequestContext, query: FormState) -> Result<Respons
 
 /// The outcome does not depend on whether the number has an account, so the form reveals nobody.
 fn name_relative(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, form: &FormState) -> Result<()> {
-    let who = ctx.signed_in_resident_id()?.ok_or_else(|| Error::invalid("relative-not-on-roll", None))?;
+    let who = ctx.signed_in_resident_id()?.ok_or(ConsentRefusal::NotOnRoll).refuse()?;
     check_sign_in_may_change_setting(uow.tx, ctx)?;
     let phone = civic::text::parse_phone(form.value("phone")).ok_or(AccountRefusal::Phone).refuse()?;
     let mut tasks = list_lasting_tasks();
@@ -134,15 +135,10 @@ fn name_relative(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, form: &Form
             new.id
         }
     };
-    let named: Vec<Delegation> = load_delegations(uow.tx, ctx)?.into_iter().filter(|one| !one.helps).collect();
-    let refusals = [
-        (relative == ctx.account()?, "relative-own-phone"),
-        (named.iter().any(|one| one.relative == relative), "relative-already"),
-        (named.len() >= RELATIVES_MAX, "relative-too-many"),
-    ];
-    if let Some((_, key)) = refusals.into_iter().find(|(applies, _)| *applies) {
-        return Err(Error::invalid(key, Some("phone")));
-    }
+    let named: Vec<AccountId> =
+        load_delegations(uow.tx, ctx)?.iter().filter(|one| !one.helps).map(|one| one.relative).collect();
+    check_new_relative(relative, ctx.account()?, &named).refuse()?;
+
     let w = ctx.locale().with_language(Lang::Zh);
     for task in tasks {
         let input = ConsentInput {

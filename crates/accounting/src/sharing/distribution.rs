@@ -311,3 +311,14 @@ impl Waits for Distribution {
             .collect()
     }
 }
+
+/// Only a past year is shared, and in order: an earlier year's rest is part of the later year's figures.
+pub fn check_year(year: i64, earlier: &[Distribution], today: Day) -> Result<(), SharingRefusal> {
+    let is_in_the_way =
+        |other: &Distribution| other.state != State::Withdrawn && (other.year >= year || other.is_undecided());
+    if (2000..today.year().into()).contains(&year) && !earlier.iter().any(is_in_the_way) {
+        Ok(())
+    } else {
+        Err(SharingRefusal::Year)
+    }
+}

@@ -33,6 +33,15 @@ use distribution::DistributionState;
 
 civic::refusals! {
     pub enum SharingRefusal {
+        Unsigned => Conflict("sharing-sign-first"),
+        NoCash => Conflict("sharing-no-cash"),
+        NoReference => Invalid("sharing-reference-missing").field("reference"),
+        Year => Invalid("sharing-year-wrong").field("year"),
+        BookUnchecked => Conflict("sharing-unchecked"),
+        /// The register was corrected after the plan was computed.
+        Stale => Conflict("sharing-stale"),
+        MoneyMoved => Conflict("sharing-money-moved"),
+        NotPaid => Conflict("sharing-not-paid"),
         NoHeir { n: usize } => Invalid("refusal-sharing-no-heir").field("numbers").values(n),
         NoResolution => Invalid("sharing-no-resolution"),
         AwaitsRuling => Invalid("sharing-next-ask-township"),

@@ -3,7 +3,8 @@
 use super::SharingRefusal;
 use super::distribution::{Distribution, DistributionState};
 use super::holding::Holding;
-use civic::id::HoldingId;
+use civic::cash::bill::{Bill, BillState};
+use civic::id::{HoldingId, TillId};
 use civic::money::{Fen, sum_amounts};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -204,4 +205,19 @@ impl Distribution {
             }
         })
     }
+}
+
+/// Whether all four have signed, and nobody has sent it back.
+pub const fn is_payable(bill: &Bill) -> bool {
+    matches!(bill.state, BillState::Approved | BillState::Paid | BillState::Handed | BillState::Taken)
+}
+
+/// Neither money nor the bank's file leaves before the signatures.
+pub fn require_signed(bill: Option<Bill>) -> Result<Bill, SharingRefusal> {
+    bill.filter(is_payable).ok_or(SharingRefusal::Unsigned)
+}
+
+/// Chooses the cash box that holds most of the dividend's money.
+pub fn choose_cash_box(boxes: impl Iterator<Item = (Fen, TillId)>) -> Result<TillId, SharingRefusal> {
+    boxes.max().filter(|(there, _)| *there > Fen::default()).map(|(_, till)| till).ok_or(SharingRefusal::NoCash)
 }

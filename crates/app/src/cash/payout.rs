@@ -2,8 +2,10 @@
 
 use super::sharing::find_payment_verdict;
 use crate::{Error, OrRefuse, Result};
+use accounting::sharing::SharingRefusal;
 use accounting::sharing::distribution::Distribution;
 use accounting::sharing::payout::PayoutLine;
+use accounting::sharing::payout::require_signed;
 use civic::build::award::remaining_amount;
 use civic::cash::CashRefusal;
 use civic::cash::bill::{Bill, BillPayment, BillRefusal, BillState};
@@ -27,17 +29,8 @@ pub struct Batch {
     pub reference: Option<String>,
 }
 
-/// Whether all four have signed, and nobody has sent it back.
-pub const fn is_payable(bill: &Bill) -> bool {
-    matches!(bill.state, BillState::Approved | BillState::Paid | BillState::Handed | BillState::Taken)
-}
-
 pub fn load_payable_bill(tx: &mut Tx<'_>, one: &Distribution) -> Result<Bill> {
-    one.bill
-        .map(|id| tx.get(id))
-        .transpose()?
-        .filter(is_payable)
-        .ok_or_else(|| Error::invalid("sharing-sign-first", None))
+    require_signed(one.bill.map(|id| tx.get(id)).transpose()?).refuse()
 }
 
 /// Books the movement, and keeps the bill's paid sum equal to what has left the purse.
@@ -80,7 +73,7 @@ pub fn send_batch(
         return Err(Error::refused(&BillRefusal::Early { day: bill.says.dated }));
     }
     if !is_cash && batch.reference.is_none() {
-        return Err(Error::invalid("sharing-reference-missing", Some("reference")));
+        return Err(SharingRefusal::NoReference).refuse();
     }
     if let Some(reference) = &batch.reference
         && let Some(old) = movement::list_by_reference(uow.tx, one.cashbook, reference)?

@@ -2,7 +2,7 @@
 
 use crate::{Error, Locale, OrRefuse, Result};
 use accounting::sharing::SharingRefusal;
-use accounting::sharing::distribution::{Distribution, DistributionState};
+use accounting::sharing::distribution::{Distribution, DistributionState, check_year};
 use accounting::sharing::plan::PlanTerms;
 use civic::build::award::remaining_amount;
 use civic::cash::bill::BillState;
@@ -35,14 +35,7 @@ pub fn find_distributing_book(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Cashbo
 /// Begins the distribution of a past year, and leaves its matter to the collective's members.
 pub fn begin(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook, matter: MatterId, year: i64) -> Result<Distribution> {
     let earlier = distribution::list_by_village(uow.tx, book.village)?;
-    // An earlier year's rest is part of the later year's figures.
-    if !(2000..uow.today.year().into()).contains(&year)
-        || earlier
-            .iter()
-            .any(|one| one.state != DistributionState::Withdrawn && (one.year >= year || one.is_undecided()))
-    {
-        return Err(Error::invalid("sharing-year-wrong", Some("year")));
-    }
+    check_year(year, &earlier, uow.today).refuse()?;
     if find_distributing_book(uow.tx, book)?.id != book.id
         || distribution::list_open_matters(uow.tx, book.village)?.iter().all(|(id, ..)| *id != matter)
     {
@@ -60,7 +53,7 @@ pub fn begin(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook, matter: MatterId, ye
 
 fn check_money_is_there(tx: &mut Tx<'_>, one: &Distribution) -> Result<()> {
     if tx.get(one.cashbook)?.unchecked.is_some() {
-        return Err(Error::invalid("sharing-unchecked", None));
+        return Err(SharingRefusal::BookUnchecked).refuse_as_unprocessable();
     }
     let balances = balance::load_current_balances(tx, one.cashbook)?;
     let free =
@@ -85,7 +78,7 @@ pub fn draft_plan(
 /// Shows the plan for `days`, and opens its matter for discussion so that a meeting can be called.
 pub fn show_plan(uow: &mut UnitOfWork<'_, '_>, one: Distribution, days: u16, zh: &Locale) -> Result<Distribution> {
     if is_plan_stale(uow.tx, &one)? {
-        return Err(Error::invalid("sharing-stale", None));
+        return Err(SharingRefusal::Stale).refuse();
     }
     let about = matter::get_following_merge(uow.tx, one.matter)?;
     if about.plan < DecisionStageState::Topic {
@@ -124,7 +117,7 @@ pub fn adopt(uow: &mut UnitOfWork<'_, '_>, one: Distribution, id: Option<Resolut
     let holdings =
         distribution::list_holdings(uow.tx, &one)?.iter().map(|it| i64::from(it.certificate.members != Some(0))).sum();
     if is_plan_stale(uow.tx, &one)? {
-        return Err(Error::invalid("sharing-stale", None));
+        return Err(SharingRefusal::Stale).refuse();
     }
     super::sharing_motion::check_motion_adopts_plan(&one, &resolution.bare_text).refuse()?;
     let resolution = resolution.in_force().refuse()?;
@@ -174,7 +167,7 @@ pub fn withdraw(
     }
     if let Some(first) = cash::movement::list_by_cause(uow.tx, one.id.uuid())?.first() {
         cash::reverse_voucher(uow, first.id, uow.today, None)?.map_err(|why| match why {
-            civic::cash::CashRefusal::CellShort { .. } => Error::invalid("sharing-money-moved", None),
+            civic::cash::CashRefusal::CellShort { .. } => Error::refused(&SharingRefusal::MoneyMoved),
             other => Error::refused(&other),
         })?;
     }
@@ -196,7 +189,7 @@ pub fn check_allocation_is_paid(tx: &mut Tx<'_>, id: ResolutionId) -> Result<()>
                 || distribution::sum_paid_on_resolution(tx, id)? > Fen::default()
         }
     };
-    if is_paid { Ok(()) } else { Err(Error::invalid("sharing-not-paid", None)) }
+    if is_paid { Ok(()) } else { Err(SharingRefusal::NotPaid).refuse_as_unprocessable() }
 }
 
 /// Whether the register was corrected for the key day after an undecided plan was computed.

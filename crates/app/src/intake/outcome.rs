@@ -135,14 +135,11 @@ pub fn file_need(uow: &mut UnitOfWork<'_, '_>, need: &Need, sorting: TriageDecis
     Ok(need)
 }
 
-/// An answer without a day would take words of danger off every desk. A need that is filed as a danger stays listed.
+/// A need that is filed as a danger stays listed.
 fn check_danger_words(need: &Need, form: &OutcomeForm) -> Result<()> {
     let has_words = need.door != NeedEntryPoint::Danger && need.what.as_deref().and_then(find_danger_words).is_some();
 
-    if has_words && form.due.is_none() && !form.is_safe {
-        return Err(Error::invalid("needs-danger-unsettled", Some("safe")));
-    }
-    Ok(())
+    civic::intake::need::check_danger_is_settled(has_words, form.due, form.is_safe).refuse()
 }
 
 /// The committee's choice for an open need. The caller authorises it.

@@ -1,6 +1,5 @@
 //! Sends a proposal, and counts its support.
 
-use crate::Error;
 use crate::{OrRefuse, Result};
 use civic::decide::conversation::StatementState;
 use civic::decide::convocation::MeetingNoticeRefusal;
@@ -48,9 +47,8 @@ pub fn find_live_proposal(tx: &mut Tx<'_>, need: &Need) -> Result<Option<Proposa
     Ok(idea.and_then(|idea| idea.proposal).filter(|one| one.state != StatementState::Declined))
 }
 
-/// A merge would quote the proposer with another's words, and a complaint leaves the village.
 pub fn check_need_may_move(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
-    find_live_proposal(tx, need)?.map_or(Ok(()), |_| Err(Error::invalid("proposal-stays", None)))
+    find_live_proposal(tx, need)?.map_or(Ok(()), |_| Err(ProposalRefusal::Stays).refuse_as_unprocessable())
 }
 
 fn is_own_text(one: &Proposal, text: &String) -> bool {
@@ -65,7 +63,7 @@ pub fn check_text_is_no_proposal(tx: &mut Tx<'_>, matter: MatterId, text: &Strin
         all.extend(find_live_proposal(tx, &need)?);
     }
     if all.iter().any(|one| is_own_text(one, text)) {
-        Err(Error::invalid("proposal-not-correctable", None))
+        Err(ProposalRefusal::NotCorrectable).refuse_as_unprocessable()
     } else {
         Ok(())
     }
@@ -80,7 +78,7 @@ pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter
     if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(|text| is_own_text(&one, text)) {
         Ok(())
     } else {
-        Err(Error::invalid("proposal-keep-words", Some("title")))
+        Err(ProposalRefusal::KeepWords).refuse()
     }
 }
 

@@ -54,7 +54,6 @@ browser-title = Open in the browser
 browser-why = WeChat cannot print or download, and on some phones cannot read aloud. Save a screenshot, or change to the browser.
 browser-how = Tap "…" at the top right, then "Open in browser".
 browser-private = It needs no sign-in. For five minutes anybody with this address can open it, so do not pass it on.
-browser-expired = This address has expired. Go back to WeChat and tap again.
 speech-draft = A machine's draft, which may be wrong. Listen, correct it, then save:
 picture-camera = Take a photo now
 services-phone-kept = The carrier gets this number for one test message. It is not kept here.

@@ -116,7 +116,6 @@ field-direction = There are marks in it that turn the direction of reading; plea
 field-day-empty = Please write a date such as 2026-04-12
 field-day = There is no such date; please write it as 2026-04-12
 field-count = Please write a number from 0 to { $max }
-field-choose = Please choose one
 refusal-text-empty = Please write something here
 refusal-text-too-long = Too long: at most { $max } characters
 refusal-text-control = There are invisible characters in it; please write it again

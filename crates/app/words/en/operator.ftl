@@ -55,7 +55,6 @@ operated-part-wechat = WeChat messages are refused
 operator-clock-waits = Counting, erasing, escalating and signing days all wait. If the date is wrong, set the server's clock. If it is right, confirm it here.
 operator-day = Today's date, from a calendar
 operator-confirm-day = Confirm the date
-operator-day-differs = The server has another date. Check its clock first.
 operator-account-refuses = Check balance, key, signature and template with the provider. This notice goes when a message gets through.
 operator-mended = It is mended
 operator-done-mended = Noted. Work that waited goes on within ten minutes.

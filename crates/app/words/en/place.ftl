@@ -157,7 +157,6 @@ succession-remark = What differs from the list
 succession-remark-hint = Leave it empty if all agrees. The township reads it. Name no resident.
 succession-confirm = Checked and taken over
 succession-witnessed = The township supervised it
-succession-changed = The list has just changed. Read it again.
 refusal-succession-vote = A meeting or a vote is under way here ({ $task } { $matter }). Its electorate must not change, so wait for its end.
 refusal-succession-not-now = It is not your turn to sign this list.
 succession-running = A merger must wait for these

@@ -54,7 +54,6 @@ browser-title = 在浏览器里打开
 browser-why = 微信里不能打印、下载，有的手机也不能朗读。可以截图保存，或者换到浏览器。
 browser-how = 点右上角的“…”，再点“在浏览器打开”。
 browser-private = 不用再登录。五分钟内，拿到这个网址的人都能打开，别转给别人。
-browser-expired = 这个网址过期了。请回到微信，再点一次。
 speech-draft = 机器听的草稿，可能有错。请听一遍录音，改对了再保存：
 picture-camera = 现在拍一张
 services-phone-kept = 这个号交给短信服务商，只用来发一条测试短信，这里不保存。

@@ -116,7 +116,6 @@ field-direction = 里面有会把字倒过来的符号，请重写一下
 field-day-empty = 请写日期，比如 2026-04-12
 field-day = 没有这个日期，请写成 2026-04-12 这样
 field-count = 请写0到{ $max }的数
-field-choose = 请选择一项
 refusal-text-empty = 请填写这一项
 refusal-text-too-long = 太长了，最多{ $max }个字
 refusal-text-control = 里面有看不见的符号，请重写一下

@@ -52,7 +52,6 @@ operated-part-wechat = 微信消息发不出去
 operator-clock-waits = 到期计票、删除、上报和每日签名都已暂停。日期错了，请改服务器的时钟；日期没错，请在这里确认。
 operator-day = 今天是哪天（请看日历）
 operator-confirm-day = 确认日期
-operator-day-differs = 这和服务器的日期不一样。请先核对服务器的时钟。
 operator-account-refuses = 请到服务商那里查余额、密钥、签名和模板。再发成一条，这个提示会自动消失。
 operator-mended = 已经处理好了
 operator-done-mended = 已保存。暂停的事，十分钟内继续。

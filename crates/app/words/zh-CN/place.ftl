@@ -138,7 +138,6 @@ succession-remark = 和实际对不上的地方
 succession-remark-hint = 都对得上就空着。乡镇看得到。不要写村民的名字。
 succession-confirm = 核对过了，接收
 succession-witnessed = 乡镇已监交
-succession-changed = 清单刚才有变动，请再看一遍。
 refusal-succession-vote = 这里还有会没开完，或者票没投完（{ $task } { $matter }）。中途不能改变谁有份，请等它结束。
 refusal-succession-not-now = 这份清单现在不该由您签字。
 succession-running = 这些结束以后才能合并

@@ -24,6 +24,7 @@ use crate::{refusals, text};
 
 refusals! {
     pub enum JobRefusal {
+        CommitteeOnly => Forbidden("job-committee-only"),
         Amount { field: &'static str } => Invalid("refusal-doorstep-amount").field(*field),
         NoDay => Invalid("field-day-empty").field("due"),
         NeedsThresholds => Conflict("refusal-doorstep-closed").field("estimate"),
@@ -87,6 +88,13 @@ pub enum Mandate {
         most: Option<Fen>,
         is_final: bool,
     },
+}
+
+impl Mandate {
+    /// Only somebody who may plan projects carries out a resolution.
+    pub const fn check_can_be_used(self, may_plan: bool) -> Result<(), JobRefusal> {
+        if matches!(self, Self::Resolution { .. }) && !may_plan { Err(JobRefusal::CommitteeOnly) } else { Ok(()) }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -174,3 +174,17 @@ impl Auditable for Cashbook {
         }
     }
 }
+
+impl Cashbook {
+    pub fn opened_after_works_began(&self, project: &Project) -> bool {
+        project.begun_on.is_some_and(|day| day <= self.opened_on)
+    }
+
+    /// Checks what an older project is said to have spent before the book was opened.
+    pub fn check_spent_before_opening(&self, project: &Project, spent: Fen) -> Result<(), CashRefusal> {
+        if spent > Fen::default() && !self.opened_after_works_began(project) {
+            return Err(CashRefusal::SpentBeforeBegin);
+        }
+        if spent > project.budget.total_money() { Err(CashRefusal::SpentOverBudget) } else { Ok(()) }
+    }
+}

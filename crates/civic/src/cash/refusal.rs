@@ -10,6 +10,12 @@ use crate::time::Day;
 refusals! {
     /// Why the cash book refuses an operation.
     pub enum CashRefusal {
+        /// The project is older than the book, and has not been taken in.
+        ProjectOutside { can_come_in: bool } => Conflict(if *can_come_in { "bill-project-outside" } else { "bill-project-ended-outside" }),
+        SpentBeforeBegin => Invalid("cash-take-in-not-begun").field("amount"),
+        SpentOverBudget => Invalid("cash-take-in-over-budget").field("amount"),
+        /// The corrected opening would take back money that has been spent since.
+        OpeningUsed => Invalid("cash-take-in-used").field("amount"),
         /// The village or the project has no cash book.
         NoBook => Conflict("refusal-cash-no-book"),
         /// The legal body already has a cash book.

@@ -138,6 +138,9 @@ impl HasPersonalData for Panel {
 
 refusals! {
     pub enum PanelRefusal {
+        BeforeDraw => Invalid("panel-before-draw").field("held_on"),
+        /// The committee learns who was drawn, and could then print a card for one of them.
+        SignInTooNew => Forbidden("panel-sign-in-too-new"),
         /// Too few or too many seats.
         Seats => Invalid("refusal-panel-seats").field("seats").values(least = SEAT_COUNT_BOUNDS.0, most = SEAT_COUNT_BOUNDS.1),
         /// The volunteering deadline is in the past or too far ahead, or the draw is not after it.
@@ -187,6 +190,17 @@ crate::steps! {
         if panel.state != PanelState::Booked => State { state: panel.state },
         if today < panel.draw_on => NotToday { day: panel.draw_on };
     Sit(HoldTalk) | Replace(KeepPanel) | Clear(Operate): if panel.state != PanelState::Drawn => State { state: panel.state };
+}
+
+impl Panel {
+    pub fn check_sitting_day(&self, day: Day) -> Result<(), PanelRefusal> {
+        if self.drawn.is_some_and(|(_, drawn)| drawn <= day) { Ok(()) } else { Err(PanelRefusal::BeforeDraw) }
+    }
+
+    /// `since` is the day from which the member's phone or card has acted for them.
+    pub fn check_sign_in_day(&self, since: Option<Day>) -> Result<(), PanelRefusal> {
+        if since.is_some_and(|day| day <= self.until) { Ok(()) } else { Err(PanelRefusal::SignInTooNew) }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -78,6 +78,10 @@ pub struct DiscussionPoint {
 refusals! {
     #[derive(Copy)]
     pub enum DiscussionPointRefusal {
+        /// A panel's advice or an open difference has its answer already.
+        Answered => Conflict("finding-answered"),
+        /// An organisation's own talk promises for nobody else.
+        PromisesForItself => Invalid("talk-promises-for-itself").field("taken_by"),
         /// The meeting was cancelled.
         Meeting { state: MeetingState } => Conflict("refusal-point-meeting").values(state),
         /// The matter is not on the meeting's agenda.

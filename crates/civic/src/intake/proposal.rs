@@ -64,6 +64,15 @@ pub struct Proposal {
 refusals! {
     #[derive(Copy)]
     pub enum ProposalRefusal {
+        /// Residents propose only for their own hamlet or village.
+        NotOwnPlace => Forbidden("proposal-other-place"),
+        EnoughToday => Forbidden("proposal-enough-today"),
+        NamesStaff => Invalid("proposal-names-staff").field("named"),
+        AboutStaff => Invalid("proposal-about-staff").field("anyway"),
+        /// A merge would quote the proposer with another's words, and a complaint leaves the village.
+        Stays => Conflict("proposal-stays"),
+        NotCorrectable => Conflict("proposal-not-correctable"),
+        KeepWords => Invalid("proposal-keep-words").field("title"),
         Reviewed => Conflict("refusal-proposal-reviewed"),
         /// This level may not decline it, or not decide its appeal.
         Level => Forbidden("refusal-proposal-level"),
@@ -89,6 +98,15 @@ crate::steps! {
         if proposal.words.is_empty() => NoAppeal;
     Support(SayWeToo): if !proposal.is_shown() || proposal.checked.is_some() || today > proposal.last_support_day() => Closed;
     CheckNames(StepIn): if !proposal.awaits_name_check() => Reviewed;
+}
+
+/// A text about staff goes without a name, and only after its author was offered the township instead.
+pub const fn check_text_about_staff(is_named: bool, insists: bool) -> Result<(), ProposalRefusal> {
+    match (is_named, insists) {
+        (true, _) => Err(ProposalRefusal::NamesStaff),
+        (false, false) => Err(ProposalRefusal::AboutStaff),
+        (false, true) => Ok(()),
+    }
 }
 
 pub const fn round_down_to_fives(n: i64) -> i64 {

@@ -101,6 +101,13 @@ pub struct AccountResidentLink {
 refusals! {
     #[derive(Copy)]
     pub enum AccountRefusal {
+        /// Families share phones, so a WeChat account may be linked to a relative's account.
+        WechatTaken => Conflict("wechat-taken"),
+        /// A restore lost the step that ended this access.
+        AccessHeld => Forbidden("refusal-access-held"),
+        /// The card or phone cannot have written the row, and may be in the committee's hands.
+        OtherSignIn => Forbidden("refusal-other-sign-in"),
+        FollowsTooMany => Conflict("follow-too-many"),
         /// The input is not a mobile number.
         Phone => Invalid("refusal-account-phone").field("phone"),
         /// The user name is too short, or has characters other than letters, digits, `.`, `-` and `_`.

@@ -78,6 +78,10 @@ impl HasPersonalData for Consent {
 refusals! {
     #[derive(Copy)]
     pub enum ConsentRefusal {
+        NotOnRoll => Forbidden("relative-not-on-roll"),
+        OwnPhone => Invalid("relative-own-phone").field("phone"),
+        AlreadyRelative => Invalid("relative-already").field("phone"),
+        TooManyRelatives => Conflict("relative-too-many").field("phone"),
         /// The consent is already withdrawn.
         Withdrawn => Conflict("refusal-consent-withdrawn"),
         /// The person has no valid consent for this helper.
@@ -95,6 +99,19 @@ refusals! {
         /// The errand is done, or its consent has expired.
         ErrandOver => Conflict("refusal-consent-errand-over"),
     }
+}
+
+const RELATIVES_MAX: usize = 3;
+
+/// `named` are the relatives whom the resident with the account `own` has named before.
+pub fn check_new_relative(relative: AccountId, own: AccountId, named: &[AccountId]) -> Result<(), ConsentRefusal> {
+    if relative == own {
+        return Err(ConsentRefusal::OwnPhone);
+    }
+    if named.contains(&relative) {
+        return Err(ConsentRefusal::AlreadyRelative);
+    }
+    if named.len() < RELATIVES_MAX { Ok(()) } else { Err(ConsentRefusal::TooManyRelatives) }
 }
 
 #[derive(Clone, Copy, Debug)]

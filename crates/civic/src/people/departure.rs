@@ -45,7 +45,12 @@ impl DepartureReason {
     /// Returns the memberships that end. A fixed term that would run on ends too.
     pub fn end_memberships(self, all: &[Membership], until: Day) -> Result<Vec<Membership>, MembershipRefusal> {
         let runs_on = |one: &Membership| one.until.is_none_or(|last| until < last && one.from <= until);
-        all.iter().filter(|one| self.ends(one.kind) && runs_on(one)).map(|one| one.end(until)).collect()
+        let ended: Vec<Membership> = all
+            .iter()
+            .filter(|one| self.ends(one.kind) && runs_on(one))
+            .map(|one| one.end(until))
+            .collect::<Result<_, _>>()?;
+        if ended.is_empty() { Err(MembershipRefusal::AlreadyDeparted) } else { Ok(ended) }
     }
 
     pub fn check_can_be_entered(

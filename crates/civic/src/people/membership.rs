@@ -84,6 +84,8 @@ impl HasPersonalData for Membership {
 refusals! {
     #[derive(Copy)]
     pub enum MembershipRefusal {
+        /// A move ends nothing more, but a death may.
+        AlreadyDeparted => Invalid("departure-already").field("why"),
         /// An owner has no area, or a non-owner has one.
         Area => Invalid("refusal-membership-area").field("area").values(max = OWNER_AREA_CM2_MAX / 10_000),
         /// The basis does not fit the kind: `Elected` and `Office` are required for representatives and invalid for all

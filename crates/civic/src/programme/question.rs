@@ -99,6 +99,8 @@ impl HasPersonalData for Question {
 refusals! {
     #[derive(Copy)]
     pub enum QuestionRefusal {
+        /// Nobody answers a question that names them.
+        HandlerNamed => Forbidden("named-staff-handler"),
         /// The telephone number is invalid.
         Phone => Invalid("refusal-question-phone").field("phone"),
         /// The date of receipt is in the future.

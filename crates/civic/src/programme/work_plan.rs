@@ -129,6 +129,8 @@ pub struct Task {
 refusals! {
     #[derive(Copy)]
     pub enum TaskRefusal {
+        /// No record has a word in common with the task, and nobody has said that they fit.
+        EvidenceDoubtful => Invalid("task-evidence-doubtful").field("fits"),
         /// The deadline is outside the programme's period.
         Outside { from: Day, until: Day } => Invalid("refusal-task-outside").field("due").values(from, until),
         /// A village's task must name the paying office (Villagers' Committees Law art. 43: tasks handed to villages

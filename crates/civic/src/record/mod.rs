@@ -23,3 +23,11 @@ pub use seal::{
     ExportedEntry, SealHash, SealScheme, compute_seal, entry_digest, hash_matter_id, matter_hash_if_vote_count,
     sha256_concat,
 };
+
+crate::refusals! {
+    /// Why an entry has no proof.
+    pub enum ProofRefusal {
+        NotClosed => Conflict("proof-not-closed"),
+        Altered => Conflict("proof-altered"),
+    }
+}

@@ -6,6 +6,7 @@
 
 use crate::id::{CaseId, MatterId};
 use crate::lifecycle::matter::Matter;
+use crate::people::standing::StaffRole;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -71,6 +72,7 @@ pub struct CaseStudy {
 refusals! {
     /// Why writing or publishing a case is refused.
     pub enum CaseStudyRefusal {
+        CommitteeCorrects => Forbidden("case-committee-corrects"),
         /// The matter already has a case study.
         There => Conflict("refusal-case-there"),
         /// The edition is not a draft.
@@ -89,6 +91,16 @@ crate::steps! {
     CaseStep for CaseStudy(case) -> CaseStudyRefusal;
     Edit(WriteCase) | Publish(WriteCase): if case.state != CaseStudyState::Draft => NotDraft;
     Correct(WriteCase): if case.state != CaseStudyState::Published => NotPublished;
+}
+
+/// An organisation may draft a case. Once it is published, only the committee corrects it.
+pub fn check_author(role: Option<StaffRole>, last: Option<&CaseStudy>) -> Result<(), CaseStudyRefusal> {
+    let is_published = last.is_some_and(|case| case.state != CaseStudyState::Draft);
+    if is_published && role == Some(StaffRole::Organisation) {
+        Err(CaseStudyRefusal::CommitteeCorrects)
+    } else {
+        Ok(())
+    }
 }
 
 /// Checks that the matter's "share" stage is open. A finished stage is accepted too if the matter is public and not

@@ -16,7 +16,7 @@ use uuid::Uuid;
 pub struct SignInMethodLinkedSince {
     /// The day on which the phone was linked or the last card was used. `None` if a newer card has been used since this
     /// session began, because all of a resident's cards open the same account.
-    day: Option<Day>,
+    pub day: Option<Day>,
     /// The id of that event's audit log entry. Ids sort by creation time, which breaks ties within a day.
     entry: Option<Uuid>,
     /// For a card: the day since which the resident has a phone.

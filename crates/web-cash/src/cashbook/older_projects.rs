@@ -80,7 +80,7 @@ pub(crate) fn refuse_project_outside_books(tx: &mut Tx<'_>, book: &Cashbook, id:
         return Ok(());
     }
     let can_come_in = list_older_projects(tx, book)?.iter().any(|older| older.id == id);
-    Err(Error::invalid(if can_come_in { "bill-project-outside" } else { "bill-project-ended-outside" }, None))
+    Err(CashRefusal::ProjectOutside { can_come_in }).refuse_as_unprocessable()
 }
 
 pub(super) async fn add_project_to_cashbook(
@@ -95,14 +95,10 @@ pub(super) async fn add_project_to_cashbook(
         let listed =
             list_older_projects(uow.tx, book)?.into_iter().find(|one| one.id == id && (asks || !one.is_in_book));
         let (is_in_book, one) = (listed.ok_or(CashRefusal::TakenIn).refuse()?.is_in_book, uow.get(id)?);
-        let had_begun = one.begun_on.is_some_and(|day| day <= book.opened_on);
+        let had_begun = book.opened_after_works_began(&one);
         let typed = if !had_begun && form.value("amount").trim().is_empty() { "0" } else { form.value("amount") };
-        let refuse = |key| Error::invalid(key, Some("amount"));
-        let spent = match Fen::parse_yuan(typed).ok_or_else(|| refuse("cash-open-amount-wrong"))? {
-            sum if !had_begun && sum > Fen::default() => return Err(refuse("cash-take-in-not-begun")),
-            sum if sum > one.budget.total_money() => return Err(refuse("cash-take-in-over-budget")),
-            sum => sum,
-        };
+        let spent = Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("amount")))?;
+        book.check_spent_before_opening(&one, spent).refuse()?;
         if asks && !matches!(form.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }
@@ -114,13 +110,19 @@ pub(super) async fn add_project_to_cashbook(
         };
         let input = cashbook::ProjectOpeningInput { spent, advanced, is_outside_opening: form.has_value("apart", "1") };
         cashbook::add_begun_project_to_book(uow, book, &one, input)?.map_err(|refusal| match refusal {
-            CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => refuse("cash-take-in-used"),
+            CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } if is_in_book => {
+                Error::refused(&CashRefusal::OpeningUsed)
+            }
             CashRefusal::PurseShort { .. } | CashRefusal::CellShort { .. } => {
                 Error::refused(&CashRefusal::NotInOpening)
             }
             other => Error::refused(&other),
         })?;
-        if uow.written_audit_entries().is_empty() { Err(refuse("cash-take-in-unchanged")) } else { Ok(()) }
+        if uow.written_audit_entries().is_empty() {
+            Err(Error::invalid("cash-take-in-unchanged", Some("amount")))
+        } else {
+            Ok(())
+        }
     })
     .await
 }

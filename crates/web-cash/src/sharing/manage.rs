@@ -4,9 +4,9 @@ use super::{DistributionData, load_distribution};
 use crate::multi_form::MultiFormState;
 use accounting::sharing::distribution::{DistributionState, DistributionStep};
 use accounting::sharing::holding::format_hundredths;
-use accounting::sharing::payout::{LineState, PayoutLine};
+use accounting::sharing::payout::{self, LineState, PayoutLine};
+use app::cash::sharing;
 use app::cash::sharing_motion::{check_motion_adopts_plan, format_motion};
-use app::cash::{payout, sharing};
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -119,7 +119,7 @@ pub(super) async fn build_manage_page(
         Some(w.t2(
             "sharing-resolution-unfit",
             "text",
-            &w.format_title(it),
+            w.format_title(it),
             "why",
             w.refusal_message(&check_motion_adopts_plan(one, &it.bare_text).err()?, &today),
         ))
@@ -180,7 +180,7 @@ pub(super) async fn build_manage_page(
         bases: vec![("total".to_owned(), w.t("sharing-base-total")), ("share".to_owned(), w.t("sharing-base-share"))],
         resolutions: resolutions
             .iter()
-            .map(|it| (it.id.to_string(), w.join_list(&[&w.format_day(&it.resolved_on, &today), &w.format_title(&it)])))
+            .map(|it| (it.id.to_string(), w.join_list(&[&w.format_day(&it.resolved_on, &today), &w.format_title(it)])))
             .collect(),
         tills: tills
             .iter()

@@ -1,9 +1,8 @@
 //! The pages for sharing a year's proceeds: the register of shares, the plan, and the payout.
 
 use accounting::sharing::distribution::{Distribution, DistributionState};
-use accounting::sharing::payout::PayoutLine;
+use accounting::sharing::payout::{self, PayoutLine};
 use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
-use app::cash::payout;
 use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
 use civic::cash::bill::{Bill, BillState};

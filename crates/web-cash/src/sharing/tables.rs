@@ -3,9 +3,8 @@
 use super::register::describe_certificate;
 use super::{DistributionData, load_distribution};
 use accounting::sharing::holding::Holding;
-use accounting::sharing::payout::PayoutLine;
+use accounting::sharing::payout::{PayoutLine, require_signed};
 use app::cash::load::CashbookWithPlace;
-use app::cash::payout;
 use app::{Error, Locale, OrRefuse, Result, cells};
 use askama::Template;
 use axum::extract::Path;
@@ -216,9 +215,7 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
         .await;
     }
     data.one.check_may_pay(data.verdict).refuse()?;
-    if !data.bill.as_ref().is_some_and(payout::is_payable) {
-        return Err(Error::invalid("sharing-sign-first", None));
-    }
+    require_signed(data.bill.clone()).refuse_as_unprocessable()?;
     if data.awaits_bank {
         return Err(Error::refused(&civic::cash::bill::BillRefusal::BankUnchecked));
     }

@@ -61,7 +61,7 @@ async fn build_page(
         resolutions
             .iter()
             .filter(|_| is_advice)
-            .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", w.format_title(&own)))),
+            .map(|own| (own.motion.to_string(), w.t1("finding-resolved", "text", w.format_title(own)))),
     );
     Ok(Page(AnswerPage {
         layout: PageLayout::for_place(ctx, &about.ancestors),
@@ -157,7 +157,7 @@ pub(super) async fn answer_finding(
         let found = load_findings(uow.tx, about.matter.id, &w, uow.today)?
             .into_iter()
             .find(|one| one.key == key && one.awaits_answer);
-        match found.ok_or_else(|| Error::invalid("finding-answered", None))?.source {
+        match found.ok_or_else(|| Error::refused(&civic::decide::point::DiscussionPointRefusal::Answered))?.source {
             FindingSource::Advice(one) => answer_advice(uow, *one, answer.clone()),
             FindingSource::Statement(of, one) => answer_difference(uow, &of, &one, answer.clone()),
         }?;

@@ -84,7 +84,7 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     };
     let done = write_unless_duplicate_text(&ctx, role, true, &fields, stands, move |uow| {
         if app::decide::reach::has_unlisted_proposal(uow.tx, own, day)? {
-            return Err(Error::invalid("proposal-list-first", None));
+            return Err(Error::refused(&MotionRefusal::ProposalUnlisted));
         }
         let option = chosen.map(|id| uow.get(id)).transpose()?;
         if option.as_ref().is_some_and(|o| o.matter != own) {

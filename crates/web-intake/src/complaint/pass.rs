@@ -58,8 +58,7 @@ pub(crate) fn save_escalation(
     let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
     let new = escalate_need(old, to, compute_reply_deadline(rules, &path, uow.today), uow.today).refuse()?;
 
-    // A need that goes to an empty desk would be buried there.
     let desk = load_presence(uow.tx, &ancestors, uow.today)?.find_complaint_desk(to);
-    let desk = desk.ok_or_else(|| Error::invalid("complaint-nobody", Some("desk")))?;
+    let desk = desk.ok_or(NeedRefusal::EmptyDesk).refuse()?;
     Ok(store::intake::escalation::save_and_log(uow, &Need { desk, ..new })?)
 }

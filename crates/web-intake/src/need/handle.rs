@@ -21,14 +21,13 @@ use civic::id::{AccountId, MatterId, NeedId};
 use civic::intake::answer::AnswerDelivery;
 use civic::intake::need::{
     AdoptionDecision, AnswerForm, Need, NeedRefusal, NeedState, PriorityReason, TriageDecision, TriageForm,
-    triage_need as sorted,
+    check_danger_is_settled, triage_need as sorted,
 };
 use civic::intake::referral::HandlingParty;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, Matter, merge_matters as merged};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
-use civic::refusal::Refuse;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::intake::referral::{TicketId, forward_ticket, load_ticket, merge_and_transfer_referral};
@@ -179,9 +178,8 @@ pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, f
         if ["reply", "reason", "due", "doer", "is_done"].iter().all(|name| typed.value(name).trim().is_empty()) {
             return Ok(format!("/needs/{id}?done=sorted"));
         }
-        // An answer would end the referral that this form has just made.
         if office.is_some() {
-            return Err(Error::invalid("needs-reply-referred", Some("reply")));
+            return Err(NeedRefusal::AnswersReferred).refuse();
         }
         save_answer(uow, &app, id, &typed, due)?;
         Ok(format!("/needs/{id}?done=answered"))
@@ -212,10 +210,7 @@ pub(super) async fn escalate_to_higher_office(
         if is_restricted(&need) && !may_read_private_parts(&own, &need, &path) {
             return Err(Error::NotFound);
         }
-        // As a complaint it would leave supervision's count, and could no longer become public.
-        if need.needs_own_answer() && role == Some(StaffRole::Committee) {
-            return Err(Error::invalid("refusal-need-came-back", Some("desk")));
-        }
+        need.check_can_be_passed_up_by(role).refuse_as_unprocessable()?;
 
         pass::save_escalation(uow, &rules, &need, pass::parse_handling_level(&typed)?)?;
         Ok("/needs?done=passed".to_owned())
@@ -339,14 +334,8 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
     let number = match typed.map(PublicNumber::parse) {
         Some(Ok(number)) => number,
         Some(Err(refusal)) => {
-            return show_form_errors(
-                &ctx,
-                id,
-                NeedFormKind::Merge,
-                &fields,
-                Error::invalid(refusal.key(), Some("number")),
-            )
-            .await;
+            return show_form_errors(&ctx, id, NeedFormKind::Merge, &fields, Error::refused_at(&refusal, "number"))
+                .await;
         }
         None => {
             return show_form_errors(
@@ -372,9 +361,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
             return Err(Error::Forbidden);
         }
 
-        if need.needs_own_answer() {
-            return Err(Error::invalid("refusal-need-came-back", Some("number")));
-        }
+        need.check_can_be_merged().refuse_as_unprocessable()?;
 
         // A need that was passed on in private can turn out to be a public matter's.
         let before = uow.get(need.matter)?;
@@ -406,10 +393,8 @@ fn save_answer(
     typed: &FormState,
     due: Option<Day>,
 ) -> Result<()> {
-    // Without a day, the answer would take words of danger off every desk.
-    if typed.has_value("asks_safe", "1") && due.is_none() && !typed.has_value("safe", "1") {
-        return Err(Error::invalid("needs-danger-unsettled", Some("safe")));
-    }
+    check_danger_is_settled(typed.has_value("asks_safe", "1"), due, typed.has_value("safe", "1")).refuse()?;
+
     let form = AnswerForm {
         reply: typed.value("reply"),
         adoption: AdoptionDecision::parse(typed.value("adoption")),

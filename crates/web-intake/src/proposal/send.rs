@@ -5,7 +5,7 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{IdeaId, MatterId, PlaceId};
-use civic::intake::proposal::{PROPOSALS_PER_DAY_MAX, Proposal, ProposalKind};
+use civic::intake::proposal::{PROPOSALS_PER_DAY_MAX, Proposal, ProposalKind, ProposalRefusal};
 use civic::lifecycle::code::PublicNumber;
 use civic::people::place::{Place, find_village};
 use civic::people::standing::Visibility;
@@ -57,7 +57,7 @@ async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalT
             .cloned()
             .collect();
         if places.is_empty() {
-            return Err(Error::invalid("proposal-other-place", None));
+            return Err(ProposalRefusal::NotOwnPlace).refuse_as_unprocessable();
         }
         Ok(ProposalTarget { kind, matter, varies, about, ancestors, places })
     })
@@ -102,13 +102,14 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
     build_page(&ctx, &target, form).render_ok()
 }
 
-/// A text about staff goes without a name, and only after its author was offered the township instead.
 fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, form: &FormState) -> Result<()> {
     let staff = store::people::standing::list_village_staff_names(tx, village, one.since)?;
     match app::intake::need::find_named_post(&format!("{}\n{}", one.title, one.words), &staff) {
-        Some(_) if form.has_value("named", "1") => Err(Error::invalid("proposal-names-staff", Some("named"))),
-        Some(_) if !form.has_value("anyway", "1") => Err(Error::invalid("proposal-about-staff", Some("anyway"))),
-        _ => Ok(()),
+        Some(_) => {
+            civic::intake::proposal::check_text_about_staff(form.has_value("named", "1"), form.has_value("anyway", "1"))
+                .refuse()
+        }
+        None => Ok(()),
     }
 }
 
@@ -135,7 +136,7 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut form: FormState) ->
             one.check_differs_from(&super::load_shown_proposal(uow.tx, id)?.noun.1).refuse()?;
         }
         if !store::limit::try_consume_attempt(uow.tx, &limited, uow.now, DAY_MS, PROPOSALS_PER_DAY_MAX)? {
-            return Err(Error::invalid("proposal-enough-today", None));
+            return Err(ProposalRefusal::EnoughToday).refuse();
         }
         check_text_about_staff(uow.tx, village, &one, &typed)?;
         let name = named.map(|who| uow.get(who)).transpose()?.map(|who| who.name);

@@ -316,10 +316,6 @@ pub(super) async fn record_departure(
         reason.check_can_be_entered(departure::find(uow.tx, id)?.as_ref(), until, uow.today).refuse()?;
 
         let ended = reason.end_memberships(&membership::list_by_resident(uow.tx, id)?, until).refuse()?;
-        if ended.is_empty() {
-            return Err(Error::invalid("departure-already", Some("why")));
-        }
-
         for one in &ended {
             uow.update(one, AuditVerb::End)?;
         }

@@ -4,6 +4,7 @@ use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::ResidentId;
+use civic::people::account::AccountRefusal;
 use civic::people::standing::Visibility;
 use store::UnauditedWriteReason;
 use store::people::{account, session};
@@ -63,7 +64,7 @@ pub(super) async fn select_resident(ctx: RequestContext, fields: FormState) -> R
             // Gives 404 for a resident who is not linked to the account.
             let chosen = account.select_acting_resident(resident, &links, own.today).map_err(|_| Error::NotFound)?;
             if store::restore::held_access::list_holders(tx, account.id.uuid())?.contains(&chosen.uuid()) {
-                return Err(Error::invalid("refusal-access-held", None));
+                return Err(Error::from_refusals(&[AccountRefusal::AccessHeld]));
             }
 
             session::set_acting_resident(tx, signed.session.hash, Some(chosen), None)?;

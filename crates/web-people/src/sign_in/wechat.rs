@@ -13,6 +13,7 @@ use axum::response::{IntoResponse, Response};
 use civic::hex::encode_hex;
 use civic::id::AccountId;
 use civic::people::account::AccountKind;
+use civic::people::account::AccountRefusal;
 use civic::people::sign_in::{SessionLifetime, hmac_length_prefixed_parts};
 use civic::people::standing::Visibility;
 use store::UnauditedWriteReason;
@@ -96,9 +97,8 @@ async fn complete_flow(ctx: &RequestContext, openid: String, back: Option<String
             .encrypt(&key, &id.to_string(), &openid, &mut ctx.app.entropy())
             .ok_or(Error::Malformed)?;
         ctx.write_transaction(None, UnauditedWriteReason::Session, move |uow| {
-            // Families share phones.
             if wechat_link::find_account(uow.tx, hash)?.is_some_and(|(other,)| other != id) {
-                return Err(Error::invalid("wechat-taken", None));
+                return Err(Error::from_refusals(&[AccountRefusal::WechatTaken]));
             }
             Ok(wechat_link::replace(uow.tx, id, hash, &sealed, uow.today)?)
         })

@@ -7,7 +7,7 @@ use super::{ScanBatchState, check_photos_unchanged, hash_batch_photos, refusal_m
 use accounting::sharing::distribution::Distribution;
 use accounting::sharing::payout::LineState;
 use app::cash::payout::{Batch, send_batch};
-use app::{Error, Locale, OrRefuse, Result};
+use app::{Locale, OrRefuse, Result};
 use axum::response::Response;
 use civic::cash::till::CashOrBankKind;
 use civic::pile::{ScannedSheetPhoto, TickBoxMark, check_fully_reviewed};
@@ -98,18 +98,13 @@ pub(super) async fn confirm_page(
             let boxes = store::cash::till::list_by_book(uow.tx, one.cashbook)?
                 .into_iter()
                 .filter(|it| it.kind == CashOrBankKind::CashBox);
-            let fullest = boxes
-                .map(|it| {
-                    (
-                        balances
-                            .account_and_fund_balance(civic::cash::movement::AccountFundPair { till: it.id, purse }),
-                        it.id,
-                    )
-                })
-                .max();
-            let (_, till) = fullest
-                .filter(|(there, _)| there.as_i64() > 0)
-                .ok_or_else(|| Error::invalid("sharing-no-cash", None))?;
+            let boxes = boxes.map(|it| {
+                (
+                    balances.account_and_fund_balance(civic::cash::movement::AccountFundPair { till: it.id, purse }),
+                    it.id,
+                )
+            });
+            let till = accounting::sharing::payout::choose_cash_box(boxes).refuse()?;
             let paid = send_batch(uow, &rules, one, &Batch { numbers, till, day, reference: None })?;
             uow.update(&paid, civic::record::AuditVerb::Change)?;
         }

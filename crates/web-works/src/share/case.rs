@@ -7,9 +7,9 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::people::standing::{Action, StaffRole};
+use civic::people::standing::{Action};
 use civic::record::{AuditVerb, EntityKind};
-use civic::share::case::{self as law, CaseStep, CaseStudyForm};
+use civic::share::case::{CaseStep, CaseStudyForm, self as law};
 use civic::stage::{Stage, StageCondition};
 use civic::steps::Steps;
 use store::share::case;
@@ -107,6 +107,8 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
             let written = idempotent_write(&ctx, role, &f, move |uow| {
                 let own = uow.enter_stage(id, Stage::Share)?.refuse()?;
                 let there = case::list_by_matter(uow.tx, id)?;
+                law::check_author(role, there.last()).refuse()?;
+
                 let fresh = uow.new_id();
                 match there.last() {
                     None => {
@@ -118,9 +120,6 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                         let edited = last.edit(story.clone()).refuse()?;
                         uow.update(&edited, AuditVerb::Change)?;
                         Ok(to.clone())
-                    }
-                    Some(_) if role == Some(StaffRole::Organisation) => {
-                        Err(Error::invalid("case-committee-corrects", None))
                     }
                     Some(last) => {
                         let with = (fresh, uow.now, uow.today);

@@ -2,6 +2,7 @@
 
 use crate::RequestContext;
 use crate::parts::sign_in_age::{SignInMethodLinkedSince, check_sign_in_may_change_setting};
+use app::OrRefuse;
 use app::decide::panel::lottery::CandidateLists;
 use app::{Error, Result};
 use civic::decide::panel::Panel;
@@ -31,5 +32,5 @@ pub fn check_sign_in_predates_draw(tx: &mut Tx<'_>, ctx: &RequestContext, one: &
         ctx.signed.as_ref().ok_or(Error::SignIn)?,
         ctx.require_acting_resident_id()?,
     )?;
-    if age.is_newer_than(one.until) { Err(Error::invalid("panel-sign-in-too-new", None)) } else { Ok(()) }
+    one.check_sign_in_day(age.day).refuse_as_unprocessable()
 }

@@ -4,7 +4,7 @@
 use crate::RequestContext;
 use app::{Error, Result};
 use civic::build::contribution::{Contribution, ContributionChannel};
-use civic::people::account::AccountKind;
+use civic::people::account::{AccountKind, AccountRefusal};
 use civic::time::{Day, Timestamp};
 use civic::title::Title;
 use store::people::account;
@@ -61,7 +61,7 @@ pub fn check_sign_in_may_change_setting(tx: &mut Tx<'_>, ctx: &RequestContext) -
 }
 
 fn refuse_other_sign_in() -> Result<()> {
-    Err(Error::invalid("refusal-other-sign-in", None))
+    Err(Error::from_refusals(&[AccountRefusal::OtherSignIn]))
 }
 
 /// An id begins with its day (decision 0155). One of the first release is a UUIDv7, and begins with its millisecond.

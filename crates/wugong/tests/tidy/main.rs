@@ -19,6 +19,7 @@ mod embedded;
 mod few;
 mod forbidden;
 mod glossary;
+mod handlers;
 mod laws;
 mod layers;
 mod limits;

@@ -4,7 +4,7 @@
 pub mod lottery;
 pub mod timeline;
 
-use crate::{App, Error, Locale, OrRefuse, Result};
+use crate::{App, Locale, OrRefuse, Result};
 use civic::decide::meeting::{InformalMeetingFormat, Meeting, draft_informal_meeting};
 use civic::decide::panel::{Panel, PanelSitting, PanelState};
 use civic::decide::point::{DiscussionPoint, PanelAdvice, create_discussion_point};
@@ -53,9 +53,7 @@ pub fn save_sitting(
     points: &[(String, PanelAdvice)],
 ) -> Result<()> {
     let one = uow.get(sitting.panel)?;
-    if one.drawn.is_none_or(|(_, drawn)| day < drawn) {
-        return Err(Error::invalid("panel-before-draw", Some("held_on")));
-    }
+    one.check_sitting_day(day).refuse()?;
     let about = store::lifecycle::matter::get_following_merge(uow.tx, one.matter)?.id;
     let draft = draft_informal_meeting(uow.new_id(), one.place, vec![about], InformalMeetingFormat::Council, uow.now);
     let draft = Meeting {

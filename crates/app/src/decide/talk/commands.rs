@@ -66,7 +66,7 @@ pub fn add_discussion_point(
         if let Some(host) = meeting.organisation
             && !uow.get(host)?.is_called(&by)
         {
-            return Err(Error::invalid("talk-promises-for-itself", Some("taken_by")));
+            return Err(DiscussionPointRefusal::PromisesForItself).refuse();
         }
         one = law::assign_point_to_owner(&one, &meeting, by, said.due_on).refuse()?;
     }

@@ -1,6 +1,6 @@
 //! Makes the promise that a yes to a need stands for.
 
-use crate::{App, Error, Lang, OrRefuse, Result};
+use crate::{App, Lang, OrRefuse, Result};
 use civic::decide::promise::source::PromiseTerms;
 use civic::id::{NeedId, OrganisationId};
 use civic::intake::need::{AdoptionDecision, NeedEntryPoint};
@@ -48,7 +48,7 @@ pub fn promise_what_was_adopted(
     let made = store::decide::promise::source::sync_promise_with_answer(uow, &terms, matter.id)?;
 
     if is_done {
-        let own = uow.get(made.ok_or_else(|| Error::invalid("promise-answer-done-elsewhere", Some("is_done")))?)?;
+        let own = uow.get(made.ok_or(civic::decide::promise::PromiseRefusal::DoneElsewhere).refuse()?)?;
         uow.update(
             &own.mark_done(&app.locale(Lang::Zh).t("promise-done-at-answer"), None, uow.today).refuse()?,
             AuditVerb::End,

@@ -5,6 +5,7 @@ use crate::{App, Error, Result};
 use civic::hex::encode_hex;
 use civic::id::{MatterId, MonthEndId};
 use civic::record::EntityKind;
+use civic::record::ProofRefusal;
 use civic::record::given::{AuditEntryVisibility, classify_entry_visibility};
 use civic::rules::RuleRef;
 use civic::time::Day;
@@ -38,7 +39,7 @@ pub enum Proof {
 type Collected = Vec<(SealedValue, ProvenEntry)>;
 
 fn not_closed() -> Error {
-    Error::invalid("proof-not-closed", None)
+    Error::from_refusals(&[ProofRefusal::NotClosed])
 }
 
 fn describe_entry(tx: &mut Tx<'_>, stored: &StoredEntry) -> Result<(SealedValue, ProvenEntry)> {
@@ -139,7 +140,7 @@ impl PublicLog {
             let is_whole = Leaf::parse(&day.leaf).is_some_and(|leaf| leaf.root == tree.tree.root());
             for ((sealed, one), _) in collected.iter_mut().zip(&days).filter(|(_, own)| **own == index) {
                 let proof = format_proof(&sealed.value, &tree, (index, &day.leaf), &log, &checkpoint);
-                one.proof = proof.filter(|_| is_whole).ok_or_else(|| Error::invalid("proof-altered", None))?;
+                one.proof = proof.filter(|_| is_whole).ok_or_else(|| Error::from_refusals(&[ProofRefusal::Altered]))?;
             }
         }
         Ok(())

@@ -69,7 +69,6 @@ job-grounds-none = A job without cost can begin now. Up to { $cap } it needs a y
 job-grounds-talk = Up to { $cap } in all, a yard meeting's yes is enough. Its notes say:
 job-grounds-no-cap = A job without cost can begin now. The county has set no cap for small jobs, so any spending needs a vote.
 job-committee-only = After a vote, the committee arranges the job.
-job-twice = This job is arranged already.
 job-keeper = Who looks after it
 job-keeper-hint = Choose nobody if it needs no keeper of its own.
 job-beneficiaries = Who benefits

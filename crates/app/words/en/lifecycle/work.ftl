@@ -134,7 +134,6 @@ start-book-text = With a book, a job's cost gets its bill and appears in the fin
 start-no-book = This village keeps no book here
 start-no-book-note = Then leave the rest empty. You can open a book at any time.
 start-book-or-none = An account is entered below. To open the book, remove this tick. Otherwise clear the bank, digits and balance.
-start-nothing = Nothing is entered yet.
 wait-go-step-in = Answer or refer
 wait-go-collect = Start collecting
 wait-go-build = Go to building

@@ -87,7 +87,6 @@ activity-purpose-hint = For instance: showing old people how a phone works.
 activity-open-to = Who may come
 activity-matter = Which matter it helped
 activity-matter-hint = A public number like ZX-2026-017, where there is one.
-activity-matter-unknown = No public matter has this number
 activity-people = How many people came
 activity-people-hint = About.
 activity-organisations = How many organisations

@@ -282,7 +282,6 @@ departure-verdict-confirm = It is true
 departure-verdict-moved = Only moved: restore the membership
 departure-verdict-cancel = Not true: put them back on the roll
 departure-verdict-reviewed = Reviewed
-departure-none-chosen = Nothing is chosen, or the chosen entry has just changed. Look again.
 departure-already = They already did not live here on that day.
 departure-cancel = It was a mistake: put them back on the roll
 departure-stay = No, I still live here

@@ -7,7 +7,6 @@ staff-import-new = New accounts: { $n }
 staff-import-with-slips = Save, and print the password slips
 staff-import-document = Imported list of staff
 setup-import-existing = Already there, and left unchanged
-setup-import-nothing-new = There is nothing to add: it exists already, or nothing was chosen.
 row-error-place-outside = Row { $row }, column { $column }: "{ $found }" is not among your places, or not in this row's township.
 row-error-place-ambiguous = Row { $row }, column { $column }: several places are called "{ $found }". Add the column "township".
 row-error-name-repeated = Row { $row }: "{ $found }" already stands in row { $other }.

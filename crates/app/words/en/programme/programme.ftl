@@ -106,7 +106,6 @@ task-import-text = One task a row. It asks about names that it does not know. Ch
 task-import-hint = Columns: task, owner, due; optionally helpers, document, funding.
 task-import-row = Row { $row }: { $why }
 task-import-known = Rows that exist already and are left out: { $n }.
-task-import-too-many = A programme has at most 200 tasks.
 work-plan-import-new = New: { $n }
 row-error-whole-day = Row { $row }, column { $column }: “{ $found }” is no whole date. Write it as 2026-06-30.
 row-error-founded-later = Row { $row }, column { $column }: The founding day “{ $found }” has not come.

@@ -69,7 +69,6 @@ job-grounds-none = 不花钱的事可以直接办。{ $cap }以内的要屋场�
 job-grounds-talk = 合计{ $cap }以内的，屋场会同意就能办。会上记的是：
 job-grounds-no-cap = 不花钱的事可以直接办。县里还没有定小事限额，花钱的事都要开会表决。
 job-committee-only = 表决过的事，由村委会安排。
-job-twice = 这件事已经安排过了。
 job-keeper = 以后由谁管护
 job-keeper-hint = 不用另设管护人的，不选。
 job-beneficiaries = 谁受益

@@ -128,7 +128,6 @@ start-book-text = 建了账，办事的开支才能写报账单、进财务公�
 start-no-book = 本村不在这里记账
 start-no-book-note = 勾上的，下面不用填。以后想记，随时可以建账。
 start-book-or-none = 下面填了账户。要建账，请去掉这个勾；不建，请清空开户银行、账号和余额。
-start-nothing = 还没有填写任何内容。
 wait-go-step-in = 答复或转办
 wait-go-collect = 开始筹集
 wait-go-build = 去办共建

@@ -87,7 +87,6 @@ activity-purpose-hint = 比如：帮老人看手机、给井台量尺寸。
 activity-open-to = 参加范围
 activity-matter = 相关事项
 activity-matter-hint = 写事项编号，比如 ZX-2026-017。没有就空着。
-activity-matter-unknown = 没有公开的这个编号
 activity-people = 参加人数
 activity-people-hint = 大概数。
 activity-organisations = 参加的组织数

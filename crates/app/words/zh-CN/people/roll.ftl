@@ -279,7 +279,6 @@ departure-verdict-confirm = 属实
 departure-verdict-moved = 只是搬走了，恢复成员资格
 departure-verdict-cancel = 不属实，恢复在册
 departure-verdict-reviewed = 已核对
-departure-none-chosen = 一条也没选，或者选的那条刚有变动。请再看一遍。
 departure-already = 那天他已经不住在本村了。
 departure-cancel = 记错了，恢复在册
 departure-stay = 不对，我还住在这里

@@ -7,7 +7,6 @@ staff-import-new = 新开账号：{ $n }人
 staff-import-with-slips = 导入并打印设密码的纸条
 staff-import-document = 导入的干部名单
 setup-import-existing = 已经有的，不动
-setup-import-nothing-new = 没有要添的：已经有了，或者都没选。
 row-error-place-outside = 第{ $row }行第{ $column }列：您管的地方里没有“{ $found }”，或者它不在这一行写的乡镇。
 row-error-place-ambiguous = 第{ $row }行第{ $column }列：叫“{ $found }”的不止一个，请加一栏“乡镇”。
 row-error-name-repeated = 第{ $row }行：“{ $found }”在第{ $other }行写过了。

@@ -106,7 +106,6 @@ task-import-text = 一行一项任务。认不出的单位会问您。先看读�
 task-import-hint = 列：任务、牵头单位、完成时限；还可以有配合单位、依据、经费来源。
 task-import-row = 第{ $row }行：{ $why }
 task-import-known = 有{ $n }行已经有了，不再导入。
-task-import-too-many = 一个活动最多200项任务。
 work-plan-import-new = 新增{ $n }条
 row-error-whole-day = 第{ $row }行第{ $column }列：“{ $found }”不是完整的日期。请写年月日，比如2026-06-30。
 row-error-founded-later = 第{ $row }行第{ $column }列：成立日期“{ $found }”还没有到。

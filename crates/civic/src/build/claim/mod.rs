@@ -129,6 +129,7 @@ impl HasPersonalData for Claim {
 
 refusals! {
     pub enum ClaimRefusal {
+        NoUpkeepScheme => Invalid("upkeep-award-none"),
         /// The project is unpublished.
         Project { state: ProjectState } => Conflict("refusal-claim-project").values(state),
         /// A condition of the scheme does not hold.

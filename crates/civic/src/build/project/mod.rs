@@ -173,6 +173,8 @@ impl HasPersonalData for Project {
 
 refusals! {
     pub enum ProjectRefusal {
+        ResolutionHolds => Conflict("project-replace-needless"),
+        AboveNewResolution => Invalid("project-replace-above").field("resolution"),
         /// The matter has no valid resolution, and the requirement for one was not waived.
         NoResolution => Conflict("refusal-project-no-resolution").field("resolution"),
         /// Only matters of the kind `Works` have projects.

@@ -106,6 +106,8 @@ impl HasPersonalData for Motion {
 
 refusals! {
     pub enum MotionRefusal {
+        /// A backed proposal of the matter is not among its options yet.
+        ProposalUnlisted => Conflict("proposal-list-first"),
         /// An informal talk has no votes.
         Talk => Conflict("refusal-motion-talk"),
         /// The meeting is not open.

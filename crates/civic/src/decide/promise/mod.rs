@@ -96,6 +96,8 @@ pub struct Promise {
 refusals! {
     #[derive(Copy)]
     pub enum PromiseRefusal {
+        /// An earlier promise of the matter says as much, and is reported on by itself.
+        DoneElsewhere => Invalid("promise-answer-done-elsewhere").field("is_done"),
         /// The promise is not open.
         NotOpen { state: PromiseState } => Conflict("refusal-promise-not-open").values(state),
         /// Reporting "done" requires a note or a photo.

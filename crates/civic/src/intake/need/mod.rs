@@ -16,6 +16,7 @@ use crate::intake::referral::{self, ReferralStep};
 use crate::lifecycle::code::ReceiptCode;
 use crate::lifecycle::matter::{Category, Matter, MatterRefusal};
 use crate::people::standing::Action;
+use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing};
@@ -280,6 +281,12 @@ impl HasPersonalData for Need {
 
 refusals! {
     pub enum NeedRefusal {
+        /// An answer would end the referral that the same form makes.
+        AnswersReferred => Invalid("needs-reply-referred").field("reply"),
+        NeedsOwnAnswer(field: &'static str) => Conflict("refusal-need-came-back").field(*field),
+        DangerUnsettled => Invalid("needs-danger-unsettled").field("safe"),
+        /// A need that goes to an empty desk would be buried there.
+        EmptyDesk => Invalid("complaint-nobody").field("desk"),
         /// The need has no text, voice recording or photo.
         NothingSaid => Invalid("refusal-need-nothing-said").field("what"),
         /// The resident chose to be named but gave no name.
@@ -346,6 +353,27 @@ refusals! {
         Text(TextFieldError),
         /// The need's matter refuses the change.
         Matter(MatterRefusal),
+    }
+}
+
+/// Without a day, an answer would take words of danger off every desk.
+pub const fn check_danger_is_settled(
+    has_danger_words: bool,
+    due: Option<Day>,
+    is_safe: bool,
+) -> Result<(), NeedRefusal> {
+    if has_danger_words && due.is_none() && !is_safe { Err(NeedRefusal::DangerUnsettled) } else { Ok(()) }
+}
+
+impl Need {
+    /// As a complaint, a need that came back would leave supervision's count, and could no longer become public.
+    pub fn check_can_be_passed_up_by(&self, role: Option<StaffRole>) -> Result<(), NeedRefusal> {
+        let is_committee = role == Some(StaffRole::Committee);
+        if is_committee && self.needs_own_answer() { Err(NeedRefusal::NeedsOwnAnswer("desk")) } else { Ok(()) }
+    }
+
+    pub fn check_can_be_merged(&self) -> Result<(), NeedRefusal> {
+        if self.needs_own_answer() { Err(NeedRefusal::NeedsOwnAnswer("number")) } else { Ok(()) }
     }
 }
 

@@ -95,7 +95,7 @@ pub(super) async fn update_following(
             let phone = civic::text::parse_phone(typed.value("phone")).ok_or(AccountRefusal::Phone).refuse()?;
             tx.get(account)?.check_own_phone(&phone).refuse()?;
             if u32::try_from(follower::list_by_account(tx, account)?.len()) == Ok(FOLLOWED_MATTERS_MAX) {
-                return Err(Error::invalid("follow-too-many", None));
+                return Err(AccountRefusal::FollowsTooMany).refuse();
             }
             let told = describe_progress(tx, &user.app, &matter, user.today)?;
             follower::upsert(tx, &Follower { account, matter: matter.id, phone, told }, user.today)?;

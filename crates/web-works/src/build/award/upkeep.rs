@@ -197,7 +197,7 @@ pub(super) async fn claim_award(ctx: RequestContext, Path(number): Path<String>,
         let offer = list_offers(uow.tx, &rules, facility, uow.today, None)?
             .into_iter()
             .find(|(ruled, _)| scheme_url_key(&ruled.rule) == key);
-        let (ruled, known) = offer.ok_or_else(|| Error::invalid("upkeep-award-none", None))?;
+        let (ruled, known) = offer.ok_or_else(|| Error::refused(&ClaimRefusal::NoUpkeepScheme))?;
         let found = calculate_award(&ruled.value, &known);
         if !found.is_claimable() {
             return Err(Error::refused(

@@ -156,7 +156,7 @@ pub(super) async fn show_job_form(ctx: RequestContext, Path(number): Path<String
     let id = about.matter.id;
     let agreed = match &grounds.resolution {
         Some(one) if grounds.steps.others.is_empty() => Some(TalkProposal {
-            text: one.text.replace('\n', " "),
+            text: one.bare_text.replace('\n', " "),
             sum: one.sum,
             doer: Some(one.who_acts.clone()),
             due: one.deadline,
@@ -219,9 +219,7 @@ impl JobRequest {
 
         let matter = store::lifecycle::matter::get_following_merge(uow.tx, self.matter)?;
         let grounds = load_grounds(uow.tx, &matter, uow.today)?;
-        if grounds.resolution.is_some() && !self.may_plan {
-            return Err(Error::invalid("job-committee-only", None));
-        }
+        grounds.mandate.check_can_be_used(self.may_plan).refuse()?;
 
         let rule = self.rule.as_ref().map(|rule| &rule.value);
         let related = rule.map(|rule| sum_recent_jobs(&grounds.jobs, rule, uow.today)).unwrap_or_default();

@@ -186,9 +186,7 @@ pub(super) async fn replace_resolution(
     let chosen = ResolutionId::parse(form.value("resolution"));
     apply_transition(&ctx, &id, form, AuditVerb::Change, move |tx, before, own| {
         let cited = before.resolution.map(|id| store::decide::resolution::get_for_citation(tx, id)).transpose()?;
-        let Some(overturned) = cited.filter(|one| !one.ground.holds()) else {
-            return Err(Error::invalid("project-replace-needless", None));
-        };
+        let overturned = cited.filter(|one| !one.ground.holds()).ok_or(ProjectRefusal::ResolutionHolds).refuse()?;
         let chosen = chosen.ok_or_else(|| Error::invalid("field-choose", Some("resolution")))?;
         let new = list_valid_resolutions(tx, own.id)?.into_iter().find(|one| one.id == chosen);
         let after = new
@@ -196,9 +194,7 @@ pub(super) async fn replace_resolution(
             .and_then(|new| before.replace_resolution(&overturned, &new))
             .refuse()?;
         let steps = procedure::load_project_procedure(tx, own.id, Some(before.id))?;
-        steps
-            .check_within_limit(before.budget.total_money())
-            .map_err(|_| Error::invalid("project-replace-above", Some("resolution")))?;
+        steps.check_within_limit(before.budget.total_money()).or(Err(ProjectRefusal::AboveNewResolution)).refuse()?;
         Ok(after)
     })
     .await

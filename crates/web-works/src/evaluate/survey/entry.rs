@@ -15,6 +15,7 @@ use civic::steps::Steps;
 use std::collections::BTreeSet;
 use store::lifecycle::matter;
 use store::lifecycle::matter::ProgressFilter;
+use surveys::refusal::{SurveyRefusal};
 use surveys::survey::{Subject, SubjectState, SurveyStep, SurveyTemplate, TEXT_CHARS_MAX};
 use web::parts::photo_pair::load_photo_pairs;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
@@ -155,7 +156,7 @@ pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut 
         // The first matter gives the picture.
         let (pairs, mut evidence) =
             (load_photo_pairs(uow.tx, &ticked)?, ticked.iter().map(|one| one.id).collect::<Vec<_>>());
-        pairs.first().ok_or_else(|| Error::invalid("survey-evidence-no-photo", Some("evidence")))?;
+        pairs.first().ok_or(SurveyRefusal::NoPhoto).refuse()?;
         evidence.sort_by_key(|own| pairs.iter().all(|pair| pair.matter != *own));
         let entered = uow.get(id)?.enter(Subject { evidence, ..entry.clone() }, uow.today, uow.chance).refuse()?;
         uow.update(&entered, AuditVerb::Change)?;

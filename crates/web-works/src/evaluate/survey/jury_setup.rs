@@ -17,6 +17,7 @@ use store::evaluate::survey;
 use store::lifecycle::matter::PlaceListScope;
 use store::{Tx, UnitOfWork};
 use surveys::jury::{JudgeIdentity, Jury, parse_criteria};
+use surveys::refusal::SurveyRefusal;
 use surveys::survey::{Subject, Survey, SurveyTemplate, TEXT_CHARS_MAX, TITLE_CHARS_MAX};
 use uuid::Uuid;
 use web::parts::panel_member::list_panel_members;
@@ -35,8 +36,8 @@ struct JurySetting {
     matter: Option<Matter>,
     builder: Option<OrganisationId>,
     options: Vec<JudgeOption>,
-    /// The key of the reason why nothing can be judged yet.
-    obstacle: Option<&'static str>,
+    /// Why nothing can be judged yet.
+    obstacle: Option<SurveyRefusal>,
 }
 
 fn offer_organisation((id, name): (OrganisationId, String)) -> JudgeOption {
@@ -82,7 +83,6 @@ fn load_matter_setting(
             free.iter().any(|one| one.id == *id) && !builders.iter().chain(&others).any(|named| named.contains(name))
         });
         setting.options = organisations.into_iter().map(offer_organisation).collect();
-        setting.obstacle = setting.options.is_empty().then_some("survey-no-third-party");
     } else {
         setting.builder = organisations.iter().find(|(_, name)| builders.contains(name)).map(|(id, _)| *id);
         // A host that dislikes the marks must not ask the same panel again.
@@ -101,11 +101,9 @@ fn load_matter_setting(
                 .map(|n| (JudgeIdentity::PanelMember(n), zh.t1("survey-panel-member", "n", n)));
             setting.options.push(JudgeOption { id: one.id.uuid(), label: one.title, judges: seats.collect() });
         }
-        let is_unfinished = projects.iter().all(|one| one.built_on.is_none());
-        setting.obstacle = is_unfinished
-            .then_some("survey-works-unfinished")
-            .or(setting.options.is_empty().then_some("survey-no-panel"));
     }
+
+    setting.obstacle = surveys::jury::find_obstacle_to_judging(template, &projects, !setting.options.is_empty());
     Ok(JurySetting { matter: Some(about), ..setting })
 }
 
@@ -168,7 +166,7 @@ pub(super) async fn build_page(
         title: w.enum_label(template),
         about: describe_template(template, &w),
         matter_title: setting.matter.and_then(|one| one.title),
-        obstacle: setting.obstacle.map(|key| w.t(key)),
+        obstacle: setting.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         has_bar: template != SurveyTemplate::ThirdParty,
         judges: setting.options.into_iter().map(|one| (one.id.to_string(), one.label)).collect(),
         levels: levels.map(|(value, key)| (value.to_owned(), w.t(key))).collect(),
@@ -252,10 +250,10 @@ pub(super) async fn create_jury(
     };
     let (body, typed, zh) = (host.body.clone(), form.clone(), ctx.app.locale(Lang::Zh));
     let written = idempotent_write(ctx, Some(body.role), &form, move |uow| {
-        setting.obstacle.map_or(Ok(()), |key| Err(Error::invalid(key, None)))?;
+        setting.obstacle.as_ref().map_or(Ok(()), |refusal| Err(Error::refused(refusal)))?;
         let draft = Survey::new_draft(template, &body, (uow.new_id(), uow.now, uow.today))
             .with_days(uow.today, until, uow.today);
-        let draft = draft.map_err(|_| Error::invalid("refusal-survey-days", Some("until")))?;
+        let draft = draft.map_err(|refusal| Error::refused_at(&refusal, "until"))?;
         let draft = match &setting.matter {
             None => invite_entrants(uow, draft.with_title(typed.value("title")).refuse()?, &jury)?,
             Some(about) => {

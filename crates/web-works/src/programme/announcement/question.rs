@@ -381,7 +381,7 @@ pub(super) async fn publish_answer(
     let written = idempotent_write(&ctx, answering.role, &form, move |uow| {
         let waiting = uow.get(id)?;
         if names_user {
-            return Err(Error::invalid("named-staff-handler", None));
+            return Err(Error::refused(&civic::programme::question::QuestionRefusal::HandlerNamed));
         }
         let answered = waiting.publish_answer(&public_text, &answer, uow.today)?;
         uow.update(&answered, AuditVerb::Answer)?;

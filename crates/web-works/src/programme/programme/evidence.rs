@@ -186,7 +186,7 @@ pub(super) async fn record_task_evidence(
         let day_done = involvement::load_day_done(uow.tx, &before, &evidence, uow.today)?;
         let after = before.record_evidence(&evidence, is_done, day_done).refuse()?;
         if is_doubtful {
-            return Err(Error::invalid("task-evidence-doubtful", Some("fits")));
+            return Err(Error::refused(&civic::programme::work_plan::TaskRefusal::EvidenceDoubtful));
         }
 
         uow.update(&after, AuditVerb::Change)?;
