@@ -71,8 +71,9 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         let correct = committee.get(&format!("{sheet}/correct")).ok().form_ending("/correct").set("reason", "写错了");
         correct.clone().set("until", "2026-07-10").send().is(422).says("要贴满");
         correct.set("plain", "防汛款是3,000元。").send().is(303);
-        town.at("2026-07-17 9:00");
-        committee.get(&format!("{sheet}/correct")).is(303);
+        anybody.get(&sheet).ok().says("至少贴到7月16日");
+        town.at("2027-07-17 9:00");
+        self::committee(town).get(&format!("{sheet}/correct")).is(303);
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -98,5 +99,30 @@ fn a_month_in_which_money_came_in_is_told_in_the_next_and_a_late_sheet_is_seen_a
         form.send().is(303);
         town.visitor().get(list).ok().says("7月2日公开，晚于期限").hides("已超");
         assert!(town.verify().problems.is_empty());
+    });
+}
+
+#[test]
+fn corrected_details_keep_the_old_figure_and_are_posted_for_a_new_period() {
+    on_both(|town| {
+        let draft = owed(town, town.village);
+        let form = committee(town).get(&draft).ok().form_ending("/hang-out");
+        let sheet = form.set("original", "修水沟花了47000元。").send().is(303).location().to_owned();
+        let correct = |details: &str| {
+            let form =
+                committee(town).get(&sheet).ok().click("更正这条通知").ok().says("重新计算").form_ending("/correct");
+            form.set("original", details).set("reason", "金额写错了").send()
+        };
+
+        town.at("2026-04-20 9:00");
+        correct("修水沟花了47000元。").is(422);
+        let page = correct("修水沟花了4700元。").is(303).follow().ok();
+        page.says("修水沟花了4700元").says("47000").says("金额写错了").says("至少贴到5月5日");
+        town.visitor().get(&format!("{sheet}/print")).ok().says("4700元").hides("47000");
+
+        // A mistake can also be found after the sheet has come down.
+        town.at("2026-06-01 9:00");
+        correct("修水沟花了4070元。").is(303).follow().ok().says("至少贴到6月16日");
+        assert_eq!(town.verify().problems, []);
     });
 }

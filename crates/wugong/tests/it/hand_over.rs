@@ -273,3 +273,36 @@ fn an_organisation_hands_over_its_base_and_its_task() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_facility_gives_the_successors_committee_as_the_one_to_call() {
+    on_both(|town| {
+        let new =
+            crate::manage::told(committee(town).get("/p/429990101201-H01/facility").ok().form_ending("/facility"));
+        let sent = new.set("contact", "找竹溪村委会").set("without", "1998年修的，那时没有项目").send().is(303);
+
+        form(town, town.village, town.village_2).send().is(303);
+
+        town.visitor().get(sent.location()).ok().says("找梨园村村委会").says("竹溪村集体");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn an_open_need_names_no_member_who_has_left_office() {
+    on_both(|town| {
+        let old = named(town, "柳旧任", Committee, town.village);
+        let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "西巷口积水", "西巷").send()));
+        crate::need_work::sort(&old, &raised, "西巷口积水", "西巷口雨天积水。").is(303);
+        crate::need_work::page_of(&committee(town), &raised).ok().says("柳旧任");
+
+        let forms = town.staff(Township, town.township).get("/standings?at=429990101201").forms();
+        let change = forms
+            .into_iter()
+            .find(|form| form.action == "/standings/change" && form.value("post") == Some("committee"));
+        change.unwrap().set("from", "2026-04-20").set("document", "选举结果公告").set("people", "孙梅").send().is(303);
+
+        town.at("2026-04-20 9:00");
+        crate::need_work::page_of(&committee(town), &raised).ok().hides("柳旧任");
+    });
+}

@@ -80,6 +80,7 @@ mod door;
 mod doorstep;
 mod dossier;
 mod encryption;
+mod fallen;
 mod field_survey;
 mod findings;
 mod first_hour;

@@ -120,6 +120,10 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         let page = page.says("收入7,000元").says("支出3,210.50元").says("支票还没进账").says("电费比上月多");
         page.click("打印").ok().says("支出3,210.50元").leads(&sheet);
         let hung = owed().says("路灯的电费").form_ending("/hang-out").set("original", "另有一袋水泥。").send().follow();
+        // A correction changes the typed lines, and never those of the book.
+        let correct = crate::resolution::committee(town).get(&format!("{}/correct", hung.path)).form_ending("/correct");
+        assert_eq!(correct.value("original"), Some("另有一袋水泥。"));
+        let hung = correct.set("original", "另有一袋水泥，没有用。").set("reason", "补充").send().is(303).follow();
         hung.says("支出3,210.50元").says("收了8,000元").says("另有一袋水泥").click("村委会收支").ok().says("月末余额");
 
         // A question stands at its line, and only its answer makes its words public.

@@ -249,7 +249,7 @@ fn a_project_whose_resolution_fell_is_not_published_and_one_that_is_given_up_say
         form.clone().send().is(422).says("请填写这一项");
         form.set("reason", "地基挖出老井，先请文物站看").send().is(303);
         town.visitor().get(&project).ok().says("地基挖出老井");
-        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("“西巷水泥路”停了");
+        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("“西巷水泥路”已停建");
         // Nothing is built any more.
         for form in ["change", "acceptance/new"] {
             assert_eq!(who.get(&format!("{project}/{form}")).is(303).location(), project);

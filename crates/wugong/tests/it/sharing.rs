@@ -605,8 +605,11 @@ fn an_unpaid_line_passes_to_an_heir_and_a_mover_keeps_the_line_of_the_key_day() 
             .set("from", "2027-01-15")
             .set("ground", "继承公证书");
         register.send().ok().form_ending("/import").send().is(303);
+        let township = town.staff(StaffRole::Township, town.township);
+        crate::wind_up::take_task(&township, "distribution_heir").says("改发给继承人");
         heir().send().is(422).says("继承证明");
         heir().tick("paper", "1").send().is(303);
+        assert!(crate::wind_up::list_tasks(&township, "distribution_heir").is_empty());
         committee(town).get(&format!("{plan}/lines?bank=1&as=csv")).says("江小城").says("43555.55").hides("江远城");
 
         let home = people[0].0;
@@ -614,5 +617,12 @@ fn an_unpaid_line_passes_to_an_heir_and_a_mover_keeps_the_line_of_the_key_day() 
             committee(town).get(&format!("/roll/person/{}", people[1].1)).form_ending("/move").set("day", "2027-01-15");
         form.set("place", &town.hamlet.to_string()).set("to", &town.read(move |tx| tx.get(home)).label).send().is(303);
         town.resident(people[1].1).get("/mine/shares").says("29,037.04").hides("14,518");
+
+        let bank_file = || committee(town).get(&format!("{plan}/lines?bank=1&as=csv"));
+        bank_file().hides("不在户册上");
+        let death = committee(town).get(&format!("/roll/person/{}", people[2].1)).form_ending("/leave");
+        death.set("why", "died").set("until", "2027-01-15").send().is(303);
+        bank_file().says("葛长3,持证人已不在户册上");
+        assert_eq!(town.verify().problems, []);
     });
 }

@@ -151,7 +151,7 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
                 format!("{project}/book"),
                 format!("{project}/bridge"),
             ] {
-                who.get(&path).ok().says("项目依据的决议已失效");
+                who.get(&path).ok().says("决议已失效");
             }
             assert_eq!(town.verify().problems, []);
             who.get(&format!("{project}/pledge")).ok().says("已失效");
