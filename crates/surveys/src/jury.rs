@@ -3,8 +3,8 @@
 use crate::import::SHOW_WORDS;
 use crate::import::compile;
 use crate::refusal::SurveyRefusal;
-use civic::build::project::{Project};
 use crate::survey::{Subject, SubjectState, Survey, SurveyStep, SurveyTemplate, parse_short_line, to_file};
+use civic::build::project::Project;
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget, ObjectionWindow};
 use civic::id::{AccountId, Entropy, OrganisationId, PanelId};
 use civic::time::Day;

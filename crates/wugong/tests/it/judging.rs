@@ -49,10 +49,14 @@ pub fn selection_on_day(town: &Town, day: i32) -> String {
 
 pub fn add_picture(town: &Town, number: &str) {
     let number = civic::lifecycle::code::PublicNumber::parse(number).unwrap();
+    let mut photo = std::io::Cursor::new(Vec::new());
+    image::RgbImage::new(32, 32).write_to(&mut photo, image::ImageFormat::Jpeg).unwrap();
+    let digest = town.app.setup().files.save(photo.get_ref()).unwrap();
+
     town.deed(move |deed| {
         let file = FileRow {
             id: deed.new_id(),
-            digest: [1; 32],
+            digest,
             media_type: "image/jpeg".to_owned(),
             bytes_len: 1,
             kind: FileKind::Photo,

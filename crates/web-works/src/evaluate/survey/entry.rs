@@ -15,7 +15,7 @@ use civic::steps::Steps;
 use std::collections::BTreeSet;
 use store::lifecycle::matter;
 use store::lifecycle::matter::ProgressFilter;
-use surveys::refusal::{SurveyRefusal};
+use surveys::refusal::SurveyRefusal;
 use surveys::survey::{Subject, SubjectState, SurveyStep, SurveyTemplate, TEXT_CHARS_MAX};
 use web::parts::photo_pair::load_photo_pairs;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};

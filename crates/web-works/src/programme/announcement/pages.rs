@@ -183,7 +183,8 @@ pub(super) async fn show_announcement(
         print: at("print"),
         loud: at("loud"),
         ask_for: ctx.is_allowed(Action::RecordQuestion, &anywhere).then(|| at("ask-for")),
-        correct: (edits && one.on(today).allows(AnnouncementStep::correcting(disclosed.is_some()))).then(|| at("correct")),
+        correct: (edits && one.on(today).allows(AnnouncementStep::correcting(disclosed.is_some())))
+            .then(|| at("correct")),
         end: (edits && one.on(today).allows(AnnouncementStep::End) && hangs.is_none()).then(|| at("end")),
         original_title: w.t(if disclosed.is_some() { "disclosure-details" } else { "announcement-original" }),
         disclosed: disclosed.is_some(),

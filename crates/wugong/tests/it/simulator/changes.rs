@@ -5,7 +5,7 @@ use super::answers::Answers;
 use super::offers::list_offers;
 use super::plan::pick;
 use super::run::{Actor, Run};
-use civic::id::PlaceId;
+use civic::id::{PlaceId, ProjectId};
 use civic::people::standing::StaffRole;
 use uuid::Uuid;
 use wugong::work::{PeriodicWorkLastRunTimes, Worker};
@@ -24,11 +24,25 @@ fn send(run: &mut Run, actor: &Actor, page: &str, route: &str, values: &[(&str, 
     run.post(actor, &offer, &answers.apply(&offer.form, run.town.today())).ok().map(drop)
 }
 
+/// Stories name a project after its matter. With a title of its own, a rule can tell which of them a page names.
+fn retitle_projects(run: &Run) {
+    let sql =
+        "SELECT p.id FROM project p JOIN matter m ON m.id = p.matter_id WHERE p.county_id = $1 AND p.title = m.title";
+    for (nth, (id,)) in run.query::<(ProjectId,)>(sql).into_iter().enumerate() {
+        run.town.deed(move |deed| {
+            let mut project = deed.get(id)?;
+            project.plan.bare_title = format!("第{}期硬化工程", nth + 1);
+            deed.update(&project, civic::record::AuditVerb::Correct).map(drop)
+        });
+    }
+}
+
 /// A slip that lay in the box in time is entered, and upheld.
 pub fn overturn(run: &mut Run, seed: u64) -> Option<()> {
     let sql = "SELECT p.id, p.place_id, p.posted_on FROM posting p JOIN resolution r ON r.id = p.resolution_id
          WHERE p.county_id = $1 AND r.ground = 'holds' AND p.posted_on <= $2 ORDER BY p.id";
     let (posting, place, posted_on): (Uuid, PlaceId, String) = pick(seed, run.query(sql))?;
+    retitle_projects(run);
     let committee = run.holder(StaffRole::Committee, place, None, seed);
 
     let slip = [("channel", "paper"), ("received_on", &posted_on), ("text", "没有通知东头的人")];
@@ -42,6 +56,7 @@ pub fn overturn(run: &mut Run, seed: u64) -> Option<()> {
 pub fn stop_works(run: &mut Run, seed: u64) -> Option<()> {
     let sql = "SELECT id, place_id FROM project WHERE county_id = $1 AND state NOT IN ('draft', 'stopped', 'accepted') ORDER BY id";
     let (project, place): (Uuid, PlaceId) = pick(seed, run.query(sql))?;
+    retitle_projects(run);
     let committee = run.holder(StaffRole::Committee, place, None, seed);
 
     send(run, &committee, &format!("/projects/{project}/state"), "/projects/{id}/stop", &[("reason", "路改线了")])

@@ -147,19 +147,23 @@ fn find_row(run: &mut Run, duty: &Duty, seed: u64) -> Option<(Actor, String)> {
         .or_else(|| read_desk(run, run.sign_in("a new colleague", run.town.staff_account(duty.post, seat))))
 }
 
+/// Several steps can share an action.
+fn name_form(offer: &Offer) -> String {
+    format!("{} {}", offer.form.action, offer.form.value("step").unwrap_or_default())
+}
+
 /// The work on one row.
 struct Errand<'d> {
     duty: &'d Duty,
     actor: Actor,
     routes: &'static [&'static str],
-    /// The actions of the forms that were sent.
     sent: Vec<String>,
 }
 
 impl Errand<'_> {
     /// A form is sent as often as the duty names its route. The same route can serve several things of one row.
     fn rank(&self, offer: &Offer) -> Option<(usize, bool)> {
-        let times = self.sent.iter().filter(|action| **action == offer.form.action).count();
+        let times = self.sent.iter().filter(|action| **action == name_form(offer)).count();
         let (position, _) = self.routes.iter().enumerate().filter(|(_, route)| **route == offer.route).nth(times)?;
 
         Some((position, !offer.form.action.contains(&self.duty.noun.to_string())))
@@ -216,6 +220,11 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
         if gives_way(run, duty) || duty.addressee.is_some() && duty.until.is_some() {
             return DutyOutcome::Awaits;
         }
+        let holder = run.holder(duty.post, duty.place, duty.barred, seed);
+        if run.visit(&holder, "/work").is_some_and(|page| page.path.starts_with("/factors")) {
+            return DutyOutcome::Unfilled("the county demands a second factor".to_owned());
+        }
+
         run.report(
             format!("the duty {kind} is on nobody's desk"),
             format!("{:?}, addressee {:?}", duty.post, duty.addressee),
@@ -234,7 +243,7 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
         let Some(offer) = errand.find_offer(run, pages).filter(|_| errand.sent.len() < FORMS_PER_DUTY_MAX) else {
             break page;
         };
-        errand.sent.push(offer.form.action.clone());
+        errand.sent.push(name_form(&offer));
 
         match run.send(&errand.actor, &offer, seed) {
             Outcome::Taken(page) => landing = page.map(|page| *page),
@@ -261,9 +270,8 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
 
     let fault =
         if is_untouched { "leads to no form, and does not say what it awaits" } else { "stays after its forms" };
-    run.report(
-        format!("the row {kind} {fault}"),
-        format!("{} opens {href}: {}", errand.actor.name, read_beginning(&page)),
-    );
+    let offered = BTreeSet::from_iter(list_offers(&page).iter().map(|offer| offer.route));
+    let detail = format!("{} opens {href}, with the forms {offered:?}: {}", errand.actor.name, read_beginning(&page));
+    run.report(format!("the row {kind} {fault}"), detail);
     DutyOutcome::Stuck
 }

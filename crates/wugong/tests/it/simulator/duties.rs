@@ -178,7 +178,9 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::SelectionConfirm => by(&["/surveys/{id}/confirm"]),
         K::MonthDoubt | K::MonthGap => by(&["/month-ends/{id}/review"]),
         K::CashConfirm | K::TransferConfirm => by(&["/cashbooks/{id}/cash-seen"]),
-        K::DistributionResult | K::DistributionFile | K::DistributionDispute => by(&["/distributions/{id}/review"]),
+        K::DistributionResult | K::DistributionHeir | K::DistributionFile | K::DistributionDispute => {
+            by(&["/distributions/{id}/review"])
+        }
         K::DistributionPlan => by(&["/distributions/{id}/keep"]),
         K::DistributionPay => {
             by(&["/distributions/{id}/keep"]).or_follows(&[K::BillWitness, K::BillCheck, K::BillApprove, K::BillMend])

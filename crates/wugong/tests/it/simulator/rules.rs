@@ -120,13 +120,17 @@ struct TitlesCarryTheirGround {
     titles: Vec<(String,)>,
 }
 
+/// Pages by the beginning of their route, each with its reason.
+const WITHOUT_GROUND: &[(&str, &str)] =
+    &[("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true")];
+
 const GROUND_WORDS: [&str; 5] = ["已失效", "停建", "待重议", "overturned", "stopped"];
 
 impl Rule for TitlesCarryTheirGround {
     fn before_step(&mut self, run: &mut Run) {
         self.titles = run.query(&with_fallen(
             "SELECT title FROM project WHERE id IN fallen AND state <> 'draft' UNION SELECT text FROM resolution WHERE id IN overturned
-             EXCEPT SELECT title FROM project WHERE id NOT IN fallen EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
+             EXCEPT SELECT title FROM matter EXCEPT SELECT title FROM project WHERE id NOT IN fallen EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
         ));
     }
 
@@ -135,7 +139,8 @@ impl Rule for TitlesCarryTheirGround {
     }
 
     fn on_page(&mut self, run: &mut Run, actor: &Actor, page: &Page) {
-        if self.titles.is_empty() {
+        let route = name_route("GET", &page.path);
+        if self.titles.is_empty() || WITHOUT_GROUND.iter().any(|(start, _)| route.starts_with(start)) {
             return;
         }
 
@@ -143,7 +148,7 @@ impl Rule for TitlesCarryTheirGround {
         if let Some((title,)) = self.titles.iter().find(|(title,)| text.contains(title))
             && !GROUND_WORDS.iter().any(|word| text.contains(word))
         {
-            let kind = format!("a title is printed without its fallen ground: {}", name_route("GET", &page.path));
+            let kind = format!("a title is printed without its fallen ground: {route}");
             run.report(kind, format!("{} opens {}: {title}", actor.name, page.path));
         }
     }

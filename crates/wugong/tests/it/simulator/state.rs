@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use uuid::Uuid;
 
 const REQUEST_FILE: &str = "request.json";
@@ -175,7 +175,7 @@ fn prepare_cache() {
     }
 }
 
-/// Runs stories in a second process, on SQLite alone. One that fails has still saved its earlier states.
+/// Runs stories in a second process, on SQLite alone. One that fails has still saved its earlier states, and stands in `stories.log`.
 fn run_stories<'n>(wanted: &BTreeSet<&Start>, names: impl IntoIterator<Item = &'n str>) {
     let file = folder().join("wanted.json");
     std::fs::write(&file, serde_json::to_vec(wanted).unwrap()).unwrap();
@@ -187,7 +187,7 @@ fn run_stories<'n>(wanted: &BTreeSet<&Start>, names: impl IntoIterator<Item = &'
         .args([&threads, "--exact", "--include-ignored"])
         .args(names)
         .env(recorder::WANTED_VARIABLE, file)
-        .stdout(Stdio::null());
+        .stdout(File::create(folder().join("stories.log")).unwrap());
     for name in ["WUGONG_TEST_POSTGRES", "WUGONG_TEST_CITUS", "WUGONG_TEST_SEED"] {
         stories.env_remove(name);
     }
