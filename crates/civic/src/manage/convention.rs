@@ -258,7 +258,7 @@ impl UpkeepAgreement {
     }
 
     /// Puts a draft in force. `meeting` is the meeting named in the terms, and `standing` lists the facility's
-    /// conventions. Only the convention being replaced may still be in force; the caller ends it with `mark_replaced`.
+    /// conventions. A correction replaces the one in force today, if any; the caller ends that with `mark_replaced`.
     pub fn put_in_force(
         &self,
         meeting: Option<&Meeting>,
@@ -285,16 +285,15 @@ impl UpkeepAgreement {
                 faults.add(UpkeepAgreementRefusal::RulesFiling);
             }
         }
-        let stands = |one: &&UpkeepAgreement| one.state == UpkeepAgreementState::InForce;
-        match (self.replaces, standing.iter().filter(stands).map(|one| one.id).collect::<Vec<_>>().as_slice()) {
-            (None, []) => {}
-            (Some(before), [one]) if before == *one => {}
-            (Some(_), []) => faults.add(UpkeepAgreementRefusal::Replaced),
-            _ => faults.add(UpkeepAgreementRefusal::Another),
+
+        let in_force = standing.iter().find(|other| other.state == UpkeepAgreementState::InForce).map(|other| other.id);
+        if in_force.is_some() && self.replaces.is_none() {
+            faults.add(UpkeepAgreementRefusal::Another);
         }
         faults.into_result(Some(Self {
             state: UpkeepAgreementState::InForce,
             in_force_on: Some(today),
+            replaces: in_force.or(self.replaces),
             ..self.clone()
         }))
     }

@@ -274,6 +274,36 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
 }
 
 #[test]
+fn a_correction_comes_into_force_although_its_predecessor_has_ended() {
+    on_both(|town| {
+        let (who, facility) = old(town);
+        let adopt = |page: &str| who.get(&format!("{page}/edit")).ok().form_ending("/force").send().is(303);
+        let count_desk_rows = || {
+            let sql = "SELECT kind FROM wait WHERE county_id = $1 AND kind = 'convention_adopt'";
+            town.read(move |tx| tx.fetch_all::<(String,)>(sql, store::args![])).len()
+        };
+
+        let first = draft(&who, &facility).trim_end_matches("/edit").to_owned();
+        adopt(&first);
+        let [second, third] = ["夏天长草快", "冬天要扫雪"].map(|reason| {
+            let form = who.get(&first).ok().click("修订公约").ok().form_ending("/convention");
+            form.set("reason", reason).send().is(303).location().split("/edit").next().unwrap().to_owned()
+        });
+        who.get(&format!("{first}/end")).ok().form_ending("/end").set("reason", "路改道了").send().is(303);
+        assert_eq!(count_desk_rows(), 2);
+
+        adopt(&second);
+        town.visitor().get(&second).ok().says("生效中").click("查看上一版").ok().says("路改道了");
+
+        // The last draft replaces the agreement that has come into force since.
+        adopt(&third);
+        town.visitor().get(&second).ok().says("已废止").click("查看新版公约").ok().says("冬天要扫雪");
+        assert_eq!(count_desk_rows(), 0);
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn a_meeting_of_the_matter_adopts_a_convention_and_the_matter_shows_it() {
     on_both(|town| {
         let (who, number, facility) = road(town);

@@ -246,7 +246,7 @@ pub(super) async fn activate_convention(
         let adopted = draft.terms.meeting.map(|id| uow.get(id)).transpose()?;
         let standing = convention::list_by_facility(uow.tx, draft.facility)?;
         let made = draft.put_in_force(adopted.as_ref(), &standing, uow.today)?;
-        if let Some(before) = standing.iter().find(|one| made.replaces == Some(one.id)) {
+        if let Some(before) = standing.iter().find(|other| other.allows(ConventionStep::Replace)) {
             uow.update(&before.mark_replaced(&made, uow.today).refuse()?, AuditVerb::End)?;
         }
         uow.update(&made, AuditVerb::Activate)?;
