@@ -33,20 +33,18 @@ pub struct UpkeepAward {
 }
 
 civic::steps! {
-    impl Steps for UpkeepAward as UpkeepAwardStep, |award| {
-        Decide: DecideAward => award.state == ClaimState::Claimed,
-        DecideReviewed: ApproveAward => award.state == ClaimState::Reviewed,
-        Receive: ClaimAward => award.outstanding() > Fen::default(),
-    }
+    UpkeepAwardStep for UpkeepAward(award) -> ClaimRefusal;
+    Decide(DecideAward): if award.state != ClaimState::Claimed => State { state: award.state };
+    DecideReviewed(ApproveAward): if award.state != ClaimState::Reviewed => State { state: award.state };
+    Receive(ClaimAward): if award.outstanding() <= Fen::default() => TooMuch { left: award.outstanding() };
 }
 
 impl UpkeepAward {
     /// Approves the claim or passes it on to the county. With a reason, refuses it.
     pub fn decide(self, role: StaffRole, reason: Option<String>, today: Day) -> Result<Self, ClaimRefusal> {
+        self.check_step(UpkeepAwardStep::Decide).or_else(|_| self.check_step(UpkeepAwardStep::DecideReviewed))?;
+
         let state = match self.state {
-            state if !self.allows(UpkeepAwardStep::Decide) && !self.allows(UpkeepAwardStep::DecideReviewed) => {
-                return Err(ClaimRefusal::State { state });
-            }
             ClaimState::Reviewed if role != StaffRole::County => return Err(ClaimRefusal::CountyDecides),
             _ if reason.is_some() => ClaimState::Refused,
             ClaimState::Claimed if self.township_first && role == StaffRole::County => {

@@ -29,55 +29,27 @@ pub trait Steps {
 /// or to a view of it where the steps depend on more than its row: `for PollOnDay = Poll::on(poll, today: Day)`.
 #[macro_export]
 macro_rules! steps {
-    (
-        impl Steps for $noun:ty as $steps:ident, |$it:ident| {
-            $($(#[$meta:meta])* $step:ident: $action:ident => $allowed:expr,)*
-        }
-        $(else $refusal:ident::$variant:ident $({ $($field:ident: $value:expr),* })?)?
-    ) => {
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum $steps {
-            $($(#[$meta])* $step,)*
-        }
-
-        impl $crate::steps::Steps for $noun {
-            type Step = $steps;
-
-            const STEPS: &'static [($steps, $crate::people::standing::Action)] =
-                &[$(($steps::$step, $crate::people::standing::Action::$action),)*];
-
-            fn allows(&self, step: $steps) -> bool {
-                let $it = self;
-                match step {
-                    $($steps::$step => $allowed,)*
-                }
-            }
-        }
-
-        $(impl $noun {
-            pub fn check_step(&self, step: $steps) -> Result<(), $refusal> {
-                let $it = self;
-                if $crate::steps::Steps::allows($it, step) { Ok(()) } else { Err($refusal::$variant $({ $($field: $value),* })?) }
-            }
-        })?
-    };
     ($steps:ident for $noun:ident($it:ident) -> $refusal:ident; $($rows:tt)+) => {
         $crate::steps!(@table $steps, $noun, $refusal, $it => $($rows)+);
     };
-    ($steps:ident for $view:ident = $noun:ident::$make:ident($it:ident, $known:ident: $kind:ty) -> $refusal:ident; $($rows:tt)+) => {
+    ($steps:ident for $view:ident = $noun:ident::$make:ident($it:ident, $($known:ident: $kind:ty),+) -> $refusal:ident; $($rows:tt)+) => {
         #[derive(Clone, Copy, Debug)]
-        pub struct $view<'a>(&'a $noun, $kind);
+        pub struct $view<'a> {
+            $it: &'a $noun,
+            $($known: $kind,)+
+        }
 
         impl $noun {
-            pub const fn $make(&self, $known: $kind) -> $view<'_> {
-                $view(self, $known)
+            pub const fn $make(&self, $($known: $kind),+) -> $view<'_> {
+                $view { $it: self, $($known),+ }
             }
         }
 
-        $crate::steps!(@table $steps, $view<'_>, $refusal, &$view($it, $known) => $($rows)+);
+        $crate::steps!(@table $steps, $view<'_>, $refusal, &$view { $it, $($known),+ } => $($rows)+);
     };
     (@table $steps:ident, $owner:ty, $refusal:ident, $parts:pat => $(
-        $($step:ident($action:ident))|+ $(needs $other:ident)?: $(if $obstacle:expr => $why:ident $({ $($values:tt)* })?),+;
+        $($step:ident($action:ident))|+ $(needs $other:ident)?:
+            $(if $obstacle:expr => $why:ident $({ $($values:tt)* })? $(($inner:expr))?),+;
     )+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum $steps {
@@ -91,7 +63,7 @@ macro_rules! steps {
                 match step {
                     $($($steps::$step)|+ => {
                         $(if $obstacle {
-                            return Err($refusal::$why $({ $($values)* })?);
+                            return Err($refusal::$why $({ $($values)* })? $(($inner))?);
                         })+
                         $(self.check_step($steps::$other)?;)?
                     })+

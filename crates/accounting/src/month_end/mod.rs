@@ -262,13 +262,12 @@ pub struct MissingBankLineForm {
 }
 
 civic::steps! {
-    impl Steps for MonthEnd as MonthEndStep, |end| {
-        /// It covers balances, statements and differences, and closing once they agree.
-        Reconcile: KeepCash => end.state == MonthEndState::Open,
-        Check: CheckAccount => end.state == MonthEndState::Closed,
-        Disclose: Post => end.state == MonthEndState::Checked,
-        Review: OverseeCash => end.awaits_review(),
-    }
+    MonthEndStep for MonthEnd(end) -> MonthEndRefusal;
+    // It covers balances, statements and differences, and closing once they agree.
+    Reconcile(KeepCash): if end.state != MonthEndState::Open => Closed;
+    Check(CheckAccount): if end.state != MonthEndState::Closed => NotToCheck;
+    Disclose(Post): if end.state != MonthEndState::Checked => Unchecked { month: end.month };
+    Review(OverseeCash): if !end.awaits_review() => NothingToReview;
 }
 
 impl MonthEnd {
@@ -282,10 +281,6 @@ impl MonthEnd {
         self.differences.iter().enumerate().filter(move |(_, one)| one.till == till)
     }
 
-    fn check_open(&self) -> Result<(), MonthEndRefusal> {
-        if self.allows(MonthEndStep::Reconcile) { Ok(()) } else { Err(MonthEndRefusal::Closed) }
-    }
-
     fn with_statement(&self, stated: AccountStatement) -> Self {
         let mut next = self.clone();
         next.tills.retain(|one| one.till != stated.till);
@@ -297,7 +292,7 @@ impl MonthEnd {
     /// Records a typed closing balance or a cash count. It replaces an imported bank statement that has balances of its
     /// own.
     pub fn with_closing_balance(&self, till: TillId, balance: Fen, today: Day) -> Result<Self, MonthEndRefusal> {
-        self.check_open()?;
+        self.check_step(MonthEndStep::Reconcile)?;
         // Allow the month's last day itself, because people count the cash box that evening.
         if today < self.month.last_day() {
             return Err(MonthEndRefusal::NotOver { last: self.month.last_day() });
@@ -317,7 +312,7 @@ impl MonthEnd {
         statement: &BankStatement,
         anew: bool,
     ) -> Result<(Self, LineMergeCounts), MonthEndRefusal> {
-        self.check_open()?;
+        self.check_step(MonthEndStep::Reconcile)?;
         if till.kind != CashOrBankKind::Bank {
             return Err(MonthEndRefusal::NoBank);
         }
@@ -340,7 +335,7 @@ impl MonthEnd {
         found: &AccountReconciliation,
         typed: &DifferenceExplanationForm,
     ) -> Result<Self, Vec<MonthEndRefusal>> {
-        self.check_open().map_err(|refusal| vec![refusal])?;
+        self.check_step(MonthEndStep::Reconcile).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<MonthEndRefusal>::default();
         if self.differences.len() >= DIFFERENCES_PER_MONTH_MAX {
             faults.add(MonthEndRefusal::TooMany { max: DIFFERENCES_PER_MONTH_MAX });
@@ -367,7 +362,7 @@ impl MonthEnd {
 
     /// Removes the difference at index `at`.
     pub fn remove_difference(&self, at: usize) -> Result<Self, MonthEndRefusal> {
-        self.check_open()?;
+        self.check_step(MonthEndStep::Reconcile)?;
         let kept = self.differences.iter().enumerate().filter(|(own, _)| *own != at);
         Ok(Self { differences: kept.map(|(_, one)| one.clone()).collect(), ..self.clone() })
     }
@@ -382,7 +377,7 @@ impl MonthEnd {
         typed: &MissingBankLineForm,
     ) -> Result<(Self, MovementDraft), Vec<MonthEndRefusal>> {
         let one = |refusal| vec![refusal];
-        self.check_open().map_err(one)?;
+        self.check_step(MonthEndStep::Reconcile).map_err(one)?;
         if found.till.kind != CashOrBankKind::Bank {
             return Err(one(MonthEndRefusal::NoBank));
         }
@@ -419,7 +414,7 @@ impl MonthEnd {
 
     /// Lists the reasons why the month cannot close today. `tills` has a comparison for each account of the book.
     pub fn reasons_month_cannot_close(&self, tills: &[AccountReconciliation], today: Day) -> Vec<MonthEndRefusal> {
-        if let Err(refusal) = self.check_open() {
+        if let Err(refusal) = self.check_step(MonthEndStep::Reconcile) {
             return vec![refusal];
         }
         if today <= self.month.last_day() {

@@ -1,7 +1,7 @@
 //! Pairs the book's lines with the bank's. Each pair has its ground, and a guess counts only once a person confirms it.
 
 use super::comparison::{AccountReconciliation, UNMATCHED_LINES_SEARCHED_MAX, UnmatchedLine};
-use super::{MonthEnd, MonthEndRefusal};
+use super::{MonthEnd, MonthEndRefusal, MonthEndStep};
 use civic::build::reconciliation::pair_by_amount_and_day;
 use civic::id::{AccountId, TillId};
 use civic::money::Fen;
@@ -236,7 +236,7 @@ impl MonthEnd {
         holds: bool,
         (by, on): (AccountId, Day),
     ) -> Result<Self, MonthEndRefusal> {
-        self.check_open()?;
+        self.check_step(MonthEndStep::Reconcile)?;
         let made =
             Pair::new(found.unmatched.iter().filter(|one| keys.contains(&one.key.as_str())).cloned(), PairGround::Hand);
         let pair = match found.pairs.iter().find(|one| one.list_keys() == keys) {

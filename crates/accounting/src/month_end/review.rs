@@ -37,9 +37,7 @@ impl MonthEnd {
     }
 
     pub fn record_review(self, finding: &str, role: StaffRole, on: Day) -> Result<Self, MonthEndRefusal> {
-        if !self.allows(MonthEndStep::Review) {
-            return Err(MonthEndRefusal::NothingToReview);
-        }
+        self.check_step(MonthEndStep::Review)?;
         let finding = civic::text::parse_multiline_text(finding, CHECK_REMARK_CHARS_MAX)
             .map_err(TextFieldError::for_field("finding"))?;
         Ok(Self { review: Some(OfficeReview { on, role, finding }), ..self })

@@ -95,22 +95,14 @@ impl Distribution {
         matches!(self.state, State::Draft | State::Checked | State::Shown)
     }
 
-    pub(super) fn move_to(
-        self,
-        state: State,
-        is_allowed: impl Fn(&Self) -> bool,
-        today: Day,
-    ) -> Result<Self, SharingRefusal> {
-        if is_allowed(&self) {
-            Ok(Self { state, moved_on: today, ..self })
-        } else {
-            Err(SharingRefusal::State { state: self.state })
-        }
+    fn move_to(self, state: State, step: DistributionStep, today: Day) -> Result<Self, SharingRefusal> {
+        self.check_step(step)?;
+        Ok(Self { state, moved_on: today, ..self })
     }
 
     /// A changed figure needs a new check, and its own days on show.
     fn restart(self, today: Day) -> Result<Self, SharingRefusal> {
-        Ok(Self { shown: None, reason: None, ..self.move_to(State::Draft, Self::is_undecided, today)? })
+        Ok(Self { shown: None, reason: None, ..self.move_to(State::Draft, DistributionStep::Result, today)? })
     }
 
     pub fn record_result(self, result: YearResult, today: Day) -> Result<Self, SharingRefusal> {
@@ -142,14 +134,14 @@ impl Distribution {
     /// With a reason, the plan goes back to the board.
     pub fn record_check(self, reason: Option<String>, today: Day) -> Result<Self, SharingRefusal> {
         let moved =
-            self.move_to(if reason.is_some() { State::Draft } else { State::Checked }, Self::awaits_check, today)?;
+            self.move_to(if reason.is_some() { State::Draft } else { State::Checked }, DistributionStep::Check, today)?;
         Ok(Self { reason, ..moved })
     }
 
     pub fn show(self, days: u16, today: Day) -> Result<Self, SharingRefusal> {
         Ok(Self {
             shown: Some((today, today.plus_days(days.into()))),
-            ..self.move_to(State::Shown, |it| it.allows(DistributionStep::Show), today)?
+            ..self.move_to(State::Shown, DistributionStep::Show, today)?
         })
     }
 
@@ -183,14 +175,11 @@ impl Distribution {
         if body == DecisionBody::CollectiveAssembly && members < holdings {
             return Err(SharingRefusal::FewMembers { members, holdings });
         }
-        Ok(Self {
-            resolution: Some(resolution.id),
-            ..self.move_to(State::Resolved, |it| it.allows(DistributionStep::Adopt), today)?
-        })
+        Ok(Self { resolution: Some(resolution.id), ..self.move_to(State::Resolved, DistributionStep::Adopt, today)? })
     }
 
     pub fn file(self, today: Day) -> Result<Self, SharingRefusal> {
-        Ok(Self { filed_on: Some(today), ..self.move_to(State::Filed, |it| it.allows(DistributionStep::File), today)? })
+        Ok(Self { filed_on: Some(today), ..self.move_to(State::Filed, DistributionStep::File, today)? })
     }
 
     /// A batch that came back whole has paid nobody.
@@ -199,13 +188,9 @@ impl Distribution {
             && self.lines.iter().all(PayoutLine::is_open)
     }
 
-    /// The board cannot take back what the members decided, and nobody can once money has left.
-    pub fn can_be_withdrawn_by(&self, role: StaffRole) -> bool {
-        if role == StaffRole::Township { self.is_decided_and_unpaid() } else { self.is_undecided() }
-    }
-
     pub fn withdraw(self, reason: String, role: StaffRole, today: Day) -> Result<Self, SharingRefusal> {
-        Ok(Self { reason: Some(reason), ..self.move_to(State::Withdrawn, |it| it.can_be_withdrawn_by(role), today)? })
+        let step = if role == StaffRole::Township { DistributionStep::Annul } else { DistributionStep::Withdraw };
+        Ok(Self { reason: Some(reason), ..self.move_to(State::Withdrawn, step, today)? })
     }
 }
 
@@ -233,23 +218,20 @@ impl Distribution {
 }
 
 civic::steps! {
-    impl Steps for Distribution as DistributionStep, |dividend| {
-        Annul: TakeBill => dividend.can_be_withdrawn_by(StaffRole::Township),
-        Result: TakeBill => dividend.is_undecided(),
-        Plan: KeepCash => dividend.is_undecided() && dividend.result.is_some(),
-        Check: CheckAccount => dividend.awaits_check(),
-        Show: KeepCash => dividend.state == State::Checked,
-        Adopt: KeepCash => dividend.state == State::Shown,
-        File: TakeBill => dividend.state == State::Resolved && dividend.ground.holds(),
-        Bill: KeepCash => dividend.state == State::Filed && dividend.ground.holds(),
-        Send: KeepCash => dividend.lines.iter().any(PayoutLine::is_open),
-        Answer: KeepCash => matches!(dividend.state, State::Paying | State::Closed),
-        Dispute: TakeBill => matches!(dividend.state, State::Paying | State::Closed),
-        NameHeir: TakeBill => dividend.filed_on.is_some()
-            && matches!(dividend.state, State::Filed | State::Paying)
-            && dividend.allows(DistributionStep::Send),
-        Withdraw: KeepCash => dividend.can_be_withdrawn_by(StaffRole::Committee),
-    }
+    DistributionStep for Distribution(dividend) -> SharingRefusal;
+    // The board cannot take back what the members decided, and nobody can once money has left.
+    Annul(TakeBill): if !dividend.is_decided_and_unpaid() => State { state: dividend.state };
+    Result(TakeBill) | Withdraw(KeepCash): if !dividend.is_undecided() => State { state: dividend.state };
+    Plan(KeepCash) needs Result: if dividend.result.is_none() => NoResult;
+    Check(CheckAccount): if !dividend.awaits_check() => State { state: dividend.state };
+    Show(KeepCash): if dividend.state != State::Checked => State { state: dividend.state };
+    Adopt(KeepCash): if dividend.state != State::Shown => State { state: dividend.state };
+    File(TakeBill): if dividend.state != State::Resolved || !dividend.ground.holds() => State { state: dividend.state };
+    Bill(KeepCash): if dividend.state != State::Filed || !dividend.ground.holds() => State { state: dividend.state };
+    Send(KeepCash): if !dividend.lines.iter().any(PayoutLine::is_open) => State { state: dividend.state };
+    Answer(KeepCash) | Dispute(TakeBill): if !matches!(dividend.state, State::Paying | State::Closed) => State { state: dividend.state };
+    NameHeir(TakeBill) needs Send:
+        if dividend.filed_on.is_none() || !matches!(dividend.state, State::Filed | State::Paying) => State { state: dividend.state };
 }
 
 impl Waits for Distribution {

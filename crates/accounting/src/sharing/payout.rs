@@ -112,7 +112,10 @@ impl Distribution {
         } else {
             DistributionState::Paying
         };
-        self.move_to(state, |it| it.filed_on.is_some() && it.state != DistributionState::Withdrawn, today)
+        if self.filed_on.is_none() || self.state == DistributionState::Withdrawn {
+            return Err(SharingRefusal::State { state: self.state });
+        }
+        Ok(Self { state, moved_on: today, ..self })
     }
 
     /// Whether the `register` names an heir for an unpaid line.

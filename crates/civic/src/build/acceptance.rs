@@ -362,12 +362,10 @@ pub fn create_acceptance_with_defects(
 }
 
 crate::steps! {
-    impl Steps for Acceptance as AcceptanceStep, |acceptance| {
-        ConfirmOrRefuse: ConfirmWorks => acceptance.state == AcceptanceState::Entered,
-        /// Every step of one of its defects needs this one too.
-        MendDefects: KeepWorks => acceptance.state == AcceptanceState::Confirmed,
-    }
-    else AcceptanceRefusal::State { state: acceptance.state }
+    AcceptanceStep for Acceptance(acceptance) -> AcceptanceRefusal;
+    ConfirmOrRefuse(ConfirmWorks): if acceptance.state != AcceptanceState::Entered => State { state: acceptance.state };
+    // Every step of one of its defects needs this one too.
+    MendDefects(KeepWorks): if acceptance.state != AcceptanceState::Confirmed => State { state: acceptance.state };
 }
 
 impl Acceptance {
@@ -441,11 +439,9 @@ impl Acceptance {
 }
 
 crate::steps! {
-    impl Steps for Defect as DefectStep, |defect| {
-        Mend: KeepWorks => defect.state == DefectState::Open,
-        Recheck: ConfirmWorks => defect.state == DefectState::Mended,
-    }
-    else AcceptanceRefusal::Defect { state: defect.state }
+    DefectStep for Defect(defect) -> AcceptanceRefusal;
+    Mend(KeepWorks): if defect.state != DefectState::Open => Defect { state: defect.state };
+    Recheck(ConfirmWorks): if defect.state != DefectState::Mended => Defect { state: defect.state };
 }
 
 impl Defect {

@@ -518,14 +518,12 @@ pub struct ContributionConfirmer<'a> {
 }
 
 crate::steps! {
-    impl Steps for Contribution as ContributionStep, |gift| {
-        Receive: KeepBook => gift.state == ContributionState::Pledged,
-        TakeBack: OwnThings => gift.state == ContributionState::Pledged,
-        Confirm: ConfirmContribution => gift.state == ContributionState::Entered,
-        Strike: KeepBook => matches!(gift.state, ContributionState::Pledged | ContributionState::Entered),
-        Return: KeepBook => gift.state == ContributionState::Confirmed && gift.contributed.kind() != ContributionKind::Labour,
-    }
-    else ContributionRefusal::State { state: gift.state }
+    ContributionStep for Contribution(gift) -> ContributionRefusal;
+    Receive(KeepBook) | TakeBack(OwnThings): if gift.state != ContributionState::Pledged => State { state: gift.state };
+    Confirm(ConfirmContribution): if gift.state != ContributionState::Entered => State { state: gift.state };
+    Strike(KeepBook): if !matches!(gift.state, ContributionState::Pledged | ContributionState::Entered) => State { state: gift.state };
+    Return(KeepBook):
+        if gift.state != ContributionState::Confirmed || gift.contributed.kind() == ContributionKind::Labour => State { state: gift.state };
 }
 
 impl Contribution {

@@ -250,12 +250,10 @@ pub fn create_household_works_job(
 }
 
 crate::steps! {
-    impl Steps for HouseholdWorksJob as JobStep, |job| {
-        Report: KeepWorks => matches!(job.state, HouseholdWorksState::Agreed | HouseholdWorksState::Queried),
-        Inspect: CheckAccount => job.state == HouseholdWorksState::Done,
-        Abandon: KeepWorks => job.state == HouseholdWorksState::Agreed,
-    }
-    else HouseholdWorksRefusal::State { state: job.state }
+    DoorstepStep for HouseholdWorksJob(job) -> HouseholdWorksRefusal;
+    Report(KeepWorks): if !matches!(job.state, HouseholdWorksState::Agreed | HouseholdWorksState::Queried) => State { state: job.state };
+    Inspect(CheckAccount): if job.state != HouseholdWorksState::Done => State { state: job.state };
+    Abandon(KeepWorks): if job.state != HouseholdWorksState::Agreed => State { state: job.state };
 }
 
 impl HouseholdWorksJob {
@@ -347,7 +345,7 @@ impl HouseholdWorksJob {
         agreed: Day,
         today: Day,
     ) -> Result<Self, Vec<HouseholdWorksRefusal>> {
-        self.check_step(JobStep::Report).map_err(|refusal| vec![refusal])?;
+        self.check_step(DoorstepStep::Report).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<HouseholdWorksRefusal>::default();
         let ended_on = faults.take_value_or_add_error(require_day_between(
             "day",
@@ -382,7 +380,7 @@ impl HouseholdWorksJob {
 
     /// Records the supervision committee's inspection. A failed inspection requires a text.
     pub fn record_inspection(&self, in_order: bool, typed: &str, today: Day) -> Result<Self, HouseholdWorksRefusal> {
-        self.check_step(JobStep::Inspect)?;
+        self.check_step(DoorstepStep::Inspect)?;
         let (state, opinion) = if in_order {
             (HouseholdWorksState::Checked, text::parse_optional_multiline_text(typed, JOB_TEXT_CHARS_MAX))
         } else {
@@ -398,7 +396,7 @@ impl HouseholdWorksJob {
 
     /// Abandons an unfinished job.
     pub fn abandon(&self, reason: &str, today: Day) -> Result<Self, HouseholdWorksRefusal> {
-        self.check_step(JobStep::Abandon)?;
+        self.check_step(DoorstepStep::Abandon)?;
         let note =
             Some(text::parse_multiline_text(reason, JOB_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("reason"))?);
         Ok(Self { state: HouseholdWorksState::Dropped, ended_on: Some(today), note, ..self.clone() })
@@ -423,7 +421,7 @@ impl Waits for HouseholdWorksJob {
         };
         let look = duty(PendingTaskKind::DoorstepLook).with_pending_since_day(self.ended_on);
 
-        let step = self.find_first_allowed([(JobStep::Report, work), (JobStep::Inspect, look)]);
+        let step = self.find_first_allowed([(DoorstepStep::Report, work), (DoorstepStep::Inspect, look)]);
         let bill = owes_bill.then(|| duty(PendingTaskKind::DoorstepBill).with_pending_since_day(self.ended_on));
 
         step.into_iter().chain(bill).collect()

@@ -397,13 +397,11 @@ pub fn create_account(
 }
 
 crate::steps! {
-    impl Steps for FinalAccount as FinalAccountStep, |account| {
-        CheckOrRefuse: CheckAccount => account.state == FinalAccountState::Entered,
-        Object: ReadPublic => matches!(account.state, FinalAccountState::Checked | FinalAccountState::Disputed),
-        Dispute: AnswerObjection => account.state == FinalAccountState::Checked,
-        Replace: CheckAccount => matches!(account.state, FinalAccountState::Checked | FinalAccountState::Disputed),
-    }
-    else FinalAccountRefusal::State { state: account.state }
+    FinalAccountStep for FinalAccount(account) -> FinalAccountRefusal;
+    CheckOrRefuse(CheckAccount): if account.state != FinalAccountState::Entered => State { state: account.state };
+    Object(ReadPublic) | Replace(CheckAccount):
+        if !matches!(account.state, FinalAccountState::Checked | FinalAccountState::Disputed) => State { state: account.state };
+    Dispute(AnswerObjection): if account.state != FinalAccountState::Checked => State { state: account.state };
 }
 
 impl FinalAccount {

@@ -133,12 +133,9 @@ pub fn plan_milestone(
 }
 
 crate::steps! {
-    impl Steps for Milestone as MilestoneStep, |milestone| {
-        Reach: KeepWorks => milestone.state == MilestoneState::Planned,
-        MoveOrDrop: KeepWorks => milestone.state == MilestoneState::Planned,
-        Check: ConfirmWorks => milestone.state == MilestoneState::Reached,
-    }
-    else MilestoneRefusal::State { state: milestone.state }
+    MilestoneStep for Milestone(milestone) -> MilestoneRefusal;
+    Reach(KeepWorks) | MoveOrDrop(KeepWorks): if milestone.state != MilestoneState::Planned => State { state: milestone.state };
+    Check(ConfirmWorks): if milestone.state != MilestoneState::Reached => State { state: milestone.state };
 }
 
 impl Milestone {

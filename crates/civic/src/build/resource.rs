@@ -99,10 +99,9 @@ pub struct Introduction {
 }
 
 crate::steps! {
-    impl Steps for Introduction as IntroductionStep, |introduction| {
-        Answer: Contribute => introduction.state == IntroductionState::Asked,
-        Deliver: PlanProject => introduction.state == IntroductionState::Agreed,
-    }
+    IntroductionStep for Introduction(introduction) -> ResourceRefusal;
+    Answer(Contribute): if introduction.state != IntroductionState::Asked => NotAsked;
+    Deliver(PlanProject): if introduction.state != IntroductionState::Agreed => NotAsked;
 }
 
 impl Introduction {

@@ -287,7 +287,7 @@ pub fn announce_informal_meeting(
     today: Day,
 ) -> Result<Meeting, MeetingRefusal> {
     check_is_informal(meeting)?;
-    check_step(meeting, MeetingStep::Call)?;
+    meeting.check_step(MeetingStep::Call)?;
     if day < today {
         return Err(MeetingRefusal::Day { day });
     }
@@ -306,7 +306,7 @@ pub fn record_held_informal_meeting(
     today: Day,
 ) -> Result<Meeting, MeetingRefusal> {
     check_is_informal(meeting)?;
-    check_step(meeting, MeetingStep::RecordTalk)?;
+    meeting.check_step(MeetingStep::RecordTalk)?;
     if day > today {
         return Err(MeetingRefusal::Day { day });
     }
@@ -329,27 +329,27 @@ pub fn record_held_informal_meeting(
 
 /// Postpones an announced meeting. A new date needs a new notice from `convocation::convene_meeting`.
 pub fn postpone_meeting(meeting: &Meeting, reason: String) -> Result<Meeting, MeetingRefusal> {
-    check_step(meeting, MeetingStep::Postpone)?;
+    meeting.check_step(MeetingStep::Postpone)?;
     transition_with_reason(meeting, MeetingState::Postponed, reason)
 }
 
 /// Cancels a meeting that has not been opened.
 pub fn cancel_meeting(meeting: &Meeting, reason: String) -> Result<Meeting, MeetingRefusal> {
-    check_step(meeting, MeetingStep::Cancel)?;
+    meeting.check_step(MeetingStep::Cancel)?;
     transition_with_reason(meeting, MeetingState::Cancelled, reason)
 }
 
 /// Marks the meeting as improperly announced. The points raised are kept, but nothing can be decided.
 pub fn mark_improperly_announced(meeting: &Meeting, reason: String) -> Result<Meeting, MeetingRefusal> {
     check_is_formal(meeting)?;
-    check_step(meeting, MeetingStep::FailNotice)?;
+    meeting.check_step(MeetingStep::FailNotice)?;
     transition_with_reason(meeting, MeetingState::FailedNotice, reason)
 }
 
 /// Returns the meeting's day, if it can be opened today.
 pub fn check_can_open(meeting: &Meeting, today: Day) -> Result<Day, MeetingRefusal> {
     check_is_formal(meeting)?;
-    check_step(meeting, MeetingStep::Open)?;
+    meeting.check_step(MeetingStep::Open)?;
 
     let held_on = meeting.held_on.ok_or(MeetingRefusal::State { state: meeting.state })?;
     if today < held_on {
@@ -387,7 +387,7 @@ pub fn close_meeting(
     now: Timestamp,
 ) -> Result<Meeting, MeetingRefusal> {
     check_is_formal(meeting)?;
-    check_step(meeting, MeetingStep::Close)?;
+    meeting.check_step(MeetingStep::Close)?;
     let closed_at = (!meeting.on_paper).then_some(now);
     if !room.has_quorum_with_early_leavers() {
         return Ok(Meeting { state: MeetingState::FailedQuorum, closed_at, ..meeting.clone() });
@@ -401,16 +401,12 @@ pub fn close_meeting(
 /// Creates a new draft with the agenda of a failed meeting. It needs its own notice and voter list.
 pub fn reconvene_meeting(failed: &Meeting, id: MeetingId, now: Timestamp) -> Result<Meeting, MeetingRefusal> {
     check_is_formal(failed)?;
-    check_step(failed, MeetingStep::Reconvene)?;
+    failed.check_step(MeetingStep::Reconvene)?;
     Ok(Meeting {
         title: failed.title.clone(),
         reconvened_from: Some(failed.id),
         ..new_draft_meeting(id, failed.place, failed.matters.clone(), failed.sort, now)
     })
-}
-
-fn check_step(meeting: &Meeting, step: MeetingStep) -> Result<(), MeetingRefusal> {
-    if meeting.allows(step) { Ok(()) } else { Err(MeetingRefusal::State { state: meeting.state }) }
 }
 
 fn check_is_informal(meeting: &Meeting) -> Result<(), MeetingRefusal> {

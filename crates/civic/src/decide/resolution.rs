@@ -171,9 +171,7 @@ pub fn create_resolution_from_motion(
 
 /// Attaches the photos of every page of the signed paper. Better photos may replace bad ones; the audit log keeps both.
 pub fn certify_with_scans(resolution: &Resolution, scans: Vec<FileId>) -> Result<Resolution, ResolutionRefusal> {
-    if !resolution.allows(ResolutionStep::Certify) {
-        return Err(ResolutionRefusal::Void);
-    }
+    resolution.check_step(ResolutionStep::Certify)?;
     if scans.is_empty() {
         return Err(ResolutionRefusal::NoScan);
     }
@@ -246,9 +244,8 @@ pub struct PaymentRuling {
 
 impl Resolution {
     pub fn rule_on_payments(&self, ruling: PaymentRuling) -> Result<Self, ResolutionRefusal> {
-        self.allows(ResolutionStep::RuleOnPayments)
-            .then(|| Self { ruling: Some(ruling), ..self.clone() })
-            .ok_or(ResolutionRefusal::Stands)
+        self.check_step(ResolutionStep::RuleOnPayments)?;
+        Ok(Self { ruling: Some(ruling), ..self.clone() })
     }
 
     pub fn correct_deadline(&self, day: Day, today: Day) -> Result<Self, RevisionRefusal> {

@@ -1,83 +1,28 @@
 //! The steps that meetings, resolutions and postings allow.
 
-use super::meeting::{Meeting, MeetingState};
-use super::resolution::{Resolution, ResolutionState};
+use super::meeting::MeetingState::{Closed, Convened, Draft, FailedNotice, FailedQuorum, Open, Postponed};
+use super::meeting::{Meeting, MeetingRefusal};
+use super::resolution::{Resolution, ResolutionRefusal, ResolutionState};
 use crate::decide::posting::PublicNotice;
 use crate::people::standing::Action;
 use crate::steps::Steps;
 use crate::time::Day;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MeetingStep {
-    Call,
-    Postpone,
-    Cancel,
-    FailNotice,
-    Freeze,
-    Open,
-    Attend,
-    Close,
-    RecordTalk,
-    Reconvene,
-    Resolve,
+crate::steps! {
+    MeetingStep for Meeting(meeting) -> MeetingRefusal;
+    Call(Convene) | Cancel(Convene): if !matches!(meeting.state, Draft | Convened | Postponed) => State { state: meeting.state };
+    Postpone(Convene) | Freeze(Convene) | Open(KeepMeeting): if meeting.state != Convened => State { state: meeting.state };
+    FailNotice(Convene): if !matches!(meeting.state, Convened | Open) => State { state: meeting.state };
+    Reconvene(Convene): if !matches!(meeting.state, FailedQuorum | FailedNotice) => State { state: meeting.state };
+    Attend(KeepMeeting) | Close(KeepMeeting): if meeting.state != Open => State { state: meeting.state };
+    RecordTalk(HoldTalk): if !matches!(meeting.state, Draft | Convened | Open | Postponed) => State { state: meeting.state };
+    Resolve(Post): if !matches!(meeting.state, Open | Closed) => State { state: meeting.state };
 }
 
-impl Steps for Meeting {
-    type Step = MeetingStep;
-
-    const STEPS: &'static [(MeetingStep, Action)] = &[
-        (MeetingStep::Call, Action::Convene),
-        (MeetingStep::Postpone, Action::Convene),
-        (MeetingStep::Cancel, Action::Convene),
-        (MeetingStep::FailNotice, Action::Convene),
-        (MeetingStep::Freeze, Action::Convene),
-        (MeetingStep::Reconvene, Action::Convene),
-        (MeetingStep::Open, Action::KeepMeeting),
-        (MeetingStep::Attend, Action::KeepMeeting),
-        (MeetingStep::Close, Action::KeepMeeting),
-        (MeetingStep::RecordTalk, Action::HoldTalk),
-        (MeetingStep::Resolve, Action::Post),
-    ];
-
-    fn allows(&self, step: MeetingStep) -> bool {
-        use MeetingState::{Closed, Convened, Draft, FailedNotice, FailedQuorum, Open, Postponed};
-
-        match step {
-            MeetingStep::Call | MeetingStep::Cancel => matches!(self.state, Draft | Convened | Postponed),
-            MeetingStep::Postpone | MeetingStep::Freeze | MeetingStep::Open => self.state == Convened,
-            MeetingStep::FailNotice => matches!(self.state, Convened | Open),
-            MeetingStep::Attend | MeetingStep::Close => self.state == Open,
-            MeetingStep::RecordTalk => matches!(self.state, Draft | Convened | Open | Postponed),
-            MeetingStep::Reconvene => matches!(self.state, FailedQuorum | FailedNotice),
-            MeetingStep::Resolve => matches!(self.state, Open | Closed),
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ResolutionStep {
-    Certify,
-    Post,
-    RuleOnPayments,
-}
-
-impl Steps for Resolution {
-    type Step = ResolutionStep;
-
-    const STEPS: &'static [(ResolutionStep, Action)] = &[
-        (ResolutionStep::Certify, Action::KeepMeeting),
-        (ResolutionStep::Post, Action::Post),
-        (ResolutionStep::RuleOnPayments, Action::ReviewProject),
-    ];
-
-    fn allows(&self, step: ResolutionStep) -> bool {
-        match step {
-            ResolutionStep::Certify | ResolutionStep::Post => {
-                self.state != ResolutionState::Void && self.ground.holds()
-            }
-            ResolutionStep::RuleOnPayments => !self.ground.holds(),
-        }
-    }
+crate::steps! {
+    ResolutionStep for Resolution(resolution) -> ResolutionRefusal;
+    Certify(KeepMeeting) | Post(Post): if resolution.state == ResolutionState::Void || !resolution.ground.holds() => Void;
+    RuleOnPayments(ReviewProject): if resolution.ground.holds() => Stands;
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -371,20 +371,13 @@ pub fn create_shifts(
 
 // A project's rosters close when its ground falls.
 crate::steps! {
-    impl Steps for Roster as RosterStep, |roster| {
-        SignUp: SignUp => roster.state == RosterState::Open,
-        AddShifts: KeepFacility => roster.state == RosterState::Open,
-        Close: KeepFacility => roster.state == RosterState::Open,
-    }
-    else RosterRefusal::Closed
+    RosterStep for Roster(roster) -> RosterRefusal;
+    SignUp(SignUp) | AddShifts(KeepFacility) | Close(KeepFacility): if roster.state != RosterState::Open => Closed;
 }
 
 crate::steps! {
-    impl Steps for RosterShift as ShiftStep, |shift| {
-        Take: SignUp => shift.state == ShiftState::Open,
-        CallOff: KeepFacility => shift.state == ShiftState::Open,
-    }
-    else RosterRefusal::CalledOff
+    ShiftStep for RosterShift(shift) -> RosterRefusal;
+    Take(SignUp) | CallOff(KeepFacility): if shift.state != ShiftState::Open => CalledOff;
 }
 
 impl Roster {

@@ -145,11 +145,9 @@ pub fn create_work_order(
 }
 
 crate::steps! {
-    impl Steps for WorkOrder as WorkOrderStep, |order| {
-        FinishOrCancel: KeepFacility => order.state == WorkOrderState::Open,
-        Bill: WriteBill => order.cost > Some(Fen::default()),
-    }
-    else WorkOrderRefusal::State { state: order.state }
+    WorkOrderStep for WorkOrder(order) -> WorkOrderRefusal;
+    FinishOrCancel(KeepFacility): if order.state != WorkOrderState::Open => State { state: order.state };
+    Bill(WriteBill): if order.cost <= Some(Fen::default()) => State { state: order.state };
 }
 
 impl WorkOrder {

@@ -7,7 +7,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::acceptance::AcceptanceVerdict;
-use civic::build::doorstep::JobStep;
+use civic::build::doorstep::DoorstepStep;
 use civic::steps::Steps;
 
 use civic::cash::bill::{BillState, SignerRole};
@@ -78,7 +78,7 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
                 )
                 .chain(job.note.clone())
                 .collect(),
-            action: job.allows(JobStep::Inspect).then(|| format!("{href}/look")),
+            action: job.allows(DoorstepStep::Inspect).then(|| format!("{href}/look")),
             hidden: Some(("verdict", "agree".to_owned())),
             button: "doorstep-in-order",
             warnings: owes_bill.then(|| w.t("job-unbilled")).into_iter().collect(),

@@ -291,9 +291,6 @@ impl Claim {
     pub fn settled_or_claimed_award(&self) -> Fen {
         self.settled.unwrap_or(self.award)
     }
-    pub const fn on_ground(&self, ground: Ground) -> ClaimOnGround<'_> {
-        ClaimOnGround { claim: self, ground }
-    }
 
     /// Claimant, reviewer and decider are three people, even if one of them holds two roles.
     pub fn check_second_person(&self, by: AccountId) -> Result<(), ClaimRefusal> {
@@ -307,39 +304,26 @@ impl Claim {
     }
 }
 
-/// A claim's steps depend on the ground of its project.
-#[derive(Clone, Copy, Debug)]
-pub struct ClaimOnGround<'a> {
-    claim: &'a Claim,
-    ground: Ground,
-}
-
 crate::steps! {
-    impl Steps for ClaimOnGround<'_> as ClaimStep, |it| {
-        Review: ReviewAward => it.ground.holds() && it.claim.state == ClaimState::Claimed && it.claim.township_first,
-        Approve: DecideAward => it.ground.holds() && it.claim.state == ClaimState::Claimed && !it.claim.township_first,
-        ApproveReviewed: ApproveAward => it.ground.holds() && it.claim.state == ClaimState::Reviewed,
-        /// Either office may refuse without a review.
-        Refuse: DecideAward => it.claim.state == ClaimState::Claimed,
-        RefuseReviewed: ApproveAward => it.claim.state == ClaimState::Reviewed,
-        Settle: DecideAward => it.claim.state == ClaimState::Approved,
-        /// It records a transfer that was made, and so needs no ground.
-        Pay: DecideAward => it.claim.state == ClaimState::Approved,
-    }
+    ClaimStep for ClaimOnGround = Claim::on_ground(claim, ground: Ground) -> ClaimRefusal;
+    Review(ReviewAward):
+        if claim.state != ClaimState::Claimed || !claim.township_first => State { state: claim.state },
+        if !ground.holds() => Ground(GroundRefusal::Fallen { state: ground });
+    Approve(DecideAward):
+        if claim.state != ClaimState::Claimed => State { state: claim.state },
+        if claim.township_first => TownshipFirst,
+        if !ground.holds() => Ground(GroundRefusal::Fallen { state: ground });
+    ApproveReviewed(ApproveAward):
+        if claim.state != ClaimState::Reviewed => State { state: claim.state },
+        if !ground.holds() => Ground(GroundRefusal::Fallen { state: ground });
+    // Either office may refuse without a review.
+    Refuse(DecideAward): if claim.state != ClaimState::Claimed => State { state: claim.state };
+    RefuseReviewed(ApproveAward): if claim.state != ClaimState::Reviewed => State { state: claim.state };
+    // A payment records a transfer that was made, and so needs no ground.
+    Settle(DecideAward) | Pay(DecideAward): if claim.state != ClaimState::Approved => State { state: claim.state };
 }
 
 impl ClaimOnGround<'_> {
-    fn check_step(&self, step: ClaimStep) -> Result<(), ClaimRefusal> {
-        match self.claim.state {
-            _ if self.allows(step) => Ok(()),
-            _ if self.claim.on_ground(Ground::Holds).allows(step) => {
-                Err(GroundRefusal::Fallen { state: self.ground }.into())
-            }
-            ClaimState::Claimed if step == ClaimStep::Approve => Err(ClaimRefusal::TownshipFirst),
-            state => Err(ClaimRefusal::State { state }),
-        }
-    }
-
     fn record_decision(
         &self,
         state: ClaimState,

@@ -247,10 +247,8 @@ pub fn create_payment(
 }
 
 crate::steps! {
-    impl Steps for Payment as PaymentStep, |payment| {
-        ConfirmOrDispute: ConfirmAward => payment.state == PaymentState::Entered,
-    }
-    else ClaimRefusal::Payment { state: payment.state }
+    PaymentStep for Payment(payment) -> ClaimRefusal;
+    ConfirmOrDispute(ConfirmAward): if payment.state != PaymentState::Entered => Payment { state: payment.state };
 }
 
 impl Payment {

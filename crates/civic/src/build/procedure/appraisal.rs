@@ -4,6 +4,7 @@
 
 use super::PROCEDURE_TEXT_CHARS_MAX;
 use crate::build::project::Project;
+use crate::ground::Ground;
 use crate::id::{AppraisalId, MatterId, ProjectId};
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
@@ -81,18 +82,16 @@ refusals! {
     }
 }
 
-/// An office approves a budget only while the project `takes_help`.
-#[derive(Clone, Copy, Debug)]
-pub struct AppraisalOfProject<'a> {
-    pub appraisal: &'a Appraisal,
-    pub is_project_open: bool,
-}
-
 crate::steps! {
-    impl Steps for AppraisalOfProject<'_> as AppraisalStep, |it| {
-        Review: ReviewProject => it.is_project_open && it.appraisal.state == AppraisalState::Township,
-        Approve: ApproveProject => it.is_project_open && it.appraisal.state == AppraisalState::County,
-    }
+    AppraisalStep for AppraisalOfProject = Appraisal::in_works(appraisal, ground: Ground, takes_help: bool) -> AppraisalRefusal;
+    Review(ReviewProject):
+        if appraisal.state != AppraisalState::Township => State { state: appraisal.state },
+        if ground.is_overturned() => Overturned,
+        if !takes_help => Over;
+    Approve(ApproveProject):
+        if appraisal.state != AppraisalState::County => State { state: appraisal.state },
+        if ground.is_overturned() => Overturned,
+        if !takes_help => Over;
 }
 
 impl Appraisal {
@@ -137,18 +136,11 @@ impl Appraisal {
         (agrees, typed): (bool, &str),
         today: Day,
     ) -> Result<Self, AppraisalRefusal> {
-        if self.pending_office() != Some(by) {
-            return Err(AppraisalRefusal::State { state: self.state });
-        }
-
-        let step = if by == StaffRole::Township { AppraisalStep::Review } else { AppraisalStep::Approve };
-        if !(AppraisalOfProject { appraisal: self, is_project_open: project.takes_help() }).allows(step) {
-            return Err(if project.ground.is_overturned() {
-                AppraisalRefusal::Overturned
-            } else {
-                AppraisalRefusal::Over
-            });
-        }
+        self.in_works(project.ground, project.takes_help()).check_step(match by {
+            StaffRole::Township => AppraisalStep::Review,
+            StaffRole::County => AppraisalStep::Approve,
+            _ => return Err(AppraisalRefusal::State { state: self.state }),
+        })?;
 
         let words = if agrees {
             text::parse_optional_multiline_text(typed, PROCEDURE_TEXT_CHARS_MAX)
@@ -178,7 +170,7 @@ impl Waits for Appraisal {
     /// The appraisal's project, which counts as open while it is planned or being built.
     type Known = PendingTaskParent;
     fn waits(&self, project: &PendingTaskParent) -> Vec<PendingTask> {
-        let next = AppraisalOfProject { appraisal: self, is_project_open: project.open }.find_first_allowed([
+        let next = self.in_works(Ground::Holds, project.open).find_first_allowed([
             (AppraisalStep::Review, PendingTaskKind::ProjectReview),
             (AppraisalStep::Approve, PendingTaskKind::ProjectApprove),
         ]);

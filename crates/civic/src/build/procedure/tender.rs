@@ -6,6 +6,7 @@ use super::PROCEDURE_TEXT_CHARS_MAX;
 use crate::build::award::remaining_amount;
 use crate::build::project::{Project, ProjectState};
 use crate::cash::bill::Bill;
+use crate::ground::Ground;
 use crate::id::{MatterId, ProjectId, TenderId};
 use crate::money::{Fen, sum_amounts};
 use crate::persons::{HasPersonalData, PersonalDataColumns};
@@ -226,26 +227,20 @@ impl Contract {
     }
 }
 
-/// A tender's steps depend on its project.
-#[derive(Clone, Copy, Debug)]
-pub struct TenderOfProject<'a> {
-    tender: &'a Tender,
-    may_choose: bool,
-    /// Finished works keep their contract, and with it the retention.
-    is_finished: bool,
-}
-
 crate::steps! {
-    impl Steps for TenderOfProject<'_> as TenderStep, |it| {
-        Offer: PlanProject => it.may_choose && it.tender.state == TenderState::Open,
-        Strike: PlanProject => it.may_choose && it.tender.state != TenderState::Signed,
-        AllowFewer: ReviewProject => it.allows(TenderStep::Offer) && it.tender.needs_more_offers(),
-        Choose: PlanProject => it.allows(TenderStep::Offer)
-            && !it.tender.needs_more_offers()
-            && it.tender.valid_offers().next().is_some(),
-        Sign: PlanProject => it.may_choose && it.tender.state == TenderState::Chosen,
-        End: PlanProject => !it.is_finished && it.tender.state == TenderState::Signed,
-    }
+    TenderStep for TenderOfProject = Tender::in_works(tender, ground: Ground, may_choose: bool, is_finished: bool) -> TenderRefusal;
+    Offer(PlanProject) needs Strike: if tender.state != TenderState::Open => State { state: tender.state };
+    Strike(PlanProject):
+        if tender.state == TenderState::Signed => State { state: tender.state },
+        if ground.is_overturned() => Overturned,
+        if !may_choose => Over;
+    AllowFewer(ReviewProject) needs Offer: if !tender.needs_more_offers() => Enough;
+    Choose(PlanProject) needs Offer:
+        if tender.needs_more_offers() => Few { n: tender.valid_offers().count(), least: tender.least, rule: tender.rule.clone() },
+        if tender.valid_offers().next().is_none() => NoOffer { field: "offer" };
+    Sign(PlanProject) needs Strike: if tender.state != TenderState::Chosen => State { state: tender.state };
+    // Finished works keep their contract, and with it the retention.
+    End(PlanProject): if is_finished || tender.state != TenderState::Signed => State { state: tender.state };
 }
 
 impl Tender {
@@ -288,11 +283,7 @@ impl Tender {
     pub fn of_project(&self, project: &Project) -> TenderOfProject<'_> {
         let may_choose = project.takes_help()
             && (project.state == ProjectState::Planned || self.offers.iter().any(|one| one.settled.is_some()));
-        TenderOfProject {
-            tender: self,
-            may_choose,
-            is_finished: matches!(project.state, ProjectState::Built | ProjectState::Accepted),
-        }
+        self.in_works(project.ground, may_choose, matches!(project.state, ProjectState::Built | ProjectState::Accepted))
     }
 
     /// The running contract comes first.
@@ -339,25 +330,12 @@ impl Tender {
         Ok(Self { state: TenderState::Open, choice: None, contract: None, offers, ..self.clone() })
     }
 
-    fn check_step(&self, project: &Project, step: TenderStep) -> Result<(), TenderRefusal> {
-        let steps = self.of_project(project);
-        if steps.allows(step) {
-            Ok(())
-        } else if !(TenderOfProject { may_choose: true, ..steps }).allows(step) {
-            Err(TenderRefusal::State { state: self.state })
-        } else if project.ground.is_overturned() {
-            Err(TenderRefusal::Overturned)
-        } else {
-            Err(TenderRefusal::Over)
-        }
-    }
-
     fn find_offer(&self, field: &'static str, typed: &str) -> Result<(u32, &Offer), TenderRefusal> {
         self.valid_offers().find(|(n, _)| n.to_string() == typed).ok_or(TenderRefusal::NoOffer { field })
     }
 
     pub fn add_offer(&self, project: &Project, form: &OfferForm<'_>, today: Day) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_step(project, TenderStep::Offer).map_err(|refusal| vec![refusal])?;
+        self.of_project(project).check_step(TenderStep::Offer).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<TenderRefusal>::default();
         let bidder = faults.take_value_or_add_error(
             text::parse_line(form.bidder, BIDDER_NAME_CHARS_MAX).map_err(TextFieldError::for_field("bidder")),
@@ -395,7 +373,7 @@ impl Tender {
     /// Cancels an offer that was mistyped or withdrawn; it stays readable. Cancelling the chosen offer reopens the
     /// tender.
     pub fn cancel_offer(&self, project: &Project, position: &str, reason: &str) -> Result<Self, TenderRefusal> {
-        self.check_step(project, TenderStep::Strike)?;
+        self.of_project(project).check_step(TenderStep::Strike)?;
         let (position, _) = self.find_offer("struck", position)?;
         let reason =
             text::parse_line(reason, OFFER_NOTE_CHARS_MAX).map_err(TextFieldError::for_field("struck_because"))?;
@@ -412,10 +390,8 @@ impl Tender {
 
     /// The township allows a choice among fewer offers, with a public reason.
     pub fn allow_fewer_offers(&self, project: &Project, reason: &str) -> Result<Self, TenderRefusal> {
-        self.check_step(project, TenderStep::Offer)?;
-        if !self.of_project(project).allows(TenderStep::AllowFewer) {
-            return Err(TenderRefusal::Enough);
-        }
+        self.of_project(project).check_step(TenderStep::Offer)?;
+        self.of_project(project).check_step(TenderStep::AllowFewer)?;
         let reason =
             text::parse_multiline_text(reason, PROCEDURE_TEXT_CHARS_MAX).map_err(TextFieldError::for_field("fewer"))?;
         Ok(Self { fewer: Some(reason), ..self.clone() })
@@ -428,14 +404,10 @@ impl Tender {
         form: &ChooseOfferForm<'_>,
         today: Day,
     ) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_step(project, TenderStep::Offer).map_err(|refusal| vec![refusal])?;
+        self.of_project(project).check_step(TenderStep::Offer).map_err(|refusal| vec![refusal])?;
         let mut faults = ValidationErrors::<TenderRefusal>::default();
-        if self.needs_more_offers() {
-            faults.add(TenderRefusal::Few {
-                n: self.valid_offers().count(),
-                least: self.least,
-                rule: self.rule.clone(),
-            });
+        if let Err(few @ TenderRefusal::Few { .. }) = self.of_project(project).check_step(TenderStep::Choose) {
+            faults.add(few);
         }
         let offer = faults.take_value_or_add_error(self.find_offer("offer", form.offer));
         let most = self.budget_left(project);
@@ -467,7 +439,7 @@ impl Tender {
         (rule, approved): (Option<&ProjectCostThresholds>, Option<Day>),
         today: Day,
     ) -> Result<Self, Vec<TenderRefusal>> {
-        self.check_step(project, TenderStep::Sign).map_err(|refusal| vec![refusal])?;
+        self.of_project(project).check_step(TenderStep::Sign).map_err(|refusal| vec![refusal])?;
         self.with_contract(project, form, (rule, approved), today)
     }
 
@@ -554,8 +526,7 @@ impl Waits for Tender {
                 .with_title(project.title.as_ref())
         };
         let since = self.choice.as_ref().map_or(self.opened_on, |choice| choice.on);
-        let steps = TenderOfProject { tender: self, may_choose: project.open, is_finished: false };
-        let next = steps.find_first_allowed([
+        let next = self.in_works(Ground::Holds, project.open, false).find_first_allowed([
             (TenderStep::Offer, Some((PendingTaskKind::TenderChoose, since))),
             (TenderStep::Sign, (!awaits_appraisal).then_some((PendingTaskKind::TenderSign, since))),
             (TenderStep::End, project.day.map(|stopped_on| (PendingTaskKind::ContractEnd, stopped_on))),

@@ -504,19 +504,16 @@ pub struct ProjectWaitContext {
 }
 
 crate::steps! {
-    impl Steps for Project as ProjectStep, |project| {
-        Edit: PlanProject => project.state == ProjectState::Draft,
-        Begin: PlanProject => project.state == ProjectState::Planned,
-        Finish: PlanProject => project.state == ProjectState::Building,
-        Change: PlanProject => project.is_planned_or_under_way(),
-        Stop: PlanProject => project.state != ProjectState::Draft && !project.has_ended(),
-        AskForHelp: PlanProject => project.takes_help(),
-        Pledge: ReadPublic => project.takes_help(),
-        /// A higher level of government may inspect accepted works again.
-        Accept: AcceptWorks => matches!(project.state, ProjectState::Built | ProjectState::Accepted),
-        Account: KeepAccount => project.has_ended(),
-    }
-    else ProjectRefusal::State { state: project.state }
+    ProjectStep for Project(project) -> ProjectRefusal;
+    Edit(PlanProject): if project.state != ProjectState::Draft => State { state: project.state };
+    Begin(PlanProject): if project.state != ProjectState::Planned => State { state: project.state };
+    Finish(PlanProject): if project.state != ProjectState::Building => State { state: project.state };
+    Change(PlanProject): if !project.is_planned_or_under_way() => State { state: project.state };
+    Stop(PlanProject): if project.state == ProjectState::Draft || project.has_ended() => State { state: project.state };
+    AskForHelp(PlanProject) | Pledge(ReadPublic): if !project.takes_help() => State { state: project.state };
+    // A higher level of government may inspect accepted works again.
+    Accept(AcceptWorks): if !matches!(project.state, ProjectState::Built | ProjectState::Accepted) => State { state: project.state };
+    Account(KeepAccount): if !project.has_ended() => State { state: project.state };
 }
 
 impl Waits for Project {

@@ -376,20 +376,20 @@ impl Public for Bill {
 }
 
 crate::steps! {
-    impl Steps for Bill as BillStep, |bill| {
-        Witness: WitnessBill => bill.next_signer_role() == Some(SignerRole::Witness),
-        Check: CheckBill => bill.next_signer_role() == Some(SignerRole::Checker),
-        Approve: ApproveBill => bill.next_signer_role() == Some(SignerRole::Approver),
-        Correct: WriteBill => matches!(bill.state, BillState::Signing | BillState::Returned) && !bill.is_payout(),
-        Withdraw: WriteBill => matches!(bill.state, BillState::Signing | BillState::Returned | BillState::Approved),
-        Answer: WriteBill => bill.state == BillState::SentBack,
-        Pay: KeepCash => bill.state == BillState::Approved && !bill.is_payout(),
-        TakeBack: KeepCash => matches!(bill.state, BillState::Paid | BillState::SentBack) && !bill.is_payout(),
-        Hand: KeepCash => bill.state == BillState::Paid && bill.checker.is_some(),
-        Take: TakeBill => bill.state == BillState::Handed,
-        Refer: ApproveBill => bill.allows(BillStep::Approve) && !bill.is_referred_to_township(),
-    }
-    else BillRefusal::State { state: bill.state }
+    BillStep for Bill(bill) -> BillRefusal;
+    Witness(WitnessBill): if bill.next_signer_role() != Some(SignerRole::Witness) => State { state: bill.state };
+    Check(CheckBill): if bill.next_signer_role() != Some(SignerRole::Checker) => State { state: bill.state };
+    Approve(ApproveBill): if bill.next_signer_role() != Some(SignerRole::Approver) => State { state: bill.state };
+    Correct(WriteBill):
+        if !matches!(bill.state, BillState::Signing | BillState::Returned) || bill.is_payout() => State { state: bill.state };
+    Withdraw(WriteBill):
+        if !matches!(bill.state, BillState::Signing | BillState::Returned | BillState::Approved) => State { state: bill.state };
+    Answer(WriteBill): if bill.state != BillState::SentBack => State { state: bill.state };
+    Pay(KeepCash): if bill.state != BillState::Approved || bill.is_payout() => State { state: bill.state };
+    TakeBack(KeepCash): if !matches!(bill.state, BillState::Paid | BillState::SentBack) || bill.is_payout() => State { state: bill.state };
+    Hand(KeepCash): if bill.state != BillState::Paid || bill.checker.is_none() => State { state: bill.state };
+    Take(TakeBill): if bill.state != BillState::Handed => State { state: bill.state };
+    Refer(ApproveBill) needs Approve: if bill.is_referred_to_township() => State { state: bill.state };
 }
 
 impl Waits for Bill {

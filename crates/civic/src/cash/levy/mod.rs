@@ -207,18 +207,15 @@ impl HasPersonalData for Levy {
 }
 
 crate::steps! {
-    impl Steps for Levy as LevyStep, |levy| {
-        Amend: KeepLevy => levy.state == LevyState::Posted,
-        Adopt: KeepLevy => levy.state == LevyState::Posted,
-        Review: ReviewLevy => levy.state == LevyState::Adopted && levy.ground.holds(),
-        Approve: ApproveLevy => levy.state == LevyState::Reviewed && levy.ground.holds(),
-        Start: KeepLevy => levy.state == LevyState::Approved && levy.ground.holds(),
-        Collect: KeepLevy => levy.state == LevyState::Collecting && levy.ground.holds(),
-        Close: KeepLevy => levy.state == LevyState::Collecting,
-        End: KeepLevy => !matches!(levy.state, LevyState::Collecting | LevyState::Closed | LevyState::Ended),
-        Settle: KeepLevy => levy.state == LevyState::Closed,
-    }
-    else LevyRefusal::State { state: levy.state }
+    LevyStep for Levy(levy) -> LevyRefusal;
+    Amend(KeepLevy) | Adopt(KeepLevy): if levy.state != LevyState::Posted => State { state: levy.state };
+    Review(ReviewLevy): if levy.state != LevyState::Adopted || !levy.ground.holds() => State { state: levy.state };
+    Approve(ApproveLevy): if levy.state != LevyState::Reviewed || !levy.ground.holds() => State { state: levy.state };
+    Start(KeepLevy): if levy.state != LevyState::Approved || !levy.ground.holds() => State { state: levy.state };
+    Collect(KeepLevy): if levy.state != LevyState::Collecting || !levy.ground.holds() => State { state: levy.state };
+    Close(KeepLevy): if levy.state != LevyState::Collecting => State { state: levy.state };
+    End(KeepLevy): if matches!(levy.state, LevyState::Collecting | LevyState::Closed | LevyState::Ended) => State { state: levy.state };
+    Settle(KeepLevy): if levy.state != LevyState::Closed => State { state: levy.state };
 }
 
 impl Waits for Levy {

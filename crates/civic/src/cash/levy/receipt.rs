@@ -82,13 +82,10 @@ pub fn normalise_receipt_number(typed: &str) -> Result<String, TextFieldError> {
 }
 
 crate::steps! {
-    impl Steps for Receipt as ReceiptStep, |receipt| {
-        Confirm: CheckLevy => receipt.state == ReceiptState::Entered,
-        /// Only the supervision committee may void a confirmed receipt.
-        Strike: KeepLevy => receipt.state == ReceiptState::Entered,
-        Void: CheckLevy => receipt.state != ReceiptState::Void,
-    }
-    else LevyRefusal::Settled
+    ReceiptStep for Receipt(receipt) -> LevyRefusal;
+    Confirm(CheckLevy) | Strike(KeepLevy): if receipt.state != ReceiptState::Entered => Settled;
+    // Only the supervision committee may void a confirmed receipt.
+    Void(CheckLevy): if receipt.state == ReceiptState::Void => Settled;
 }
 
 impl Receipt {

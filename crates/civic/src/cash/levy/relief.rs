@@ -56,10 +56,8 @@ const LEVY_STATES_ALLOWING_RELIEF: [LevyState; 5] =
     [LevyState::Posted, LevyState::Adopted, LevyState::Reviewed, LevyState::Approved, LevyState::Collecting];
 
 crate::steps! {
-    impl Steps for LevyReliefRequest as ReliefStep, |request| {
-        DecideOrWithdraw: KeepLevy => request.state == ReliefState::Asked,
-    }
-    else LevyRefusal::Settled
+    ReliefStep for LevyReliefRequest(request) -> LevyRefusal;
+    DecideOrWithdraw(KeepLevy): if request.state != ReliefState::Asked => Settled;
 }
 
 impl LevyReliefRequest {

@@ -10,7 +10,6 @@ use crate::intake::need::NeedStep;
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::matter::{Category, Matter};
 use crate::refusal::{TextFieldError, ValidationErrors};
-use crate::steps::Steps;
 use crate::text;
 use crate::time::Day;
 
@@ -45,9 +44,7 @@ pub fn triage_need(
     if need.matter != matter.id {
         faults.add(NeedRefusal::OtherMatter);
     }
-    if !need.allows(NeedStep::Sort) {
-        faults.add(NeedRefusal::State { at: need.state });
-    }
+    faults.take_value_or_add_error(need.check_step(NeedStep::Sort));
     let referred_to = faults.take_value_or_add_error(
         text::parse_optional_line(form.referred_to, OFFICE_NAME_CHARS_MAX)
             .map_err(TextFieldError::for_field("referred_to")),
@@ -130,12 +127,7 @@ pub fn answer_need(
     today: Day,
 ) -> Result<(Need, Matter), Vec<NeedRefusal>> {
     let mut faults = ValidationErrors::<NeedRefusal>::default();
-    match need.state {
-        _ if need.allows(NeedStep::Answer) => {}
-        NeedState::Raised => faults.add(NeedRefusal::NotSorted),
-        NeedState::Answered => faults.add(NeedRefusal::AlreadyAnswered),
-        at => faults.add(NeedRefusal::State { at }),
-    }
+    faults.take_value_or_add_error(need.check_step(NeedStep::Answer));
     if need.state != NeedState::Merged && need.matter != matter.id {
         faults.add(NeedRefusal::OtherMatter);
     }

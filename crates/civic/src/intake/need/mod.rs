@@ -15,8 +15,7 @@ use crate::intake::complaint::GovernmentLevel;
 use crate::intake::referral::{self, ReferralStep};
 use crate::lifecycle::code::ReceiptCode;
 use crate::lifecycle::matter::{Category, Matter, MatterRefusal};
-use crate::people::standing::Action;
-use crate::people::standing::StaffRole;
+use crate::people::standing::{StaffRole};
 use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing};
@@ -377,31 +376,14 @@ impl Need {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NeedStep {
-    Sort,
-    Answer,
-    Withdraw,
-    MarkDanger,
-}
-
-impl Steps for Need {
-    type Step = NeedStep;
-
-    const STEPS: &'static [(NeedStep, Action)] = &[
-        (NeedStep::Sort, Action::HandleNeeds),
-        (NeedStep::Answer, Action::HandleNeeds),
-        (NeedStep::Withdraw, Action::RaiseNeed),
-        (NeedStep::MarkDanger, Action::HandleNeeds),
-    ];
-
-    fn allows(&self, step: NeedStep) -> bool {
-        match step {
-            NeedStep::Sort | NeedStep::Withdraw => self.state == NeedState::Raised,
-            NeedStep::MarkDanger => self.is_open(),
-            NeedStep::Answer => matches!(self.state, NeedState::Sorted | NeedState::Merged),
-        }
-    }
+crate::steps! {
+    NeedStep for Need(need) -> NeedRefusal;
+    Sort(HandleNeeds) | Withdraw(RaiseNeed): if need.state != NeedState::Raised => State { at: need.state };
+    Answer(HandleNeeds):
+        if need.state == NeedState::Raised => NotSorted,
+        if need.state == NeedState::Answered => AlreadyAnswered,
+        if !need.is_open() => State { at: need.state };
+    MarkDanger(HandleNeeds): if !need.is_open() => State { at: need.state };
 }
 
 impl Need {
@@ -444,7 +426,7 @@ impl Need {
 
     /// Withdraws a need that has not been triaged, erasing its text and personal data.
     pub fn withdraw(&self) -> Result<Self, NeedRefusal> {
-        self.allows(NeedStep::Withdraw).then(|| self.erase_personal_data()).ok_or(NeedRefusal::State { at: self.state })
+        self.check_step(NeedStep::Withdraw).map(|()| self.erase_personal_data())
     }
 
     /// Removes the phone number, which was given only for delivering the answer.

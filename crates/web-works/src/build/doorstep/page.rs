@@ -7,7 +7,7 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksState, JobStep};
+use civic::build::doorstep::{DoorstepStep, HouseholdWorksJob, HouseholdWorksState};
 use civic::cash::bill::BillSubjectKind;
 use civic::decide::promise::source::PromiseSource;
 use civic::id::DoorstepId;
@@ -136,10 +136,10 @@ pub(super) async fn build_household_works_page(
     let here = format!("/doorstep/{id}");
     let sides = [(1, one.before, "doorstep-before"), (2, one.after, "doorstep-after")];
     let keeps = ctx.is_allowed(Action::KeepWorks, &path);
-    let reports =
-        one.allows(JobStep::Report) && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
+    let reports = one.allows(DoorstepStep::Report)
+        && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
     let steps = one.list_steps(|action| ctx.is_allowed(action, &path));
-    let looks = steps.contains(&JobStep::Inspect);
+    let looks = steps.contains(&DoorstepStep::Inspect);
     let target = BillChargeTarget::Subject(BillSubjectKind::Job, id.uuid());
 
     Ok(Page(HouseholdWorksPage {
@@ -185,7 +185,7 @@ pub(super) async fn build_household_works_page(
         asks_before: one.before.is_none() && loaded.matter.as_ref().is_none_or(|matter| matter.before.is_none()),
         asks_after: one.after.is_none(),
         asks_cost: loaded.cashbook.is_none(),
-        drops: steps.contains(&JobStep::Abandon),
+        drops: steps.contains(&DoorstepStep::Abandon),
         looks,
         owes_bill,
         frees: owes_bill && keeps,

@@ -7,7 +7,7 @@ use app::{Locale, Result, cells};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::procedure::appraisal::{Appraisal, AppraisalOfProject, AppraisalStep};
+use civic::build::procedure::appraisal::{Appraisal, AppraisalStep};
 use civic::build::procedure::tender::{Contract, Tender, TenderStep};
 use civic::build::project::{Project, ProjectState};
 use civic::money::Fen;
@@ -230,8 +230,7 @@ pub(super) fn build_procedure_page(
     let (one, procedure) = (&known.loaded.project, &known.procedure);
     let project = format!("/projects/{}", one.id);
     let answer = procedure.appraisals.last().and_then(|appraisal| {
-        let steps = AppraisalOfProject { appraisal, is_project_open: one.takes_help() }
-            .list_steps(|action| ctx.is_allowed(action, &path));
+        let steps = appraisal.in_works(one.ground, one.takes_help()).list_steps(|action| ctx.is_allowed(action, &path));
         let end = if *steps.first()? == AppraisalStep::Review { "review" } else { "approve" };
         Some((format!("{project}/{end}"), appraisal.id.to_string()))
     });
