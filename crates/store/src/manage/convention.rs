@@ -28,7 +28,7 @@ entity_table! {
         } => UpkeepAgreementTerms {
             parties, area, what, how_often, money, trouble, from, until, village_rules, filing, meeting, agreed_by,
         },
-        replaces: fixed "replaces_id",
+        replaces: mutable "replaces_id",
         reason: fixed,
         state: mutable as token,
         in_force_on: mutable,
