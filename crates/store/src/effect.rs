@@ -15,6 +15,7 @@ use civic::decide::resolution::{Resolution, filter_valid_resolutions};
 use civic::id::MatterId;
 use civic::lifecycle::matter::Matter;
 use civic::stage::{MatterKind, MatterProgress, StageCondition};
+use civic::token::StrEnum;
 use surveys::survey::SurveyTemplate;
 
 impl UnitOfWork<'_, '_> {
@@ -42,41 +43,53 @@ pub fn list_valid_resolutions(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<Resol
 /// Loads everything that a matter's stage conditions depend on.
 pub fn load_matter_progress(tx: &mut Tx<'_>, id: MatterId) -> Result<MatterProgress> {
     let has = find_parts(tx, id)?;
-    let mut all = MatterProgress {
-        needs: need::list_by_matter(tx, id)?,
-        objections: load_if(has.objections, || objection::list_by_matter(tx, id))?,
-        promises: load_if(has.promises, || promise::list_by_matter(tx, id))?,
-        accounts: load_if(has.projects, || final_account::list_by_matter(tx, id))?,
-        facilities: load_if(has.facilities, || facility::list_by_matter(tx, id))?,
-        surveys: load_if(has.surveys, || survey::list_by_matter(tx, id))?
-            .iter()
-            .filter(|one| one.template == SurveyTemplate::Satisfaction)
-            .map(|one| one.state)
-            .collect(),
-        rectifications: load_if(has.rectifications, || rectification::list_by_matter(tx, id))?,
-        cases: load_if(has.cases, || case::list_by_matter(tx, id))?,
-        jobs: load_if(has.jobs, || crate::build::doorstep::list_by_matter(tx, id))?,
-        has_beneficiary_counts: has.benefits,
-        ..load_decisions_and_funding(tx, id)?
-    };
-    for one in &all.projects {
-        all.defects.extend(acceptance::list_defects(tx, one.id)?);
-    }
-    Ok(all)
+    let jobs = load_if(has.jobs, || crate::build::doorstep::list_by_matter(tx, id))?;
+    Ok(MatterProgress { jobs, has_beneficiary_counts: has.benefits, ..load_progress_for(tx, id, StageCondition::ALL)? })
 }
 
-/// The part of a matter's progress that the gate of the build stage reads.
-pub(crate) fn load_decisions_and_funding(tx: &mut Tx<'_>, id: MatterId) -> Result<MatterProgress> {
-    let has = find_parts(tx, id)?;
-    let resolutions = load_if(has.resolutions, || list_valid_resolutions(tx, id))?;
-    let projects = load_if(has.projects, || project::list_by_matter(tx, id))?;
-    let payments = load_if(has.projects, || claim::list_matter_payments(tx, id))?;
+/// Loads only what these conditions read. The result says nothing about any other condition.
+pub(crate) fn load_progress_for(
+    tx: &mut Tx<'_>,
+    id: MatterId,
+    conditions: &[StageCondition],
+) -> Result<MatterProgress> {
+    use StageCondition as C;
 
-    let paid = projects.iter().map(|one| {
-        let own: Vec<_> = payments.iter().filter(|payment| payment.project == one.id).cloned().collect();
-        (one.id, confirmed_total(&own))
+    let has = find_parts(tx, id)?;
+    let asks = |readers: &[C]| readers.iter().any(|reader| conditions.contains(reader));
+
+    let reads_projects = has.projects && asks(&[C::Funding, C::Acceptance, C::Account, C::Mended]);
+    let projects = load_if(reads_projects, || project::list_by_matter(tx, id))?;
+    let payments = load_if(has.projects && asks(&[C::Funding]), || claim::list_matter_payments(tx, id))?;
+    let paid = projects.iter().map(|project| {
+        let own: Vec<_> = payments.iter().filter(|payment| payment.project == project.id).cloned().collect();
+        (project.id, confirmed_total(&own))
     });
-    Ok(MatterProgress { paid: paid.collect(), resolutions, projects, ..MatterProgress::default() })
+
+    let mut defects = Vec::new();
+    for project in &projects {
+        defects.extend(load_if(asks(&[C::Mended]), || acceptance::list_defects(tx, project.id))?);
+    }
+
+    Ok(MatterProgress {
+        needs: load_if(asks(&[C::Answered]), || need::list_by_matter(tx, id))?,
+        resolutions: load_if(has.resolutions && asks(&[C::Resolution, C::Tried]), || list_valid_resolutions(tx, id))?,
+        objections: load_if(has.objections && asks(&[C::Account, C::Answered]), || objection::list_by_matter(tx, id))?,
+        promises: load_if(has.promises && asks(&[C::Promises]), || promise::list_by_matter(tx, id))?,
+        accounts: load_if(has.projects && asks(&[C::Account]), || final_account::list_by_matter(tx, id))?,
+        facilities: load_if(has.facilities && asks(&[C::Keeper]), || facility::list_by_matter(tx, id))?,
+        surveys: load_if(has.surveys && asks(&[C::Survey]), || survey::list_by_matter(tx, id))?
+            .iter()
+            .filter(|survey| survey.template == SurveyTemplate::Satisfaction)
+            .map(|survey| survey.state)
+            .collect(),
+        rectifications: load_if(has.rectifications && asks(&[C::Rectified]), || rectification::list_by_matter(tx, id))?,
+        cases: load_if(has.cases && asks(&[C::Case]), || case::list_by_matter(tx, id))?,
+        paid: paid.collect(),
+        defects,
+        projects,
+        ..MatterProgress::default()
+    })
 }
 
 impl LoadWaitContext<Matter> for MatterProgress {

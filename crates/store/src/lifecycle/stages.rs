@@ -2,7 +2,7 @@
 
 use super::matter;
 use crate::build::{acceptance, final_account, procedure, project};
-use crate::effect::{load_decisions_and_funding, load_matter_progress};
+use crate::effect::{load_matter_progress, load_progress_for};
 use crate::lifecycle::matter_parts::{find_parts, load_if};
 use crate::stage::list_waivers_by_matter;
 use crate::{Result, Tx, UnitOfWork, args, sql};
@@ -36,9 +36,9 @@ pub fn check_gate(
         StageState::Open => Ok(matter.clone()),
         StageState::Done => matter.open_stage(stage, &[], &[]),
         StageState::Ahead => {
-            let load = if stage == Stage::Build { load_decisions_and_funding } else { load_matter_progress };
-            let met = load(tx, matter.id)?.met_conditions(matter, today);
-            matter.open_stage(stage, &met, &list_waivers_by_matter(tx, matter.id)?)
+            let progress = load_progress_for(tx, matter.id, matter.kind.opening_conditions(stage))?;
+            let waivers = load_if(find_parts(tx, matter.id)?.waivers, || list_waivers_by_matter(tx, matter.id))?;
+            matter.open_stage(stage, &progress.met_conditions(matter, today), &waivers)
         }
     })
 }

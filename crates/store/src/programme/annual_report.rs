@@ -1,6 +1,6 @@
 //! Stores the year's report, and counts its figures in the database, so that the server need not load the records.
 
-use super::measures::{find_statements, narrow_to_matter};
+use super::measures::{FUNDING_MEASURES, MONTHLY_OF_FUNDING, find_statements};
 use crate::entity::{Entity, entity_table};
 use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
@@ -185,15 +185,15 @@ pub fn count_figure(tx: &mut Tx<'_>, figure: Measure, subject: Uuid, from: Day, 
         .map_or(Ok(0), |statements| tx.fetch_number(statements.count, args![subject, from, until, Uuid::nil()]))
 }
 
-pub fn count_figure_of_matter(
-    tx: &mut Tx<'_>,
-    figure: Measure,
-    matter: MatterId,
-    from: Day,
-    until: Day,
-) -> Result<i64> {
-    let Some(statements) = find_statements(figure) else { return Ok(0) };
-    tx.fetch_number(narrow_to_matter(statements.count), args![matter, from, until, Uuid::nil()])
+/// Counts all of `FUNDING_MEASURES` in one statement.
+pub fn count_funding(tx: &mut Tx<'_>, subject: Uuid, from: Day, until: Day) -> Result<[CountedFigure; 6]> {
+    let rows: Vec<(Option<PlaceId>, Option<PlaceId>, String, i64, String)> =
+        tx.fetch_whole(MONTHLY_OF_FUNDING.as_str(), args![subject, from, until, Uuid::nil()])?;
+
+    Ok(FUNDING_MEASURES.map(|measure| {
+        let months = rows.iter().filter(|(.., token)| token == measure.as_str());
+        CountedFigure::new(measure, months.map(|(.., n, _)| *n).fold(0, i64::saturating_add))
+    }))
 }
 
 /// The state that the audit log gives an organisation or a base on `day`.

@@ -510,6 +510,25 @@ fn join_monthly(measures: impl IntoIterator<Item = Measure>) -> String {
     measures.into_iter().filter_map(select).collect::<Vec<_>>().join(" UNION ALL ") + " LIMIT 1000000"
 }
 
+/// What paid for a matter's works.
+pub const FUNDING_MEASURES: [Measure; 6] = [
+    Measure::GivenMoney,
+    Measure::GivenLabour,
+    Measure::GivenThings,
+    Measure::LeviedMoney,
+    Measure::LeviedLabour,
+    Measure::Awards,
+];
+
+/// Its subject is a matter. A measure that sums by matter names it, so that an index can serve.
+pub(crate) static MONTHLY_OF_FUNDING: LazyLock<String> = LazyLock::new(|| {
+    let narrow = |select: &str| {
+        let sums_by_matter = select.contains(concat!("root_id) OR ", in_matter!("m.id")));
+        if sums_by_matter { select.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND") } else { select.to_owned() }
+    };
+    let next_measure = " UNION ALL SELECT t.village_id";
+    Vec::from_iter(join_monthly(FUNDING_MEASURES).split(next_measure).map(narrow)).join(next_measure)
+});
 pub(crate) static MONTHLY_OF_HEAD: LazyLock<String> =
     LazyLock::new(|| join_monthly(HEAD_MEASURES.into_iter().chain([Measure::BrokenFacilities])));
 pub(crate) static MONTHLY_OF_TABLE: LazyLock<String> = LazyLock::new(|| join_monthly(TABLE_MEASURES));
@@ -539,22 +558,11 @@ pub(crate) fn narrow_to_village(statement: &'static str) -> &'static str {
     NARROWED.get(statement).map_or(statement, String::as_str)
 }
 
-/// The same count for a subject that is a matter, if it sums by matter.
-pub(crate) fn narrow_to_matter(statement: &'static str) -> &'static str {
-    static NARROWED: LazyLock<HashMap<&str, String>> = LazyLock::new(|| {
-        let sums = list_all()
-            .map(|figure| figure.count)
-            .filter(|count| count.contains(concat!("root_id) OR ", in_matter!("m.id"))));
-        narrow_each(sums, "m.id = $2")
-    });
-    NARROWED.get(statement).map_or(statement, String::as_str)
-}
-
 /// For the tests that check every statement.
 #[doc(hidden)]
-pub fn list_joined_statements() -> [&'static str; 5] {
+pub fn list_joined_statements() -> [&'static str; 6] {
     let [head, table] = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
-    [head, table, MONTHLY_OF_EXPORT.as_str(), narrow_to_village(head), narrow_to_village(table)]
+    [head, table, MONTHLY_OF_FUNDING.as_str(), MONTHLY_OF_EXPORT.as_str(), narrow_to_village(head), narrow_to_village(table)]
 }
 
 /// For the tests that check every statement.
@@ -562,5 +570,5 @@ pub fn list_joined_statements() -> [&'static str; 5] {
 pub fn list_figure_statements() -> Vec<[&'static str; 6]> {
     let wide = list_all()
         .map(|figure| [figure.count, figure.freeze, figure.list, figure.monthly, figure.size, figure.records]);
-    wide.flat_map(|all| [all, all.map(narrow_to_village).map(narrow_to_matter)]).collect()
+    wide.flat_map(|all| [all, all.map(narrow_to_village)]).collect()
 }

@@ -4,40 +4,32 @@ use app::evaluate::MatterWithPlace;
 use app::programme::report;
 use app::{Locale, Result};
 use civic::decide::meeting::MeetingState;
-use civic::id::MatterId;
 use civic::intake::need::Need;
+use civic::lifecycle::matter::Matter;
 use civic::lifecycle::result::MatterResult;
-use civic::programme::measure::{CountedFigure, Measure};
 use civic::time::Day;
 use store::Tx;
 use store::build::project;
 use store::decide::meeting;
 use store::intake::need;
 use store::manage::facility;
+use store::programme::annual_report::count_funding;
+use store::programme::measures::FUNDING_MEASURES;
 use web::{FormState, RequestContext};
 
 /// What the works cost, and who paid.
 fn tell_money(
     tx: &mut Tx<'_>,
-    matter: MatterId,
+    matter: &Matter,
     result: Option<&MatterResult>,
     today: Day,
     w: &Locale,
 ) -> Result<Vec<String>> {
-    const SOURCES: [Measure; 6] = [
-        Measure::GivenMoney,
-        Measure::GivenLabour,
-        Measure::GivenThings,
-        Measure::LeviedMoney,
-        Measure::LeviedLabour,
-        Measure::Awards,
-    ];
-
     let tell = |key, title: &str, money| w.t2(key, "title", title, "money", w.format_money(&money));
     let mut lines =
         Vec::from_iter(result.and_then(|result| Some(tell("case-draft-spent", result.name(), result.cost?))));
     if lines.is_empty() {
-        let projects = project::list_by_matter(tx, matter)?;
+        let projects = project::list_by_matter(tx, matter.id)?;
         let public = projects.iter().filter(|project| project.is_public());
         lines.extend(
             public.map(|project| tell("case-draft-budget", &w.format_title(project), project.budget.total_money())),
@@ -45,23 +37,18 @@ fn tell_money(
     }
 
     // A gift can be older than the matter's own record.
-    let from = tx.get(matter)?.created.plus_years(-5);
-    let count = |measure| {
-        Ok(CountedFigure::new(
-            measure,
-            store::programme::annual_report::count_figure_of_matter(tx, measure, matter, from, today)?,
-        ))
-    };
-    let figures = SOURCES.into_iter().map(count).collect::<Result<Vec<_>>>()?;
+    let figures = count_funding(tx, matter.id.uuid(), matter.created.plus_years(-5), today)?;
 
     lines.extend(
-        Some(report::join_spans(report::tell_sentence(&SOURCES, &figures, "", w))).filter(|text| !text.is_empty()),
+        Some(report::join_spans(report::tell_sentence(&FUNDING_MEASURES, &figures, "", w)))
+            .filter(|text| !text.is_empty()),
     );
     Ok(lines)
 }
 
 pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWithPlace) -> Result<FormState> {
     let id = about.matter.id;
+    let matter = about.matter.clone();
     let title = about.title();
     let form = FormState::empty(&ctx.app);
     let w = ctx.locale();
@@ -78,7 +65,7 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
         );
 
         let result = store::lifecycle::result::load_by_ids(tx, &[id])?.pop();
-        let money = tell_money(tx, id, result.as_ref(), today, &w)?;
+        let money = tell_money(tx, &matter, result.as_ref(), today, &w)?;
 
         let facilities = facility::list_by_matter(tx, id)?;
         let keepers = facilities

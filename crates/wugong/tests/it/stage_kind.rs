@@ -169,7 +169,12 @@ impl<'t> Walk<'t> {
 
     fn shared(&self, manage: StageState) {
         assert!(self.page("/stages/share").links("").contains(&format!("/m/{}/case", self.passed.number)));
-        survey::published(&committee(self.town), &self.passed.number);
+
+        let who = committee(self.town);
+        let case_form = || who.get(&format!("/m/{}/case", self.passed.number)).ok();
+        assert_eq!(crate::statement_limits::measure_page(self.town, "/m/{number}/case", case_form).1, None);
+
+        survey::published(&who, &self.passed.number);
         self.says_nothing_of_works();
         let done = StageState::Done;
         assert_eq!(self.matter().stages, StageStates { build: done, manage, evaluate: done, share: done });

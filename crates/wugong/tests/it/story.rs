@@ -251,8 +251,7 @@ fn people_give_money_work_and_stones(here: &Village<'_>, project: &str) {
     here.town.belongs(account, here.households[1].1);
     let form = receipted(paper(&here.committee, project, "cash")).set("amount", "1000");
     let own = form.set("giver_kind", "household").set("giver", "西巷2号").send().is(303);
-    let refused = here.town.signed_in(account).get(own.location()).ok().form_ending("/confirm").send().is(422);
-    refused.says("这是您自己或者您家给的，要请另一个人核对");
+    here.town.signed_in(account).get(own.location()).ok().says("不是给的人").offers_no("/confirm");
 
     let others = entered(&here.committee, project, "74000");
     let work = paper(&here.committee, project, "labour").set("task", "清淤").set("people", "11").set("days", "14");
@@ -361,6 +360,11 @@ fn people_say_how_it_was_done_and_a_lid_is_put_right(here: &Village<'_>, number:
 fn everybody_reads_what_came_of_it(here: &Village<'_>, number: &str) {
     here.town.at("2026-07-26 9:00");
     let matter = format!("/m/{number}");
+
+    // The form costs most before its stage is open: it checks the conditions, and then fills itself from the records.
+    let case_form = || here.committee.get(&format!("{matter}/case")).ok().says("75,000元");
+    assert_eq!(crate::statement_limits::measure_page(here.town, "/m/{number}/case", case_form).1, None);
+
     let form = here.committee.get(&format!("{matter}/benefit")).ok().form_ending("/benefit");
     let form = form.set("households", "48").set("persons", "49").set("gave_nothing", "9");
     form.set("basis", "按户册数的").send().is(303);

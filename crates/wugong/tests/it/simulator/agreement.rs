@@ -79,7 +79,8 @@ impl Run {
     fn check_projects(&mut self) {
         let zh = self.town.app.locale(app::Lang::Zh);
         let list = self.read(&format!("/projects?at={}", self.find_village_code()));
-        let all: Vec<(Uuid, String, bool, String, Fen)> = self.query(&with_fallen("SELECT p.id, p.state, COALESCE(p.resolution_id IN overturned, FALSE), m.number,
+        let all: Vec<(Uuid, String, bool, String, Fen)> = self.query(&with_fallen(
+            "SELECT p.id, p.state, COALESCE(p.resolution_id IN overturned, FALSE), m.number,
                  (SELECT COALESCE(SUM(amount_fen), 0) FROM project_line l WHERE l.project_id = p.id AND l.edition = p.edition)
              FROM project p JOIN matter m ON m.id = p.matter_id WHERE p.state <> 'draft'"));
 
@@ -121,7 +122,8 @@ impl Run {
     fn check_levies_and_bills(&mut self) {
         let zh = self.town.app.locale(app::Lang::Zh);
         let list = self.read(&format!("/levies?at={}", self.find_village_code()));
-        let levies: Vec<(Uuid, bool, Fen)> = self.query(&with_fallen("SELECT id, state = 'collecting' AND project_id NOT IN fallen AND resolution_id NOT IN overturned, levied_fen
+        let levies: Vec<(Uuid, bool, Fen)> = self.query(&with_fallen(
+            "SELECT id, state = 'collecting' AND project_id NOT IN fallen AND resolution_id NOT IN overturned, levied_fen
              FROM levy WHERE started_on IS NOT NULL"));
         for (id, collects, levied) in levies {
             self.expect_on("/levies/{id}", id, "筹集中", collects);

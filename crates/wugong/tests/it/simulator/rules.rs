@@ -130,7 +130,8 @@ impl Rule for TitlesCarryTheirGround {
     fn before_step(&mut self, run: &mut Run) {
         self.titles = run.query(&with_fallen(
             "SELECT title FROM project WHERE id IN fallen AND state <> 'draft' UNION SELECT text FROM resolution WHERE id IN overturned
-             EXCEPT SELECT title FROM matter EXCEPT SELECT title FROM project WHERE id NOT IN fallen EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
+             EXCEPT SELECT title FROM matter EXCEPT SELECT title FROM project WHERE id NOT IN fallen
+             EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
         ));
     }
 
@@ -190,17 +191,22 @@ impl Rule for FinalStepsWarn {
 struct NothingIsStranded;
 
 const STRANDED: [(&str, &str); 6] = [
-    ("an ended project holds money without a duty", "SELECT p.id FROM project p JOIN purse u ON u.project_id = p.id JOIN cash_cell c ON c.purse_id = u.id
+    ("an ended project holds money without a duty",
+        "SELECT p.id FROM project p JOIN purse u ON u.project_id = p.id JOIN cash_cell c ON c.purse_id = u.id
          WHERE p.state IN ('stopped', 'accepted')
              AND NOT EXISTS (SELECT 1 FROM duty WHERE (page_id = p.id AND noun IN ('project', 'final_account', 'tender'))
              OR noun_id IN (SELECT id FROM bill WHERE project_id = p.id AND paid_on IS NULL))
          GROUP BY u.id HAVING SUM(c.change_fen) > 0"),
-    ("a levy collects on a fallen ground without a duty", "SELECT l.id FROM levy l WHERE l.state = 'collecting' AND (l.project_id IN fallen OR l.resolution_id IN overturned)
+    ("a levy collects on a fallen ground without a duty",
+        "SELECT l.id FROM levy l WHERE l.state = 'collecting' AND (l.project_id IN fallen OR l.resolution_id IN overturned)
              AND NOT EXISTS (SELECT 1 FROM duty WHERE (noun_id = l.id AND from_on < '1') OR (noun_id = l.project_id AND kind = 'project_decide_again'))"),
-    ("people are asked to give or work on a fallen ground", "SELECT page_id FROM wait WHERE post IS NULL AND whom_id IS NOT NULL AND (noun_id IN fallen
+    ("people are asked to give or work on a fallen ground",
+        "SELECT page_id FROM wait WHERE post IS NULL AND whom_id IS NOT NULL AND (noun_id IN fallen
              OR page_id IN (SELECT id FROM roster WHERE project_id IN fallen))"),
-    ("staff are told to build on a fallen ground", "SELECT page_id FROM duty WHERE page_id IN fallen AND kind IN ('project_begin', 'project_finish', 'milestone_reach')"),
-    ("an unpaid bill has no duty", "SELECT id FROM bill WHERE state IN ('signing', 'returned', 'approved') AND id NOT IN (SELECT noun_id FROM duty)"),
+    ("staff are told to build on a fallen ground",
+        "SELECT page_id FROM duty WHERE page_id IN fallen AND kind IN ('project_begin', 'project_finish', 'milestone_reach')"),
+    ("an unpaid bill has no duty",
+        "SELECT id FROM bill WHERE state IN ('signing', 'returned', 'approved') AND id NOT IN (SELECT noun_id FROM duty)"),
     ("a matter neither ends nor waits",
         "SELECT id FROM matter m WHERE number IS NOT NULL AND merged_into IS NULL
              AND NOT EXISTS (SELECT 1 FROM project WHERE matter_id = m.id AND state = 'stopped')
