@@ -524,7 +524,11 @@ pub const FUNDING_MEASURES: [Measure; 6] = [
 pub(crate) static MONTHLY_OF_FUNDING: LazyLock<String> = LazyLock::new(|| {
     let narrow = |select: &str| {
         let sums_by_matter = select.contains(concat!("root_id) OR ", in_matter!("m.id")));
-        if sums_by_matter { select.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND") } else { select.to_owned() }
+        if sums_by_matter {
+            select.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND")
+        } else {
+            select.to_owned()
+        }
     };
     let next_measure = " UNION ALL SELECT t.village_id";
     Vec::from_iter(join_monthly(FUNDING_MEASURES).split(next_measure).map(narrow)).join(next_measure)
@@ -562,7 +566,14 @@ pub(crate) fn narrow_to_village(statement: &'static str) -> &'static str {
 #[doc(hidden)]
 pub fn list_joined_statements() -> [&'static str; 6] {
     let [head, table] = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
-    [head, table, MONTHLY_OF_FUNDING.as_str(), MONTHLY_OF_EXPORT.as_str(), narrow_to_village(head), narrow_to_village(table)]
+    [
+        head,
+        table,
+        MONTHLY_OF_FUNDING.as_str(),
+        MONTHLY_OF_EXPORT.as_str(),
+        narrow_to_village(head),
+        narrow_to_village(table),
+    ]
 }
 
 /// For the tests that check every statement.

@@ -15,7 +15,7 @@ use crate::intake::complaint::GovernmentLevel;
 use crate::intake::referral::{self, ReferralStep};
 use crate::lifecycle::code::ReceiptCode;
 use crate::lifecycle::matter::{Category, Matter, MatterRefusal};
-use crate::people::standing::{StaffRole};
+use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing};
