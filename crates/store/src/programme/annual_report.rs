@@ -5,7 +5,7 @@ use crate::entity::{Entity, entity_table};
 use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
-use civic::id::{AnnualReportId, MatterId, OrganisationId, PlaceId};
+use civic::id::{AnnualReportId, OrganisationId, PlaceId};
 use civic::people::deed::DeedKind;
 use civic::programme::annual_report::{
     AnnualReport, CountedFigure, Measure, decode_figures, encode_figures, first_day_of_year,

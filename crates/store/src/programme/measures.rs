@@ -500,8 +500,18 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
 
 /// One statement for the monthly totals of several measures. Each row ends with its measure's token.
 fn join_monthly(measures: impl IntoIterator<Item = Measure>) -> String {
+    join_narrowed(measures, str::to_owned)
+}
+
+/// A measure that sums by matter names its matter, so that an index can serve.
+fn narrow_to_matter(monthly: &str) -> String {
+    let sums_by_matter = monthly.contains(concat!("root_id) OR ", in_matter!("m.id")));
+    if sums_by_matter { monthly.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND") } else { monthly.to_owned() }
+}
+
+fn join_narrowed(measures: impl IntoIterator<Item = Measure>, narrow: fn(&str) -> String) -> String {
     let select = |measure: Measure| {
-        let monthly = find_statements(measure)?.monthly;
+        let monthly = narrow(find_statements(measure)?.monthly);
         Some(format!(
             "SELECT t.village_id, t.township_id, t.in_month, t.n, CAST('{}' AS TEXT) FROM ({monthly}) t",
             measure.as_str()
@@ -520,19 +530,8 @@ pub const FUNDING_MEASURES: [Measure; 6] = [
     Measure::Awards,
 ];
 
-/// Its subject is a matter. A measure that sums by matter names it, so that an index can serve.
-pub(crate) static MONTHLY_OF_FUNDING: LazyLock<String> = LazyLock::new(|| {
-    let narrow = |select: &str| {
-        let sums_by_matter = select.contains(concat!("root_id) OR ", in_matter!("m.id")));
-        if sums_by_matter {
-            select.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND")
-        } else {
-            select.to_owned()
-        }
-    };
-    let next_measure = " UNION ALL SELECT t.village_id";
-    Vec::from_iter(join_monthly(FUNDING_MEASURES).split(next_measure).map(narrow)).join(next_measure)
-});
+pub(crate) static MONTHLY_OF_FUNDING: LazyLock<String> =
+    LazyLock::new(|| join_narrowed(FUNDING_MEASURES, narrow_to_matter));
 pub(crate) static MONTHLY_OF_HEAD: LazyLock<String> =
     LazyLock::new(|| join_monthly(HEAD_MEASURES.into_iter().chain([Measure::BrokenFacilities])));
 pub(crate) static MONTHLY_OF_TABLE: LazyLock<String> = LazyLock::new(|| join_monthly(TABLE_MEASURES));

@@ -19,7 +19,9 @@ fn ways(who: &Visitor, page: &str) -> Page {
 
 #[track_caller]
 pub fn slip(who: &Visitor, page: &str, what: &str) -> Form {
-    ways(who, page).click(what).ok().form_ending("/correct").set("reason", "手滑了")
+    // A title can hold the same words.
+    let link = ways(who, page).links(what).into_iter().find(|link| link.contains("/correct")).expect(what);
+    who.get(&link).ok().form_ending("/correct").set("reason", "手滑了")
 }
 
 #[track_caller]
