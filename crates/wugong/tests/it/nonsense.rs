@@ -53,7 +53,8 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 65] = [
+const LATER: [(&str, &str); 66] = [
+    ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
     ("/own-phone", "while a phone stays signed in: pressed in its story"),
     ("/announcements/{id}/files", "once an announcement has a file; nothing is typed"),
     ("/surveys/{id}/collectors", "while a field survey runs: sent in the story of the county's year"),
