@@ -163,7 +163,6 @@ fn insert_budget(tx: &mut Tx<'_>, project: &Project) -> Result<()> {
 pub fn update_draft(uow: &mut UnitOfWork<'_, '_>, project: &Project) -> Result<()> {
     uow.update(project, AuditVerb::Change)?;
     let tx = &mut *uow.tx;
-    refresh_ruling_task(tx, project)?;
     tx.execute(
         sql!("DELETE FROM project_line WHERE county_id = $1 AND project_id = $2 AND edition = $3"),
         args![project.id, project.edition],
@@ -306,6 +305,7 @@ pub(crate) fn update_parts(uow: &mut UnitOfWork<'_, '_>, project: &Project) -> R
 
     let tx = &mut *uow.tx;
     crate::decide::promise::waits::refresh_pending_tasks_for_project(tx, project)?;
+    refresh_ruling_task(tx, project)?;
     super::milestone::refresh_pending_tasks(tx, project.id)?;
     super::procedure::refresh_waits(tx, project.id)?;
     wait::refresh_child_pending_tasks::<Acceptance>(
