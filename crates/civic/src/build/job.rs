@@ -27,11 +27,12 @@ refusals! {
         CommitteeOnly => Forbidden("job-committee-only"),
         Amount { field: &'static str } => Invalid("refusal-doorstep-amount").field(*field),
         NoDay => Invalid("field-day-empty").field("due"),
-        NeedsThresholds => Conflict("refusal-doorstep-closed").field("estimate"),
-        NeedsTalk => Conflict("refusal-job-needs-talk").field("estimate"),
+        /// A job that costs nothing passes this and the next two.
+        NeedsThresholds => Invalid("refusal-doorstep-closed").field("estimate"),
+        NeedsTalk => Invalid("refusal-job-needs-talk").field("estimate"),
+        NeedsVote { sum: Fen, cap: Fen } => Invalid("refusal-job-needs-vote").field("estimate").values(sum, cap),
         /// That the notes are right does not say that people want the job.
         Unconfirmed => Invalid("refusal-job-unconfirmed").field("is_agreed"),
-        NeedsVote { sum: Fen, cap: Fen } => Conflict("refusal-job-needs-vote").field("estimate").values(sum, cap),
         /// The resolution is not yet disclosed, or not yet in force.
         NeedsNotice => Conflict("refusal-job-needs-notice").field("estimate"),
         /// Calling voted works free would skip their acceptance.

@@ -97,14 +97,14 @@ refusals! {
         /// The last day is before the first.
         Ends { from: Day } => Invalid("refusal-convention-ends").field("until").values(from),
         /// The terms name neither a meeting nor the people who agreed.
-        NobodyAgreed => Invalid("refusal-convention-nobody-agreed").field("meeting"),
+        NobodyAgreed => Conflict("refusal-convention-nobody-agreed").field("meeting"),
         /// The meeting is not closed, or does not deal with the facility's matter.
         Meeting => Invalid("refusal-convention-meeting").field("meeting"),
         /// The agreement is part of the village rules, which only the villagers' assembly may adopt.
-        RulesAssembly => Invalid("refusal-convention-rules-assembly").field("meeting"),
+        RulesAssembly => Conflict("refusal-convention-rules-assembly").field("meeting"),
         /// The agreement is part of the village rules, but the number under which they were filed with the township is
         /// missing.
-        RulesFiling => Invalid("refusal-convention-rules-filing").field("filing"),
+        RulesFiling => Conflict("refusal-convention-rules-filing").field("filing"),
         /// The convention's state does not allow the operation.
         State { state: UpkeepAgreementState } => Conflict("refusal-convention-state").values(state),
         /// The convention to be replaced is not in force.
