@@ -54,7 +54,7 @@ pub fn respell_names(text: &str, names: &[String]) -> String {
 }
 
 /// Whether `text` calls the holder of `account` by name.
-fn contains_account_name(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str) -> Result<bool> {
+pub fn contains_account_name(tx: &mut Tx<'_>, account: Option<AccountId>, text: &str) -> Result<bool> {
     let name = account.map(|account| tx.get(account)).transpose()?.and_then(|account| account.name);
     Ok(name.is_some_and(|name| cues::contains_name(&respell_names(text, std::slice::from_ref(&name)), &name)))
 }

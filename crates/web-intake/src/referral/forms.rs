@@ -69,7 +69,7 @@ where
                 let words = uow.get(id)?.words.unwrap_or_default();
                 check_text_does_not_name_handler(uow, &words)?;
                 if passes_judgement && is_account_named_in_text(uow.tx, uow.actor.account, &words, uow.today)? {
-                    return Err(Error::refused(&NeedRefusal::TitleNamedInFault));
+                    return Err(Error::refused(&NeedRefusal::OwnWordsOnFault));
                 }
             }
         }

@@ -479,6 +479,11 @@ fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
     });
 }
 
+fn dismiss_unoffered(town: &Town, who: &Visitor, fault: &str) -> Page {
+    let key = town.id::<()>().to_string();
+    who.post(&format!("{fault}/dismiss"), &[("form", &key), ("csrf", &who.csrf()), ("answer", "没有这回事")]).is(422)
+}
+
 #[test]
 fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_nor_rejects_it() {
     on_both(|town| {
@@ -487,10 +492,8 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").forge("asked", "staff").send().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
-        let order = fault.click("派工").ok().form_ending("/work-order").set("what", "不用修").set("doer", "村委会");
-        order.set("day", "2026-04-30").send().says("写到了您本人");
-        let dismiss = fault.form_ending("/dismiss");
-        dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("写到了您本人");
+        let fault = fault.says("写到了您本人").hides("派工").offers_no("/mend").offers_no("/dismiss");
+        dismiss_unoffered(town, &chair, &fault.path).says("写到了您本人");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
         objection.set("text", "柳主任把活给了弟弟").set("who", "named").forge("asked", "staff").send().is(303);
         let page = chair.get(&posting).ok().click("去答复").ok().hides("喻红霞");
@@ -554,8 +557,9 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
         let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
         let page = committee(town).get("/work?kind=fault_mend").ok().click("记结果").ok();
-        let (dismiss, mend) = (page.form_ending("/dismiss"), page.form_ending("/mend"));
-        dismiss.clone().set(dismiss.typed()[0], "没有这回事").send().says("不能答复或驳回");
+        let page = page.says("不能答复或驳回").offers_no("/answer").offers_no("/dismiss");
+        let mend = page.form_ending("/mend");
+        dismiss_unoffered(town, mend.visitor(), &page.path).says("不能答复或驳回");
         mend.clone().set("answer", "没有坏，反映不属实").send().says("不能答复或驳回");
         let referral = || committee(town).get(&page.path.replace("faults", "referrals")).ok();
         let mark = referral().form_ending("/danger");

@@ -6,7 +6,7 @@ use crate::message::{PRIVATE_NEED_ANSWERED, PUBLIC_NEED_ANSWERED};
 use crate::{App, Lang, Locale, Result};
 use civic::id::NeedId;
 use civic::intake::answer::ReplyChannel;
-use civic::intake::need::{AnswerForm, Need};
+use civic::intake::need::{AnswerForm, Need, NeedRefusal};
 use civic::intake::referral::HandlingParty;
 use civic::lifecycle::matter::Matter;
 use civic::manage::inspection::Inspection;
@@ -81,13 +81,15 @@ pub fn save_fault_report_answer(
     let words = after.words.as_deref().unwrap_or_default();
     crate::intake::need::check_text_does_not_name_handler(uow, words)?;
     // Free words beside "repaired" could dismiss the report all the same.
-    let is_plain_repair = after.state == civic::manage::inspection::InspectionState::Mended
+    let is_repair = after.state == civic::manage::inspection::InspectionState::Mended;
+    let is_plain_repair = is_repair
         && after
             .answer
             .as_deref()
             .is_some_and(|text| text.trim_start_matches("已经").trim_end_matches('。') == "修好了");
     if !is_plain_repair && crate::intake::need::is_account_named_in_text(uow.tx, uow.actor.account, words, uow.today)? {
-        return Err(crate::Error::refused(&civic::intake::need::NeedRefusal::TitleNamedInFault));
+        let refusal = if is_repair { NeedRefusal::OwnWordsOnFault } else { NeedRefusal::TitleNamedInFault };
+        return Err(crate::Error::refused(&refusal));
     }
     uow.update(after, verb)?;
     referral::record_answering_handler(uow, referral::TicketId::Fault(after.id), by)?;

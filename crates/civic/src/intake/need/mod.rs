@@ -323,6 +323,8 @@ refusals! {
         HandlerNamed => Forbidden("refusal-need-handler-named"),
         /// A fault report has a title of the post of the person who would answer or dismiss it.
         TitleNamedInFault => Conflict("refusal-need-title-in-fault"),
+        /// That person may still record a repair or a referral, but only in the set words.
+        OwnWordsOnFault => Invalid("refusal-need-title-in-fault"),
         /// The resident has not allowed the photo and the map point to be published.
         MediaPrivate => Conflict("refusal-need-media-private"),
         /// The need cannot be escalated to that level.

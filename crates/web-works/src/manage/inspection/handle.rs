@@ -7,6 +7,7 @@ use axum::extract::Path;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use civic::id::InspectionId;
+use civic::intake::need::NeedRefusal;
 use civic::intake::referral::HandlingParty;
 use civic::manage::inspection::{Inspection, InspectionStep, REPORT_TEXT_CHARS_MAX};
 use civic::people::standing::{StaffRole, Visibility};
@@ -21,6 +22,8 @@ struct FaultData {
     note: Inspection,
     loaded: FacilityData,
     who: Option<String>,
+    /// Why the reader may not judge a report that names them.
+    bar: Option<NeedRefusal>,
     role: Option<StaffRole>,
     map: String,
     /// The HTML of the response deadline countdown for a fault marked as a danger, and whether the countdown is
@@ -31,16 +34,24 @@ struct FaultData {
 async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultData> {
     let id = InspectionId::parse(id).ok_or(Error::NotFound)?;
     let (reader, today) = (ctx.account().ok(), ctx.today);
-    let (note, loaded, who, clock) = ctx
+    let (note, loaded, who, bar, clock) = ctx
         .read_transaction(move |tx| {
             let note = tx.get(id)?;
             let loaded = load_facility_data_by_id(tx, note.facility)?;
-            let names_reader = is_account_named_in_text(tx, reader, note.words.as_deref().unwrap_or_default(), today)?;
-            let who = note.resident.filter(|_| !names_reader).map(|id| tx.get(id)).transpose()?.map(|one| one.name);
+            let words = note.words.as_deref().unwrap_or_default();
+            let bar = if !is_account_named_in_text(tx, reader, words, today)? {
+                None
+            } else if app::intake::need::contains_account_name(tx, reader, words)? {
+                Some(NeedRefusal::HandlerNamed)
+            } else {
+                Some(NeedRefusal::TitleNamedInFault)
+            };
+            let who = note.resident.filter(|_| bar.is_none()).map(|id| tx.get(id)).transpose()?.map(|one| one.name);
             Ok((
                 note,
                 loaded,
                 who,
+                bar,
                 web::parts::danger::clock::DangerDeadlineCountdown::load(
                     tx,
                     civic::intake::referral::TicketId::Fault(id),
@@ -52,7 +63,7 @@ async fn load_authorised_fault(ctx: &RequestContext, id: &str) -> Result<FaultDa
     let role = ctx.authorise(&loaded.place_path(), Visibility::Draft)?;
     ctx.set_access_log_subjects(note.resident.map(|id| id.uuid()));
     let map = web::map::figure::render_small_map(ctx, note.point.or(loaded.facility.sheet.at)).await?;
-    Ok(FaultData { note, loaded, who, role, map, danger: (clock.render_html(ctx)?, clock.is_danger_open()) })
+    Ok(FaultData { note, loaded, who, bar, role, map, danger: (clock.render_html(ctx)?, clock.is_danger_open()) })
 }
 
 #[derive(Template)]
@@ -74,6 +85,8 @@ struct HandleFaultPage {
     left: Option<(String, bool)>,
     answer: Option<String>,
     waits: bool,
+    obstacle: Option<String>,
+    mends: bool,
     danger: String,
     /// URL of the page on which the committee sees the responsible office and can refer the fault to another.
     refer: Option<String>,
@@ -105,6 +118,8 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) ->
         left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
         waits: note.allows(InspectionStep::Answer),
+        obstacle: found.bar.as_ref().map(|refusal| w.refusal_message(refusal, &today)),
+        mends: found.bar != Some(NeedRefusal::HandlerNamed),
         danger: found.danger.0.clone(),
         refer: (note.allows(InspectionStep::Refer) && ctx.acting_organisation().is_none())
             .then(|| format!("/referrals/{}", note.id)),
