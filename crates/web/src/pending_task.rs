@@ -186,7 +186,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::PostFill => format!("/standings?at={}", wait.place_code),
         K::HandOverSign => format!("/hand-overs?id={of}"),
         K::CorrectionAgree => format!("/history?revision={of}"),
-        K::ContractPay => format!("/projects/{of}"),
+        K::ContractPay | K::RetentionPay => format!("/projects/{of}"),
         K::ContractEnd => format!("/projects/{of}/procedure#tender"),
         K::PaymentsRule => format!("/r/{of}/payments"),
         K::RestReturn => format!("/projects/{of}/rest"),

@@ -34,6 +34,7 @@ struct BillFormPage {
     back: String,
     action: String,
     lead: String,
+    obstacle: Option<String>,
     /// The bill's existing attachments.
     papers: Vec<BillAttachmentView>,
     purses: Vec<(String, String)>,
@@ -142,6 +143,7 @@ async fn build_form_page(
             (None, ApprovalPath::Short) => w.enum_label(ApprovalPath::Short),
             (None, ApprovalPath::Full) => w.t("bill-new-lead"),
         },
+        obstacle: (old.is_none() && !ground.open).then(|| w.refusal_message(&BillRefusal::NotOpen, &ctx.today)),
         papers: old.map(|old| build_attachment_views(old, &photos, &w)).unwrap_or_default(),
         purses: ground.purses.iter().filter_map(purse).collect(),
         items: if ground.item.is_some() {

@@ -354,7 +354,7 @@ pub fn can_replace_resolution(overturned: &Resolution, new: &Resolution) -> bool
 }
 
 /// Requires a resolution that holds, or a waiver of that condition.
-fn check_resolution_or_waiver(
+pub fn check_resolution_or_waiver(
     cause: Option<&Resolution>,
     waivers: &[StageConditionWaiver],
 ) -> Result<(), ProjectRefusal> {

@@ -8,7 +8,8 @@ use crate::decide::resolution;
 use crate::lifecycle::matter::{self, PlaceListScope};
 use crate::people::{account, membership, place, resident};
 use crate::{Error, Result, Tx, args, sql};
-use civic::build::project::{BudgetResourceKind, ProjectState};
+use civic::build::procedure::ProjectProcedureContext;
+use civic::build::project::{BudgetResourceKind, Project, ProjectState};
 use civic::cash::bill::{
     ApprovalPath, Bill, BillRefusal, BillSubjectKind, ContractOverrun, ContractPaymentContext, NewBillContext,
     RequiredReview, ResolutionCover, Signer, SpendingLimits,
@@ -51,8 +52,7 @@ pub fn load_new_bill_context(tx: &mut Tx<'_>, book: CashbookId, about: BillCharg
     let choices = load_bill_form_choices(tx, book, about)?;
     let BillChargeTarget::Project(id) = about else { return Ok(choices) };
     let project = tx.get(id)?;
-    let living = matter::get_following_merge(tx, project.matter)?.id;
-    let steps = procedure::load_project_procedure(tx, living, Some(id))?;
+    let steps = load_procedure(tx, &project)?;
     // The book's spending also knows refunds, and what was paid before the project came into the book.
     let spent =
         crate::cash::sums::sum_by_project(tx, id)?.category_group_total(civic::cash::movement::CategoryGroup::Spending);
@@ -63,11 +63,15 @@ pub fn load_new_bill_context(tx: &mut Tx<'_>, book: CashbookId, about: BillCharg
             .map(Bill::paid_or_requested_amount)
             .chain([spent]),
     );
-    let (open, left) = (steps.accepts_bills(&project), Some(steps.remaining_billable_amount(&project, billed)));
-    Ok(NewBillContext { open, left, ..choices })
+    Ok(NewBillContext { left: Some(steps.remaining_billable_amount(&project, billed)), ..choices })
 }
 
-/// Like `load_new_bill_context`, for showing a form. It skips a project's limits and so admits no bill for it.
+fn load_procedure(tx: &mut Tx<'_>, project: &Project) -> Result<ProjectProcedureContext> {
+    let living = matter::get_following_merge(tx, project.matter)?.id;
+    procedure::load_project_procedure(tx, living, Some(project.id))
+}
+
+/// Like `load_new_bill_context`, for showing a form. It skips the limit of a project's sum.
 pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChargeTarget) -> Result<NewBillContext> {
     let book = tx.get(book)?;
     let base = NewBillContext {
@@ -98,6 +102,9 @@ pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChar
                 return Err(Error::Missing);
             }
             let title = Some(project.to_title());
+
+            // Begun works take bills whatever their procedure says, which saves its statements.
+            let open = project.begun_on.is_some() || load_procedure(tx, &project)?.accepts_bills(&project);
             let lines = project.budget.lines.into_iter().filter(|line| line.cover == BudgetResourceKind::Money);
             NewBillContext {
                 title,
@@ -106,7 +113,7 @@ pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChar
                 item: Some(CashCategory::Works),
                 lines: lines.map(|line| line.name).collect(),
                 resolution: project.resolution,
-                open: false,
+                open,
                 ..base
             }
         }

@@ -421,6 +421,12 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         ]
         .into_iter()
         .chain(money.map(|money| (money.bills_url(), w.t("bill-list"))))
+        .chain(money.filter(|_| ctx.is_allowed(Action::WriteBill, &path)).map(|money| {
+            (
+                web::parts::bill::new_bill_url(money.book, store::cash::bill::BillChargeTarget::Project(money.project)),
+                w.t("bill-new"),
+            )
+        }))
         .collect(),
         cause: loaded.cause.as_ref().map(|cause| (format!("/r/{}", cause.id), w.format_title(cause))),
         is_cause_overturned: loaded.is_cause_overturned,
