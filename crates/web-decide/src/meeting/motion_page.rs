@@ -3,10 +3,11 @@
 use super::load::{MeetingData, collect_present_voter_ids, format_voter_name, load_authorised_meeting};
 use app::cash::sharing;
 use app::cash::sharing_motion::{check_motion_adopts_plan, format_motion};
+use app::decide::competence::check_body_may_decide_matter;
 use app::decide::resolution::explanation::CountExplanationView;
 use app::decide::talk::proposal::find_talk_proposal;
 use app::record::rules::labels::format_count_in_voting_units;
-use app::{Locale, Result};
+use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -62,6 +63,7 @@ struct MotionsPage {
     present: String,
     motions: Vec<MotionView>,
     said: Option<String>,
+    obstacle: Option<String>,
     form: FormState,
     matters: Vec<(String, String)>,
     options: Vec<(String, String)>,
@@ -69,6 +71,24 @@ struct MotionsPage {
     /// A note on which decisions this body must leave to another body.
     leaves: Option<String>,
     modes: Vec<(String, String)>,
+}
+
+/// Says why the meeting may decide none of its matters.
+async fn find_obstacle(ctx: &RequestContext, loaded: &MeetingData) -> Result<Option<String>> {
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let (meeting, path, day) = (loaded.meeting.clone(), loaded.place_path(), loaded.rules_effective_day(ctx.today));
+
+    let refusal = ctx.read_transaction(move |tx| {
+        let mut last = None;
+        for matter in &meeting.matters {
+            match check_body_may_decide_matter(tx, &rules.rules_in_force_at(&path, day), &meeting, *matter) {
+                Err(Error::Refused(refusal)) => last = Some(refusal),
+                other => return other.map(|()| None),
+            }
+        }
+        Ok(last)
+    });
+    Ok(refusal.await?.map(|refusal| ctx.locale().refusal_message(&*refusal, &ctx.today)))
 }
 
 /// Which of the page's forms was rejected and is shown again.
@@ -134,6 +154,7 @@ pub(super) async fn render_motions_page(
         })
         .await?;
     let open = loaded.meeting.state == MeetingState::Open;
+    let obstacle = if open { find_obstacle(ctx, &loaded).await? } else { None };
     let again = !matches!(came, RejectedMotionForm::None);
     let name_of = |unit: Uuid| format_voter_name(&w, &extra.names, unit);
     let (mut form, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
@@ -201,7 +222,7 @@ pub(super) async fn render_motions_page(
                 amend_at: format!("a{}", m.id),
                 amend_form: match &amend_faults {
                     Some((id, fields)) if *id == m.id => Some(fields.clone()),
-                    _ => (open && m.state == MotionState::Put && m.amends.is_none())
+                    _ => (open && obstacle.is_none() && m.state == MotionState::Put && m.amends.is_none())
                         .then(|| FormState::empty(&ctx.app).with_value("text", m.current_wording())),
                 },
                 on_table: open && m.state == MotionState::Put,
@@ -261,6 +282,7 @@ pub(super) async fn render_motions_page(
             open,
             motions,
             said,
+            obstacle,
             form,
             layout: PageLayout::for_place(ctx, &loaded.ancestors),
         };

@@ -46,8 +46,16 @@ pub fn routes() -> Vec<Route> {
 }
 
 async fn show_chat_list_form(ctx: RequestContext, Path(ids): Path<Vec<String>>, of: ChatListOf) -> Result<Response> {
-    let target = ChatListTarget::load_authorised(&ctx, of, &ids).await?;
-    page::build_chat_list_page(&ctx, &target, FormState::empty(&ctx.app), None).render_ok()
+    let target = Arc::new(ChatListTarget::load_authorised(&ctx, of, &ids).await?);
+    let mut page = page::build_chat_list_page(&ctx, &target, FormState::empty(&ctx.app), None);
+
+    if let Ok(&[purpose, ..]) = target.uses.as_deref() {
+        let (own, today) = (Arc::clone(&target), ctx.today);
+        let lacks_roll =
+            ctx.read_transaction(move |tx| Ok(own.load_snapshot(tx, purpose, today)?.people.is_empty())).await?;
+        page.0.closed = lacks_roll.then(|| ctx.locale().refusal_message(&ChatListRefusal::NoRoll, &today));
+    }
+    page.render_ok()
 }
 
 /// Renders the form again with a refusal on the list field.

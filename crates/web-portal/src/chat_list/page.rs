@@ -211,7 +211,7 @@ pub(super) struct ChatListPage {
     /// A note that tells the user which data from the pasted list is stored, and for what purpose.
     kept: String,
     /// The reason why no list can be submitted now, if any.
-    closed: Option<String>,
+    pub(super) closed: Option<String>,
     uses: Vec<(String, String)>,
     /// The label of the checkbox that gives a default meaning to entries with only a name or a number; empty if there
     /// is no such checkbox.

@@ -361,9 +361,10 @@ fn a_correction_stops_the_new_call_the_motion_and_the_resolution_of_the_wrong_bo
         open(&who, &meeting);
         come(&who, &meeting, 6);
 
-        reach("village");
         let motion = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
-        refused(motion.set("text", "修路").set("ballot_mode", "hands").send(), &wrong);
+        reach("village");
+        let page = motion.set("text", "修路").set("ballot_mode", "hands").send().is(422).offers_no("/motions");
+        wrong.iter().fold(page, |page, words| page.says(words));
         reach("hamlet");
         put(&who, &meeting);
         count(&who, &meeting, [6, 0, 0]).send().is(303);
@@ -458,8 +459,7 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
         town.at("2026-04-30 19:30");
         let (who, later) = (town.staff(StaffRole::Committee, town.village), address(&later));
         open(&who, &later);
-        let motion = who.get(&format!("{later}/motions")).ok().form_ending("/motions");
-        refused(motion.set("text", "装灯").set("ballot_mode", "hands").send(), &["没有村民会议", ART_28]);
+        who.get(&format!("{later}/motions")).ok().says("没有村民会议").says(ART_28).offers_no("/motions");
         // The assembly can still authorise one matter alone.
         step(&who, &lamps, "authorisation", town.today());
         put(&who, &later);
