@@ -91,7 +91,8 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
         load_terms_view(&ctx, &matter_place_path(&case)).await?,
     );
     let line = |one: &Levy| ListItemLinkView {
-        href: format!("/levies/{}", one.id),
+        // A draft has no public page.
+        href: format!("/levies/{}{}", one.id, if one.is_public() { "" } else { "/keep" }),
         name: w.format_title(one),
         text: w.join_list(&[&format_levy_state(one, &w), &format_money_and_days(&w, one.sums.owed)]),
     };

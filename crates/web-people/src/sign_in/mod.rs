@@ -396,6 +396,13 @@ fn start_session(
     let back = match local_path_or_root(back) {
         // An auditor has no desk, and a relative no village.
         "/work" if posts.first().is_some_and(is_auditor) => "/record",
+        // Nor has somebody out of office a desk.
+        "/work"
+            if posts.is_empty()
+                && store::people::term::find_by_account(tx, id)?.is_none_or(|term| term.is_over(ctx.today)) =>
+        {
+            "/"
+        }
         "/" | "/mine" if serves.is_empty() && !store::people::consent::list_by_relative(tx, id)?.is_empty() => {
             "/mine/relatives"
         }

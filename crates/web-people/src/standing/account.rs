@@ -10,7 +10,7 @@ use civic::id::{AccountId, PlaceId};
 use civic::people::account::{Account, AccountKind, AccountStep};
 use civic::people::credential::{Credential, CredentialKind, CredentialRefusal};
 use civic::people::sign_in::PASSWORD_LINK_VALID_SECONDS;
-use civic::people::standing::{Appointment, AppointmentRefusal, StaffRole, Visibility, can_grant_role};
+use civic::people::standing::{Action, Appointment, AppointmentRefusal, StaffRole, Visibility, can_grant_role};
 use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::UnauditedWriteReason;
@@ -23,6 +23,8 @@ struct StaffAccountData {
     credentials: Vec<Credential>,
     path: Vec<PlaceId>,
     giver: StaffRole,
+    /// Set if the account holds a post that the user could not give.
+    obstacle: Option<AppointmentRefusal>,
 }
 
 /// Loads a staff account at a place where the user grants roles. If `hands_on` is set, the user must be able to grant
@@ -47,17 +49,18 @@ async fn load_authorised_staff(ctx: &RequestContext, id: &str, hands_on: bool) -
         })
         .await?;
     let giver = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
-    if hands_on {
-        let now = standings.iter().filter(|(s, ..)| s.until.is_none_or(|until| ctx.today <= until));
-        for (one, _, path) in now {
-            let reaches = ctx.authorise(path, Visibility::Draft).is_ok();
-            if !reaches || !can_grant_role(giver, one.role) {
-                return Err(Error::refused(&AppointmentRefusal::NotGiven));
-            }
-        }
+
+    let obstacle = standings
+        .iter()
+        .filter(|(post, ..)| post.until.is_none_or(|until| ctx.today <= until))
+        .any(|(post, _, path)| !ctx.is_allowed(Action::GrantStanding, path) || !can_grant_role(giver, post.role))
+        .then_some(AppointmentRefusal::NotGiven);
+    if let Some(refusal) = obstacle.as_ref().filter(|_| hands_on) {
+        return Err(Error::refused(refusal));
     }
+
     let standings = standings.into_iter().map(|(s, name, _)| (s, name)).collect();
-    Ok(StaffAccountData { account, standings, credentials, path, giver })
+    Ok(StaffAccountData { account, standings, credentials, path, giver, obstacle })
 }
 
 struct AppointmentView {
@@ -86,6 +89,7 @@ struct AccountPage {
     /// The kinds of credential that the account has, as display text; empty if it has none.
     credentials: String,
     own: bool,
+    obstacle: Option<String>,
     was_reset: bool,
     /// Whether it holds a post that can stay signed in. The page never tells whether it does: that would be a check-in.
     has_village_post: bool,
@@ -115,6 +119,7 @@ fn build_account_page(
     Ok(AccountPage {
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
+        obstacle: staff.obstacle.as_ref().map(|refusal| w.refusal_message(refusal, &ctx.today)),
         was_reset: form.has_value("done", "reset"),
         has_village_post: staff.standings.iter().any(|(post, _)| can_grant_role(StaffRole::Township, post.role)),
         was_signed_out: form.has_value("done", "phone"),

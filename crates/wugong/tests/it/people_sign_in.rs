@@ -225,6 +225,7 @@ fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
     on_both(|town| {
         let account = law::create_staff_account(town.id(), "wang.fang", "王芳", town.village, town.today()).unwrap();
         let id = town.account(account, &[]);
+        town.appoint(id, StaffRole::Committee, town.village);
         let (now, chance) = (town.now(), town.chance());
         let token = town.write(move |tx| {
             let token = store::people::password_link::issue_link(tx, id, now, &mut chance.clone())?;
@@ -375,7 +376,7 @@ fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() 
         account.login = Some("demo-elder".to_owned());
         town.account(account, &[elder]);
         let staff = law::create_staff_account(town.id(), "demo-committee", "王芳", town.village, town.today()).unwrap();
-        town.account(staff, &[]);
+        town.appoint(town.account(staff, &[]), StaffRole::Committee, town.village);
         let visitor = town.visitor();
         let page = visitor.get("/demo").ok().says("老人，有人帮忙").says("葛长山").says("村委会").hides("审计");
         page.form("/demo").press("role", "demo-elder").is(303);

@@ -83,10 +83,12 @@ fn a_township_gives_posts_of_its_villages_and_none_of_its_own() {
         let county = town.staff(StaffRole::County, town.root);
         let account = begin(&county.get(VILLAGE), "committee", "王芳", "2026-04-01").send().is(303);
         let path = account.location().to_owned();
-        township.get(&path).ok().form_ending("/link").send().ok();
+        let link = township.get(&path).ok().form_ending("/link");
+        link.send().ok();
         let also = begin(&county.get("/standings?at=429990101000"), "township", "王芳", "2026-04-01");
         also.set("login", "王芳").send().is(303);
-        township.get(&path).ok().form_ending("/link").send().is(403);
+        township.get(&path).ok().says("要由县里来定").offers_no("/link");
+        link.send().is(403);
         county.get(&path).ok().form_ending("/link").send().ok();
         for post in [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator, StaffRole::Auditor] {
             town.staff(post, town.village).get("/standings").is(403);
