@@ -316,3 +316,14 @@ fn breaches_in_words_are_found() {
     let source = "str_enum! {\n    /// Doc.\n    pub enum Hue = \"hue\" {\n        /// Red = \"no\".\n        Red = \"red\",\n    }\n}\nconst A: &str = \"x\";";
     assert_eq!(tokens(source), [("hue".to_owned(), vec!["red".to_owned()])]);
 }
+
+#[test]
+fn every_text_that_a_dossier_shows_has_a_name() {
+    let names = tree::text("crates/app/words/zh-CN/dossier.ftl").expect("the dossier's words are there");
+    let sources = tree::texts(&["rs"]).filter(|(file, _)| file.path.contains("/src/"));
+    let lists = sources.flat_map(|(_, text)| text.split("DossierTextVisibility::Texts(").skip(1));
+    let fields = lists.flat_map(|rest| rest.split(')').next().unwrap_or_default().split('"').skip(1).step_by(2));
+
+    let unnamed = fields.map(|field| format!("fact-{field}")).filter(|key| !names.contains(&format!("\n{key} = ")));
+    none(&Vec::from_iter(unnamed));
+}
