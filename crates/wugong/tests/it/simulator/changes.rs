@@ -24,10 +24,9 @@ fn send(run: &mut Run, actor: &Actor, page: &str, route: &str, values: &[(&str, 
     run.post(actor, &offer, &answers.apply(&offer.form, run.town.today())).ok().map(drop)
 }
 
-/// Stories name a project after its matter. With a title of its own, a rule can tell which of them a page names.
+/// Stories give a matter, its project and its bills one name. With a title of its own, a rule can tell when a page names the project.
 fn retitle_projects(run: &Run) {
-    let sql =
-        "SELECT p.id FROM project p JOIN matter m ON m.id = p.matter_id WHERE p.county_id = $1 AND p.title = m.title";
+    let sql = "SELECT id FROM project WHERE county_id = $1 ORDER BY id";
     for (nth, (id,)) in run.query::<(ProjectId,)>(sql).into_iter().enumerate() {
         run.town.deed(move |deed| {
             let mut project = deed.get(id)?;

@@ -211,7 +211,7 @@ fn gives_way(run: &Run, duty: &Duty) -> bool {
 
 fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
     let kind = duty.kind.as_str();
-    let Ending { routes, sentences, earlier_duties } = find_ending(duty.kind);
+    let Ending { routes, sentences, earlier_duties, has_own_day } = find_ending(duty.kind);
     let list_open = |run: &Run| Vec::from_iter(list_duties(run).into_iter().filter(|open| open.kind == duty.kind));
     let before = list_open(run);
 
@@ -260,8 +260,11 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
     }
 
     let is_untouched = errand.sent.is_empty();
-    let names_day =
-        if routes.is_empty() { duty.until.is_some() } else { is_untouched && duty.due > Some(run.town.today()) };
+    let names_day = if routes.is_empty() {
+        duty.until.is_some()
+    } else {
+        (is_untouched || has_own_day) && duty.due > Some(run.town.today())
+    };
     let names_obstacle = page.refusals.iter().any(|shown| shown.kind != RefusalKind::Invalid);
     let follows_duty = list_duties(run).iter().any(|open| earlier_duties.contains(&open.kind));
     if names_day || names_obstacle || follows_duty || sentences.iter().any(|key| run.says(&page, key)) {

@@ -10,13 +10,19 @@ pub struct Ending {
     pub sentences: &'static [&'static str],
     /// It is there to watch these, and stays while one of them is open.
     pub earlier_duties: &'static [PendingTaskKind],
+    /// Its first forms can be sent early, but its last only on its day.
+    pub has_own_day: bool,
 }
 
 const fn by(routes: &'static [&'static str]) -> Ending {
-    Ending { routes, sentences: &[], earlier_duties: &[] }
+    Ending { routes, sentences: &[], earlier_duties: &[], has_own_day: false }
 }
 
 impl Ending {
+    const fn on_its_day(self) -> Self {
+        Self { has_own_day: true, ..self }
+    }
+
     const fn or_says(self, sentences: &'static [&'static str]) -> Self {
         Self { sentences, ..self }
     }
@@ -57,7 +63,8 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
             "/meetings/{id}/motions",
             "/meetings/{id}/motion/{motion}/count",
             "/meetings/{id}/close",
-        ]),
+        ])
+        .on_its_day(),
         K::KitEnter => by(&["/meetings/{id}/join"]).or_follows(&[K::TextClear]),
         K::Resolve => by(&["/m/{number}/resolve", "/meetings/{id}/resolve"]),
         K::Certify => by(&["/r/{id}/certify"]),

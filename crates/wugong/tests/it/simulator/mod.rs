@@ -72,7 +72,7 @@ fn simulate(start: &Start, seed: u64, report: &Mutex<Report>) {
         {
             println!("FAULT {kind}\n  {}\n", fault.detail);
         } else {
-            println!("FAULT {}", report::shrink(&kind, &plan, fault.step));
+            println!("FAULT {}", report::shrink(&kind, fault, &plan));
         }
     }
 }

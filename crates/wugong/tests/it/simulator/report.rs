@@ -4,7 +4,7 @@ use super::acts;
 use super::desk::DutyOutcome;
 use super::index;
 use super::plan::{Plan, Step};
-use super::run::{Log, Run};
+use super::run::{Fault, Log, Run};
 use crate::lot::cut_down;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,8 @@ pub fn play(plan: &Plan) -> Log {
 }
 
 /// Returns the fault with the fewest steps that still meet it, as a story.
-pub fn shrink(kind: &str, plan: &Plan, last_step: usize) -> String {
+pub fn shrink(kind: &str, fault: &Fault, plan: &Plan) -> String {
+    let last_step = fault.step;
     let meets = |steps: &[Step]| {
         let log = play(&Plan { start: plan.start.clone(), steps: steps.to_vec() });
         log.faults.contains_key(kind).then_some(log)
@@ -26,7 +27,7 @@ pub fn shrink(kind: &str, plan: &Plan, last_step: usize) -> String {
     let is_central = |(at, step): &(usize, Step)| *at == last_step || step.act == "form" || acts::is_change(&step.act);
     let central: Vec<_> = whole.iter().cloned().enumerate().filter(is_central).map(|(_, step)| step).collect();
     let Some(log) = meets(&central).or_else(|| meets(&whole)) else {
-        return format!("{kind}\n  It did not happen again in: {plan}\n");
+        return format!("{kind}\n  {}\n  It did not happen again in: {plan}\n", fault.detail);
     };
 
     let (_, log) = cut_down(log.steps.clone(), log, meets);

@@ -5,7 +5,7 @@
 use super::offers::{Offer, name_route};
 use super::run::{Actor, Run};
 use crate::page::Page;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use uuid::Uuid;
 use web::way_back::{WAYS_BACK, WayBack};
 
@@ -38,11 +38,12 @@ pub fn with_fallen(sql: &str) -> String {
     )
 }
 
-/// A row with a sum that rests on a fallen project or resolution changes only for winding up.
+/// On a fallen project or resolution, a row with a sum is added, changes its state or grows only for winding up.
 #[derive(Default)]
 struct NothingIsCommittedOnFallenGround {
     fallen: Vec<(Uuid,)>,
-    rows: BTreeSet<String>,
+    /// By table and state, and by row.
+    sums: BTreeMap<(String, i64), i64>,
 }
 
 /// What a row may become on a fallen ground, as its table and state, with the reason (docs/reference/winding-up.md).
@@ -56,12 +57,13 @@ const WINDING_UP: &[(&str, &str)] = &[
     ("contribution returned", "it ends a gift"),
     ("tender open", "an ended contract leaves the tender without a sum"),
     ("facility", "a thing that was built is kept up, whatever became of its resolution"),
+    ("distribution withdrawn", "it ends a dividend"),
     ("claim refused", "it ends a claim"),
     ("levy closed", "it ends a levy"),
     ("roster closed", "it ends a roster"),
 ];
 
-/// Reads the sums and the state of each row that rests on a project or resolution. A roster commits labour.
+/// Reads the state and the largest sum of each row that rests on a project or resolution. A roster commits labour.
 fn build_commitments_statement(run: &Run) -> String {
     let columns: Vec<(String, String)> = run.query(
         "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table' AND $1 IS NOT NULL",
@@ -70,43 +72,44 @@ fn build_commitments_statement(run: &Run) -> String {
     let mut selects = Vec::new();
     for (table, ground) in columns.iter().filter(|(_, name)| ["project_id", "resolution_id"].contains(&&**name)) {
         let names = columns.iter().filter(|(own, _)| own == table).map(|(_, name)| name.as_str());
-        let sums = Vec::from_iter(names.clone().filter(|name| name.ends_with("_fen"))).join(", ");
+        let sums = Vec::from_iter(names.clone().filter(|name| name.ends_with("_fen"))).join(", 0), COALESCE(");
+        let largest = if sums.is_empty() { "0".to_owned() } else { format!("MAX(0, COALESCE({sums}, 0))") };
         let state = names.clone().find(|name| *name == "state").unwrap_or("''");
 
         if !sums.is_empty() || table == "roster" {
-            selects.push(format!(
-                "SELECT {ground}, '{table} ' || {state} || ' ' || rowid || json_array({sums}) FROM {table} WHERE county_id = $1 AND {ground} IS NOT NULL"
-            ));
+            let rows = format!("FROM {table} WHERE county_id = $1 AND {ground} IS NOT NULL");
+            selects.push(format!("SELECT {ground}, TRIM('{table} ' || {state}), rowid, {largest} {rows}"));
         }
     }
     selects.join(" UNION ")
 }
 
 impl NothingIsCommittedOnFallenGround {
-    fn read_rows(&self, run: &Run) -> BTreeSet<String> {
+    fn read_sums(&self, run: &Run) -> BTreeMap<(String, i64), i64> {
         static STATEMENT: std::sync::OnceLock<String> = std::sync::OnceLock::new();
         if self.fallen.is_empty() {
-            return BTreeSet::new();
+            return BTreeMap::new();
         }
 
-        let rows = run.query::<(Uuid, String)>(STATEMENT.get_or_init(|| build_commitments_statement(run)));
-        rows.into_iter().filter(|(ground, _)| self.fallen.contains(&(*ground,))).map(|(_, row)| row).collect()
+        let rows = run.query::<(Uuid, String, i64, i64)>(STATEMENT.get_or_init(|| build_commitments_statement(run)));
+        let resting = rows.into_iter().filter(|(ground, ..)| self.fallen.contains(&(*ground,)));
+        resting.map(|(_, kind, row, sum)| ((kind, row), sum)).collect()
     }
 }
 
 impl Rule for NothingIsCommittedOnFallenGround {
     fn before_step(&mut self, run: &mut Run) {
         self.fallen = run.query(&with_fallen("SELECT id FROM fallen UNION SELECT id FROM overturned"));
-        self.rows = self.read_rows(run);
+        self.sums = self.read_sums(run);
     }
 
     fn after_form(&mut self, run: &mut Run, offer: &Offer) {
-        for row in self.read_rows(run).difference(&self.rows) {
-            let commitment = row.rsplit_once(' ').unwrap().0;
-            if !WINDING_UP.iter().any(|(allowed, _)| commitment.starts_with(allowed)) {
+        for (row, sum) in self.read_sums(run) {
+            let is_new = self.sums.get(&row).is_none_or(|before| sum > *before);
+            if is_new && !WINDING_UP.iter().any(|(allowed, _)| row.0.starts_with(allowed)) {
                 run.report(
-                    format!("a fallen ground gets a row \"{}\"", commitment.trim()),
-                    format!("{}: {row}", offer.route),
+                    format!("a fallen ground gets a row \"{}\"", row.0),
+                    format!("{} has written {sum} fen", offer.route),
                 );
             }
         }
@@ -121,17 +124,22 @@ struct TitlesCarryTheirGround {
 }
 
 /// Pages by the beginning of their route, each with its reason.
-const WITHOUT_GROUND: &[(&str, &str)] =
-    &[("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true")];
+const WITHOUT_GROUND: &[(&str, &str)] = &[
+    ("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true"),
+    ("/talks/{id}", "a talk shows the points that were raised, which a motion may have repeated"),
+];
 
-const GROUND_WORDS: [&str; 5] = ["已失效", "停建", "待重议", "overturned", "stopped"];
+const GROUND_WORDS: [&str; 7] = ["已失效", "作废", "停建", "待重议", "没办成", "overturned", "stopped"];
 
 impl Rule for TitlesCarryTheirGround {
     fn before_step(&mut self, run: &mut Run) {
+        // `changes` gives the projects these titles. A form can suggest one as the name of a further thing.
         self.titles = run.query(&with_fallen(
-            "SELECT title FROM project WHERE id IN fallen AND state <> 'draft' UNION SELECT text FROM resolution WHERE id IN overturned
-             EXCEPT SELECT title FROM matter EXCEPT SELECT title FROM project WHERE id NOT IN fallen
-             EXCEPT SELECT text FROM resolution WHERE id NOT IN overturned",
+            "SELECT title FROM project WHERE id IN fallen AND state <> 'draft' AND title LIKE '%期硬化工程'
+             UNION SELECT text FROM resolution WHERE id IN overturned
+             EXCEPT SELECT name FROM facility EXCEPT SELECT title FROM roster EXCEPT SELECT title FROM levy
+             EXCEPT SELECT title FROM project WHERE id NOT IN fallen
+             EXCEPT SELECT text FROM motion WHERE id NOT IN (SELECT motion_id FROM resolution WHERE id IN overturned)",
         ));
     }
 
@@ -146,7 +154,9 @@ impl Rule for TitlesCarryTheirGround {
         }
 
         let text = if super::offers::is_html(page) { page.text() } else { crate::crawl::unpacked(&page.bytes) };
-        if let Some((title,)) = self.titles.iter().find(|(title,)| text.contains(title))
+        // A fund keeps its name, by which tables are imported and compared.
+        let is_named = |title: &str| text.replace(&format!("{title}："), "").contains(title);
+        if let Some((title,)) = self.titles.iter().find(|(title,)| is_named(title))
             && !GROUND_WORDS.iter().any(|word| text.contains(word))
         {
             let kind = format!("a title is printed without its fallen ground: {route}");
