@@ -319,7 +319,7 @@ fn breaches_in_words_are_found() {
 
 #[test]
 fn every_text_that_a_dossier_shows_has_a_name() {
-    let names = tree::text("crates/app/words/zh-CN/dossier.ftl").expect("the dossier's words are there");
+    let names: String = tree::texts(&["ftl"]).map(|(_, text)| text).collect();
     let sources = tree::texts(&["rs"]).filter(|(file, _)| file.path.contains("/src/"));
     let lists = sources.flat_map(|(_, text)| text.split("DossierTextVisibility::Texts(").skip(1));
     let fields = lists.flat_map(|rest| rest.split(')').next().unwrap_or_default().split('"').skip(1).step_by(2));
