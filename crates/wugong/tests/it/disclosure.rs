@@ -103,6 +103,33 @@ fn a_month_in_which_money_came_in_is_told_in_the_next_and_a_late_sheet_is_seen_a
 }
 
 #[test]
+fn a_book_that_came_later_holds_the_sheet_back_once_it_has_a_checked_month() {
+    on_both(|town| {
+        let (who, _, project) = building(town);
+        crate::contribution::confirm(
+            &town.staff(StaffRole::Supervision, town.village),
+            &entered(&who, &project, "3,000"),
+        );
+        town.at("2026-06-01 8:00");
+        Worker::new(town.app.clone()).create_due_disclosures().unwrap();
+
+        town.at("2026-06-02 8:00");
+        let cash = crate::cash::opened_on(town, "100", Day::parse("2026-04-01").unwrap());
+        let open = || committee(town).get("/disclosures?at=429990101201").click("2026年5月财务公开").ok();
+        let early = open().form_ending("/hang-out");
+        crate::month_end::closed(town, cash, true);
+        crate::hand_over::form(town, town.village, town.village_2).send().is(303);
+
+        let successor = town.staff(StaffRole::Committee, town.village_2);
+        successor.get(&early.action).ok().says("监委会核对了，才能公开");
+        crate::stage::by_hand(town, &successor, &early.action, &[("plain", "没有收支。"), ("until", "2026-06-30")])
+            .is(422)
+            .says("才能公开");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn corrected_details_keep_the_old_figure_and_are_posted_for_a_new_period() {
     on_both(|town| {
         let draft = owed(town, town.village);

@@ -17,7 +17,7 @@ pub struct MonthsInDisclosure {
     pub waiting: Option<(Month, CashbookId)>,
 }
 
-/// A book created after the disclosure was opened does not block it.
+/// A book created after the disclosure was opened does not block it, until one of its months is checked.
 pub fn load_months_in_disclosure(tx: &mut Tx<'_>, disclosure: &Disclosure) -> Result<MonthsInDisclosure> {
     let mut covered = MonthsInDisclosure::default();
     if disclosure.kind != DisclosureKind::Finance {
@@ -30,12 +30,14 @@ pub fn load_months_in_disclosure(tx: &mut Tx<'_>, disclosure: &Disclosure) -> Re
     {
         let first = Month::from_day(disclosure.period.from.max(book.opened_on));
         let ends = super::list_by_book(tx, book.id, Some(last.next()), 12)?;
+        let is_new =
+            book.created_at > disclosure.opened_at && !ends.iter().any(|end| end.allows(MonthEndStep::Disclose));
         let months = std::iter::successors(Some(first), |month| Some(month.next())).take(12);
 
         for month in months.filter(|month| *month <= last) {
             match ends.iter().find(|end| end.month == month && end.allows(MonthEndStep::Disclose)) {
                 Some(end) => covered.checked.push(end.clone()),
-                None if book.created_at > disclosure.opened_at => {}
+                None if is_new => {}
                 None => covered.waiting = covered.waiting.or(Some((month, book.id))),
             }
         }

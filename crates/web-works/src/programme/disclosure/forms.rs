@@ -4,7 +4,7 @@ use super::parse_disclosure_id;
 use accounting::month_end::MonthEndRefusal;
 use app::programme::disclosure::draft::{DisclosureDraft, build_disclosure_draft};
 use app::programme::disclosure::format_disclosure_title;
-use app::{Locale, OrRefuse, Result};
+use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -17,6 +17,7 @@ use civic::programme::announcement::{
 use civic::programme::disclosure::{Disclosure, DisclosureKind};
 use civic::record::AuditVerb;
 use store::Tx;
+use store::cash::month_end::disclosure::load_months_in_disclosure;
 use web::parts::place::{EntityWithPlace, load_authorised_entity};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
@@ -141,9 +142,14 @@ pub(super) async fn publish_disclosure(
         }
         let (id, asked) = (loaded.noun.id, days.clone());
         let written = idempotent_write(&ctx, role, &form, move |uow| {
+            let owed = uow.get(id)?;
+            if let Some((month, _)) = load_months_in_disclosure(uow.tx, &owed)?.waiting {
+                return Err(Error::refused(&MonthEndRefusal::Unchecked { month }));
+            }
+
             let new = uow.new_id();
             let made = law::create_announcement(new, &said, uow.today, uow.now)?;
-            let disclosed = uow.get(id)?.publish_as_announcement(&made, asked.clone()).refuse()?;
+            let disclosed = owed.publish_as_announcement(&made, asked.clone()).refuse()?;
             uow.insert(&made, AuditVerb::Create)?;
             uow.update(&disclosed, AuditVerb::Post)?;
             Ok(format!("/announcements/{new}"))
