@@ -10,6 +10,7 @@ use civic::money::{Fen, sum_amounts};
 use civic::people::place::shorten_place_name;
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
 use civic::time::Day;
+use civic::title::Title;
 use uuid::Uuid;
 
 /// Maximum number of lines per report section. More would not fit on the notice board.
@@ -168,13 +169,13 @@ pub fn list(
 pub struct ResolutionSummary {
     /// The public number of its matter.
     pub number: String,
-    pub title: String,
+    pub title: Title,
     pub on: Day,
 }
 impl FromRow for ResolutionSummary {
     const TABLE: &'static str = "resolution";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { number: row.get()?, title: row.get()?, on: row.get()? })
+        Ok(Self { number: row.get()?, title: read_title(row)?, on: row.get()? })
     }
 }
 
@@ -183,7 +184,7 @@ impl FromRow for ResolutionSummary {
 pub struct ContributionSummary {
     /// The public number of the matter.
     pub number: String,
-    pub title: String,
+    pub title: Title,
     /// Money contributed.
     pub cash: Fen,
     /// Labour contributed, in quarter days.
@@ -196,7 +197,7 @@ impl FromRow for ContributionSummary {
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
         Ok(Self {
             number: row.get()?,
-            title: row.get()?,
+            title: read_title(row)?,
             cash: Fen::new(row.get()?),
             quarters: row.get()?,
             things: row.get()?,
@@ -209,14 +210,18 @@ impl FromRow for ContributionSummary {
 pub struct MatterAmount {
     /// The public number of the matter.
     pub number: String,
-    pub title: String,
+    pub title: Title,
     pub amount: Fen,
 }
 impl FromRow for MatterAmount {
     const TABLE: &'static str = "payment";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { number: row.get()?, title: row.get()?, amount: Fen::new(row.get()?) })
+        Ok(Self { number: row.get()?, title: read_title(row)?, amount: Fen::new(row.get()?) })
     }
+}
+
+fn read_title(row: &mut RowReader<'_>) -> Result<Title> {
+    Ok(Title { bare: row.get()?, ground: row.get_enum()? })
 }
 
 /// A matter that had a promise running in the period.
@@ -297,7 +302,8 @@ pub fn load_period_report(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPe
         )?,
         decided: tx.fetch_all(
             sql!(
-                "SELECT m.number, COALESCE(m.title, ''), r.resolved_on FROM resolution r
+                "SELECT m.number, COALESCE(m.title, ''), COALESCE((SELECT MIN(j.ground) FROM project j WHERE j.county_id = $1 AND j.matter_id = m.id
+                     AND j.resolution_id = r.id AND j.published_on IS NOT NULL), 'holds'), r.resolved_on FROM resolution r
                      JOIN matter m ON m.county_id = r.county_id AND m.id = r.matter_id
                  WHERE r.county_id = $1 AND r.village_id = $2 AND r.resolved_on >= $3 AND r.resolved_on <= $4 AND r.ground = 'holds'
                      AND m.number IS NOT NULL
@@ -309,34 +315,34 @@ pub fn load_period_report(tx: &mut Tx<'_>, village: PlaceId, period: ReportingPe
         matters: list_handled_matters(tx, village, period)?,
         given: tx.fetch_all(
             sql!(
-                "SELECT m.number, COALESCE(m.title, ''), COALESCE(CAST(SUM(c.amount_fen) AS BIGINT), 0),
+                "SELECT m.number, COALESCE(m.title, ''), m.ground, COALESCE(CAST(SUM(c.amount_fen) AS BIGINT), 0),
                      COALESCE(CAST(SUM(c.quarters) AS BIGINT), 0), COUNT(c.item)
                  FROM matter m JOIN contribution c ON c.county_id = m.county_id AND c.matter_id = m.id
                  WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND c.state = 'confirmed' AND c.given_on >= $3
                      AND c.given_on <= $4
-                 GROUP BY m.number, m.title ORDER BY m.number LIMIT $5"
+                 GROUP BY m.number, m.title, m.ground ORDER BY m.number LIMIT $5"
             ),
             within,
         )?,
         awards: tx.fetch_all(
             sql!(
-                "SELECT m.number || '', COALESCE(m.title, ''),
+                "SELECT m.number || '', COALESCE(m.title, ''), m.ground,
                      CAST(SUM(CASE WHEN y.kind = 'back' THEN -y.amount_fen ELSE y.amount_fen END) AS BIGINT)
                  FROM matter m JOIN payment y ON y.county_id = m.county_id AND y.matter_id = m.id
                  WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND y.state || '' = 'confirmed' AND y.paid_on >= $3
                      AND y.paid_on <= $4
-                 GROUP BY 1, 2 ORDER BY 1 LIMIT $5"
+                 GROUP BY 1, 2, 3 ORDER BY 1 LIMIT $5"
             ),
             within,
         )?,
         accounts: tx.fetch_all(
             sql!(
-                "SELECT m.number || '', COALESCE(m.title, ''), COALESCE(CAST(SUM(l.amount_fen) AS BIGINT), 0)
+                "SELECT m.number || '', COALESCE(m.title, ''), m.ground, COALESCE(CAST(SUM(l.amount_fen) AS BIGINT), 0)
                  FROM matter m JOIN final_account f ON f.county_id = m.county_id AND f.matter_id = m.id
                      JOIN final_account_line l ON l.county_id = f.county_id AND l.final_account_id = f.id
                  WHERE m.county_id = $1 AND m.village_id = $2 AND m.number IS NOT NULL AND f.state || '' = 'checked' AND f.posted_on >= $3
                      AND f.posted_on <= $4
-                 GROUP BY 1, 2 ORDER BY 1 LIMIT $5"
+                 GROUP BY 1, 2, 3 ORDER BY 1 LIMIT $5"
             ),
             within,
         )?,

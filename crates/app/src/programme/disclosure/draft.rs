@@ -12,6 +12,7 @@ use civic::id::MatterId;
 use civic::money::Fen;
 use civic::programme::announcement::{ORIGINAL_TEXT_CHARS_MAX, PLAIN_TEXT_CHARS_MAX};
 use civic::programme::disclosure::{Disclosure, DisclosureKind, ReportingPeriod};
+use civic::title::Title;
 use std::collections::BTreeMap;
 use store::Tx;
 use store::cash::month_end::disclosure::load_months_in_disclosure;
@@ -212,8 +213,9 @@ fn compose_draft(
         }
         lines.left += kept;
     }
-    let about =
-        |number: &str, title: &str, text: &str| w.t3("disclosure-line", "number", number, "title", title, "text", text);
+    let about = |number: &str, title: &Title, text: &str| {
+        w.t3("disclosure-line", "number", number, "title", w.format_title(title), "text", text)
+    };
     if general && !told.decided.is_empty() {
         lines.push_heading(&w.t("disclosure-part-decided"));
         for one in &told.decided {
@@ -274,7 +276,7 @@ mod tests {
 
     fn much(n: i64) -> DisclosurePeriodData {
         let on = Day::parse("2026-11-12").unwrap();
-        let each = (0..n).map(|at| (format!("ABCDEF-2026-{at:03}"), "题".repeat(40)));
+        let each = (0..n).map(|at| (format!("ABCDEF-2026-{at:03}"), Title::without_ground("题".repeat(40))));
         let moved = |(number, title)| MatterAmount { number, title, amount: Fen::new(999_999_999_900) };
         DisclosurePeriodData {
             raised: 99_999,

@@ -4,9 +4,9 @@ use app::decide::promise::responsible_body_name;
 use app::lifecycle::matter::page_data::MatterPageData;
 use app::{Locale, Result};
 use civic::build::doorstep::HouseholdWorksState;
+use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::job::sum_spent;
-use civic::build::procedure::is_budget_committed;
-use civic::build::project::Project;
+use civic::build::project::{Project, ProjectState};
 use civic::decide::promise::{Promise, PromiseState, PromiseStep};
 use civic::intake::need::NeedOutcome;
 use civic::lifecycle::matter::Matter;
@@ -142,7 +142,16 @@ fn describe_sharing(matter: &Matter, w: &Locale) -> String {
 pub(super) async fn load_sums(ctx: &RequestContext, loaded: &MatterPageData) -> Result<Option<String>> {
     let built = &loaded.built;
     let jobs = || built.jobs.iter().filter(|one| one.state != HouseholdWorksState::Dropped);
-    let budgets = built.projects.iter().filter(|one| is_budget_committed(one)).map(|one| one.budget.total_money());
+
+    // Stopped works count by their cost, so that budget and cost cover the same works.
+    let budgets = built.projects.iter().filter(|one| one.is_public()).map(|one| match one.state {
+        ProjectState::Stopped => {
+            let checked =
+                |account: &&FinalAccount| account.project == one.id && account.state == FinalAccountState::Checked;
+            built.accounts.iter().find(checked).map(FinalAccount::total_spent).unwrap_or_default()
+        }
+        _ => one.budget.total_money(),
+    });
     let budget = sum_amounts(budgets.chain(jobs().map(|one| one.estimate)));
     if budget == Fen::default() {
         return Ok(None);

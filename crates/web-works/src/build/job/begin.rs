@@ -28,6 +28,7 @@ use civic::rules::ValueWithRuleRef;
 use civic::rules::thresholds::ProjectCostThresholds;
 use civic::stage::{MatterKind, Stage, StageState, StageStates};
 use civic::time::Day;
+use civic::title::Title;
 use civic::token::StrEnum;
 use store::build::{doorstep, procedure};
 use store::decide::talk;
@@ -122,7 +123,13 @@ async fn build_page(
 
     Ok(Page(JobPage {
         grounds: match (&grounds.resolution, &grounds.talk, cap) {
-            (Some(one), ..) => w.t1("matter-outcome-decided", "text", w.format_title(one)),
+            (Some(one), ..) => {
+                // A resolution outlives its works, but must not be quoted as if they went on.
+                let works =
+                    grounds.steps.others.iter().filter(|works| works.is_public() && works.resolution == Some(one.id));
+                let ground = works.map(|works| works.ground).min().unwrap_or(one.ground);
+                w.t1("matter-outcome-decided", "text", w.format_title(&Title::new(&one.bare_text, ground)))
+            }
             _ if grounds.has_voted => w.t("job-grounds-unresolved"),
             (None, _, None) => w.t("job-grounds-no-cap"),
             (None, Some(_), Some(cap)) => w.t1("job-grounds-talk", "cap", cap),
