@@ -39,9 +39,10 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
             | PendingTaskKind::MonthDoubt
             | PendingTaskKind::MonthGap => "noun-month_end",
             PendingTaskKind::UpkeepAwardDecide | PendingTaskKind::UpkeepAwardReceive => "noun-upkeep_award",
-            PendingTaskKind::CashConfirm | PendingTaskKind::CashLate | PendingTaskKind::TransferConfirm => {
-                "noun-cashbook"
-            }
+            PendingTaskKind::CashConfirm
+            | PendingTaskKind::CashLate
+            | PendingTaskKind::TransferConfirm
+            | PendingTaskKind::ReporterName => "noun-cashbook",
             PendingTaskKind::QuestionAnswer | PendingTaskKind::QuestionTell => "work-title-line",
             PendingTaskKind::TextClear | PendingTaskKind::TextSend | PendingTaskKind::TextAgree => "wording-mine",
             PendingTaskKind::FollowUpCarry | PendingTaskKind::FollowUpAnswer => "follow-up-title",

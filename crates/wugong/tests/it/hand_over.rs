@@ -225,7 +225,7 @@ fn a_new_committee_confirms_the_list_and_an_empty_post_is_the_townships_duty() {
             .is(303)
             .follow()
             .says("已移交");
-        take_task(&new, "reporter_name");
+        assert!(!list_tasks(&new, "reporter_name")[0].contains("不公开的一件"));
 
         assert!(list_tasks(&township, "post_fill").is_empty());
         for id in crate::survey::ids(town, "SELECT id FROM standing WHERE county_id = $1 AND post = 'supervision'") {

@@ -118,7 +118,7 @@ fn format_distinguishing_details(line: &TaskListRow, title: &str, place: &str, c
 }
 
 /// Names the staff who can give the required second confirmation for a task: those of the village, or else those of the
-/// higher offices.
+/// higher offices. The township's task names nobody from the village.
 fn format_possible_confirmers(
     one: &ListedPendingTask,
     holders: &[StaffMemberWithRole],
@@ -138,7 +138,9 @@ fn format_possible_confirmers(
                 && roles_permitted_for_action(one.kind.required_permission()).contains(&holder.role)
         })
         .collect();
-    if may.iter().any(|holder| in_village(holder.role)) {
+    if one.role == Some(StaffRole::Township) {
+        may.retain(|holder| !in_village(holder.role));
+    } else if may.iter().any(|holder| in_village(holder.role)) {
         may.retain(|holder| in_village(holder.role));
     }
     may.dedup_by_key(|holder| holder.account);
