@@ -180,8 +180,16 @@ impl Cashbook {
         project.begun_on.is_some_and(|day| day <= self.opened_on)
     }
 
-    /// Checks what an older project is said to have spent before the book was opened.
-    pub fn check_spent_before_opening(&self, project: &Project, spent: Fen) -> Result<(), CashRefusal> {
+    /// Checks what an older project is said to have spent before the book was opened. `accounted` is the sum of its final account.
+    pub fn check_spent_before_opening(
+        &self,
+        project: &Project,
+        spent: Fen,
+        accounted: Option<Fen>,
+    ) -> Result<(), CashRefusal> {
+        if let Some(accounted) = accounted {
+            return if spent == accounted { Ok(()) } else { Err(CashRefusal::SpentNotAsAccounted) };
+        }
         if spent > Fen::default() && !self.opened_after_works_began(project) {
             return Err(CashRefusal::SpentBeforeBegin);
         }

@@ -13,6 +13,7 @@ refusals! {
         /// The project is older than the book, and has not been taken in.
         ProjectOutside { can_come_in: bool } => Conflict(if *can_come_in { "bill-project-outside" } else { "bill-project-ended-outside" }),
         SpentBeforeBegin => Invalid("cash-take-in-not-begun").field("amount"),
+        SpentNotAsAccounted => Invalid("cash-take-in-as-account").field("amount"),
         SpentOverBudget => Invalid("cash-take-in-over-budget").field("amount"),
         /// The corrected opening would take back money that has been spent since.
         OpeningUsed => Invalid("cash-take-in-used").field("amount"),

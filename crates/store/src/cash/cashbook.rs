@@ -50,6 +50,7 @@ impl Entity for Cashbook {
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
         if matches!(verb, AuditVerb::Create | AuditVerb::Open) {
             crate::build::doorstep::refresh_bill_duties(uow.tx, self.village)?;
+            super::rest::refresh_stopped_works(uow.tx, self.village)?;
         }
 
         super::month_end::create_open_month_end_if_missing(uow, self)

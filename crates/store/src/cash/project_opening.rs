@@ -48,7 +48,7 @@ pub(super) fn is_in_opening(tx: &mut Tx<'_>, cause: MovementCause) -> Result<boo
     Ok(tx.fetch_number(count, args![cause.id, cause.kind.as_str()])? > 0)
 }
 
-/// A published project that runs, or has no final account yet.
+/// A published project that runs, has no final account yet, or must still return gifts that are in no book.
 pub struct UnsettledProject {
     /// Without its budget.
     pub project: Project,
@@ -56,27 +56,39 @@ pub struct UnsettledProject {
     pub gifts: Option<Fen>,
     /// False if its place came with a merger.
     pub is_own: bool,
+    has_account: bool,
 }
 
 impl FromRow for UnsettledProject {
     const TABLE: &'static str = "project";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { project: Project::from_row(row)?, gifts: row.get()?, is_own: row.get()? })
+        Ok(Self { project: Project::from_row(row)?, gifts: row.get()?, is_own: row.get()?, has_account: row.get()? })
     }
 }
 
 /// Lists those of a village and of the villages merged with it, newest first.
 pub fn list_unsettled_projects(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<UnsettledProject>> {
-    tx.fetch_whole(
+    let rows: Vec<UnsettledProject> = tx.fetch_whole(
         sql!(Project, "SELECT {p}, (SELECT CAST(SUM(c.amount_fen) AS BIGINT) FROM contribution c
-                 WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed'), SUBSTR(l.code, 1, 12) = o.code
+                 WHERE c.county_id = $1 AND c.project_id = p.id AND c.kind = 'cash' AND c.state = 'confirmed'), SUBSTR(l.code, 1, 12) = o.code,
+                 EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused')
              FROM place o CROSS JOIN place l CROSS JOIN project p WHERE o.county_id = $1 AND o.id = $2
                  AND l.county_id = $1 AND l.village_id = o.village_id AND p.county_id = $1 AND p.place_id = l.id AND p.state <> 'draft'
                  AND (p.state NOT IN ('accepted', 'stopped')
+                 OR (p.state = 'stopped' AND NOT EXISTS (SELECT 1 FROM purse u WHERE u.county_id = $1 AND u.subject = p.id))
                  OR NOT EXISTS (SELECT 1 FROM final_account f WHERE f.county_id = $1 AND f.project_id = p.id AND f.state <> 'refused'))
              ORDER BY p.id DESC LIMIT 10000"),
         args![village],
-    )
+    )?;
+
+    let mut unsettled = Vec::new();
+    for row in rows {
+        let is_closed = row.has_account && row.project.has_ended();
+        if !is_closed || (row.gifts.is_some() && super::rest::find_unbooked_rest(tx, &row.project)?.is_some()) {
+            unsettled.push(row);
+        }
+    }
+    Ok(unsettled)
 }
 
 /// The opposites of the project's opening lines that still stand.

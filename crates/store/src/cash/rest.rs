@@ -13,7 +13,7 @@ use civic::cash::bill::Bill;
 use civic::cash::movement::{CashCategory, CategoryGroup};
 use civic::cash::purse::{FundKind, Purse};
 use civic::cash::rest::{RestRefusal, RestShare, check_whole_return, share_gifts};
-use civic::id::ProjectId;
+use civic::id::{CashbookId, PlaceId, ProjectId};
 use civic::money::{Fen, sum_amounts};
 use uuid::Uuid;
 
@@ -30,6 +30,17 @@ pub fn list_purses(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RowWithExt
     )
 }
 
+/// The confirmed gifts of money that went to the village's accounts.
+fn list_gifts(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<(Uuid, Fen)>> {
+    tx.fetch_whole(
+        sql!(
+            "SELECT id, amount_fen FROM contribution WHERE county_id = $1 AND project_id = $2
+             AND kind = 'cash' AND state = 'confirmed' AND account_kind <> 'organisation' ORDER BY id LIMIT 100000"
+        ),
+        args![project],
+    )
+}
+
 /// A levy and an award go back on their own pages.
 pub fn list_shares(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RestShare>> {
     let mut shares = Vec::new();
@@ -40,8 +51,7 @@ pub fn list_shares(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RestShare>
                 shares.push(RestShare { source: purse.id.uuid(), purse: purse.id, item: CashCategory::Subsidy, amount })
             }
             FundKind::Gifts => {
-                let gifts = tx.fetch_whole(sql!("SELECT id, amount_fen FROM contribution WHERE county_id = $1 AND project_id = $2
-                             AND kind = 'cash' AND state = 'confirmed' AND account_kind <> 'organisation' ORDER BY id LIMIT 100000"), args![project])?;
+                let gifts = list_gifts(tx, project)?;
                 let returned: Vec<(Uuid, Fen)> = tx.fetch_whole(sql!("SELECT cause_id, CAST(SUM(amount_fen) AS BIGINT) FROM movement
                          WHERE county_id = $1 AND project_id = $2 AND cause = 'rest_returned' GROUP BY cause_id LIMIT 100000"), args![project])?;
                 shares.extend(share_gifts(
@@ -91,6 +101,40 @@ fn sum_overpaid_awards(tx: &mut Tx<'_>, project: ProjectId) -> Result<Fen> {
     Ok(sum_amounts(overpaid))
 }
 
+/// Gifts that stopped works must return, but that the village's book has not taken in yet.
+pub struct UnbookedRest {
+    pub book: CashbookId,
+    pub amount: Fen,
+    /// What the checked account states.
+    pub spent: Fen,
+}
+
+pub fn find_unbooked_rest(tx: &mut Tx<'_>, project: &Project) -> Result<Option<UnbookedRest>> {
+    if project.state != ProjectState::Stopped || cashbook::find_serving(tx, project)?.is_some() {
+        return Ok(None);
+    }
+    let Some(book) = super::follow::find_default_book(tx, project)? else { return Ok(None) };
+    let accounts = final_account::list_by_project(tx, project.id)?;
+    let Some(account) = accounts.iter().find(|one| one.state == FinalAccountState::Checked && one.givers.is_none())
+    else {
+        return Ok(None);
+    };
+
+    let amount = account
+        .surplus_or_deficit()
+        .min(sum_amounts(list_gifts(tx, project.id)?.into_iter().map(|(_, amount)| amount)));
+    Ok((amount > Fen::default()).then(|| UnbookedRest { book: book.id, amount, spent: account.total_spent() }))
+}
+
+/// A new book, or a merger, lets the stopped works of a village return their gifts.
+pub(crate) fn refresh_stopped_works(tx: &mut Tx<'_>, village: PlaceId) -> Result<()> {
+    let stopped = sql!(
+        "SELECT p.id FROM place l CROSS JOIN project p WHERE l.county_id = $1 AND l.village_id = $2
+         AND p.county_id = $1 AND p.place_id = l.id AND p.state || '' = 'stopped' LIMIT 1000"
+    );
+    wait::refresh_child_pending_tasks::<Project>(tx, stopped, village)
+}
+
 pub(crate) fn load_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<ProjectWaitContext> {
     let (accounts, checked, has_money): (i64, i64, bool) = tx.fetch_one(sql!("SELECT COUNT(*), COUNT(CASE WHEN state = 'checked' THEN 1 END),
                  EXISTS (SELECT 1 FROM movement WHERE county_id = $1 AND project_id = $2)
@@ -108,6 +152,10 @@ pub(crate) fn load_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<Project
             _ => Fen::default(),
         };
         return Ok(ProjectWaitContext { taken_up, rest });
+    }
+
+    if let Some(unbooked) = find_unbooked_rest(tx, project)? {
+        return Ok(ProjectWaitContext { taken_up: true, rest: unbooked.amount });
     }
 
     let held = sum_amounts(list_purses(tx, project.id)?.iter().map(|row| row.1));

@@ -70,6 +70,7 @@ pub(super) fn refile_village(tx: &mut Tx<'_>, one: &Place) -> Result<()> {
     crate::search::refresh_village(tx, one.id)?;
     wait::refresh_tasks_of_place(tx, one.id)?;
     crate::cash::month_end::disclosure::refresh_disclosure_tasks(tx, one.id)?;
+    village.map_or(Ok(()), |id| crate::cash::rest::refresh_stopped_works(tx, id))?;
     village.map_or(Ok(()), |id| wait::refresh_pending_tasks(tx, id))
 }
 

@@ -35,7 +35,7 @@ impl OlderProject {
     }
 }
 
-/// Leaves out projects with a final account, and stopped ones without money. An accepted one can only be corrected:
+/// Leaves out settled projects, and stopped ones without money. An accepted one can only be corrected:
 /// its typed final account keeps the budget lines, which an opening voucher lacks.
 pub(crate) fn list_older_projects(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<OlderProject>> {
     let began_in =
@@ -98,7 +98,8 @@ pub(super) async fn add_project_to_cashbook(
         let had_begun = book.opened_after_works_began(&one);
         let typed = if !had_begun && form.value("amount").trim().is_empty() { "0" } else { form.value("amount") };
         let spent = Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("amount")))?;
-        book.check_spent_before_opening(&one, spent).refuse()?;
+        let accounted = store::cash::rest::find_unbooked_rest(uow.tx, &one)?.map(|rest| rest.spent);
+        book.check_spent_before_opening(&one, spent, accounted).refuse()?;
         if asks && !matches!(form.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }

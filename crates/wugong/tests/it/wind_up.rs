@@ -7,7 +7,7 @@ use crate::town::{Town, on_both};
 use crate::{bill, contribution, levy, project};
 use civic::cash::levy::{Levy, LevyState};
 use civic::cash::purse::FundPurpose;
-use civic::id::{LevyId, PurseId};
+use civic::id::LevyId;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 
@@ -16,7 +16,6 @@ pub struct Works<'t> {
     pub clerk: Visitor,
     pub township: Visitor,
     pub cash: Cash,
-    gifts: PurseId,
     pub number: String,
     pub path: String,
     pub posting: String,
@@ -48,7 +47,11 @@ pub fn take_task(who: &Visitor, kind: &str) -> Page {
 impl<'t> Works<'t> {
     /// A published road of 150,000 yuan with gifts of 100 and 200 yuan. Its resolution still takes objections.
     pub fn plan(town: &'t Town) -> Self {
-        let cash = cash::opened(town, "20万");
+        Self::plan_with_book(town, false)
+    }
+
+    fn plan_with_book(town: &'t Town, is_book_younger: bool) -> Self {
+        let older_book = (!is_book_younger).then(|| cash::opened(town, "20万"));
         let (clerk, passed) = project::resolved(town);
         let path = project::publish(&clerk, &project::draft(&clerk, &passed.number, "嘉财农〔2026〕8号"));
         for amount in ["100", "200"] {
@@ -58,9 +61,12 @@ impl<'t> Works<'t> {
             contribution::confirm(&town.staff(StaffRole::Supervision, town.village), form.send().is(303).location());
         }
 
+        let cash = older_book.unwrap_or_else(|| {
+            town.at("2026-04-14 9:00");
+            cash::opened(town, "20万")
+        });
         let first = |sql| crate::survey::ids(town, sql)[0];
         Self {
-            gifts: first("SELECT id FROM purse WHERE county_id = $1 AND kind = 'gifts'").into(),
             posting: format!("/postings/{}", first("SELECT id FROM posting WHERE county_id = $1")),
             township: town.staff(StaffRole::Township, town.township),
             number: passed.number.clone(),
@@ -108,7 +114,8 @@ impl<'t> Works<'t> {
     pub fn bill(&self, amount: &str) -> Form {
         let form =
             bill::form(self.town, &self.clerk, self.cash.id, &format!("project={}", project_id(&self.path)), amount);
-        form.set("purse", &self.gifts.to_string()).set("witness", "任师傅")
+        let gifts = crate::survey::ids(self.town, "SELECT id FROM purse WHERE county_id = $1 AND kind = 'gifts'")[0];
+        form.set("purse", &gifts.to_string()).set("witness", "任师傅")
     }
 
     pub fn payment(&self, path: &str) -> Form {
@@ -121,6 +128,8 @@ impl<'t> Works<'t> {
         crate::stage::by_hand(self.town, &chair, &format!("{path}/approve"), &[("edition", "0")])
             .is(422)
             .says("要乡镇批准");
+        let row = list_tasks(&self.township, "bill_approve").remove(0);
+        assert!(row.contains(">我"), "{row}");
         take_task(&self.township, "bill_approve").form_ending("/approve").send().is(303);
         self.payment(path).send().is(303);
     }
@@ -195,6 +204,81 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
         project::publish(&works.clerk, &project::draft(&works.clerk, &works.number, ""));
         town.visitor().get("/p/429990101201/matters").hides("工程已停建");
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn gifts_outside_the_book_are_taken_in_and_returned_after_the_account() {
+    on_both(|town| {
+        let works = Works::plan_with_book(town, true);
+        works.stop();
+        let account = take_task(&works.clerk, "account_write").says("金额是0的不用填").form_ending("/account/new");
+        let sums: Vec<String> = account
+            .asks()
+            .iter()
+            .filter(|name| name.starts_with("amount-") || name.starts_with("income-"))
+            .map(ToString::to_string)
+            .collect();
+        sums.iter().fold(account, |form, name| form.set(name, "0")).set("rest_use", "退给捐款人").send().is(303);
+        take_task(&town.staff(StaffRole::Supervision, town.village), "account_check")
+            .form_ending("/check")
+            .send()
+            .is(303);
+
+        works.clerk.get(&works.cash.path()).ok().says("捐款300元");
+        let page = take_task(&works.clerk, "rest_return").says("还有300元捐款要退").click("补记以前的项目").ok();
+        let form = page.form_ending("/projects").set("apart", "0");
+        form.clone().set("amount", "50").send().is(422).says("照决算");
+        form.set("amount", "0").send().is(303);
+
+        for share in ["退100元", "退200元"] {
+            let form = take_task(&works.clerk, "rest_return").says(share).form_ending("/rest");
+            let first = form.first("share");
+            form.tick("share", &first).set("till", &works.cash.bank.to_string()).set("reference", share).send().is(303);
+        }
+        assert!(list_tasks(&works.clerk, "rest_return").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_levy_that_ended_before_the_stop_asks_for_its_refund() {
+    on_both(|town| {
+        levy::confirm_caps(town);
+        crate::meeting::lane(town, 3);
+        let works = Works::plan(town);
+        let path = works.collect_levy();
+        works.cash.put_in(town, FundPurpose::Levy(project_id(&works.path)), "120");
+        levy::keep(&works.clerk, &path, "close").send().is(303);
+        works.stop();
+
+        take_task(&works.clerk, "rest_return").says("120元");
+        levy::keep(&works.clerk, &path, "rest").set("use", "back").send().is(303);
+        assert!(list_tasks(&works.clerk, "rest_return").is_empty());
+    });
+}
+
+#[test]
+fn stopped_works_leave_the_budget_and_are_quoted_with_their_ground() {
+    on_both(|town| {
+        let works = Works::plan(town);
+        let matter = format!("/m/{}", works.number);
+        works.begin();
+        town.visitor().get(&matter).says("预算15");
+        works.stop();
+        town.visitor().get(&matter).hides("预算15");
+        works.clerk.get(&format!("{matter}/job")).ok().says("（工程已停建）");
+
+        town.at("2026-07-01 8:00");
+        wugong::work::Worker::new(town.app.clone()).create_due_disclosures().unwrap();
+        let draft =
+            committee(town).get("/disclosures?at=429990101201").click("4月到6月村务公开").form_ending("/hang-out");
+        assert_eq!(
+            draft.value("original").unwrap().matches("（工程已停建）：").count(),
+            2,
+            "{:?}",
+            draft.value("original")
+        );
     });
 }
 

@@ -276,6 +276,7 @@ cash-opening-added = { $money } added from before the book
 cash-amount-more = +{ $money }
 cash-amount-less = −{ $money }
 cash-take-in-not-begun = The works had not begun by then, so write 0. Later payments need bills.
+cash-take-in-as-account = The project has a final account. Enter the total spending that it states.
 cash-take-in-over-budget = This is more than the project's budget.
 cash-take-in-advanced = Of that, advanced until the award comes (yuan)
 cash-take-in-advanced-hint = Needed only if more was paid than received. The rest counts as the village's own part, which can lower the award.

@@ -263,6 +263,7 @@ cash-opening-added = 补记建账以前的钱{ $money }
 cash-amount-more = 加{ $money }
 cash-amount-less = 减{ $money }
 cash-take-in-not-begun = 那天这个项目还没开工，请写0。后来付的钱，要写报账单。
+cash-take-in-as-account = 这个项目已经决算，请照决算的支出合计填写。
 cash-take-in-over-budget = 这个数超过了项目的预算。
 cash-take-in-advanced = 其中村里先垫、等奖补还的（元）
 cash-take-in-advanced-hint = 支出多于收入时才要填。没填作垫付的部分算村里出资，奖补可能因此减少。

@@ -12,7 +12,7 @@ use civic::cash::CashRefusal;
 use civic::cash::movement::{REFERENCE_CHARS_MAX, Voucher};
 use civic::cash::purse::{FundKind, Purse};
 use civic::cash::rest::{RestRefusal, RestShare};
-use civic::id::{ProjectId, TillId};
+use civic::id::{CashbookId, ProjectId, TillId};
 use civic::money::Fen;
 
 use store::cash::rest;
@@ -31,6 +31,8 @@ struct RestPage {
     form: FormState,
     project: Project,
     purses: Vec<ListItemLinkView>,
+    /// What must first be taken into a book, and that book.
+    unbooked: Option<(String, CashbookId)>,
     /// Why nothing can go back yet.
     obstacle: Option<String>,
     shares: Vec<(String, String)>,
@@ -61,6 +63,8 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
         let project = &loaded.project;
         let mut purses = rest::list_purses(tx, project.id)?;
         purses.retain(|row| row.1 > Fen::default());
+
+        let unbooked = if purses.is_empty() { rest::find_unbooked_rest(tx, project)? } else { None };
 
         let levy =
             store::cash::levy::list_by_project(tx, project.id)?.into_iter().rfind(|one| one.started_on.is_some());
@@ -96,6 +100,7 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
             form: form.clone(),
             project: project.clone(),
             purses: links,
+            unbooked: unbooked.map(|rest| (w.t1("rest-unbooked", "money", w.format_money(&rest.amount)), rest.book)),
             obstacle: rest::check_account_stands(tx, project.id)?
                 .err()
                 .map(|why| w.refusal_message(&why, &reader.today)),
