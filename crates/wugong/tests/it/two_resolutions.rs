@@ -142,7 +142,11 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             };
             let tasks = count_tasks();
             award().hides("要有生效的决议");
+            let change = who.get(&project).click("变更预算").ok().form_ending("/change");
             overturn(town, &who, &first);
+            who.get(&project).ok().hides("变更预算");
+            let cut = change.set("reason", "改短了").set("approved_by", "村委会").set("line-1-amount", "1000");
+            cut.send().is(422).says("要等以后的会再通过");
             assert!(tasks > 1 && count_tasks() == 1);
             who.get("/work").ok().says("要再开会定");
             for path in [

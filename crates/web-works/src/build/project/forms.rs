@@ -7,11 +7,12 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::build::procedure::ProcedureRefusal;
 use civic::build::project::{
-    self as law, ChangeOrderForm, ConstructionType, PlanForm, ProjectPlan, ProjectPurpose, ProjectState,
+    self as law, ChangeOrderForm, ConstructionType, PlanForm, Project, ProjectPlan, ProjectPurpose, ProjectState,
 };
 use civic::decide::resolution::Resolution;
-use civic::id::{PlaceId, ResolutionId};
+use civic::id::{MatterId, PlaceId, ResolutionId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
@@ -20,6 +21,7 @@ use civic::record::AuditVerb;
 use civic::stage::{Stage, StageCondition, StageConditionWaiver};
 use civic::time::Day;
 use civic::token::StrEnum;
+use store::Tx;
 use store::build::{procedure, project};
 use store::effect::list_valid_resolutions;
 use store::lifecycle::matter;
@@ -102,7 +104,7 @@ pub(super) async fn build_form_page(
     ctx: &RequestContext,
     about: &NewProjectContext,
     form: FormState,
-    draft: Option<&law::Project>,
+    draft: Option<&Project>,
 ) -> Result<Page<ProjectFormPage>> {
     let outlook =
         render_procedure_preview(ctx, (&about.matter, &about.ancestors), draft, entered_budget_total(ctx, &form))
@@ -358,10 +360,32 @@ pub(super) async fn build_change_order_page(
     }))
 }
 
+/// After an overturn a budget changes only once a later resolution is there, so that it can be cut to that one's sum.
+fn check_change_has_ground(tx: &mut Tx<'_>, project: &Project, matter: MatterId) -> Result<()> {
+    let Some(id) = project.resolution.filter(|_| project.ground.is_overturned()) else { return Ok(()) };
+    let overturned = store::decide::resolution::get_for_citation(tx, id)?;
+    let has_successor =
+        list_valid_resolutions(tx, matter)?.iter().any(|new| law::can_replace_resolution(&overturned, new));
+
+    if has_successor { Ok(()) } else { Err(ProcedureRefusal::Overturned).refuse() }
+}
+
+pub(super) async fn takes_change_order(ctx: &RequestContext, loaded: &ProjectData) -> Result<bool> {
+    if loaded.project.takes_help() || !loaded.project.is_planned_or_under_way() {
+        return Ok(loaded.project.takes_help());
+    }
+
+    let (project, matter) = (loaded.project.clone(), loaded.matter.id);
+    ctx.read_transaction(move |tx| {
+        Ok(app::error::find_refusal(check_change_has_ground(tx, &project, matter))?.is_none())
+    })
+    .await
+}
+
 /// Shows the change order form, prefilled with the current budget.
 pub(super) async fn show_change_order_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    if !loaded.project.is_planned_or_under_way() {
+    if !takes_change_order(&ctx, &loaded).await? {
         return Ok(redirect_see_other(&format!("/projects/{id}")));
     }
     build_change_order_page(
@@ -405,6 +429,8 @@ pub(super) async fn create_change_order(
                 until,
             };
             let planned = uow.get(id)?;
+            check_change_has_ground(uow.tx, &planned, living)?;
+
             let with = (uow.new_id(), uow.now, uow.today);
             let (changed, order) = planned.change_budget(&form, budget.clone(), with)?;
             let due = procedure::load_project_procedure(uow.tx, living, Some(id))?

@@ -88,7 +88,7 @@ pub(super) async fn preview_new_project_import(
 
 pub(super) async fn show_budget_import(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    if loaded.project.state != ProjectState::Draft && !loaded.project.is_planned_or_under_way() {
+    if loaded.project.state != ProjectState::Draft && !super::forms::takes_change_order(&ctx, &loaded).await? {
         return Ok(redirect_see_other(&format!("/projects/{}", loaded.project.id)));
     }
     ImportPageConfig::for_project(&ctx.locale(), BUDGET_UPLOAD_TRANSLATION_KEYS, &loaded, "")
@@ -114,7 +114,7 @@ pub(super) async fn preview_budget_import(
 
 pub(super) async fn show_budget_changes_import(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    if !loaded.project.is_planned_or_under_way() {
+    if !super::forms::takes_change_order(&ctx, &loaded).await? {
         return Ok(redirect_see_other(&format!("/projects/{}", loaded.project.id)));
     }
     ImportPageConfig::for_project(&ctx.locale(), CHANGE_ORDER_UPLOAD_TRANSLATION_KEYS, &loaded, "")

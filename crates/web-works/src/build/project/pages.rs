@@ -436,7 +436,8 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         wants: crate::build::resource::list_project_wants(&ctx, one).await?,
         want: offered.contains(&ProjectStep::AskForHelp).then(|| format!("/offers/want?project={id}")),
         pledge: offered.contains(&ProjectStep::Pledge).then(|| format!("/projects/{id}/pledge")),
-        change: offered.contains(&ProjectStep::Change).then(|| format!("/projects/{id}/change")),
+        change: (offered.contains(&ProjectStep::Change) && super::forms::takes_change_order(&ctx, &loaded).await?)
+            .then(|| format!("/projects/{id}/change")),
         moves: (plans
             && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))
         .then(|| format!("/projects/{id}/state")),
