@@ -328,6 +328,38 @@ fn a_stop_halts_the_levy_and_its_rest_goes_back_without_a_vote() {
 }
 
 #[test]
+fn a_contract_that_ends_before_the_works_begin_is_paid() {
+    on_both(|town| {
+        crate::procedure::adopt(town, &[("tender", "50000")]);
+        let works = Works::plan(town);
+        for bidder in ["甲建筑队", "乙建筑队", "丙建筑队"] {
+            works
+                .form("procedure", "/offer")
+                .set("bidder", bidder)
+                .set("price", "15万")
+                .set("days", "30")
+                .send()
+                .is(303);
+        }
+        works
+            .form("procedure", "/choose")
+            .set("offer", "1")
+            .set("why", "工期短")
+            .set("chosen_by", "村两委")
+            .send()
+            .is(303);
+        works.form("procedure", "/sign").send().is(303);
+        works.form("procedure", "/tender/end").set("struck_because", "人走了").set("earned", "200").send().is(303);
+
+        take_task(&works.clerk, "contract_pay");
+        let owed = bill::sent(&works.bill("200").set("payee", "甲建筑队"));
+        bill::sign(town, &owed);
+        works.payment(&owed).send().is(303);
+        assert!(list_tasks(&works.clerk, "contract_pay").is_empty());
+    });
+}
+
+#[test]
 fn a_contract_ends_with_what_is_owed_and_the_works_choose_again() {
     on_both(|town| {
         crate::procedure::adopt(town, &[("tender", "50000")]);

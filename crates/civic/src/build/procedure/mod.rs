@@ -243,9 +243,13 @@ impl ProjectProcedureContext {
     }
 
     /// Whether a project accepts bills: its works have begun, or it has the approval and the contract that it needs.
+    /// A contract that ended with earnings must be paid, too.
     pub fn accepts_bills(&self, project: &Project) -> bool {
         let signed = self.tender.as_ref().is_none_or(|one| one.contract.is_some());
-        project.begun_on.is_some() || (signed && self.require_approval(project).is_ok())
+        let mut settled = self.tender.iter().flat_map(|tender| &tender.offers).filter_map(|offer| offer.settled);
+        let has_earnings = settled.any(|(_, earned)| earned > Fen::default());
+
+        project.begun_on.is_some() || has_earnings || (signed && self.require_approval(project).is_ok())
     }
 
     /// The maximum amount that further bills may add to `billed`. Bills may exceed the budget by 10%, but not the
