@@ -12,12 +12,13 @@ use civic::id::{CashbookId, PlaceId, ProjectId, PurseId, TillId};
 use civic::money::Fen;
 use civic::time::Day;
 
-/// Lists the cash books of a place and its descendants, ordered by village code.
+/// Lists the cash books of a place, its descendants and the villages that joined it, ordered by village code.
 pub fn list_book_ids(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<CashbookId>> {
     let rows: Vec<(CashbookId,)> = tx.fetch_whole(
         sql!(
             "SELECT c.id FROM place l JOIN cashbook c ON c.county_id = l.county_id AND c.village_id = l.id
-             WHERE l.county_id = $1 AND (l.id = $2 OR l.township_id = $2 OR l.root_id = $2) ORDER BY l.code, c.id LIMIT 20000"
+             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2 OR l.township_id = $2 OR l.root_id = $2)
+             ORDER BY l.code, c.id LIMIT 20000"
         ),
         args![place],
     )?;

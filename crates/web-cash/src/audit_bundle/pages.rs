@@ -49,6 +49,8 @@ struct BundlesPage {
     layout: PageLayout,
     form: FormState,
     at: String,
+    /// Why no bundle can be taken.
+    obstacle: Option<String>,
     taken: Vec<BundleView>,
 }
 
@@ -101,7 +103,17 @@ async fn build_bundles_page(
             .collect::<Result<Vec<_>>>()
     });
     let taken = taken.await?.iter().map(|(seal, one)| build_bundle_view(ctx, one, *seal)).collect();
-    Ok(Page(BundlesPage { layout: PageLayout::for_place(ctx, ancestors), form, at: own.code.to_string(), taken }))
+
+    let books = ctx.read_transaction(move |tx| Ok(store::cash::export::list_book_ids(tx, id)?)).await?;
+    let obstacle = books.is_empty().then(|| ctx.locale().refusal_message(&AuditBundleRefusal::NoBook, &ctx.today));
+
+    Ok(Page(BundlesPage {
+        layout: PageLayout::for_place(ctx, ancestors),
+        form,
+        at: own.code.to_string(),
+        obstacle,
+        taken,
+    }))
 }
 
 pub(super) async fn list_bundles(ctx: RequestContext, form: FormState) -> Result<Response> {

@@ -35,10 +35,26 @@ fn against(who: &Visitor, found: &BundleReport) -> audit_bundle::BundleAuditLogC
 }
 
 #[test]
+fn the_bundle_of_a_village_holds_the_book_of_one_that_joined_it() {
+    on_both(|town| {
+        cash::opened(town, "1000");
+        let end = town
+            .staff(StaffRole::County, town.root)
+            .get(&format!("/places/{}/end", town.village))
+            .ok()
+            .form_ending("/end");
+        let end = end.set("became", &town.village_2.to_string()).set("day", &town.today().to_string());
+        end.set("document", "县里的批复").set("consent", "两边的村民会议").send().is(303);
+
+        laid(&town.staff(StaffRole::Supervision, town.village_2));
+    });
+}
+
+#[test]
 fn an_audit_bundle_names_what_was_changed_in_the_file_or_in_the_database() {
     on_both(|town| {
         let who = town.staff(StaffRole::Supervision, town.village);
-        who.get("/audit-bundles?at=429990101201").ok().form("/audit-bundles").send().is(422).says("还没有资金账");
+        who.get("/audit-bundles?at=429990101201").ok().says("还没有资金账").hides("结束日期");
         let cash = cash::opened(town, "1000");
         let rents = ["20", "30"].map(|amount| cash.put_in(town, FundPurpose::Own, amount));
         crate::bill::paid(town, cash.id, "", rents[0].to.unwrap().purse, "400");
