@@ -213,6 +213,16 @@ impl<T, R: Refuse> OrRefuse<T> for std::result::Result<T, R> {
     }
 }
 
+/// The first refusal of a check, for a page that shows it in the place of a form. Other errors are passed on.
+pub fn find_refusal<T>(checked: Result<T>) -> Result<Option<RefusalMessage>> {
+    match checked {
+        Ok(_) => Ok(None),
+        Err(Error::Refused(refusal)) => Ok(Some(*refusal)),
+        Err(Error::Faults(refusals)) => Ok(refusals.into_iter().next()),
+        Err(other) => Err(other),
+    }
+}
+
 impl<R: Refuse> From<Vec<R>> for Error {
     /// Lets `?` pass on all refusals of one form.
     fn from(refusals: Vec<R>) -> Self {

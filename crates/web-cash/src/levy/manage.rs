@@ -5,6 +5,7 @@ use super::labels::build_relief_view;
 use super::lists::list_household_names;
 use super::pages::{LevySummaryView, LevyTermsView, load_summary_view, load_terms_view};
 use super::{LevyPageHeader, MultiFormState, load_authorised_levy, operations};
+use app::cash::levy::operations::check_adoption;
 use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
@@ -47,7 +48,7 @@ struct ManageLevyPage {
     uses: Vec<(String, String)>,
     is_stopped: bool,
     steps: Vec<LevyStep>,
-    /// Why a draft cannot be posted as it is.
+    /// Why a draft cannot be posted as it is, or why a resolution cannot adopt the plan.
     obstacle: Option<String>,
     requests: Vec<ListItemLinkView>,
     more: usize,
@@ -65,14 +66,22 @@ async fn build_manage_page(
     form: FormState,
 ) -> Result<Page<ManageLevyPage>> {
     let (w, today, own) = (ctx.locale(), ctx.today, loaded.clone());
-    let (resolved, projects, has_book, rest, requests, names) = ctx
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let own_rules = rules.clone();
+    let (resolved, unfit, projects, has_book, rest, requests, names) = ctx
         .read_transaction(move |tx| {
             let (one, mut resolved, mut rest) = (&own.levy, Vec::new(), Fen::default());
+            let mut unfit = None;
             if let (LevyState::Posted, Some((_, until))) = (one.state, one.posted) {
                 let later = store::effect::list_valid_resolutions(tx, own.matter.id)?
                     .into_iter()
                     .filter(|it| it.resolved_on > until);
-                resolved = later.map(|it| (it.id, it.resolved_on, it.bare_text)).collect();
+                for resolution in later {
+                    match app::error::find_refusal(check_adoption(tx, &own_rules, &own, &resolution))? {
+                        Some(refusal) => unfit = Some(refusal),
+                        None => resolved.push((resolution.id, resolution.resolved_on, resolution.bare_text)),
+                    }
+                }
             } else if let (LevyState::Closed, Some(project), Some(from)) = (one.state, one.project, one.started_on) {
                 let works = tx.get(project)?;
                 (resolved, rest) = (
@@ -88,6 +97,7 @@ async fn build_manage_page(
             let has_book = cashbook::find_serving(tx, one.place)?.is_some();
             Ok((
                 resolved,
+                unfit,
                 projects,
                 has_book,
                 rest,
@@ -117,17 +127,17 @@ async fn build_manage_page(
     let (layout, frame) = super::build_levy_header(loaded, ctx);
     let village = civic::people::place::find_village(&loaded.ancestors).filter(|_| !has_book);
     let path = loaded.place_and_ancestor_ids();
-    let rules = ctx.app.rules(ctx.county.id).await?;
     let levy = one.clone();
     let waiting = ctx.read_transaction(move |tx| super::operations::count_waiting(tx, &levy)).await?;
 
     Ok(Page(ManageLevyPage {
         waiting,
         steps: one.list_steps(|action| ctx.is_allowed(action, &path)),
-        obstacle: one
-            .publish_plan(&rules.rules_in_force_at(&path, today))
-            .err()
-            .map(|why| w.refusal_message(&why, &today)),
+        obstacle: if one.state == LevyState::Draft {
+            one.publish_plan(&rules.rules_in_force_at(&path, today)).err().map(|why| w.refusal_message(&why, &today))
+        } else {
+            unfit.map(|why| w.refusal_message(&why, &today))
+        },
         contents: load_summary_view(ctx, loaded).await?,
         forms: MultiFormState::new(ctx, form),
         state: one.state.as_str(),

@@ -2,6 +2,7 @@
 
 use super::{DistributionData, load_distribution};
 use crate::multi_form::MultiFormState;
+use accounting::sharing::SharingRefusal;
 use accounting::sharing::distribution::{DistributionState, DistributionStep};
 use accounting::sharing::holding::format_hundredths;
 use accounting::sharing::payout::{self, LineState, PayoutLine};
@@ -30,8 +31,8 @@ pub(super) struct ManagePage {
     /// Whose turn it is, and for what.
     next: String,
     steps: Vec<DistributionStep>,
-    /// Whether the register of the key day has changed since the plan.
-    is_stale: bool,
+    /// Why the plan cannot go on.
+    obstacles: Vec<String>,
     bases: Vec<(String, String)>,
     resolutions: Vec<(String, String)>,
     /// Each resolution that does not adopt the plan, with the reason.
@@ -81,12 +82,15 @@ fn find_next_step_key(data: &DistributionData, has_resolution: bool) -> &'static
 }
 
 /// Somebody with two posts does not check their own plan.
-fn list_steps(ctx: &RequestContext, data: &DistributionData) -> Vec<DistributionStep> {
+fn list_steps(ctx: &RequestContext, data: &DistributionData, obstacles: &[SharingRefusal]) -> Vec<DistributionStep> {
     let keeps = data.allows(ctx, Action::KeepCash);
     let mut steps = data.one.list_steps(|action| data.allows(ctx, action) && keeps == (action == Action::KeepCash));
     steps.retain(|step| match step {
         DistributionStep::Bill => data.bill.is_none(),
         DistributionStep::Send => data.is_payable(),
+        DistributionStep::Plan => !obstacles.contains(&SharingRefusal::BookUnchecked),
+        DistributionStep::Show => !obstacles.contains(&SharingRefusal::Stale),
+        DistributionStep::Adopt => obstacles.is_empty(),
         _ => true,
     });
     steps
@@ -99,15 +103,18 @@ pub(super) async fn build_manage_page(
 ) -> Result<Page<ManagePage>> {
     let (w, one, today) = (ctx.locale(), data.one.clone(), ctx.today);
     let is_paid = one.state == DistributionState::Closed && data.allows(ctx, Action::KeepCash);
-    let (mut resolutions, tills, movements, is_stale, lacks_members, promises) = ctx
+    let (mut resolutions, tills, movements, obstacles, lacks_members, promises) = ctx
         .read_transaction(move |tx| {
             let movements =
                 one.bill.map(|id| store::cash::movement::list_by_cause(tx, id.uuid())).transpose()?.unwrap_or_default();
+            let is_unchecked = one.is_undecided() && tx.get(one.cashbook)?.unchecked.is_some();
+            let stale = sharing::is_plan_stale(tx, &one)?.then_some(SharingRefusal::Stale);
+
             Ok((
                 sharing::list_resolutions(tx, &one, today)?,
                 store::cash::till::list_by_book(tx, one.cashbook)?,
                 movements,
-                sharing::is_plan_stale(tx, &one)?,
+                Vec::from_iter(stale.into_iter().chain(is_unchecked.then_some(SharingRefusal::BookUnchecked))),
                 one.is_undecided()
                     && !store::people::membership::has_members(tx, one.village, MembershipKind::Collective, today)?,
                 if is_paid { store::decide::promise::list_by_matter(tx, one.matter)? } else { Vec::new() },
@@ -162,7 +169,7 @@ pub(super) async fn build_manage_page(
             .iter()
             .find(|it| it.is_open() && Some(it.source) == one.resolution.map(PromiseSource::Resolution))
             .map(|it| it.id),
-        steps: list_steps(ctx, data),
+        steps: list_steps(ctx, data, &obstacles),
         motion: format_motion(one, &ctx.app.locale(app::Lang::Zh)).unwrap_or_default(),
         members_href: data
             .loaded
@@ -170,7 +177,7 @@ pub(super) async fn build_manage_page(
             .first()
             .filter(|_| lacks_members && data.allows(ctx, Action::KeepRoll))
             .map(|village| format!("/roll/members?village={}&as=collective", village.code)),
-        is_stale,
+        obstacles: obstacles.iter().map(|why| w.refusal_message(why, &today)).collect(),
         unchecked_bill: data
             .bill
             .as_ref()

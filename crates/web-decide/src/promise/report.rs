@@ -2,6 +2,7 @@
 
 use super::page::format_promise_day_and_source;
 use app::decide::promise::settle::settle_promises;
+use app::error::find_refusal;
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -14,9 +15,9 @@ use civic::lifecycle::matter::Matter;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::steps::Steps;
-use store::UnitOfWork;
 use store::files::FileKind;
 use store::intake::need;
+use store::{Tx, UnitOfWork};
 use web::parts::job_result::JobResultFields;
 use web::parts::matrix_permissions;
 use web::parts::place::EntityWithPlace;
@@ -37,6 +38,7 @@ struct PromiseReportPage {
     postpones: bool,
     hands_back: bool,
     reports: bool,
+    obstacle: Option<String>,
     /// The task behind the promise, which needs evidence first.
     task: Option<civic::id::TaskId>,
     result: Option<JobResultFields>,
@@ -52,6 +54,15 @@ pub(super) fn can_hand_back(one: &Promise, ctx: &RequestContext) -> bool {
         && ctx.acting_organisation().is_some_and(|own| one.was_given_to(own.id))
 }
 
+/// A task needs its evidence, and an allocation its payment.
+fn check_may_be_done(tx: &mut Tx<'_>, promise: &Promise) -> Result<()> {
+    match promise.source {
+        PromiseSource::Task(task) => tx.get(task)?.check_has_evidence().refuse(),
+        PromiseSource::Resolution(id) => app::cash::sharing::check_allocation_is_paid(tx, id),
+        _ => Ok(()),
+    }
+}
+
 /// A promise, with the current user's staff role that is responsible for fulfilling it.
 struct PromiseWithResponsibleRole {
     placed: EntityWithPlace<Promise>,
@@ -62,6 +73,8 @@ struct PromiseWithResponsibleRole {
     others: OtherPromises,
     /// The need behind a private promise, whose title says nothing.
     need: Option<NeedId>,
+    /// Why it cannot be reported as done yet.
+    obstacle: Option<app::error::RefusalMessage>,
 }
 
 impl PromiseWithResponsibleRole {
@@ -76,7 +89,11 @@ impl PromiseWithResponsibleRole {
             .ok_or(Error::Forbidden)?;
 
         let one = placed.noun.clone();
-        let matter = ctx.read_transaction(move |tx| find_matter_done_by(tx, &one)).await?;
+        let (matter, obstacle) = ctx
+            .read_transaction(move |tx| {
+                Ok((find_matter_done_by(tx, &one)?, find_refusal(check_may_be_done(tx, &one))?))
+            })
+            .await?;
         let result = match &matter {
             Some(matter) => Some(JobResultFields::load(ctx, matter).await?),
             None => None,
@@ -95,7 +112,7 @@ impl PromiseWithResponsibleRole {
             None => None,
         };
 
-        Ok(Self { placed, role, matter, result, others, need })
+        Ok(Self { placed, role, matter, result, others, need, obstacle })
     }
 
     fn made_it(&self) -> bool {
@@ -129,6 +146,11 @@ impl PromiseWithResponsibleRole {
                 .filter(|_| one.source == PromiseSource::Answer && self.role == StaffRole::Committee)
                 .and_then(|matter| Some(format!("/m/{}/job", matter.number.as_ref()?))),
             reports,
+            obstacle: self
+                .obstacle
+                .as_ref()
+                .filter(|_| reports)
+                .map(|why| ctx.locale().refusal_message(why, &ctx.today)),
             postpones,
         })
     }
@@ -196,12 +218,7 @@ pub(super) async fn report_promise_done(
     owed.save_progress_report(&ctx, form, "note", move |uow, one, form| {
         let file =
             photo.as_ref().map(|photo| photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)).transpose()?;
-        if let PromiseSource::Task(task) = one.source {
-            uow.get(task)?.check_has_evidence().refuse()?;
-        }
-        if let PromiseSource::Resolution(id) = one.source {
-            app::cash::sharing::check_allocation_is_paid(uow.tx, id)?;
-        }
+        check_may_be_done(uow.tx, one)?;
         if let Some(result) = &result {
             result.save(uow, None)?;
         }

@@ -215,14 +215,14 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         first.get(&mine).ok().says("会上已经表决").hides("代表我家签字");
         town.staff(StaffRole::Supervision, town.village).get(&levy).click("核对各户的签字").ok().says("本户在网上签的");
         who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "村委会").send().is(303);
-        let adopt = || keep(&who, &levy, "adopt").send();
-        adopt().is(422).says("1条异议没有答复");
+        let waiting = || who.get(&format!("{levy}/keep")).ok();
+        waiting().says("1条异议没有答复");
         let answer = who.get(&levy).ok().click("去答复").ok();
         let answer = answer.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
         answer.set("answer", "有困难可以申请减免。").set("outcome", "stays").send().is(303);
-        adopt().is(422).says("签字同意的不够，要有7户");
+        waiting().says("签字同意的不够，要有7户");
         typed(&who, &levy, &homes[6..7], "2026-04-19").is(303);
-        adopt().is(303).follow().hides("户数够了").hides("7户");
+        keep(&who, &levy, "adopt").send().is(303).follow().hides("户数够了").hides("7户");
         for n in [0, 3] {
             let forms = who.get(&home(n)).ok().forms();
             let form = forms.into_iter().find(|form| form.buttons().contains(&("verdict", "granted"))).unwrap();

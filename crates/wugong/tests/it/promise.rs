@@ -362,7 +362,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         crate::programme::task_form(&county, &page, &owner).set("funding", "县财政局").send().is(303);
         let promise = newest(town);
         county.get(&format!("{promise}/done")).is(403);
-        done(&who, &promise).send().is(422).says("要有依据");
+        who.get(&format!("{promise}/done")).ok().says("要有依据").hides("或者文字说明");
         let show = who.get(&format!("{promise}/done")).click("添加佐证记录").ok().form_ending("/show");
         show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
         done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");

@@ -274,8 +274,8 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 4_355_555);
         town.visitor().get(&plan).says("152,444.45").hides("江远城").hides("葛长");
         let promise = crate::survey::ids(town, "SELECT id FROM promise WHERE county_id = $1")[0];
-        let done = who.get(&format!("/promises/{promise}/done")).ok().form_ending("/done").set("note", "发了");
-        done.send().is(422).says("还没有发完");
+        let report = || who.get(&format!("/promises/{promise}/done")).ok();
+        report().says("还没有发完").hides("或者文字说明");
 
         step(&who, &plan, "answer").set("numbers", "3").send().is(422).says("先请乡镇把它记为在查");
         send("43555.55", "DF1").is(422);
@@ -286,7 +286,7 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         last.clone().set("batch", batch).tick("others", "1").send().is(303).follow().says("向大家报告办好了");
         town.visitor().get(&format!("/m/{number}")).says("分红发完了：5户，196,000元").hides("一户说");
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 0);
-        done.send().is(303);
+        report().form_ending("/done").set("note", "发了").send().is(303);
 
         town.at("2027-02-02 9:00");
         let rows = "2027-01-15,,196000,204000,DF1\n2027-01-15,43555.55,,247555.55,TH1\n2027-01-15,,43555.55,204000,DF2";

@@ -253,6 +253,22 @@ fn list_represented_households(
     Ok(Some(there.flat_map(|seat| seat.represents).collect()))
 }
 
+/// The levy as this resolution would adopt it.
+pub fn check_adoption(
+    tx: &mut Tx<'_>,
+    rules: &Rules,
+    loaded: &LevyWithMatterAndPlace,
+    resolution: &civic::decide::resolution::Resolution,
+) -> Result<Levy> {
+    let (id, path, day) = (loaded.levy.id, loaded.place_and_ancestor_ids(), resolution.resolved_on);
+    let meeting = tx.get(resolution.meeting)?;
+    let represented = list_represented_households(tx, &meeting, loaded.village_id(), day)?;
+    let objections = objection::list_by_target(tx, ObjectionTarget::Levy(id))?;
+    let vote = AdoptionVote { resolution, path: &path, represented: represented.as_ref(), objections: &objections };
+
+    loaded.levy.adopt_by_resolution(&vote, &due::list_by_levy(tx, id)?, &rules.rules_in_force_at(&path, day)).refuse()
+}
+
 /// Links the resolution that adopts the plan, if its body may decide a levy and enough households signed.
 pub fn adopt_levy_plan(
     uow: &mut UnitOfWork<'_, '_>,
@@ -268,11 +284,8 @@ pub fn adopt_levy_plan(
         own.iter().find(|one| one.id == resolution && unused(one.id)).ok_or(LevyRefusal::Resolution).refuse()?;
     let (meeting, path, day) = (uow.get(resolution.meeting)?, loaded.place_and_ancestor_ids(), resolution.resolved_on);
     let MeetingKind::Formal { body, .. } = meeting.sort else { return Err(Error::refused(&LevyRefusal::Resolution)) };
-    let represented = list_represented_households(uow.tx, &meeting, loaded.village_id(), day)?;
-    let objections = objection::list_by_target(uow.tx, ObjectionTarget::Levy(id))?;
-    let vote = AdoptionVote { resolution, path: &path, represented: represented.as_ref(), objections: &objections };
     let in_force = rules.rules_in_force_at(&path, day);
-    let adopted = loaded.levy.adopt_by_resolution(&vote, &due::list_by_levy(uow.tx, id)?, &in_force).refuse()?;
+    let adopted = check_adoption(uow.tx, rules, &loaded, resolution)?;
     // The questionnaire that selected the matter's deciding body may predate the levy, so check again that this body
     // may decide a levy.
     let mut case = competence::load_context(uow.tx, loaded.matter.id)?;
