@@ -78,7 +78,8 @@ impl Waits for UpkeepAward {
         ]);
         let Some((kind, role)) = next else { return Vec::new() };
 
-        let task = PendingTask { amount: Some(self.award), ..PendingTask::new_staff_task(kind, self.village) };
+        let amount = remaining_amount(self.award, self.received);
+        let task = PendingTask { amount: Some(amount), ..PendingTask::new_staff_task(kind, self.village) };
         vec![task.with_addressee(PendingTaskAddressee::Post(role)).with_pending_since_day(self.moved_on)]
     }
 }

@@ -255,7 +255,10 @@ impl Waits for Distribution {
             _ => return Vec::new(),
         };
 
-        let duty = PendingTask::new_staff_task(kind, self.village).with_pending_since_day(self.moved_on);
+        let has_open_lines = kind == PendingTaskKind::DistributionPay && self.lines.iter().any(PayoutLine::is_open);
+        let amount = has_open_lines.then(|| self.sum_lines(PayoutLine::is_open));
+        let duty = PendingTask { amount, ..PendingTask::new_staff_task(kind, self.village) }
+            .with_pending_since_day(self.moved_on);
         let duty = if self.is_public() { duty } else { duty.with_visibility(PendingTaskVisibility::Staff) };
         // A meeting and a member who cannot be reached take their own time.
         let due = self.moved_on.period_end(STEP_DAYS);

@@ -200,7 +200,7 @@ pub(super) async fn print_handover_batch(
             title: w.join_list(&[&w.t1("bill-number", "n", one.number), &web::parts::bill::format_title(&w, one)]),
             facts: detail.detail_rows(&w, &names, true),
             remarks: detail
-                .warnings(&w, true)
+                .warnings(&w, true, today)
                 .into_iter()
                 .chain(detail.describe_required_review(&w, true))
                 .chain(history)

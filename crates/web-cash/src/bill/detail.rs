@@ -10,7 +10,6 @@ use civic::cash::bill::{Bill, SignerRole};
 use civic::cash::till::Till;
 use civic::id::BillId;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use civic::refusal::Refuse;
 use civic::rules::Rules;
 use civic::time::Day;
 use civic::title::Title;
@@ -233,7 +232,7 @@ impl BillDetail {
 
     /// The warnings that a signer or an auditor must not overlook. A cost overrun is shown only if `staff`, because it
     /// includes unapproved bills.
-    pub(super) fn warnings(&self, w: &Locale, staff: bool) -> Vec<String> {
+    pub(super) fn warnings(&self, w: &Locale, staff: bool, today: Day) -> Vec<String> {
         let review = &self.facing.review;
         let split = review.split.then(|| {
             w.t2("bill-split", "sum", w.format_money(&review.together), "from", w.format_money(&review.band.from))
@@ -252,7 +251,7 @@ impl BillDetail {
             .filter(|(_, steps)| staff && (steps.tender || steps.county));
         split
             .into_iter()
-            .chain(self.facing.stop.as_ref().map(|stop| w.t(stop.key())))
+            .chain(self.facing.stop.as_ref().map(|stop| w.refusal_message(stop, &today)))
             .chain(overrun)
             .chain(self.bill.is_late().then(|| w.t("refusal-bill-late")))
             .chain(self.objections.map(|status| status.describe(w)))

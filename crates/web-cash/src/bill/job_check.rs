@@ -136,7 +136,7 @@ fn list_money_checks(
                 one.says.purpose.clone(),
                 w.t3("bill-queued", "payee", payees, "day", day, "handler", &one.handler.name),
             ],
-            warnings: detail.warnings(&w, true),
+            warnings: detail.warnings(&w, true, ctx.today),
             papers: detail.attachment_views(&w),
             action: one.check_signer_may_sign(SignerRole::Checker, &signer).ok().map(|()| format!("{href}/check")),
             hidden: Some(("edition", detail.bill.revision_number().to_string())),

@@ -203,7 +203,7 @@ pub(super) async fn render_bill_page(
         title: web::parts::bill::format_title(&w, one),
         state: web::parts::bill::state_label(&w, one),
         reason: one.notes.last().filter(|_| staff && came_back).and_then(|note| note.words.clone()),
-        warnings: detail.warnings(&w, staff),
+        warnings: detail.warnings(&w, staff, ctx.today),
         signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role.filter(|_| !is_for_township)),
         papers: if staff { detail.attachment_views(&w) } else { Vec::new() },
         facts: detail.detail_rows(&w, &found.names, staff),

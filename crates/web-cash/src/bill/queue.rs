@@ -47,7 +47,7 @@ pub(super) async fn list_signable_bills(
             let detail = BillDetail::load_by_id(tx, &rules, id, today)?;
             let (one, facing, (step, button)) = (&detail.bill, &detail.facing, sign_route_and_button_key(role));
             let is_plain = !one.is_payout()
-                && detail.warnings(&w, true).is_empty()
+                && detail.warnings(&w, true, today).is_empty()
                 && !facing.review.band.resolution
                 && one.check_spending_limits(&facing.limits, post).is_ok();
             if is_plain

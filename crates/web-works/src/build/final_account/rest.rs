@@ -75,8 +75,9 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
 
         let link = |RowWithExtraColumn(purse, amount): &RowWithExtraColumn<Purse, Fen>| ListItemLinkView {
             href: match purse.earmark.kind() {
+                // Money that was entered without a levy has no page of its own.
                 FundKind::Levy => levy.as_ref().map_or_else(
-                    || format!("/m/{}/levies", loaded.matter_number()),
+                    || format!("/cashbooks/{}/enter?kind=purses", purse.cashbook),
                     |one| format!("/levies/{}/keep", one.id),
                 ),
                 FundKind::Award if is_advanced => format!("/projects/{}/bridge", project.id),

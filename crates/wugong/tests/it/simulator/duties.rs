@@ -113,7 +113,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ProjectReview => by(&["/projects/{id}/review"]),
         K::ProjectApprove => by(&["/projects/{id}/approve"]),
         K::TenderChoose => by(&TENDER_ROUTES),
-        K::TenderSign => by(&["/projects/{id}/tender/sign"]),
+        K::TenderSign => by(&["/projects/{id}/tender/sign", "/projects/{id}/appraisal"]),
         K::DoorstepDo => by(&["/doorstep/{id}/done"]),
         K::DoorstepLook => by(&["/doorstep/{id}/look"]),
         K::ProjectBegin => by(&["/projects/{id}/begin"]).or_says(&["project-gate-text"]),
@@ -173,10 +173,19 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::PostFill => by(&["/standings"]),
         K::HandOverSign => by(&["/hand-overs"]),
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
-        K::ContractPay | K::RetentionPay | K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
+        K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(&[
+            K::BillWitness,
+            K::BillCheck,
+            K::BillApprove,
+            K::BillMend,
+            K::BillPay,
+        ]),
+        K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
         K::ContractEnd => by(&["/projects/{id}/tender/end"]),
         K::PaymentsRule => by(&["/r/{id}/payments"]).or_says(&["ruling-hold"]),
-        K::RestReturn => by(&["/projects/{id}/rest"]),
+        K::RestReturn => {
+            by(&["/projects/{id}/rest", "/levies/{id}/keep", "/projects/{id}/bridge/repay", "/cashbooks/{id}/enter"])
+        }
         K::SurveyCheck => by(&["/surveys/{id}/retype"]),
         K::DepartureConfirm => by(&["/departures", "/held-access"]),
         K::OperatingMend => by(&["/operator/mended"]),
@@ -189,9 +198,9 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
             by(&["/distributions/{id}/review"])
         }
         K::DistributionPlan => by(&["/distributions/{id}/keep"]),
-        K::DistributionPay => {
-            by(&["/distributions/{id}/keep"]).or_follows(&[K::BillWitness, K::BillCheck, K::BillApprove, K::BillMend])
-        }
+        K::DistributionPay => by(&["/distributions/{id}/keep"])
+            .or_follows(&[K::BillWitness, K::BillCheck, K::BillApprove, K::BillMend])
+            .or_says(&["sharing-next-ask-township"]),
         K::DistributionCheck => by(&["/distributions/{id}/check"]),
         K::UpkeepAwardDecide => by(&["/upkeep-awards/{id}/decide"]),
         K::UpkeepAwardReceive => by(&["/upkeep-awards/{id}/receive"]),
