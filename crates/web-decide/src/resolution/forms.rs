@@ -195,7 +195,11 @@ pub(super) fn save_resolution(
     let held = uow.get(put.meeting)?;
     let last = uow.get(put.count.ok_or(store::Error::Clash)?)?;
     let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
-    if let Some(case) = app::decide::competence::load_decidable_case(uow.tx, &force, &held, living)? {
+
+    // A merger moves the matter to the successor, and does not undo the vote.
+    let place = if held.place == matter.place { held.place } else { place::get_answering(uow.tx, held.place)? };
+    let inherited = Meeting { place, ..held.clone() };
+    if let Some(case) = app::decide::competence::load_decidable_case(uow.tx, &force, &inherited, living)? {
         case.check_counted_category(put.item).map_err(|refusal| Error::refused(&*refusal))?;
     }
     let gaps = list_missing_prior_steps(uow.tx, rules, &matter, &held, last.counted_on)?;
