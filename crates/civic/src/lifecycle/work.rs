@@ -520,6 +520,9 @@ impl PendingTaskKind {
             | Self::SurveyCount
             | Self::Rectify
             | Self::RectifyRecheck
+            | Self::DistributionResult
+            | Self::DistributionPlan
+            | Self::DistributionCheck
             | Self::CasePublish => TaskEffectOnMatter::Carries,
             _ => TaskEffectOnMatter::Beside,
         }

@@ -218,6 +218,7 @@ impl Waits for FindingClearance {
         if self.state != ClearanceState::Waiting {
             return duty(PendingTaskKind::TextSend)
                 .with_addressee(PendingTaskAddressee::Account(text.author))
+                .with_last_shown_day(text.asked.plus_days(HELD_TEXT_RETENTION_DAYS))
                 .into_vec_if(text.settled);
         }
         let second = match text.level {
