@@ -205,7 +205,7 @@ refusals! {
         /// An informal meeting needs at least one discussion point before it can be recorded.
         NoPoint => Invalid("refusal-meeting-no-point").field("point"),
         NoReason => Invalid("refusal-meeting-no-reason").field("reason"),
-        ProposalUnvoted => Invalid("proposal-vote-first"),
+        ProposalUnvoted => Conflict("proposal-vote-first"),
     }
 }
 

@@ -136,15 +136,15 @@ refusals! {
         /// The meeting has no day yet, or is over.
         NotConvened => Conflict("refusal-roll-not-convened"),
         /// The voter list would be empty.
-        Empty => Invalid("refusal-roll-empty"),
+        Empty => Conflict("refusal-roll-empty"),
         /// All memberships begin after the day of the meeting.
-        Later { day: Day } => Invalid("refusal-roll-later").values(day),
+        Later { day: Day } => Conflict("refusal-roll-later").values(day),
         /// The roll would have more than [`VOTER_REGISTER_ENTRIES_MAX`] entries.
-        TooLarge => Invalid("refusal-roll-too-large").values(max = VOTER_REGISTER_ENTRIES_MAX),
+        TooLarge => Conflict("refusal-roll-too-large").values(max = VOTER_REGISTER_ENTRIES_MAX),
         /// A collective has more than twenty representatives (Collective Organisations Law art. 28).
-        FewRepresentatives => Invalid("refusal-roll-few-representatives"),
+        FewRepresentatives => Conflict("refusal-roll-few-representatives"),
         /// Some owners have no area entered, so their share cannot be computed.
-        AreaMissing { owners: i64 } => Invalid("refusal-roll-area-missing").values(owners),
+        AreaMissing { owners: i64 } => Conflict("refusal-roll-area-missing").values(owners),
     }
 }
 

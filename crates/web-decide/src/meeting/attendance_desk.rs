@@ -1,7 +1,7 @@
 //! The attendance page: checking in the households or residents on the roll, and opening and closing the meeting. Only
 //! organisers see the names.
 
-use super::load::{MeetingData, append_legal_clause, load_authorised_meeting};
+use super::load::{MeetingData, append_legal_clause, describe_obstacle, load_authorised_meeting};
 use app::decide::meeting::membership_required_to_vote;
 use app::decide::meeting::writes::{self, AttendanceInput};
 use app::decide::reach::list_unvoted_proposals;
@@ -15,10 +15,11 @@ use axum::response::Response;
 use civic::decide::attendance::{
     Attendance, AttendanceMode, AttendanceRefusal, AttendanceState, QuorumHeadcount, require_online_attendance_rule,
 };
-use civic::decide::meeting::OFFICER_NAME_CHARS_MAX;
-use civic::decide::motion::VoteOutcome;
+use civic::decide::meeting::{Meeting, MeetingState, OFFICER_NAME_CHARS_MAX};
+use civic::decide::motion::{Motion, VoteOutcome};
 use civic::decide::steps::MeetingStep;
 use civic::id::{AttendanceId, HouseholdId, ResidentId, RollId};
+use civic::lifecycle::matter::Matter;
 use civic::people::standing::Action;
 use civic::rules::VoteCountingMode;
 use civic::steps::Steps;
@@ -95,6 +96,7 @@ struct AttendancePage {
     enough: bool,
     /// The motions that hold up the close.
     open_motions: usize,
+    close_obstacle: Option<String>,
     figure: (u32, u32, u32),
     units: Vec<AttendanceRowView>,
     parts: Vec<FilterTabView>,
@@ -295,6 +297,7 @@ async fn render_attendance_page(
 
     let page = AttendancePage {
         open_motions,
+        close_obstacle: if open_motions == 0 { find_close_obstacle(ctx, &loaded).await? } else { None },
         kit: crate::kit_shell::render_kit_download_offer(ctx, &loaded.meeting, &loaded.place_path())?,
         id: loaded.meeting.id.to_string(),
         title: loaded.title(),
@@ -450,14 +453,8 @@ async fn close_meeting(ctx: RequestContext, Path(id): Path<String>, fields: Form
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         web::parts::pile::check_no_pending_scans(uow.tx, own_roll.uuid())?;
         let closed = writes::close_meeting(uow, &rules.rules_in_force_at(&path, day), meeting_id, uow.now)?;
-        // A meeting may put a matter off. Once it decides one, the residents' own option gets its vote too.
-        let (motions, mut decided) = (
-            store::decide::motion::list_by_meeting(uow.tx, meeting_id)?,
-            store::decide::meeting::list_agenda_matters(uow.tx, meeting_id)?,
-        );
-        decided.retain(|about| {
-            motions.iter().any(|one| one.matter == about.id && one.outcome == Some(VoteOutcome::Passed))
-        });
+        let motions = store::decide::motion::list_by_meeting(uow.tx, meeting_id)?;
+        let decided = select_decided(&store::decide::meeting::list_agenda_matters(uow.tx, meeting_id)?, &motions);
         closed.check_proposals_had_vote(list_unvoted_proposals(uow.tx, &decided, day)?.len()).refuse()?;
         Ok(format!("/meetings/{meeting_id}"))
     })
@@ -475,6 +472,28 @@ async fn close_meeting(ctx: RequestContext, Path(id): Path<String>, fields: Form
             Ok(answer)
         }
     }
+}
+
+/// A meeting may put a matter off. Once it decides one, the residents' own option gets its vote too.
+fn select_decided(matters: &[Matter], motions: &[Motion]) -> Vec<Matter> {
+    let is_decided =
+        |about: &&Matter| motions.iter().any(|one| one.matter == about.id && one.outcome == Some(VoteOutcome::Passed));
+    matters.iter().filter(is_decided).cloned().collect()
+}
+
+/// Says why an open meeting cannot close yet.
+pub(super) async fn find_close_obstacle(ctx: &RequestContext, loaded: &MeetingData) -> Result<Option<String>> {
+    let Some(roll) = loaded.meeting.roll.filter(|_| loaded.meeting.allows(MeetingStep::Close)) else { return Ok(None) };
+    let decided = select_decided(&loaded.matters, &loaded.motions);
+    let day = loaded.rules_effective_day(ctx.today);
+    // A motion passes only with a quorum, so a meeting that decided something does not fail.
+    let closed = Meeting { state: MeetingState::Closed, ..loaded.meeting.clone() };
+
+    describe_obstacle(ctx, move |tx| {
+        web::parts::pile::check_no_pending_scans(tx, roll.uuid())?;
+        closed.check_proposals_had_vote(list_unvoted_proposals(tx, &decided, day)?.len()).refuse()
+    })
+    .await
 }
 
 /// Returns a refusal's message, and propagates any other error.

@@ -25,7 +25,8 @@ use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Visibility;
 use civic::record::AuditVerb;
 use civic::rules::{
-    Convener, DecisionBody, DutyTopic, MeetingPetitioner, MotionCategory, Rules, RulesInForce, VoteCountingMode,
+    Convener, DecisionBody, DecisionSubject, DutyTopic, MeetingPetitioner, MotionCategory, Rules, RulesInForce,
+    VoteCountingMode,
 };
 use civic::token::StrEnum;
 use std::sync::Arc;
@@ -87,19 +88,30 @@ async fn load_deciding_body_choices(
     let (w, force) = (ctx.locale(), rules.rules_in_force_at(&heard.place_path(), ctx.today));
     let (ids, today): (Vec<MatterId>, _) = (heard.matters.iter().map(|one| one.id).collect(), ctx.today);
     let read = move |tx: &mut Tx<'_>| {
-        ids.iter()
-            .map(|id| app::decide::competence::load_context_with_members(tx, *id, today))
-            .collect::<Result<Vec<_>>>()
+        let load = |id: &MatterId| {
+            let case = app::decide::competence::load_context_with_members(tx, *id, today)?;
+            let is_dividend = case.current_answers().affair == DecisionSubject::Distribution;
+            let dividend = if is_dividend { store::cash::distribution::find_by_matter(tx, *id)? } else { None };
+            Ok((case, dividend))
+        };
+        ids.iter().map(load).collect::<Result<Vec<_>>>()
     };
     let cases = ctx.read_transaction(read).await?;
     let mut found = list_deciding_body_choices(&force, &heard.ancestors);
     for choice in &mut found {
         // The body must be competent for every matter. With several matters, a refusal names the one concerned.
-        for (case, matter) in cases.iter().zip(&heard.matters) {
+        for ((case, dividend), matter) in cases.iter().zip(&heard.matters) {
             choice.item = choice.item.max(case.current_answers().motion_category());
             choice.why = competence::explain_whether_body_may_decide(&w, case, &force, choice.body, ctx.today);
             if let (Ok(_), Err(refusal)) = (&choice.why, case.check_counting_mode(&force, choice.body, choice.mode)) {
                 choice.why = Err(w.refusal_message(&*refusal, &ctx.today));
+            }
+            // The meeting can be called for a day after the plan's posting ends.
+            if let (Ok(_), Some(dividend)) = (&choice.why, dividend)
+                && let Err(refusal) =
+                    dividend.check_may_decide(choice.body, dividend.shown.map_or(today, |(_, first)| first))
+            {
+                choice.why = Err(w.refusal_message(&refusal, &today));
             }
             if let Err(why) = &mut choice.why {
                 if cases.len() > 1 {

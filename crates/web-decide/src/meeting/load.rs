@@ -279,6 +279,17 @@ pub fn find_head_of_household(label: &str, members: &[&PossibleAttendee], day: D
     named.next().filter(|_| named.next().is_none()).map(|one| one.resident)
 }
 
+/// Runs a step's rule for a page, which shows the refusal in the place of the step's form.
+pub(super) async fn describe_obstacle(
+    ctx: &RequestContext,
+    check: impl Fn(&mut Tx<'_>) -> Result<()> + Send + 'static,
+) -> Result<Option<String>> {
+    match ctx.read_transaction(check).await {
+        Err(Error::Refused(refusal)) => Ok(Some(ctx.locale().refusal_message(&*refusal, &ctx.today))),
+        other => other.map(|()| None),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -83,9 +83,7 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         Ok(tx.get(id)?.state != MotionState::Withdrawn)
     };
     let done = write_unless_duplicate_text(&ctx, role, true, &fields, stands, move |uow| {
-        if app::decide::reach::has_unlisted_proposal(uow.tx, own, day)? {
-            return Err(Error::refused(&MotionRefusal::ProposalUnlisted));
-        }
+        check_proposals_are_listed(uow.tx, own, day)?;
         let option = chosen.map(|id| uow.get(id)).transpose()?;
         if option.as_ref().is_some_and(|o| o.matter != own) {
             return Err(Error::refused(&MotionRefusal::OtherOption));
@@ -109,6 +107,13 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
         return Ok(done);
     }
     render_motions_page(&ctx, loaded, RejectedMotionForm::Motion(fields)).await
+}
+
+pub(super) fn check_proposals_are_listed(tx: &mut Tx<'_>, matter: MatterId, day: civic::time::Day) -> Result<()> {
+    if app::decide::reach::has_unlisted_proposal(tx, matter, day)? {
+        return Err(Error::refused(&MotionRefusal::ProposalUnlisted));
+    }
+    Ok(())
 }
 
 /// Parses the optional mover and seconder, who must be different people.

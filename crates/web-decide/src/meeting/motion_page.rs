@@ -1,6 +1,8 @@
 //! The page of a meeting's motions, with their counts and forms.
 
-use super::load::{MeetingData, collect_present_voter_ids, format_voter_name, load_authorised_meeting};
+use super::load::{
+    MeetingData, collect_present_voter_ids, describe_obstacle, format_voter_name, load_authorised_meeting,
+};
 use app::cash::sharing;
 use app::cash::sharing_motion::{check_motion_adopts_plan, format_motion};
 use app::decide::competence::check_body_may_decide_matter;
@@ -64,6 +66,8 @@ struct MotionsPage {
     motions: Vec<MotionView>,
     said: Option<String>,
     obstacle: Option<String>,
+    /// Why no motion can get its first count.
+    count_obstacle: Option<String>,
     form: FormState,
     matters: Vec<(String, String)>,
     options: Vec<(String, String)>,
@@ -78,17 +82,18 @@ async fn find_obstacle(ctx: &RequestContext, loaded: &MeetingData) -> Result<Opt
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (meeting, path, day) = (loaded.meeting.clone(), loaded.place_path(), loaded.rules_effective_day(ctx.today));
 
-    let refusal = ctx.read_transaction(move |tx| {
-        let mut last = None;
+    describe_obstacle(ctx, move |tx| {
+        let mut last = Ok(());
         for matter in &meeting.matters {
-            match check_body_may_decide_matter(tx, &rules.rules_in_force_at(&path, day), &meeting, *matter) {
-                Err(Error::Refused(refusal)) => last = Some(refusal),
-                other => return other.map(|()| None),
+            let checked = check_body_may_decide_matter(tx, &rules.rules_in_force_at(&path, day), &meeting, *matter);
+            match checked.and_then(|()| super::motion::check_proposals_are_listed(tx, *matter, day)) {
+                Err(Error::Refused(refusal)) => last = Err(Error::Refused(refusal)),
+                other => return other,
             }
         }
-        Ok(last)
-    });
-    Ok(refusal.await?.map(|refusal| ctx.locale().refusal_message(&*refusal, &ctx.today)))
+        last
+    })
+    .await
 }
 
 /// Which of the page's forms was rejected and is shown again.
@@ -155,6 +160,10 @@ pub(super) async fn render_motions_page(
         .await?;
     let open = loaded.meeting.state == MeetingState::Open;
     let obstacle = if open { find_obstacle(ctx, &loaded).await? } else { None };
+    let count_obstacle = match own_roll.filter(|_| open && loaded.motions.iter().any(|m| m.state == MotionState::Put)) {
+        Some(id) => describe_obstacle(ctx, move |tx| web::parts::pile::check_no_pending_scans(tx, id.uuid())).await?,
+        None => None,
+    };
     let again = !matches!(came, RejectedMotionForm::None);
     let name_of = |unit: Uuid| format_voter_name(&w, &extra.names, unit);
     let (mut form, mut count_faults, mut said) = (FormState::empty(&ctx.app), None, None);
@@ -283,6 +292,7 @@ pub(super) async fn render_motions_page(
             motions,
             said,
             obstacle,
+            count_obstacle,
             form,
             layout: PageLayout::for_place(ctx, &loaded.ancestors),
         };

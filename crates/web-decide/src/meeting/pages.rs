@@ -235,11 +235,22 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
 
     let kit = kit::render_recorded_offline_notice(&ctx, &kits, false, &loaded.place_path())? + &page.kit;
     let missing_proposals = if loaded.meeting.is_convened_or_open() {
-        crate::reach::load_meeting_reminders(&ctx, loaded.meeting.place, &[], None).await?
+        let reminders = crate::reach::load_meeting_reminders(&ctx, loaded.meeting.place, &[], None).await?;
+        find_obstacle(&ctx, &loaded).await?.into_iter().chain(reminders).collect()
     } else {
         Vec::new()
     };
     Page(MeetingPage { chat, kit, missing_proposals, ..page }).render_ok()
+}
+
+/// Tells the keeper of a meeting whose day has come what its next step waits for.
+async fn find_obstacle(ctx: &RequestContext, loaded: &MeetingData) -> Result<Option<String>> {
+    let is_due = loaded.meeting.held_on.is_some_and(|day| day <= ctx.today);
+    match loaded.roll {
+        _ if !is_due || !ctx.is_allowed(Action::KeepMeeting, &loaded.place_path()) => Ok(None),
+        None => super::roll_freeze::find_freeze_obstacle(ctx, loaded).await,
+        Some(_) => super::attendance_desk::find_close_obstacle(ctx, loaded).await,
+    }
 }
 
 /// A passed motion has the words of its resolution, and falls with it.

@@ -1,7 +1,7 @@
 //! Freezes the roll: the list of who is entitled to vote on the day of the meeting. A preview first shows who is
 //! excluded and why.
 
-use super::load::{MeetingData, load_authorised_meeting};
+use super::load::{MeetingData, describe_obstacle, load_authorised_meeting};
 use app::decide::meeting::membership_required_to_vote;
 use app::record::rules::labels::format_count_in_voting_units;
 use app::{Error, OrRefuse, Result};
@@ -10,11 +10,13 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::meeting::Meeting;
 use civic::decide::roll::{self as law, FrozenVoterRegister, VoterExclusionReason, VoterRegisterRefusal};
+use civic::decide::steps::MeetingStep;
 use civic::id::{MeetingId, PlaceId, RollId};
 use civic::people::membership::MembershipKind;
 use civic::people::place::find_village;
 use civic::record::AuditVerb;
 use civic::rules::VoteCountingMode;
+use civic::steps::Steps;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
 use store::decide::roll::{self, VOTER_CANDIDATES_MAX};
@@ -83,6 +85,13 @@ pub(super) fn freeze_if_complete(uow: &mut UnitOfWork<'_, '_>, id: MeetingId) ->
         }
         _ => Ok(false),
     }
+}
+
+/// Says why the meeting's roll cannot be frozen.
+pub(super) async fn find_freeze_obstacle(ctx: &RequestContext, loaded: &MeetingData) -> Result<Option<String>> {
+    let (called, kind, now) = (loaded.meeting.clone(), get_membership_kind(loaded)?, ctx.now);
+    let id = RollId::from(uuid::Uuid::nil());
+    describe_obstacle(ctx, move |tx| compute_voter_list(tx, &called, kind, id, now)?.map(drop).refuse()).await
 }
 
 fn get_membership_kind(loaded: &MeetingData) -> Result<MembershipKind> {
@@ -178,7 +187,7 @@ pub(super) async fn freeze_voter_list(
     })
     .await;
     match written {
-        Err(Error::Refused(answer)) if answer.kind == civic::refusal::RefusalKind::Invalid => {
+        Err(Error::Refused(answer)) if loaded.meeting.allows(MeetingStep::Freeze) => {
             let refused = ctx.locale().refusal_message(&*answer, &ctx.today);
             build_freeze_voter_list_page(&ctx, &loaded, form, Some(refused)).await?.render_unprocessable()
         }
