@@ -7,7 +7,8 @@ use axum::response::Response;
 use civic::id::{AccountId, ResidentId};
 use civic::people::account::{AccountRefusal, create_account_for_phone};
 use civic::people::consent::{
-    Consent, ConsentInput, ConsentKind, ConsentMethod, ConsentRefusal, check_new_relative, give_consent,
+    Consent, ConsentInput, ConsentKind, ConsentMethod, ConsentRefusal, check_new_relative, check_room_for_relative,
+    give_consent,
 };
 use civic::people::errand::DelegatedTask;
 use civic::people::notification::ActionOnBehalfKind;
@@ -51,6 +52,7 @@ struct RelativesPage {
     delegations: Vec<Delegation>,
     /// Empty unless the user is on a roll.
     tasks: Vec<(String, String)>,
+    obstacle: Option<String>,
     address: String,
 }
 
@@ -101,7 +103,10 @@ async fn build_page(ctx: &RequestContext, form: FormState, saved: bool) -> Resul
         .signed_in_resident_id()?
         .map(|_| ctx.locale().enum_select_options(&list_lasting_tasks()))
         .unwrap_or_default();
+    let refusal = check_room_for_relative(delegations.iter().filter(|one| !one.helps).count()).err();
+
     Ok(Page(RelativesPage {
+        obstacle: refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
         layout: PageLayout::new(ctx),
         form,
         saved,

@@ -144,10 +144,10 @@ refusals! {
     #[derive(Copy)]
     pub enum ObjectionRefusal {
         /// The objection was received after the last day.
-        TooLate { until: Day, received_on: Day } => Conflict("refusal-objection-too-late").field("received_on")
+        TooLate { until: Day, received_on: Day } => Invalid("refusal-objection-too-late").field("received_on")
             .values(until, received = received_on),
         /// The objection was received before the item was posted.
-        TooEarly { posted_on: Day } => Conflict("refusal-objection-too-early").field("received_on").values(day = posted_on),
+        TooEarly { posted_on: Day } => Invalid("refusal-objection-too-early").field("received_on").values(day = posted_on),
         /// The date is in the future.
         DayToCome => Invalid("refusal-objection-day-to-come").field("received_on"),
         /// The objection has already been answered.

@@ -111,7 +111,11 @@ pub fn check_new_relative(relative: AccountId, own: AccountId, named: &[AccountI
     if named.contains(&relative) {
         return Err(ConsentRefusal::AlreadyRelative);
     }
-    if named.len() < RELATIVES_MAX { Ok(()) } else { Err(ConsentRefusal::TooManyRelatives) }
+    check_room_for_relative(named.len())
+}
+
+pub const fn check_room_for_relative(named: usize) -> Result<(), ConsentRefusal> {
+    if named < RELATIVES_MAX { Ok(()) } else { Err(ConsentRefusal::TooManyRelatives) }
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -86,6 +86,7 @@ struct PrepareTopicPage {
     title: String,
     topic_open: bool,
     topic_state: String,
+    topic_obstacle: Option<String>,
     options: Vec<OptionView>,
     steps: Vec<RecordedPriorStepView>,
     gaps: Vec<String>,
@@ -319,7 +320,9 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         let ticked = step_form.all_values("also").any(|value| value == one.id.to_string());
         (one.id.to_string(), w.join_list(&[&number, one.title.as_deref().unwrap_or_default()]), ticked)
     });
+    let topic_refusal = loaded.matter.advance_to_state(DecisionStageState::Topic).err().filter(|_| standing.is_none());
     let page = PrepareTopicPage {
+        topic_obstacle: topic_refusal.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         others: others.collect(),
         authorisations: find_representatives(&loaded.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),

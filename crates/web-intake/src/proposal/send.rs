@@ -73,6 +73,12 @@ struct NewProposalPage {
     is_petition: bool,
     about: Option<String>,
     places: Vec<(String, String)>,
+    obstacle: Option<String>,
+}
+
+/// A counter for each account would identify the author, so it counts for the session.
+fn build_limit_key(ctx: &RequestContext) -> String {
+    ctx.hashed_rate_limit_key("proposal", ctx.session_token().unwrap_or_default())
 }
 
 fn build_page(ctx: &RequestContext, target: &ProposalTarget, form: FormState) -> Page<NewProposalPage> {
@@ -82,6 +88,7 @@ fn build_page(ctx: &RequestContext, target: &ProposalTarget, form: FormState) ->
         form,
         heading: if is_petition { "petition-new" } else { "proposal-new" },
         is_petition,
+        obstacle: None,
         about: target.about.clone(),
         places: target.places.iter().map(|one| (one.code.to_string(), one.name.clone())).collect(),
     })
@@ -99,7 +106,12 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
         ),
         None => form,
     };
-    build_page(&ctx, &target, form).render_ok()
+
+    let (key, now) = (build_limit_key(&ctx), ctx.now);
+    let sent = ctx.read_transaction(move |tx| Ok(store::limit::count_attempts(tx, &key, now, DAY_MS)?)).await?;
+    let obstacle = (sent >= PROPOSALS_PER_DAY_MAX)
+        .then(|| ctx.locale().refusal_message(&ProposalRefusal::EnoughToday, &ctx.today));
+    Page(NewProposalPage { obstacle, ..build_page(&ctx, &target, form).0 }).render_ok()
 }
 
 fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, form: &FormState) -> Result<()> {
@@ -126,8 +138,7 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut form: FormState) ->
         (*kind, *matter, *varies, find_village(&target.ancestors).map_or(at, |one| one.id));
     let due = compute_reply_deadline(&rules, &ctx.principal().home, ctx.today);
     let named = Some(ctx.require_acting_resident_id()?).filter(|_| form.has_value("named", "1"));
-    // A counter for each account would identify the author, so it counts for the session.
-    let limited = ctx.hashed_rate_limit_key("proposal", ctx.session_token().unwrap_or_default());
+    let limited = build_limit_key(&ctx);
     let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one =
             Proposal { varies, ..Proposal::new(at, kind, (typed.value("title"), typed.value("words")), uow.today)? };

@@ -25,6 +25,11 @@ struct FollowPage {
     /// The sentence that names the number, if the user follows the matter.
     current: Option<String>,
     finished: bool,
+    obstacle: Option<String>,
+}
+
+fn check_room(followed: &[Follower]) -> std::result::Result<(), AccountRefusal> {
+    if u32::try_from(followed.len()) == Ok(FOLLOWED_MATTERS_MAX) { Err(AccountRefusal::FollowsTooMany) } else { Ok(()) }
 }
 
 fn describe_number(ctx: &RequestContext, one: &Follower) -> String {
@@ -67,8 +72,19 @@ async fn build_page(
     });
     let (ancestors, followed, matter) = read.await?;
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
+    let refusal = check_room(&followed).err().filter(|_| current.is_none());
+    let obstacle = refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today));
     let (layout, finished) = (PageLayout::for_place(ctx, &ancestors), is_finished(&matter));
-    Ok(Page(FollowPage { layout, form, saved, number, title: matter.title.unwrap_or_default(), current, finished }))
+    Ok(Page(FollowPage {
+        layout,
+        form,
+        saved,
+        number,
+        title: matter.title.unwrap_or_default(),
+        current,
+        finished,
+        obstacle,
+    }))
 }
 
 pub(super) async fn show_follow_form(
@@ -94,9 +110,7 @@ pub(super) async fn update_following(
         if !typed.has_value("stop", "1") {
             let phone = civic::text::parse_phone(typed.value("phone")).ok_or(AccountRefusal::Phone).refuse()?;
             tx.get(account)?.check_own_phone(&phone).refuse()?;
-            if u32::try_from(follower::list_by_account(tx, account)?.len()) == Ok(FOLLOWED_MATTERS_MAX) {
-                return Err(AccountRefusal::FollowsTooMany).refuse();
-            }
+            check_room(&follower::list_by_account(tx, account)?).refuse()?;
             let told = describe_progress(tx, &user.app, &matter, user.today)?;
             follower::upsert(tx, &Follower { account, matter: matter.id, phone, told }, user.today)?;
         }
