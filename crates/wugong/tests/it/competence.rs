@@ -159,7 +159,8 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
         let page = pond().set("owner", "village").send().is(303).follow();
         let page = page.says("没有哪个会能定").says("没有人能参加成员大会").hides("要由成员大会定");
         page.click("登记成员").ok();
-        refused(called(&who, &number, GROUP), &["没有别的会能定"]);
+        let call = who.get(&format!("/meetings/new?matter={number}")).ok().says("没有别的会能定");
+        assert!(call.forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
 
         pond()
             .set("owner", "hamlet")

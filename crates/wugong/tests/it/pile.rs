@@ -125,6 +125,7 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         keeper.get(&roll).ok().says("到了7户");
 
         // Two photos of one page wait side by side.
+        let close = keeper.get(&roll).ok().form_ending("/close");
         send(&keeper, &pile, &pages[1].photo(&signed(&[0]), 3)).is(303);
         let both = send(&keeper, &pile, &pages[1].photo(&signed(&[0, 3]), 4)).is(303).follow().ok().hides("还缺");
         assert_eq!(both.links("第2页").len(), 2);
@@ -132,7 +133,8 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         keeper.get(&roll).ok().says("到了7户");
         assert_eq!(town.verify().problems, []);
 
-        keeper.get(&roll).ok().form_ending("/close").send().is(409).says("还有拍了照的纸没确认");
+        assert!(!keeper.get(&roll).ok().says("还有拍了照的纸没确认").html().contains("/close\""));
+        close.send().is(409).says("还有拍了照的纸没确认");
 
         // Nobody confirms them.
         let sweep = |moment: &str| {

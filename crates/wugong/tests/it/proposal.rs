@@ -158,7 +158,9 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         township.get(&review.action).says("要由上一级来定");
         review_form(&town.staff(StaffRole::County, town.root)).set("find", "person").send().is(303);
         anybody.get(&slip).says("没让公开").hides("再看一次");
-        assert_eq!([(); 3].map(|()| form().set("title", "停发招待费").send().status.as_u16()), [303, 303, 422]);
+        let forms = [(); 3].map(|()| form().set("title", "停发招待费"));
+        assert_eq!(forms.map(|form| form.send().status.as_u16()), [303, 303, 422]);
+        assert!(author.get("/ideas/new").says("一天最多提两条").forms().iter().all(|form| form.action != "/ideas/new"));
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -266,13 +268,9 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         let room = || staff.get(&format!("{meeting}/roll")).ok();
         room().form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
         crate::room::come(&staff, &meeting, 5);
-        staff
-            .get(&format!("{meeting}/motions"))
-            .form_ending("/motions")
-            .set("text", "照村里的办")
-            .send()
-            .is(422)
-            .says("先在待办里");
+        let close = room().form_ending("/close");
+        let motions = staff.get(&format!("{meeting}/motions")).says("先在待办里");
+        assert!(motions.forms().iter().all(|form| !form.action.ends_with("/motions")));
         let form = staff.get(&format!("{page}/option")).ok().form_ending("/option").set("cost", "0");
         ["benefits", "pays", "upkeep", "feasibility"]
             .iter()
@@ -284,7 +282,8 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         town.visitor().get(&format!("{meeting}/notice")).ok().says("要交会议表决");
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);
-        room().form_ending("/close").send().says("村民提议没有表决");
+        assert!(room().says("村民提议没有表决").forms().iter().all(|form| !form.action.ends_with("/close")));
+        close.send().is(409).says("村民提议没有表决");
         assert_eq!(town.verify().problems, []);
         let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0].to_string();
         let form = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);

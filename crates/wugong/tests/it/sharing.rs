@@ -152,9 +152,11 @@ fn balance(town: &Town, cash: Cash, purpose: FundPurpose) -> i64 {
 fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usize) {
     crate::topic::make_topic(&committee(town), number);
     town.at("2027-01-05 9:00");
-    let call = committee(town)
-        .get(&format!("/meetings/new?matter={number}"))
-        .ok()
+    let open_call = || committee(town).get(&format!("/meetings/new?matter={number}")).ok();
+    assert!(open_call().says("要先公示").forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
+    show(town, plan);
+
+    let call = open_call()
         .form("/meetings/new")
         .set("mode", &format!("{body}.person"))
         .set("convener", "collective_board")
@@ -163,8 +165,6 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         .set("minute", "19:30")
         .set("venue", "村部");
     let call = call.set("accounts_on", "2027-01-02");
-    call.send().is(422).says("要先公示");
-    show(town, plan);
     call.clone().set("held_on", "2027-01-14").send().is(422).says("公示期没满");
     let called = call.send().is(303);
     called.follow().form_ending("/freeze").send().is(303);

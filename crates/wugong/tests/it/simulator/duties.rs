@@ -50,7 +50,8 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
             "/complaints/{id}/answer",
             "/complaints/{id}/hand-over",
             "/complaints/{id}/arrived",
-        ]),
+        ])
+        .or_says(&["refusal-need-handler-named"]),
         K::StepIn => by(&["/referrals/{id}/answer", "/referrals/{id}/danger"]),
         K::PointSettle => by(&["/meetings/{id}/point/{point}", "/talks/{id}/point/{point}", "/promises/{id}/done"]),
         K::MeetingKeep => by(&[
@@ -65,7 +66,10 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
             "/meetings/{id}/close",
         ])
         .on_its_day(),
-        K::KitEnter => by(&["/meetings/{id}/join"]).or_follows(&[K::TextClear]),
+        K::KitEnter => {
+            by(&["/meetings/{id}/join", "/talks/{id}/point/{point}/correct", "/meetings/{id}/point/{point}"])
+                .or_follows(&[K::TextClear])
+        }
         K::Resolve => by(&["/m/{number}/resolve", "/meetings/{id}/resolve"]),
         K::Certify => by(&["/r/{id}/certify"]),
         K::Post => by(&["/r/{id}/post"]),
@@ -146,7 +150,8 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::MatterTalk => by(&["/talks/call"]),
         K::MatterDecide => by(&["/meetings/new"]),
         K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"])
-            .or_says(&["gate-missing-note"]),
+            .or_says(&["gate-missing-note"])
+            .or_follows(&[K::PromiseKeep]),
         K::MatterManage => {
             by(&["/m/{number}/stages/{stage}/open", "/m/{number}/facility"]).or_says(&["gate-missing-note"])
         }
