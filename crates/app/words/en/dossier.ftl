@@ -219,3 +219,6 @@ fact-manage_text = on managing together
 fact-evaluate_text = on evaluating together
 fact-share_text = on sharing together
 fact-result_name = name of the result
+fact-offers = offers
+fact-fewer = the township's reason for fewer offers
+fact-chosen_by = chosen by

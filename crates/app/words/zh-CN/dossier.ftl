@@ -198,3 +198,6 @@ fact-manage_text = 共管
 fact-evaluate_text = 共评
 fact-share_text = 共享
 fact-result_name = 成果名称
+fact-offers = 各家报价
+fact-fewer = 乡镇同意少几家的理由
+fact-chosen_by = 谁定的
