@@ -113,12 +113,12 @@ impl Tally {
     fn add_measures(&mut self, tx: &mut Tx<'_>, statement: &'static str, period: Period) -> Result<()> {
         let statement =
             if self.level >= PlaceLevel::Village { measures::narrow_to_village(statement) } else { statement };
-        let rows: Vec<(_, _, String, i64, String)> =
+        let rows: Vec<measures::MonthlyFigure> =
             tx.fetch_whole(statement, args![self.within, period.from, period.until, uuid::Uuid::nil()])?;
-        for (village, township, month, n, token) in rows {
-            let Some(measure) = Measure::parse(&token) else { continue };
+
+        for measures::MonthlyFigure { area, month, value, measure } in rows {
             let month = if measure.is_month_end_snapshot() { format_month_key(self.today) } else { month };
-            self.merge([village, township], &month, measure.stored_name(), n, i64::saturating_add);
+            self.merge(area, &month, measure.stored_name(), value, i64::saturating_add);
         }
         Ok(())
     }

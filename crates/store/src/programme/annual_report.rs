@@ -1,6 +1,6 @@
 //! Stores the year's report, and counts its figures in the database, so that the server need not load the records.
 
-use super::measures::{FUNDING_MEASURES, MONTHLY_OF_FUNDING, find_statements};
+use super::measures::{FUNDING_MEASURES, MONTHLY_OF_FUNDING, MonthlyFigure, find_statements};
 use crate::entity::{Entity, entity_table};
 use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
@@ -187,12 +187,12 @@ pub fn count_figure(tx: &mut Tx<'_>, figure: Measure, subject: Uuid, from: Day, 
 
 /// Counts all of `FUNDING_MEASURES` in one statement.
 pub fn count_funding(tx: &mut Tx<'_>, subject: Uuid, from: Day, until: Day) -> Result<[CountedFigure; 6]> {
-    let rows: Vec<(Option<PlaceId>, Option<PlaceId>, String, i64, String)> =
+    let rows: Vec<MonthlyFigure> =
         tx.fetch_whole(MONTHLY_OF_FUNDING.as_str(), args![subject, from, until, Uuid::nil()])?;
 
     Ok(FUNDING_MEASURES.map(|measure| {
-        let months = rows.iter().filter(|(.., token)| token == measure.as_str());
-        CountedFigure::new(measure, months.map(|(.., n, _)| *n).fold(0, i64::saturating_add))
+        let months = rows.iter().filter(|row| row.measure == measure);
+        CountedFigure::new(measure, months.map(|row| row.value).fold(0, i64::saturating_add))
     }))
 }
 

@@ -509,6 +509,22 @@ fn narrow_to_matter(monthly: &str) -> String {
     if sums_by_matter { monthly.replace("p.id <> $5 AND", "p.id <> $5 AND m.id = $2 AND") } else { monthly.to_owned() }
 }
 
+/// A row of the statements that join several measures.
+pub(crate) struct MonthlyFigure {
+    /// The village and the township.
+    pub area: [Option<civic::id::PlaceId>; 2],
+    pub month: String,
+    pub value: i64,
+    pub measure: Measure,
+}
+
+impl crate::FromRow for MonthlyFigure {
+    const TABLE: &'static str = "place";
+    fn from_row(row: &mut crate::RowReader<'_>) -> crate::Result<Self> {
+        Ok(Self { area: [row.get()?, row.get()?], month: row.get()?, value: row.get()?, measure: row.get_enum()? })
+    }
+}
+
 fn join_narrowed(measures: impl IntoIterator<Item = Measure>, narrow: fn(&str) -> String) -> String {
     let select = |measure: Measure| {
         let monthly = narrow(find_statements(measure)?.monthly);
