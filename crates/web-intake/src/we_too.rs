@@ -103,15 +103,11 @@ pub fn render_support_button(
     );
     let has_supporters = find_parts(tx, matter.id)?.supporters;
     let said = may && has_supporters && list_supported_matters(tx, ctx)?.iter().any(|tap| tap.0.id == matter.id);
-    let refusal = match ctx.signed_in_resident_id() {
-        Ok(Some(who)) if may && open && !said => {
-            law::resolve_supporter_household(matter, &membership::list_by_resident(tx, who)?, ctx.today).err()
-        }
-        _ => None,
-    };
+    let resident = ctx.signed.as_ref().and_then(|signed| signed.resident.as_ref());
+    let lacks_household = may && open && !said && resident.is_some_and(|resident| !resident.has_household);
 
     let button = SupportMatterButton {
-        obstacle: refusal.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
+        obstacle: lacks_household.then(|| w.refusal_message(&law::WeTooRefusal::NoHousehold, &ctx.today)),
         href: format!("/m/{}/we-too", matter.number.as_ref().ok_or(Error::NotFound)?),
         count: law::public_supporter_count(load_if(has_supporters, || {
             we_too::count_supporting_households(tx, matter.id)

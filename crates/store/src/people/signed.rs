@@ -2,7 +2,7 @@
 
 use super::{consent, factor_rule, standing, term};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
-use civic::id::{AccountId, PlaceId, ResidentId};
+use civic::id::{AccountId, HouseholdId, PlaceId, ResidentId};
 use civic::people::account::{Account, AccountKind, AccountState};
 use civic::people::consent::Consent;
 use civic::people::organisation::Organisation;
@@ -61,17 +61,30 @@ pub struct ActingResident {
     pub name: Option<String>,
     /// The resident's current home places and their ancestors, innermost first.
     pub home: Vec<PlaceId>,
+    pub has_household: bool,
     /// Whether the account is linked to this resident. False when a helper acts for the resident.
     pub own: bool,
 }
 
 /// A resident's name with one of the places where the person belongs.
-/// The name, the places from the hamlet upwards, and the code of the first.
-struct ResidentRow(Option<String>, [Option<PlaceId>; 4], Option<String>);
+struct ResidentRow {
+    name: Option<String>,
+    /// From the hamlet upwards.
+    places: [Option<PlaceId>; 4],
+    /// That of the first place.
+    code: Option<String>,
+    household: Option<HouseholdId>,
+}
+
 impl FromRow for ResidentRow {
     const TABLE: &'static str = "resident";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self(row.get()?, [row.get()?, row.get()?, row.get()?, row.get()?], row.get()?))
+        Ok(Self {
+            name: row.get()?,
+            places: [row.get()?, row.get()?, row.get()?, row.get()?],
+            code: row.get()?,
+            household: row.get()?,
+        })
     }
 }
 
@@ -124,25 +137,27 @@ fn load_helped_resident(
 ) -> Result<Option<HelpedResident>> {
     let mut consents = consent::list_delegated_task_consents(tx, helper, id)?;
     consents.retain(|one| one.is_valid_at(now));
-    let Some((name, home)) = find_name_and_home(tx, id, today)? else { return Ok(None) };
+    let Some(resident) = build_resident(id, &list_resident_rows(tx, id, today)?, false) else { return Ok(None) };
+
     let helper = Principal { signed_in: true, standings: standings.to_vec(), ..Principal::default() };
-    let reaches =
-        matches!(decide_access(&helper, Action::HelpRaise, &home, Visibility::Draft, today), AccessDecision::Yes(_));
+    let reaches = matches!(
+        decide_access(&helper, Action::HelpRaise, &resident.home, Visibility::Draft, today),
+        AccessDecision::Yes(_)
+    );
     consents.retain(|one| reaches || one.names_relative());
-    Ok((!consents.is_empty())
-        .then_some(HelpedResident { resident: ActingResident { id, name, home, own: false }, consents }))
+    Ok((!consents.is_empty()).then_some(HelpedResident { resident, consents }))
 }
 
 /// Returns a resident's name and home places on `day` with their ancestors, innermost first. `None` if the resident is
 /// unknown or erased.
 pub fn find_name_and_home(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<Option<(Option<String>, Vec<PlaceId>)>> {
-    Ok(collect_name_and_home(&list_resident_rows(tx, id, day)?))
+    Ok(build_resident(id, &list_resident_rows(tx, id, day)?, false).map(|resident| (resident.name, resident.home)))
 }
 
 fn list_resident_rows(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<Vec<ResidentRow>> {
     tx.fetch_all(
         sql!(
-            "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id, p.code FROM resident r
+            "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id, p.code, m.household_id FROM resident r
              LEFT JOIN membership m ON m.county_id = r.county_id AND m.resident_id = r.id
                  AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)
              LEFT JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
@@ -153,14 +168,16 @@ fn list_resident_rows(tx: &mut Tx<'_>, id: ResidentId, day: Day) -> Result<Vec<R
     )
 }
 
-fn collect_name_and_home(rows: &[ResidentRow]) -> Option<(Option<String>, Vec<PlaceId>)> {
+fn build_resident(id: ResidentId, rows: &[ResidentRow], own: bool) -> Option<ActingResident> {
     let mut home: Vec<PlaceId> = Vec::new();
-    for place in rows.iter().flat_map(|row| row.1).flatten() {
+    for place in rows.iter().flat_map(|row| row.places).flatten() {
         if !home.contains(&place) {
             home.push(place);
         }
     }
-    Some((rows.first()?.0.clone(), home))
+
+    let has_household = rows.iter().any(|row| row.household.is_some());
+    Some(ActingResident { id, name: rows.first()?.name.clone(), home, has_household, own })
 }
 
 /// Keeps the posts that may stay signed in on a phone.
@@ -209,7 +226,7 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
         (Some(id), _) => (None, load_helped_resident(tx, (session.account, &standings), id, today, now)?),
         (None, Some(id)) if row.is_linked_to_resident => {
             homes = list_resident_rows(tx, id, today)?;
-            (collect_name_and_home(&homes).map(|(name, home)| ActingResident { id, name, home, own: true }), None)
+            (build_resident(id, &homes, true), None)
         }
         (None, _) => (None, None),
     };
@@ -217,8 +234,10 @@ pub fn load_by_session(tx: &mut Tx<'_>, hash: [u8; 32], today: Day, now: Timesta
     let home = |one: &ActingResident| one.home.first().copied();
     let helped_home = helped.as_ref().and_then(|one| home(&one.resident));
     let own_place = helped_home.or(workplace).or(resident.as_ref().and_then(home)).unwrap_or(account.place);
-    let home_code =
-        homes.iter().find(|row| row.1[0] == Some(own_place)).and_then(|row| PlaceCode::parse(row.2.as_deref()?));
+    let home_code = homes
+        .iter()
+        .find(|row| row.places[0] == Some(own_place))
+        .and_then(|row| PlaceCode::parse(row.code.as_deref()?));
     Ok(Some(SignedInUser {
         own_place: match home_code {
             Some(code) => code,

@@ -64,8 +64,8 @@ pub(super) fn load_meeting(tx: &mut Tx<'_>, id: MeetingId) -> Result<MeetingData
         matters,
         categories: app::decide::competence::load_agenda_categories(tx, &meeting)?,
         calls: convocation::list_by_meeting(tx, id)?,
+        counts: if motions.is_empty() { Vec::new() } else { motion_count::list_by_meeting(tx, id)? },
         motions,
-        counts: motion_count::list_by_meeting(tx, id)?,
         successor: match meeting.state {
             MeetingState::FailedQuorum | MeetingState::FailedNotice => meeting::find_reconvened_meeting(tx, id)?,
             _ => None,

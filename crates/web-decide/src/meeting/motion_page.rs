@@ -137,6 +137,7 @@ pub(super) async fn render_motions_page(
     let (body, mode) = loaded.body_and_mode()?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (own_roll, matters) = (loaded.roll.as_ref().map(|r| r.id), loaded.matters.clone());
+    let has_motions = !loaded.motions.is_empty();
     let (extra, plans) = ctx
         .read_transaction(move |tx| {
             let (mut options, mut plans) = (Vec::new(), Vec::new());
@@ -148,7 +149,7 @@ pub(super) async fn render_motions_page(
                         .map(|one| (matter.id, one)),
                 );
             }
-            let (names, there) = match own_roll {
+            let (names, there) = match own_roll.filter(|_| has_motions) {
                 Some(id) => (
                     sort_register_entries_by_name(roll::list_roll_call_rows(tx, id, mode)?),
                     collect_present_voter_ids(&attendance::list_by_voter_list(tx, id)?),
@@ -159,7 +160,9 @@ pub(super) async fn render_motions_page(
         })
         .await?;
     let open = loaded.meeting.state == MeetingState::Open;
-    let obstacle = if open { find_obstacle(ctx, &loaded).await? } else { None };
+    // A motion that stands has passed the same checks.
+    let is_first = loaded.motions.iter().all(|motion| motion.state == MotionState::Withdrawn);
+    let obstacle = if open && is_first { find_obstacle(ctx, &loaded).await? } else { None };
     let count_obstacle = match own_roll.filter(|_| open && loaded.motions.iter().any(|m| m.state == MotionState::Put)) {
         Some(id) => describe_obstacle(ctx, move |tx| web::parts::pile::check_no_pending_scans(tx, id.uuid())).await?,
         None => None,
