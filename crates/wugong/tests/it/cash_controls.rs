@@ -122,6 +122,10 @@ fn no_random_route_of_spending_passes_its_resolution_threshold_or_signers() {
             let (at, by) = if n < 5 { (n, 1) } else { (draw(5), draw(5)) };
             let ((about, item, largest, most), approver) = (&routes[at], [&who, &deputy, &township][by.min(2)]);
             let amount = if n < 5 { 100 } else { 1 + draw(*largest) };
+            if n >= 5 && who.get(&format!("{}/bills/new?{about}", cash.path())).text().contains("现在不能报账") {
+                continue;
+            }
+
             let form = bill::form(town, &who, cash.id, about, &amount.to_string())
                 .set("purse", &bill::own(town, cash).to_string())
                 .set("witness", "任师傅")

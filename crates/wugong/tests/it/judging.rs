@@ -168,24 +168,21 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         entrants[0].get(&format!("{survey}/entry")).says("得85.0分");
         entrants[1].get(&format!("{survey}/entry")).says("得65.0分").hides("85.0");
         anybody.get(&survey).click("提异议").form_ending("/object").set("text", "夜话只开过一回").send().is(303);
+        let slip = host.get(&format!("{survey}/object-for")).ok().form_ending("/object-for");
+        slip.set("channel", "paper").set("text", "没见过夜话").send().is(303);
 
         town.at("2026-05-03 9:00");
         host.get(&format!("{survey}/keep")).says("还有异议没有答复");
         anybody.get("/brands").hides("屋场夜话");
-        let objection = host
-            .get("/work?kind=selection_objection")
-            .links("")
-            .into_iter()
-            .find(|to| to.starts_with("/objections/"))
-            .unwrap();
-        entrants[0].get(&objection).is(403);
-        host.get(&objection)
-            .ok()
-            .form(&objection)
-            .set("outcome", "stays")
-            .set("answer", "查了记录，开过六回")
-            .send()
-            .is(303);
+        let mut objections = host.get("/work?kind=selection_objection").links("");
+        objections.retain(|to| to.starts_with("/objections/"));
+        objections.dedup();
+        assert_eq!(objections.len(), 2);
+        for objection in objections {
+            entrants[0].get(&objection).is(403);
+            let form = host.get(&objection).ok().form(&objection);
+            form.set("outcome", "stays").set("answer", "查了记录，开过六回").send().is(303);
+        }
         host_form(&host, &survey, "/confirm").send().is(303);
         for path in ["/brands", "/p/429990101201", "/p/429990000000"] {
             anybody.get(path).ok().says("屋场夜话").hides("一月一清");

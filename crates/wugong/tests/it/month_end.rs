@@ -146,6 +146,9 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         assert_eq!(before["month_end"]["totals"]["closing_fen"], 1_713_517);
         let asked = json(anybody.get(before["lines"][1]["questions"].as_str().unwrap()));
         assert_eq!(asked["items"][0]["answer"], "是三个月的。");
+        let on_paper = reporter.get(&format!("/movements/{}", wrong.id)).click("代人登记问题").form_ending("/ask-for");
+        on_paper.set("channel", "paper").set("text", "灯是谁管的").send().is(303);
+        reporter.get(&sheet).click("去办").says("灯是谁管的");
         town.deed(move |deed| {
             let public = AccountFundPair {
                 till: cash.bank,

@@ -220,13 +220,10 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
             .into_iter()
             .find(|href| href.starts_with("/promises/"))
             .unwrap();
-        chamber
-            .get(&format!("{promise}/done"))
-            .form_ending("/done")
-            .set("note", "去过了")
-            .send()
-            .is(422)
-            .says("要有依据");
+        let done = format!("{promise}/done");
+        chamber.get(&done).says("要有依据");
+        let fields = [("note", "去过了"), ("csrf", &chamber.csrf()), ("form", &town.id::<()>().to_string())];
+        chamber.post(&done, &fields).is(422).says("要有依据");
         crate::organisation::activity(&chamber, &format!("/organisations/{id}"), "service", "").is(303);
         let (show, number) = (
             chamber.get("/work/organisation").click("下村服务一次").form_ending("/show").set("way", "whole"),

@@ -330,3 +330,15 @@ fn a_numbered_household_has_its_heads_name_at_the_roll_call_and_nowhere_in_publi
         }
     });
 }
+
+#[test]
+fn a_household_that_was_marked_by_mistake_no_longer_counts() {
+    on_both(|town| {
+        let (keeper, meeting, _) = opened(town, 6);
+        come(&keeper, &meeting, 3);
+
+        let room = keeper.get(&format!("{meeting}/roll")).ok().says("到了3户");
+        let mark = room.forms().into_iter().find(|form| form.action.contains("/attendance/")).unwrap();
+        mark.press("what", "mistaken").is(303).follow().says("到了2户");
+    });
+}
