@@ -10,15 +10,21 @@ pub const STATES_PER_ROUTE: usize = 2;
 
 /// The writing routes without a state, each with its reason.
 const UNRECORDED: &[(&str, &str)] = &[
+    ("/distributions/{id}/photos/settle", "it needs a doubtful photo, and the stories settle those of other sheets"),
     ("/factors/passkey", "the browser's authenticator signs a fresh challenge"),
+    ("/held-access", "it follows a restore, whose database a state does not hold"),
     ("/kit/{kit}/files/{sha256}", "the kit's script uploads it, without a page"),
     ("/kit/{kit}/jottings", "the kit's script sends its notes, without a page"),
+    ("/m/{number}/stages/{stage}/open", "no page offers it; it stays for released clients"),
     ("/map/picker", "the map's script asks it, and it writes nothing"),
     ("/meetings/{id}/kit", "the kit's script asks for its pack, without a page"),
     ("/needs/alike", "the script asks it while somebody types, and it writes nothing"),
     ("/open311/v2/{file}", "a partner's program sends it"),
+    ("/operator/mended", "it needs a fault of the clock or of a service, which a state does not hold"),
     ("/operator/services", "it needs a mock of the service, which a state does not hold"),
     ("/partners/{id}/endpoint", "it needs a mock of the partner, which a state does not hold"),
+    ("/polls/{id}/photos/settle", "it needs a doubtful photo, and the stories settle those of other sheets"),
+    ("/sign-in", "it only carries a form through the sign-in, and writes nothing"),
     ("/sign-in/code", "the code is drawn anew, and arrives by text message"),
     ("/sign-in/register", "it follows a code that arrives by text message"),
     ("/talks/kit", "the kit's script asks for a blank pack, without a page"),
