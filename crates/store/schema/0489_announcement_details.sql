@@ -4,4 +4,5 @@
 ALTER TABLE announcement_correction ADD COLUMN original_before TEXT;
 ALTER TABLE announcement_correction ADD COLUMN original_after TEXT;
 
-INSERT INTO wait_unfilled (county_id) SELECT DISTINCT county_id FROM distribution WHERE state IN ('filed', 'paying') ON CONFLICT DO NOTHING;
+-- Many kinds of pending task now start and end with the steps of their nouns.
+INSERT INTO wait_unfilled (county_id) SELECT id FROM county WHERE TRUE ON CONFLICT DO NOTHING;
