@@ -100,12 +100,13 @@ impl LoadWaitContext<Matter> for MatterProgress {
         Ok(Self {
             resolutions: list_valid_resolutions(tx, one.id)?,
             facilities: facility::list_by_matter(tx, one.id)?,
+            promises: promise::list_by_matter(tx, one.id)?,
             ..Self::default()
         })
     }
 }
 
-/// Those of a works matter depend on neither its facilities nor its resolutions.
+/// Those of a works matter depend on none of its parts.
 pub(crate) fn refresh_own_tasks_of_matter(tx: &mut Tx<'_>, id: MatterId) -> Result<()> {
     let matter = matter::get_following_merge(tx, id)?;
     if matter.kind == MatterKind::Works { Ok(()) } else { wait::replace_pending_tasks(tx, &matter) }

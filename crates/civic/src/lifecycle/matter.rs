@@ -364,7 +364,7 @@ pub fn merge_matters(from: &Matter, into: &Matter, under: &[Matter]) -> Result<M
 }
 
 impl Waits for Matter {
-    /// The matter's progress. Only its facilities and resolutions are read, and only if the matter is not a
+    /// The matter's progress. Only its facilities, resolutions and promises are read, and only if the matter is not a
     /// construction matter.
     type Known = MatterProgress;
     fn waits(&self, progress: &MatterProgress) -> Vec<PendingTask> {
@@ -385,6 +385,11 @@ impl Waits for Matter {
 
             // The project or the promise holds the duty.
             _ if !self.ground.holds() => return Vec::new(),
+            (DecisionStageState::Disclosed, None) | (_, Some((Stage::Build, StageState::Open)))
+                if crate::decide::promise::are_promises_abandoned(&progress.promises) =>
+            {
+                return Vec::new();
+            }
             (DecisionStageState::Disclosed, None) | (_, Some((Stage::Build, StageState::Open))) => {
                 PendingTaskKind::MatterBuild
             }

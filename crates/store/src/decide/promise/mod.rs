@@ -73,6 +73,9 @@ impl Entity for Promise {
             crate::wait::refresh_pending_tasks(uow.tx, point)?;
         }
         self.matter.map_or(Ok(()), |matter| waits::refresh_pending_tasks_of_needs(uow.tx, matter))?;
+        if let (PromiseSource::Resolution(_), Some(matter)) = (self.source, self.matter) {
+            crate::effect::refresh_own_tasks_of_matter(uow.tx, matter)?;
+        }
 
         source::update_source_from_promise(uow, self)
     }
