@@ -39,10 +39,26 @@ pub fn check_body_may_decide_matter(
     meeting: &Meeting,
     matter: MatterId,
 ) -> Result<()> {
+    check_dividend_was_shown(tx, rules, meeting, matter)?;
     load_decidable_case(tx, rules, meeting, matter).map(drop)
 }
 
-/// Like `check_body_may_decide_matter`, and returns what it loaded for a formal meeting.
+/// A vote that was taken is recorded even if the plan changes afterwards. It then does not adopt the new plan.
+fn check_dividend_was_shown(
+    tx: &mut Tx<'_>,
+    rules: &RulesInForce<'_>,
+    meeting: &Meeting,
+    matter: MatterId,
+) -> Result<()> {
+    if let Some(body) = meeting.sort.deciding_body().filter(|_| meeting.held_on.is_some())
+        && let Some(dividend) = store::cash::distribution::find_by_matter(tx, matter)?
+    {
+        dividend.check_may_decide(body, rules.day()).map_err(|refusal| Error::refused(&refusal))?;
+    }
+    Ok(())
+}
+
+/// Checks the body's competence, and returns what it loaded for a formal meeting.
 pub fn load_decidable_case(
     tx: &mut Tx<'_>,
     rules: &RulesInForce<'_>,
@@ -50,12 +66,6 @@ pub fn load_decidable_case(
     matter: MatterId,
 ) -> Result<Option<DecidingBodyContext>> {
     let MeetingKind::Formal { body, mode } = meeting.sort else { return Ok(None) };
-    if meeting.held_on.is_some()
-        && let Some(one) = store::cash::distribution::find_by_matter(tx, matter)?
-    {
-        one.check_may_decide(body, rules.day()).map_err(|refusal| Error::refused(&refusal))?;
-    }
-
     let case = load_context_with_members(tx, matter, rules.day())?;
     case.check_body_may_decide(rules, body, meeting.place)
         .and_then(|()| case.check_counting_mode(rules, body, mode))
@@ -70,6 +80,7 @@ pub fn settle_motion_category(
     meeting: &Meeting,
     motion: &Motion,
 ) -> Result<MotionCategory> {
+    check_dividend_was_shown(tx, rules, meeting, motion.matter)?;
     let case = load_decidable_case(tx, rules, meeting, motion.matter)?;
     let Some((case, body)) = case.zip(meeting.sort.deciding_body()) else { return Ok(motion.item) };
     case.check_owner_is_known(body, &motion.text).map_err(|refusal| Error::refused(&*refusal))?;
