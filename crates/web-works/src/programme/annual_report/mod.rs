@@ -92,14 +92,16 @@ async fn list_own_subjects(ctx: &RequestContext) -> Result<Vec<ReportSubject>> {
 /// Loads a report with the user's right to it. Only its authors find a draft.
 async fn load_report(ctx: &RequestContext, id: &str) -> Result<(EntityWithPlace<AnnualReport>, Option<ReportSubject>)> {
     let id = AnnualReportId::parse(id).ok_or(Error::NotFound)?;
-    let loaded = ctx
+    let (loaded, answering) = ctx
         .read_transaction(move |tx| {
-            let one = tx.get(id)?;
-            let at = one.place;
-            EntityWithPlace::load(tx, one, at)
+            let report = tx.get(id)?;
+            let at = report.place;
+            Ok((EntityWithPlace::load(tx, report, at)?, store::people::place::get_answering(tx, at)?))
         })
         .await?;
-    let own =
-        list_own_subjects(ctx).await?.into_iter().find(|own| own.key == (loaded.noun.place, loaded.noun.organisation));
+
+    // After a merger the successor finishes the draft.
+    let keys = [loaded.noun.place, answering].map(|place| (place, loaded.noun.organisation));
+    let own = list_own_subjects(ctx).await?.into_iter().find(|own| keys.contains(&own.key));
     if loaded.noun.is_public() || own.is_some() { Ok((loaded, own)) } else { Err(Error::NotFound) }
 }
