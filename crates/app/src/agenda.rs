@@ -60,8 +60,8 @@ const fn quotes_details(kind: PendingTaskKind) -> bool {
 fn format_task_step(task: &ListedPendingTask, w: &Locale) -> String {
     let step = if task.took_part { w.t("duty-own-turn") } else { w.enum_label(task.kind) };
     let subject = crate::pending_task::format_task_subject_title(task, w);
-    let details = task.about.as_ref().or(task.title.as_ref());
-    let Some(details) = details.filter(|details| quotes_details(task.kind) && **details != subject) else {
+    let details = task.about.clone().or_else(|| task.title.as_ref().map(|title| w.format_title(title)));
+    let Some(details) = details.filter(|details| quotes_details(task.kind) && *details != subject) else {
         return step;
     };
 

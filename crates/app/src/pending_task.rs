@@ -12,7 +12,7 @@ use uuid::Uuid;
 /// Formats the title of a pending task. A staff task prefers its matter's title, and an invitation to take part prefers
 /// its own.
 pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String {
-    let own = wait.title.clone();
+    let own = wait.title.as_ref().map(|title| w.format_title(title));
     let matter = wait.matter_title.as_ref().map(|title| w.format_title(title));
     let title = if wait.role.is_some() { matter.or(own) } else { own.or(matter) };
     title.unwrap_or_else(|| {

@@ -32,7 +32,7 @@ pub fn format_title(deed: &Deed, w: &Locale) -> String {
         DeedKind::Match => Trade::parse(&deed.detail).map(|trade| w.join_list(&[&w.enum_label(trade), &deed.title])),
         DeedKind::Report => Day::parse(&deed.detail)
             .map(|until| w.t2("annual-title", "name", &deed.doer_name, "year", until.year().to_string())),
-        _ if !deed.title.is_empty() => Some(deed.title.clone()),
+        _ if !deed.title.is_empty() => Some(w.format_title(deed)),
         DeedKind::Talk => InformalMeetingFormat::parse(&deed.detail).map(|form| w.enum_label(form)),
         _ => None,
     };

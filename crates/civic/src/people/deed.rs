@@ -1,11 +1,14 @@
 //! A deed is something that an organisation or an office did, as another public record shows it. Nobody enters one (AF2).
 
+use crate::ground::Ground;
 use crate::id::{MatterId, OrganisationId, PlaceId};
 use crate::people::doer::Doer;
 use crate::programme::evidence::EvidenceLink;
 use crate::public::SearchListingKind;
 use crate::str_enum;
 use crate::time::Day;
+use crate::title::{Title, Titled};
+use crate::token::StrEnum;
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
@@ -58,9 +61,16 @@ pub struct Deed {
     pub day: Day,
     /// Empty if the record has no words of its own.
     pub title: String,
-    /// The token of a talk's form, an activity's kind or a match's trade, or the last day of a report's period.
+    /// The token of a talk's form, an activity's kind, a match's trade or a gift's ground, or the last day of a report's period.
     pub detail: String,
     pub matter: Option<ServedMatter>,
+}
+
+impl Titled for Deed {
+    fn to_title(&self) -> Title {
+        let ground = Ground::parse(&self.detail).filter(|_| self.kind == DeedKind::Gift);
+        Title::new(&self.title, ground.unwrap_or(Ground::Holds))
+    }
 }
 
 impl Deed {

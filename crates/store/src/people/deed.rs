@@ -75,7 +75,7 @@ macro_rules! deeds {
             " UNION ALL ",
             source!($scope, "gift", from "contribution r JOIN organisation o ON o.county_id = $1 AND o.name = r.giver_name
                     JOIN project j ON j.county_id = $1 AND j.id = r.project_id", id "r.id", page "j.id", by "o.id", at "j.place_id", on "r.given_on",
-                for "r.matter_id", shows "j.title, ''", if "r.state = 'confirmed' AND r.named AND r.resident_id IS NULL AND r.household_id IS NULL"),
+                for "r.matter_id", shows "j.title, j.ground", if "r.state = 'confirmed' AND r.named AND r.resident_id IS NULL AND r.household_id IS NULL"),
             " UNION ALL ",
             source!($scope, "advice", from "option_note r JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id", id "r.option_id", page "m.id",
                 by "r.organisation_id", at "m.place_id", on "r.written_on", for "m.id", shows "m.title, ''", if "m.number IS NOT NULL"),

@@ -27,8 +27,8 @@ pub struct ListedPendingTask {
     /// The task's deadline, or the day of an event.
     pub due: Option<Day>,
     pub since: Option<Day>,
-    /// The title of the vote, meeting, facility or announcement.
-    pub title: Option<String>,
+    /// The title of the project, vote, meeting, facility or announcement.
+    pub title: Option<Title>,
     pub about: Option<String>,
     pub amount: Option<Fen>,
     pub urgent: bool,
@@ -66,7 +66,7 @@ impl FromRow for ListedPendingTask {
             of: row.get()?,
             due: row.get()?,
             since: row.get()?,
-            title: row.get()?,
+            title: row.get_title_or_none()?,
             about: row.get()?,
             amount: row.get()?,
             urgent: row.get()?,

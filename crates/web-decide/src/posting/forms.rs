@@ -179,7 +179,7 @@ async fn build_correction_page(
         about: loaded.matter_caption(&ctx.locale()),
         action: format!("/postings/{id}/correct"),
         back: format!("/postings/{id}"),
-        now_says: hung.text.clone(),
+        now_says: w.format_title(&civic::title::Title::new(&hung.text, loaded.resolution.ground)),
         forced,
         substance: vec![
             ("yes".to_owned(), w.t("correct-substantial-yes")),

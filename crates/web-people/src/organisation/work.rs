@@ -74,7 +74,10 @@ fn build_task_view(one: &ListedPendingTask, ctx: &RequestContext) -> TaskView {
         _ => pending_task::href_for_user(one, ctx),
     };
     // A facility's name or a promise's text is more informative than the title of the matter.
-    let title = one.title.clone().unwrap_or_else(|| app::pending_task::format_task_subject_title(one, &w));
+    let title = one
+        .title
+        .as_ref()
+        .map_or_else(|| app::pending_task::format_task_subject_title(one, &w), |title| w.format_title(title));
     let details = [Some(one.place_name.as_str()), one.about.as_deref(), one.number.as_deref()];
     TaskView {
         button: w.t(if one.kind == PendingTaskKind::TermRenew {

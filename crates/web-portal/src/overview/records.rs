@@ -136,12 +136,8 @@ fn build_duty_row(duty: &ListedPendingTask, ctx: &RequestContext) -> RowView {
     let w = ctx.locale();
     let kind = w.enum_label(duty.kind);
     // A matter that is not public can still have a title.
-    let title = duty
-        .number
-        .as_ref()
-        .and(duty.matter_title.as_ref())
-        .map(|title| w.format_title(title))
-        .or_else(|| duty.title.clone());
+    let title =
+        duty.number.as_ref().and(duty.matter_title.as_ref()).or(duty.title.as_ref()).map(|title| w.format_title(title));
 
     RowView {
         href: pending_task::href_for_user(duty, ctx),

@@ -130,7 +130,7 @@ impl Writer<'_, '_> {
                 }
             }
 
-            let project = self.quote(deed.place, &deed.title);
+            let project = self.quote(deed.place, &self.w.format_title(deed));
             let who =
                 self.say("annual-gift-to", &[("who", &giver), ("place", &deed.place_name), ("project", &project)]);
             clauses.push(self.tell_gift(&who, sum_amounts(amounts), &things));

@@ -163,10 +163,8 @@ fn withhold_other_work(lines: &mut Vec<TaskListRow>, ctx: &RequestContext) -> Ve
 }
 
 fn has_danger_words(line: &TaskListRow) -> bool {
-    [line.words.as_ref(), line.wait.title.as_ref(), line.wait.matter_title.as_ref().map(|title| &title.bare)]
-        .into_iter()
-        .flatten()
-        .any(|text| app::intake::need::find_danger_words(text).is_some())
+    let titles = line.wait.title.iter().chain(&line.wait.matter_title).map(|title| &title.bare);
+    titles.chain(&line.words).any(|text| app::intake::need::find_danger_words(text).is_some())
 }
 
 /// A matter that a meeting takes up today leads to that meeting, because nobody can report its promise as kept before.

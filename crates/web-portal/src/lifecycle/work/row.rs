@@ -98,12 +98,12 @@ fn format_distinguishing_details(line: &TaskListRow, title: &str, place: &str, c
     let gift = one.kind == PendingTaskKind::GiftConfirm;
     // Only staff who manage the project's contributions see the details of an unconfirmed contribution.
     let open = !gift || ctx.is_allowed(Action::KeepBook, &one.path);
+    let own_title = one.title.as_ref().map(|own| w.format_title(own));
+    let is_matters = |own: &str| one.matter_title.as_ref().is_some_and(|matter| matter.bare == own);
+
     let words = WorkRowView::visible_original_text(line, ctx)
         .or(one.about.as_deref())
-        .or(one
-            .title
-            .as_deref()
-            .filter(|own| *own != title && one.matter_title.as_ref().is_none_or(|matter| matter.bare != *own)))
+        .or(own_title.as_deref().filter(|own| *own != title && !is_matters(own)))
         .filter(|words| open && format_quote(words, &w) != title);
     let parts = [
         Some(place.to_owned()),
