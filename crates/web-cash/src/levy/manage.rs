@@ -30,7 +30,8 @@ const LISTED_RELIEFS_MAX: usize = 50;
 #[template(path = "cash/levy/keep.html")]
 struct ManageLevyPage {
     /// The receipts and requests that hold up the close.
-    waiting: i64,
+    /// Says how many receipts and requests keep the levy open.
+    waiting: Option<String>,
     layout: PageLayout,
     frame: LevyPageHeader,
     forms: MultiFormState,
@@ -131,7 +132,8 @@ async fn build_manage_page(
     let waiting = ctx.read_transaction(move |tx| super::operations::count_waiting(tx, &levy)).await?;
 
     Ok(Page(ManageLevyPage {
-        waiting,
+        waiting: (waiting > 0)
+            .then(|| w.refusal_message(&civic::cash::levy::LevyRefusal::Waiting { n: waiting }, &today)),
         steps: one.list_steps(|action| ctx.is_allowed(action, &path)),
         obstacle: if one.state == LevyState::Draft {
             one.publish_plan(&rules.rules_in_force_at(&path, today)).err().map(|why| w.refusal_message(&why, &today))

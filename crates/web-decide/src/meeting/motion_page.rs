@@ -160,9 +160,7 @@ pub(super) async fn render_motions_page(
         })
         .await?;
     let open = loaded.meeting.state == MeetingState::Open;
-    // A motion that stands has passed the same checks.
-    let is_first = loaded.motions.iter().all(|motion| motion.state == MotionState::Withdrawn);
-    let obstacle = if open && is_first { find_obstacle(ctx, &loaded).await? } else { None };
+    let obstacle = if open { find_obstacle(ctx, &loaded).await? } else { None };
     let count_obstacle = match own_roll.filter(|_| open && loaded.motions.iter().any(|m| m.state == MotionState::Put)) {
         Some(id) => describe_obstacle(ctx, move |tx| web::parts::pile::check_no_pending_scans(tx, id.uuid())).await?,
         None => None,

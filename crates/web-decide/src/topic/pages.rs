@@ -109,6 +109,7 @@ struct PrepareTopicData {
     matter: Matter,
     ancestors: Vec<Place>,
     topic: Option<Topic>,
+    is_topic_locked: bool,
     options: Vec<TopicOption>,
     /// The options that only a meeting can set aside.
     backed: Vec<OptionId>,
@@ -145,7 +146,12 @@ fn load_prepare_data(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<PrepareTo
     let others = list_related_matters(tx, &matter, &ancestors)?;
     let backed =
         if options.iter().any(|one| one.is_proposed) { list_backed_options(tx, matter.id)? } else { Vec::new() };
-    Ok(PrepareTopicData { backed, matter, ancestors, topic, options, case, others })
+    let is_topic_locked = match &topic {
+        Some(topic) if topic.state == TopicState::Open => revision::is_topic_locked(tx, matter.id, topic)?,
+        _ => false,
+    };
+
+    Ok(PrepareTopicData { is_topic_locked, backed, matter, ancestors, topic, options, case, others })
 }
 
 /// Lists the undecided matters that share a meeting with this matter, then the other topics of its village.
@@ -322,7 +328,9 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     });
     let topic_refusal = loaded.matter.advance_to_state(DecisionStageState::Topic).err().filter(|_| standing.is_none());
     let page = PrepareTopicPage {
-        topic_obstacle: topic_refusal.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
+        topic_obstacle: topic_refusal
+            .map(|refusal| w.refusal_message(&refusal, &ctx.today))
+            .or_else(|| loaded.is_topic_locked.then(|| w.refusal_message(&RevisionRefusal::Voted, &ctx.today))),
         others: others.collect(),
         authorisations: find_representatives(&loaded.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),

@@ -349,7 +349,10 @@ fn build_need_page(
     let NeedData { need, own, living, ancestors, .. } = loaded;
     let path = loaded.place_path();
     let handles = ctx.is_allowed(Action::HandleNeeds, &path) && !loaded.names_user;
-    let note = note.or_else(|| (loaded.names_user && need.is_open()).then(|| w.t("refusal-need-handler-named")));
+    let note = note.or_else(|| {
+        (loaded.names_user && need.is_open())
+            .then(|| w.refusal_message(&civic::intake::need::NeedRefusal::HandlerNamed, &today))
+    });
 
     let fresh = || {
         FormState::empty(&ctx.app)

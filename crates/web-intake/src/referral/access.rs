@@ -67,6 +67,8 @@ pub(super) struct AuthorisedTicket {
     pub(super) role: Option<StaffRole>,
     /// Whether the user may note progress. For a danger this outlasts the answer.
     pub(super) reports_progress: bool,
+    /// Whether the words of a need name the user, who may then only pass it on.
+    pub(super) names_user: bool,
     /// HTML of the map that shows the report's location.
     pub(super) map: String,
 }
@@ -166,5 +168,23 @@ pub(super) async fn load_authorised_ticket(ctx: &RequestContext, id: &str) -> Re
         }
     }
     let map = web::map::figure::render_small_map(ctx, thing.report.point).await?;
-    Ok(AuthorisedTicket { about, ticket, thing, ancestors, offices, party, role, map, reports_progress: acts })
+    let (account, today) = (ctx.account().ok(), ctx.today);
+    let words = thing.report.words.clone().filter(|_| matches!(about, TicketId::Need(_))).unwrap_or_default();
+    let names_user = !words.is_empty()
+        && ctx
+            .read_transaction(move |tx| app::intake::need::is_account_named_in_text(tx, account, &words, today))
+            .await?;
+
+    Ok(AuthorisedTicket {
+        names_user,
+        about,
+        ticket,
+        thing,
+        ancestors,
+        offices,
+        party,
+        role,
+        map,
+        reports_progress: acts,
+    })
 }

@@ -43,6 +43,7 @@ pub(super) struct ReferralPage {
     hazards: Vec<(String, String)>,
     open: bool,
     acts: bool,
+    obstacle: Option<String>,
     reports_progress: bool,
     others: OtherPromises,
     /// URL of the committee's own page for answering.
@@ -99,11 +100,13 @@ pub(super) fn build_referral_page(
         can_become_danger: thing.can_become_danger,
         hazards: web::parts::danger::list_hazard_options(&w, Some("referral-choose")),
         open: ticket.open,
-        acts: ticket.can_be_handled_by(held.party),
+        obstacle: held.names_user.then(|| w.refusal_message(&civic::intake::need::NeedRefusal::HandlerNamed, &today)),
+        acts: ticket.can_be_handled_by(held.party) && !held.names_user,
         own_page: (held.party == HandlingParty::COMMITTEE)
             .then(|| if fault { format!("/faults/{id}") } else { format!("/needs/{id}") }),
         // The committee sorts and answers an ordinary need on its own page.
         reports_progress: held.reports_progress
+            && !held.names_user
             && (held.party != HandlingParty::COMMITTEE || thing.danger.is_danger_open()),
         fault,
         published: ticket.public || thing.must_become_public,

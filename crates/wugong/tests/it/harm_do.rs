@@ -463,10 +463,16 @@ fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
     on_both(|town| {
         let chair = committee(town);
         crate::organisation::enter(&town.staff(StaffRole::County, town.root), "429990000000", "office", "供电所");
+        let other = row(town, code_of(&filled(&town.visitor(), "路灯不亮", "").send().is(303))).id;
+
         for words in ["柳主任把路灯装到自己门口", "姓柳的把路灯装到自己门口"] {
             let need = row(town, code_of(&filled(&town.visitor(), words, "").send().is(303)));
-            let page = chair.get(&format!("/referrals/{}", need.id)).ok();
-            for form in ["/hand-on", "/danger"].map(|end| page.form_ending(end)) {
+            let page = chair.get(&format!("/referrals/{}", need.id)).ok().says("写到了您本人");
+            assert!(page.forms().iter().all(|form| !form.action.starts_with("/referrals/")));
+
+            for end in ["/hand-on", "/danger"] {
+                let mut form = chair.get(&format!("/referrals/{other}")).ok().form_ending(end);
+                form.action = format!("/referrals/{}{end}", need.id);
                 let choose = |all: crate::page::Form, name| all.set(name, form.values(name).last().unwrap());
                 form.picked()
                     .into_iter()

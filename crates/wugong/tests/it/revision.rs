@@ -166,12 +166,14 @@ fn wording_that_went_to_a_vote_stays() {
             let id = store::lifecycle::matter::get_by_number(tx, &parsed)?.id;
             store::decide::option::list_by_matter(tx, id)
         });
+        let topic = who.get(&format!("{page}/prepare")).form_ending("/topic");
         let put = who.get(&format!("{meeting}/motions")).form_ending("/motions");
         put.set("option", &options[0].id.to_string()).set("text", "照第一种办法修").send().is(303);
         for form in early {
             form.send().is(422).says("文字不能再改");
         }
-        who.get(&format!("{page}/prepare")).form_ending("/topic").set("title", "Q").send().is(422).says("文字不能再改");
+        who.get(&format!("{page}/prepare")).says("文字不能再改");
+        topic.set("title", "Q").send().is(422).says("文字不能再改");
         history(&who, &page).says("还没有改过").says("事项：标题").hides("方案：").hides("议题：");
     });
 }

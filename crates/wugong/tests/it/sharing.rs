@@ -354,7 +354,7 @@ fn only_own_free_money_is_shared_and_a_changed_figure_is_shown_anew() {
         plan_form(town, &plan, "140000").send().is(422).says("只够分45,000元，还差95,000元");
         plan_form(town, &plan, "45000").send().is(303);
         show(town, &plan);
-        committee(town).get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+        committee(town).get(&format!("/meetings/new?matter={number}")).ok().says("请先登记成员");
         assert!(town.visitor().get(&plan).says("45,000").click("打印张贴").bytes.starts_with(b"%PDF"));
         plan_form(town, &plan, "44000").send().is(303);
         town.visitor().get(&plan).says("还在拟").hides("44,000");

@@ -7,9 +7,16 @@ use std::collections::BTreeMap;
 /// A guard against growth, for every page without a limit of its own.
 const STATEMENTS_MAX: u64 = 20;
 
-/// Home, report, matter and desk, with their counts in the matrix's scene. Only lower these numbers.
-const OWN_LIMITS: &[(&str, u64)] =
-    &[("/", 16), ("/annual-reports/{id}", 23), ("/m/{number}", 12), ("/p/{code}", 12), ("/work", 11)];
+/// Home, report, matter, motions and desk, with their counts in the matrix's scene. Only lower these numbers.
+/// An open meeting's page of motions runs the checks of a new motion, to say beforehand why none can be put.
+const OWN_LIMITS: &[(&str, u64)] = &[
+    ("/", 16),
+    ("/annual-reports/{id}", 23),
+    ("/m/{number}", 12),
+    ("/meetings/{id}/motions", 27),
+    ("/p/{code}", 12),
+    ("/work", 11),
+];
 
 /// The pages that take more in the demo. Only lower these numbers.
 const DEMO_LIMITS: &[(&str, u64)] = &[
@@ -23,6 +30,7 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/m/{number}/stages/{stage}", 34),
     ("/m/{number}?all=1", 47),
     ("/m/{number}?map=1", 33),
+    ("/meetings/{id}/motions", 27),
     ("/needs/{id}", 21),
     // One statement for each kind of work that passes to the successor.
     ("/organisations/{id}/hand-over", 27),

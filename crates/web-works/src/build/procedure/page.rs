@@ -229,7 +229,7 @@ pub(super) fn build_procedure_page(
     let (w, today, path) = (ctx.locale(), ctx.today, known.loaded.place_path());
     let (one, procedure) = (&known.loaded.project, &known.procedure);
     let project = format!("/projects/{}", one.id);
-    let answer = procedure.appraisals.last().and_then(|appraisal| {
+    let answer = procedure.appraisals.iter().find_map(|appraisal| {
         let steps = appraisal.in_works(one.ground, one.takes_help()).list_steps(|action| ctx.is_allowed(action, &path));
         let end = if *steps.first()? == AppraisalStep::Review { "review" } else { "approve" };
         Some((format!("{project}/{end}"), appraisal.id.to_string()))

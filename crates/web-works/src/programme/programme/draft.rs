@@ -33,6 +33,8 @@ struct NewProgrammePage {
     form: FormState,
     places: Vec<(String, String)>,
     tasks: Vec<DraftTask>,
+    /// A lead only continues its programme.
+    may_import: bool,
 }
 
 /// A task of the draft. All travel as JSON in the field `tasks`, and are checked again when they come back.
@@ -100,7 +102,13 @@ fn check_lead_continues(
 
 fn build_page(ctx: &RequestContext, places: &[Place], form: FormState) -> Result<Page<NewProgrammePage>> {
     let places = places.iter().map(|place| (place.code.to_string(), place.name.clone())).collect();
-    Ok(Page(NewProgrammePage { layout: PageLayout::new(ctx), tasks: read_draft_tasks(&form)?, form, places }))
+    Ok(Page(NewProgrammePage {
+        may_import: ctx.acting_organisation().is_none(),
+        layout: PageLayout::new(ctx),
+        tasks: read_draft_tasks(&form)?,
+        form,
+        places,
+    }))
 }
 
 /// The draft after `earlier` is whole years later, and leaves out the tasks that ended there.

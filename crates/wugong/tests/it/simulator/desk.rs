@@ -211,7 +211,7 @@ fn gives_way(run: &Run, duty: &Duty) -> bool {
 
 fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
     let kind = duty.kind.as_str();
-    let Ending { routes, sentences, earlier_duties, has_own_day } = find_ending(duty.kind);
+    let Ending { routes, sentences, earlier_duties, has_own_day, choice } = find_ending(duty.kind);
     let list_open = |run: &Run| Vec::from_iter(list_duties(run).into_iter().filter(|open| open.kind == duty.kind));
     let before = list_open(run);
 
@@ -245,7 +245,7 @@ fn attempt(run: &mut Run, duty: &Duty, seed: u64) -> DutyOutcome {
         };
         errand.sent.push(name_form(&offer));
 
-        match run.send(&errand.actor, &offer, seed) {
+        match run.send_choosing(&errand.actor, &offer, choice, seed) {
             Outcome::Taken(page) => landing = page.map(|page| *page),
             Outcome::Unfilled(errors) => unfilled = Some(format!("{}: {errors}", offer.route)),
             Outcome::DeadEnd { .. } => return DutyOutcome::Stuck,

@@ -12,15 +12,21 @@ pub struct Ending {
     pub earlier_duties: &'static [PendingTaskKind],
     /// Its first forms can be sent early, but its last only on its day.
     pub has_own_day: bool,
+    /// A field, with the choices that end it. The stories may have chosen otherwise.
+    pub choice: Option<(&'static str, &'static [&'static str])>,
 }
 
 const fn by(routes: &'static [&'static str]) -> Ending {
-    Ending { routes, sentences: &[], earlier_duties: &[], has_own_day: false }
+    Ending { routes, sentences: &[], earlier_duties: &[], has_own_day: false, choice: None }
 }
 
 impl Ending {
     const fn on_its_day(self) -> Self {
         Self { has_own_day: true, ..self }
+    }
+
+    const fn choosing(self, field: &'static str, values: &'static [&'static str]) -> Self {
+        Self { choice: Some((field, values)), ..self }
     }
 
     const fn or_says(self, sentences: &'static [&'static str]) -> Self {
@@ -91,7 +97,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::BillCheck => by(&["/bills/{id}/check"]),
         K::BillApprove => by(&["/bills/{id}/agreed", "/bills/{id}/resolution", "/bills/{id}/approve"]),
         K::BillMend => by(&["/bills/{id}/answer", "/bills/{id}/correct", "/bills/{id}/withdraw"]),
-        K::BillPay => by(&["/bills/{id}/pay"]).or_follows(&[K::DistributionPay]),
+        K::BillPay => by(&["/bills/{id}/pay"]).or_follows(&[K::DistributionPay, K::DistributionDispute]),
         K::BillHand => by(&["/cashbooks/{id}/bundles"]),
         K::BillTake => by(&["/bills/{id}/take"]),
         K::PollCheck => by(&["/polls/{id}/check"]),
@@ -165,7 +171,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
             by(&["/ideas/{id}/option", "/meetings/new"]).or_follows(&[K::MeetingCall, K::MeetingKeep])
         }
         K::PetitionCheck => by(&["/ideas/{id}/signatures"]),
-        K::StatementConfirm => by(&["/conversations/{id}/refusals"]),
+        K::StatementConfirm => by(&["/conversations/{id}/refusals"; 5]),
         K::FindingAnswer => by(&["/m/{number}/findings/{id}", "/panels/{id}/advice/{point}"]),
         K::OfferAnswer => by(&["/offers/own"]),
         K::OfferAgreed => by(&["/offers/{id}"]),
@@ -175,7 +181,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::SurveyWords => by(&["/surveys/{id}/words"]),
         K::AttachmentRead => by(&["/announcements/{id}/files"]),
         K::ReporterName => by(&["/cashbooks/{id}/reporter"]),
-        K::PostFill => by(&["/standings"]),
+        K::PostFill => by(&["/standings"]).choosing("post", &["committee", "township"]),
         K::HandOverSign => by(&["/hand-overs"]),
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
         K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(&[
@@ -188,9 +194,13 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
         K::ContractEnd => by(&["/projects/{id}/tender/end"]),
         K::PaymentsRule => by(&["/r/{id}/payments"]).or_says(&["ruling-hold"]),
-        K::RestReturn => {
-            by(&["/projects/{id}/rest", "/levies/{id}/keep", "/projects/{id}/bridge/repay", "/cashbooks/{id}/enter"])
-        }
+        K::RestReturn => by(&[
+            "/projects/{id}/rest",
+            "/levies/{id}/keep",
+            "/projects/{id}/bridge/repay",
+            "/cashbooks/{id}/projects",
+            "/cashbooks/{id}/enter",
+        ]),
         K::SurveyCheck => by(&["/surveys/{id}/retype"]),
         K::DepartureConfirm => by(&["/departures", "/held-access"]),
         K::OperatingMend => by(&["/operator/mended"]),

@@ -125,6 +125,7 @@ struct TitlesCarryTheirGround {
 
 /// Pages by the beginning of their route, each with its reason.
 const WITHOUT_GROUND: &[(&str, &str)] = &[
+    ("/annual-reports/{id}", "a report gives each project's state on the day on which it was counted"),
     ("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true"),
     ("/talks/{id}", "a talk shows the points that were raised, which a motion may have repeated"),
 ];
@@ -160,7 +161,9 @@ impl Rule for TitlesCarryTheirGround {
             && !GROUND_WORDS.iter().any(|word| text.contains(word))
         {
             let kind = format!("a title is printed without its fallen ground: {route}");
-            run.report(kind, format!("{} opens {}: {title}", actor.name, page.path));
+            let before: Vec<_> = text.split(title).next().unwrap().chars().rev().take(30).collect();
+            let before = String::from_iter(before.into_iter().rev());
+            run.report(kind, format!("{} opens {}: {before}{title}", actor.name, page.path));
         }
     }
 }
@@ -219,7 +222,7 @@ const STRANDED: [(&str, &str); 6] = [
     ("an unpaid bill has no duty",
         "SELECT id FROM bill WHERE state IN ('signing', 'returned', 'approved') AND id NOT IN (SELECT noun_id FROM duty)"),
     ("a matter neither ends nor waits",
-        "SELECT id FROM matter m WHERE number IS NOT NULL AND merged_into IS NULL
+        "SELECT id FROM matter m WHERE number IS NOT NULL AND merged_into IS NULL AND outcome IS NULL
              AND NOT EXISTS (SELECT 1 FROM project WHERE matter_id = m.id AND state = 'stopped')
              AND (plan <> 'sorted' OR EXISTS (SELECT 1 FROM need WHERE matter_id = m.id AND state = 'sorted'))
              AND build <> 'done' AND (build = 'open' OR plan NOT IN ('answered', 'closed'))

@@ -15,6 +15,18 @@ use std::rc::Rc;
 
 const ATTEMPTS_PER_FILLING: usize = 6;
 
+/// The refusals that no page need foresee, each with its reason.
+const UNFORESEEN: &[(&str, &str)] = &[
+    ("refusal-cash-purse-short", "a smaller sum or the next receipt lifts it"),
+    ("refusal-cash-cell-short", "a smaller sum or the next receipt lifts it"),
+    ("refusal-consent-other-errand", "it tells a helper to ask the resident, which is the way on"),
+    ("refusal-other-sign-in", "it names the sign-in that may change the row, which is the way on"),
+];
+
+fn is_unforeseen(key: &str) -> bool {
+    UNFORESEEN.iter().any(|(own, _)| *own == key)
+}
+
 #[derive(Clone)]
 pub struct Actor {
     pub name: String,
@@ -76,7 +88,7 @@ fn list_obstacles(form: &Form, answer: &Page) -> Vec<String> {
         }
     }
 
-    refusals.retain(|shown| shown.kind != RefusalKind::Invalid);
+    refusals.retain(|shown| shown.kind != RefusalKind::Invalid && !is_unforeseen(&shown.key));
     let mut causes: Vec<_> = refusals.into_iter().map(|shown| shown.key).collect();
     // A 401 leads through the sign-in and back.
     if answer.refusals.is_empty() && matches!(answer.status.as_u16(), 400 | 403..=409) {
@@ -143,7 +155,9 @@ impl Run {
         }
 
         let lacks_fonts = status == 503 && self.says(&page, "error-no-font-title");
-        if (status >= 500 && !lacks_fonts) || (source.is_some() && matches!(status, 400 | 403..=409)) {
+        let is_refused =
+            matches!(status, 400 | 403..=409) && !page.refusals.iter().any(|shown| is_unforeseen(&shown.key));
+        if (status >= 500 && !lacks_fonts) || (source.is_some() && is_refused) {
             let kind = format!(
                 "{} leads to {}, which answers {status}",
                 source.unwrap_or("an address"),
@@ -166,6 +180,16 @@ impl Run {
 
     /// Sends a form with the values that the stories gave it.
     pub fn send(&mut self, actor: &Actor, offer: &Offer, seed: u64) -> Outcome {
+        self.send_choosing(actor, offer, None, seed)
+    }
+
+    pub fn send_choosing(
+        &mut self,
+        actor: &Actor,
+        offer: &Offer,
+        choice: Option<(&str, &[&str])>,
+        seed: u64,
+    ) -> Outcome {
         let mut entries = index::list_entries(offer.route);
         entries.sort_by_key(|entry| draw(seed, &entry.start.story));
         let mut fillings: Vec<_> =
@@ -179,6 +203,9 @@ impl Run {
         fillings[0].answers.0.retain(|name, _| !is_suggested(name));
         for filling in &mut fillings {
             filling.count_everybody(&offer.form);
+            filling.answers.0.extend(
+                choice.map(|(field, values)| (field.to_owned(), values.iter().map(ToString::to_string).collect())),
+            );
         }
         let outcome = self.submit(actor, offer, fillings, seed);
         self.judge(actor, offer, &outcome);
