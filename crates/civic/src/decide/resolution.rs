@@ -223,7 +223,9 @@ pub fn revert_matter_decision(matter: &Matter) -> Result<Matter, MatterRefusal> 
         DecisionStageState::Decided | DecisionStageState::Posted => {
             matter.advance_to_state(DecisionStageState::Deliberated)
         }
-        DecisionStageState::Disclosed => matter.advance_to_state(DecisionStageState::Topic),
+        DecisionStageState::Disclosed | DecisionStageState::Closed => {
+            matter.advance_to_state(DecisionStageState::Topic)
+        }
         _ => Ok(matter.clone()),
     }
 }
@@ -510,10 +512,14 @@ mod tests {
 
     #[test]
     fn a_decision_that_does_not_hold_leaves_its_matter_open_for_another_meeting() {
-        use DecisionStageState::{Decided, Deliberated, Disclosed, Posted, Topic};
-        for (from, to) in
-            [(Decided, Deliberated), (Posted, Deliberated), (Disclosed, Topic), (Deliberated, Deliberated)]
-        {
+        use DecisionStageState::{Closed, Decided, Deliberated, Disclosed, Posted, Topic};
+        for (from, to) in [
+            (Decided, Deliberated),
+            (Posted, Deliberated),
+            (Disclosed, Topic),
+            (Closed, Topic),
+            (Deliberated, Deliberated),
+        ] {
             assert_eq!(revert_matter_decision(&matter(from)).unwrap().plan, to, "{from:?}");
         }
     }
