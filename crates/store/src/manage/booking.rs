@@ -112,6 +112,13 @@ pub fn delete(tx: &mut Tx<'_>, id: BookingId) -> Result<()> {
     if deleted == 1 { Ok(()) } else { Err(crate::Error::Clash) }
 }
 
+/// Frees the coming bookings of somebody who has left the roll. A key that is out must still come back.
+pub(crate) fn free_bookings(tx: &mut Tx<'_>, resident: ResidentId, now: Timestamp) -> Result<()> {
+    let sql =
+        sql!("DELETE FROM booking WHERE county_id = $1 AND resident_id = $2 AND state <> 'key_out' AND until_at > $3");
+    tx.execute(sql, args![resident, now]).map(drop)
+}
+
 /// Deletes a resident's bookings. A booking whose key has not been returned is only anonymised, so that staff still see
 /// that the key is missing.
 pub fn erase_by_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<()> {

@@ -321,6 +321,12 @@ pub fn delete_sign_up(tx: &mut Tx<'_>, id: SignUpId) -> Result<()> {
     if deleted == 1 { Ok(()) } else { Err(crate::Error::Clash) }
 }
 
+/// Frees the turns of somebody who has left the roll, unless they are over.
+pub(crate) fn free_turns(tx: &mut Tx<'_>, resident: ResidentId, today: Day) -> Result<()> {
+    let sql = sql!("DELETE FROM sign_up WHERE county_id = $1 AND resident_id = $2 AND until_on >= $3");
+    tx.execute(sql, args![resident, today]).map(drop)
+}
+
 /// Deletes all sign-ups of a resident who asked to be erased.
 pub fn erase_by_resident(tx: &mut Tx<'_>, resident: ResidentId) -> Result<()> {
     tx.execute(sql!("DELETE FROM sign_up WHERE county_id = $1 AND resident_id = $2"), args![resident])?;

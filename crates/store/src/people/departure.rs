@@ -197,6 +197,11 @@ pub fn confirm(uow: &mut UnitOfWork<'_, '_>, one: &Departure) -> Result<()> {
         }
     }
 
+    if matches!(one.kind, DepartureKind::Died | DepartureKind::Removed) {
+        crate::manage::roster::free_turns(uow.tx, one.resident, uow.today)?;
+        crate::manage::booking::free_bookings(uow.tx, one.resident, uow.now)?;
+    }
+
     save(uow.tx, &Departure { is_confirmed: true, ..one.clone() })?;
     record_step(uow, one.resident, AuditVerb::Confirm)
 }

@@ -174,3 +174,30 @@ fn a_member_can_dispute_the_end_of_his_membership() {
         assert_eq!(list_open_kinds(town, who), [MembershipKind::Villager]);
     });
 }
+
+#[test]
+fn a_confirmed_death_frees_the_coming_turns_and_bookings() {
+    on_both(|town| {
+        let (keeper, facility) = crate::manage::old(town);
+        let roster = crate::manage::roster(town, &keeper, &facility, "1");
+        let offer = keeper.get(&format!("{facility}/bookable")).form_ending("/bookable");
+        let room = offer.set("name", "议事室").set("keeper", "理事会").set("contact", "村部").send().is(303);
+        let room = room.location().split('?').next().unwrap();
+
+        let resident = settle_member(town);
+        let visitor = town.resident(resident);
+        crate::manage::turn(&visitor.get(&roster), "/take").send().is(303);
+        let booking = visitor.get(room).form_ending("/book").set("day", "2026-04-20");
+        booking.set("from", "14:00").set("until", "16:00").send().is(303);
+
+        let count = |sql| crate::survey::ids(town, sql).len();
+        let held = || {
+            ["SELECT id FROM sign_up WHERE county_id = $1", "SELECT id FROM booking WHERE county_id = $1"].map(count)
+        };
+        leave(town, resident, "died");
+        assert_eq!(held(), [1, 1], "one officer's word frees nothing");
+
+        decide_departures(town, "confirm");
+        assert_eq!(held(), [0, 0]);
+    });
+}
