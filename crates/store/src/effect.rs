@@ -68,7 +68,7 @@ pub(crate) fn load_progress_for(
 
     let mut defects = Vec::new();
     for project in &projects {
-        defects.extend(load_if(asks(&[C::Mended]), || acceptance::list_defects(tx, project.id))?);
+        defects.extend(load_if(asks(&[C::Mended]), || acceptance::list_standing_defects(tx, project.id))?);
     }
 
     Ok(MatterProgress {

@@ -215,6 +215,18 @@ pub fn list_defects(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Defect>> 
     )
 }
 
+/// Leaves out the defects of a refused acceptance, which nobody can mend.
+pub fn list_standing_defects(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<Defect>> {
+    tx.fetch_whole(
+        sql!(
+            Defect,
+            "SELECT {d} FROM defect d JOIN acceptance a ON a.county_id = d.county_id AND a.id = d.acceptance_id
+             WHERE d.county_id = $1 AND d.project_id = $2 AND a.state <> 'refused' ORDER BY d.acceptance_id, d.position LIMIT 10000"
+        ),
+        args![project],
+    )
+}
+
 pub(super) fn refresh_defect_tasks(tx: &mut Tx<'_>, project: ProjectId) -> Result<()> {
     let ids =
         sql!("SELECT id FROM defect WHERE county_id = $1 AND project_id = $2 AND state <> 'rechecked' LIMIT 10000");
