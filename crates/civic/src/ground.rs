@@ -29,6 +29,10 @@ impl Ground {
         matches!(self, Self::Holds)
     }
 
+    pub const fn check_holds(self) -> Result<(), GroundRefusal> {
+        if self.holds() { Ok(()) } else { Err(GroundRefusal::Fallen { state: self }) }
+    }
+
     pub const fn is_overturned(self) -> bool {
         matches!(self, Self::Overturned)
     }
@@ -59,10 +63,7 @@ pub trait Grounded: Sized {
     fn ground(&self) -> Ground;
 
     fn in_force(&self) -> Result<InForce<'_, Self>, GroundRefusal> {
-        match self.ground() {
-            Ground::Holds => Ok(InForce(self)),
-            state => Err(GroundRefusal::Fallen { state }),
-        }
+        self.ground().check_holds().map(|()| InForce(self))
     }
 }
 
@@ -94,6 +95,11 @@ impl Grounded for Levy {
     fn ground(&self) -> Ground {
         self.ground
     }
+}
+
+/// A meeting's decision has fallen once all its resolutions have. A talk has none.
+pub fn derive_for_meeting(resolutions: &[Resolution]) -> Ground {
+    resolutions.iter().map(|resolution| resolution.ground).min().unwrap_or(Ground::Holds)
 }
 
 /// The facts of one matter from which its grounds follow.

@@ -248,6 +248,19 @@ pub fn mark_decided(uow: &mut UnitOfWork<'_, '_>, made: &Resolution) -> Result<(
     Ok(())
 }
 
+/// Whether what a meeting decided on a matter still holds.
+pub fn find_ground_of_meeting(
+    tx: &mut Tx<'_>,
+    meeting: MeetingId,
+    matter: Option<MatterId>,
+) -> Result<civic::ground::Ground> {
+    let mut resolutions = list_by_meeting(tx, meeting)?;
+    if resolutions.iter().any(|resolution| Some(resolution.matter) == matter) {
+        resolutions.retain(|resolution| Some(resolution.matter) == matter);
+    }
+    Ok(civic::ground::derive_for_meeting(&resolutions))
+}
+
 /// Sends a matter and its topics back to a meeting.
 pub(super) fn reopen_if_none_stands(uow: &mut UnitOfWork<'_, '_>, id: MatterId) -> Result<()> {
     let living = crate::lifecycle::matter::get_following_merge(uow.tx, id)?;

@@ -124,7 +124,7 @@ pub(super) async fn show_new_plan_form(ctx: RequestContext, Path(number): Path<S
     let form = FormState::empty(&ctx.app)
         .with_value("place", case.matter.place.to_string())
         .with_value("proposer", "committee");
-    let form = match projects.last().map(|one| &one.plan) {
+    let form = match projects.iter().rfind(|project| project.ground.holds()).map(|project| &project.plan) {
         Some(plan) => form
             .with_replaced_value("title", &plan.bare_title)
             .with_value("nature", plan.nature.as_str())

@@ -174,7 +174,7 @@ async fn list_targets(ctx: &RequestContext, form: &FormState) -> Result<(Options
         .map(|one| one.matter);
         Ok(projects
             .chain(
-                matters.filter(accepts_supporters).filter_map(|one| {
+                matters.filter(|matter| accepts_supporters(matter) && matter.ground.holds()).filter_map(|one| {
                     Some((format!("matter:{}", one.id), w.t1("want-for-matter", "title", one.title?)))
                 }),
             )
@@ -198,7 +198,11 @@ fn create_want(uow: &mut UnitOfWork<'_, '_>, target: &str, terms: (Trade, i64, D
             let one = uow.get(BaseId::from(id))?;
             Ok(Resource { base: Some(one.id), organisation: Some(one.host), ..create(one.place)? })
         }
-        _ => Ok(Resource { matter: Some(id.into()), ..create(uow.get(MatterId::from(id))?.place)? }),
+        _ => {
+            let matter = uow.get(MatterId::from(id))?;
+            matter.ground.check_holds().refuse()?;
+            Ok(Resource { matter: Some(matter.id), ..create(matter.place)? })
+        }
     }
 }
 

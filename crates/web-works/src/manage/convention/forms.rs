@@ -14,7 +14,10 @@ use civic::manage::convention::{
 use civic::manage::facility::FacilityStep;
 use civic::record::AuditVerb;
 use civic::steps::Steps;
+use civic::time::Day;
+use store::Tx;
 use store::decide::meeting;
+use store::decide::resolution::find_ground_of_meeting;
 use store::manage::convention;
 use web::parts::facility::FacilityData;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
@@ -36,13 +39,34 @@ struct ConventionFormPage {
     obstacles: Vec<String>,
 }
 
+/// A convention commits money and labour, so the decision of its meeting must hold.
+fn try_putting_in_force(
+    tx: &mut Tx<'_>,
+    draft: &UpkeepAgreement,
+    standing: &[UpkeepAgreement],
+    today: Day,
+) -> Result<UpkeepAgreement> {
+    let adopted = draft.terms.meeting.map(|id| tx.get(id)).transpose()?;
+    if let Some(meeting) = &adopted {
+        find_ground_of_meeting(tx, meeting.id, draft.matter)?.check_holds().refuse()?;
+    }
+    Ok(draft.put_in_force(adopted.as_ref(), standing, today)?)
+}
+
 async fn list_obstacles(ctx: &RequestContext, draft: UpkeepAgreement) -> Result<Vec<String>> {
     let today = ctx.today;
     let tried = ctx.read_transaction(move |tx| {
-        let adopted = draft.terms.meeting.map(|id| tx.get(id)).transpose()?;
-        Ok(draft.put_in_force(adopted.as_ref(), &convention::list_by_facility(tx, draft.facility)?, today))
+        let standing = convention::list_by_facility(tx, draft.facility)?;
+        try_putting_in_force(tx, &draft, &standing, today)
     });
-    Ok(tried.await?.err().iter().flatten().map(|why| ctx.locale().refusal_message(why, &today)).collect())
+
+    let refusals = match tried.await {
+        Ok(_) => Vec::new(),
+        Err(Error::Refused(refusal)) => vec![*refusal],
+        Err(Error::Faults(refusals)) => refusals,
+        Err(other) => return Err(other),
+    };
+    Ok(refusals.iter().map(|refusal| ctx.locale().refusal_message(refusal, &today)).collect())
 }
 
 /// Loads the closed meetings of the facility's matter.
@@ -243,9 +267,8 @@ pub(super) async fn activate_convention(
     let id = found.one.id;
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let draft = uow.get(id)?;
-        let adopted = draft.terms.meeting.map(|id| uow.get(id)).transpose()?;
         let standing = convention::list_by_facility(uow.tx, draft.facility)?;
-        let made = draft.put_in_force(adopted.as_ref(), &standing, uow.today)?;
+        let made = try_putting_in_force(uow.tx, &draft, &standing, uow.today)?;
         if let Some(before) = standing.iter().find(|other| other.allows(ConventionStep::Replace)) {
             uow.update(&before.mark_replaced(&made, uow.today).refuse()?, AuditVerb::End)?;
         }

@@ -5,13 +5,16 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::meeting::Meeting;
+use civic::ground::Ground;
 use civic::id::ConventionId;
 use civic::manage::convention::{ConventionStep, UpkeepAgreement, UpkeepAgreementState};
 use civic::manage::facility::FacilityStep;
 use civic::people::standing::{StaffRole, Visibility};
 use civic::steps::Steps;
 use civic::time::Day;
+use civic::title::Title;
 use pdf::document::{DocumentPart, PrintableDocument};
+use store::decide::resolution::find_ground_of_meeting;
 use store::manage::convention;
 use web::parts::facility::{self, FacilityData};
 use web::parts::matrix_permissions;
@@ -23,6 +26,8 @@ pub(super) struct ConventionData {
     pub(super) one: UpkeepAgreement,
     pub(super) loaded: FacilityData,
     pub(super) meeting: Option<Meeting>,
+    /// That of the meeting's decision.
+    ground: Ground,
     /// All conventions of the facility, newest first.
     pub(super) all: Vec<UpkeepAgreement>,
 }
@@ -37,8 +42,9 @@ pub(super) async fn load_authorised_convention(
     let read = ctx.read_transaction(move |tx| {
         let one = tx.get(id)?;
         let meeting = one.terms.meeting.map(|id| tx.get(id)).transpose()?;
+        let ground = one.terms.meeting.map_or(Ok(Ground::Holds), |id| find_ground_of_meeting(tx, id, one.matter))?;
         let all = convention::list_by_facility(tx, one.facility)?;
-        Ok(ConventionData { loaded: facility::load_facility_data_by_id(tx, one.facility)?, one, meeting, all })
+        Ok(ConventionData { ground, loaded: facility::load_facility_data_by_id(tx, one.facility)?, one, meeting, all })
     });
     let found = read.await?;
     let visibility = if found.one.is_public() { Visibility::Public } else { Visibility::Draft };
@@ -84,7 +90,10 @@ fn describe_adoption(found: &ConventionData, w: &Locale, today: Day) -> (String,
     match (&found.meeting, &found.one.terms.agreed_by) {
         (Some(one), _) => {
             let path = if one.sort.deciding_body().is_some() { "meetings" } else { "talks" };
-            (describe_meeting(one, w, today), Some(format!("/{path}/{}", one.id)))
+            (
+                w.format_title(&Title::new(describe_meeting(one, w, today), found.ground)),
+                Some(format!("/{path}/{}", one.id)),
+            )
         }
         (None, Some(who)) => (who.clone(), None),
         (None, None) => (w.t("convention-nobody-yet"), None),
