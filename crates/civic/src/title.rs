@@ -7,6 +7,7 @@ use crate::decide::promise::{Promise, PromiseState};
 use crate::decide::resolution::Resolution;
 use crate::ground::Ground;
 use crate::lifecycle::matter::Matter;
+use crate::lifecycle::result::{MatterResult, Outcome};
 
 /// It has no `Display`: `Locale::format_title` prints it, and adds a ground that has fallen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,6 +47,13 @@ impl Titled for Title {
 impl Titled for Project {
     fn to_title(&self) -> Title {
         Title::new(&self.plan.bare_title, self.ground)
+    }
+}
+
+impl Titled for MatterResult {
+    /// A failure says so by itself.
+    fn to_title(&self) -> Title {
+        Title::new(self.name(), if self.outcome == Outcome::Done { self.matter.ground } else { Ground::Holds })
     }
 }
 

@@ -100,7 +100,7 @@ pub(crate) async fn one_cashbook(ctx: RequestContext, Path(id): Path<String>) ->
         kind: named.purse.earmark.kind().as_str().to_owned(),
         balance_fen: now.fund_balance(named.purse.id).as_i64(),
         held_fen: now.reserved_amount(named.purse.id).as_i64(),
-        title: named.title,
+        title: named.title.map(|title| title.bare),
     });
     json_response(&Cashbook {
         book: cashbook_to_json(

@@ -5,8 +5,10 @@ use crate::Locale;
 use civic::cash::Month;
 use civic::cash::movement::{CashCategory, Movement, MovementCauseKind};
 use civic::cash::till::Till;
+use civic::ground::Ground;
 use civic::id::CashbookId;
 use civic::people::vocabulary::Vocabulary;
+use civic::title::Title;
 use civic::token::StrEnum;
 use store::cash::purse::FundWithTitle;
 use table::Table;
@@ -16,11 +18,17 @@ pub fn cashbook_href(book: CashbookId) -> String {
     format!("/cashbooks/{book}")
 }
 
-/// The display name of a fund (purse): its purpose, with its project or facility.
+/// A fund's name on pages, which says when its project has fallen.
 pub fn fund_display_name(w: &Locale, named: &FundWithTitle) -> String {
+    let ground = named.title.as_ref().map_or(Ground::Holds, |title| title.ground);
+    w.format_title(&Title::new(fund_table_name(w, named), ground))
+}
+
+/// A fund's name in tables, which are imported and compared by it: its purpose, with its project or facility.
+pub fn fund_table_name(w: &Locale, named: &FundWithTitle) -> String {
     let kind = w.t(&named.purse.earmark.kind().key());
     match &named.title {
-        Some(title) => w.t2("cash-purse-name", "title", title.clone(), "kind", kind),
+        Some(title) => w.t2("cash-purse-name", "title", &title.bare, "kind", kind),
         None => kind,
     }
 }
@@ -34,7 +42,7 @@ const FORMER_FUND_NAMES: [(&str, &str); 5] = [
     ("管护经费", "管护用"),
 ];
 
-/// Replaces a former name at the end of a table's cell, where `fund_display_name` puts it.
+/// Replaces a former name at the end of a table's cell, where `fund_table_name` puts it.
 fn renew_fund_name(cell: &str) -> Option<String> {
     FORMER_FUND_NAMES.iter().find_map(|(name, former)| {
         let former =

@@ -34,13 +34,13 @@ impl Entity for Purse {
 pub struct FundWithTitle {
     pub purse: Purse,
     /// The project's title or the facility's name; `None` if the fund has neither, or the project is still a draft.
-    pub title: Option<String>,
+    pub title: Option<civic::title::Title>,
 }
 
 impl FromRow for FundWithTitle {
     const TABLE: &'static str = "purse";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { purse: Purse::from_row(row)?, title: row.get()? })
+        Ok(Self { purse: Purse::from_row(row)?, title: row.get_title_or_none()? })
     }
 }
 
@@ -66,7 +66,7 @@ pub fn list_by_book(tx: &mut Tx<'_>, book: CashbookId) -> Result<Vec<FundWithTit
     tx.fetch_whole(
         sql!(
             Purse,
-            "SELECT {u}, COALESCE(p.title, f.name) FROM purse u
+            "SELECT {u}, COALESCE(p.title, f.name), p.ground FROM purse u
              LEFT JOIN project p ON p.county_id = u.county_id AND p.id = u.project_id AND p.published_on IS NOT NULL
              LEFT JOIN facility f ON f.county_id = u.county_id AND f.id = u.facility_id
              WHERE u.county_id = $1 AND u.cashbook_id = $2 ORDER BY u.id LIMIT 5000"
@@ -88,7 +88,7 @@ pub fn list_by_place(tx: &mut Tx<'_>, book: CashbookId, place: civic::id::PlaceI
     tx.fetch_all(
         sql!(
             Purse,
-            "SELECT {u}, COALESCE(p.title, f.name) FROM purse u
+            "SELECT {u}, COALESCE(p.title, f.name), p.ground FROM purse u
              LEFT JOIN project p ON p.county_id = u.county_id AND p.id = u.project_id AND p.published_on IS NOT NULL
              LEFT JOIN facility f ON f.county_id = u.county_id AND f.id = u.facility_id
              WHERE u.county_id = $1 AND u.cashbook_id = $2 AND COALESCE(p.place_id, f.place_id) = $3 ORDER BY u.id LIMIT 5000"

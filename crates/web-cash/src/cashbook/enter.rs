@@ -17,6 +17,7 @@ use civic::id::{FacilityId, ProjectId, PurseId, TillId};
 use civic::money::Fen;
 use civic::text;
 use civic::time::Day;
+use civic::title::{Title, Titled};
 use civic::token::StrEnum;
 use store::build::{final_account, project};
 use store::cash::purse::{self, FundWithTitle};
@@ -58,12 +59,12 @@ fn list_fund_choices(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<FundWithTit
         let inside = (served.contains(&(one.place, true)) && book.was_created_before_project(&one))
             || all.iter().any(|named| named.purse.earmark.project() == Some(one.id));
         if inside && one.state != ProjectState::Stopped {
-            more.push((FundPurpose::Public(Some(one.id)), Some(one.plan.bare_title)));
+            more.push((FundPurpose::Public(Some(one.id)), Some(one.to_title())));
         }
     }
     for row in facility::list_by_place(tx, village, None, None, None, PROJECTS_OR_FACILITIES_LOADED_MAX)? {
         if served.iter().any(|(place, _)| *place == row.facility.place) {
-            more.push((FundPurpose::Upkeep(row.facility.id), Some(row.facility.sheet.name)));
+            more.push((FundPurpose::Upkeep(row.facility.id), Some(Title::without_ground(row.facility.sheet.name))));
         }
     }
     more.retain(|(earmark, _)| all.iter().all(|named| named.purse.earmark != *earmark));

@@ -3,7 +3,7 @@
 use super::tables::{SHEET_ROWS_MAX, check_row_limit};
 use app::cash::export::labels::CashbookExportLabels;
 use app::cash::load::CashbookWithPlace;
-use app::cash::names::{account_display_name, cashbook_href, fund_display_name};
+use app::cash::names::{account_display_name, cashbook_href, fund_table_name};
 use app::table_errors::describe_row_errors;
 use app::{Error, Locale, Result};
 use axum::extract::Path;
@@ -82,7 +82,7 @@ impl JournalImport {
                 })
                 .collect(),
             purses: purses
-                .flat_map(|one| [&w, &other].map(|w| (one.purse.id, plain(&fund_display_name(w, one)))))
+                .flat_map(|one| [&w, &other].map(|w| (one.purse.id, plain(&fund_table_name(w, one)))))
                 .collect(),
             movements: self.load_candidate_movements(tx)?,
         };

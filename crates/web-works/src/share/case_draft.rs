@@ -27,7 +27,7 @@ fn tell_money(
 ) -> Result<Vec<String>> {
     let tell = |key, title: &str, money| w.t2(key, "title", title, "money", w.format_money(&money));
     let mut lines =
-        Vec::from_iter(result.and_then(|result| Some(tell("case-draft-spent", result.name(), result.cost?))));
+        Vec::from_iter(result.and_then(|result| Some(tell("case-draft-spent", &w.format_title(result), result.cost?))));
     if lines.is_empty() {
         let projects = project::list_by_matter(tx, matter.id)?;
         let public = projects.iter().filter(|project| project.is_public());

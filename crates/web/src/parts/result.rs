@@ -120,11 +120,9 @@ pub fn list_verdict_sentences(result: &MatterResult, w: &Locale) -> Vec<String> 
 }
 
 pub fn build_card(result: &MatterResult, photos: Option<&PhotoPair>, w: &Locale, today: Day) -> Card {
-    // A failure says so by itself.
-    let ground = if result.outcome == Outcome::Done { result.matter.ground } else { civic::ground::Ground::Holds };
     let (href, title) = match &result.case {
         Some(case) => (format!("/cases/{}", case.id), case.title.clone()),
-        None => (format!("/m/{}", result.number()), w.format_title(&civic::title::Title::new(result.name(), ground))),
+        None => (format!("/m/{}", result.number()), w.format_title(result)),
     };
 
     Card {

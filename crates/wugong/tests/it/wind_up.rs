@@ -426,3 +426,38 @@ fn a_whole_read_that_reaches_its_limit_is_an_error() {
         assert!(!read("SELECT name FROM place WHERE county_id = $1 LIMIT 2"));
     });
 }
+
+#[test]
+fn an_overturn_reaches_the_matters_wants_conventions_and_funds() {
+    on_both(|town| {
+        let (clerk, number, facility) = crate::manage::road(town);
+        let cash = cash::opened(town, "0");
+        let find_id = |sql| crate::survey::ids(town, sql)[0];
+        cash.put_in(
+            town,
+            FundPurpose::Public(Some(find_id("SELECT id FROM project WHERE county_id = $1").into())),
+            "500",
+        );
+
+        let meeting = find_id("SELECT meeting_id FROM resolution WHERE county_id = $1").to_string();
+        let terms = crate::manage::agreed(clerk.get(&format!("{facility}/convention")).form_ending("/convention"));
+        let draft = terms.set("meeting", &meeting).send().is(303);
+        let adoption = draft.follow().form_ending("/force");
+        let matter = format!("matter:{}", find_id("SELECT matter_id FROM project WHERE county_id = $1"));
+        let want = clerk.get("/offers/want").form("/offers/want").forge("target", &matter);
+
+        let posting = find_id("SELECT id FROM posting WHERE county_id = $1");
+        let slip = clerk.get(&format!("/postings/{posting}/object-for")).form_ending("/object-for");
+        slip.set("channel", "paper").set("received_on", "2026-04-14").set("text", "没有通知东头的人").send().is(303);
+        let answer = take_task(&clerk, "objection_answer")
+            .forms()
+            .into_iter()
+            .find(|form| form.action.starts_with("/objections/"));
+        answer.unwrap().set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
+
+        adoption.send().is(422).says("已失效");
+        want.set("trade", "wiring").set("units", "5").set("until", "2026-07-31").send().is(422);
+        clerk.get("/offers/want").hides(&number);
+        town.visitor().get(&cash.path()).says("上级专项资金（决议已失效）");
+    });
+}

@@ -1,7 +1,7 @@
 //! The names of a cash book's accounts (tills), funds (purses) and projects in one language.
 
 use crate::cash::load::{CashbookWithPlace, load_cashbook_with_place};
-use crate::cash::names::{account_display_name, fund_display_name};
+use crate::cash::names::{account_display_name, fund_table_name};
 use crate::{Locale, Result};
 use civic::cash::movement::AccountFundPair;
 use civic::cash::period::Period;
@@ -44,7 +44,7 @@ impl CashbookExportLabels {
     }
 
     pub fn fund_label(&self, id: PurseId) -> String {
-        self.purses.get(&id).map(|one| fund_display_name(&self.w, one)).unwrap_or_default()
+        self.purses.get(&id).map(|one| fund_table_name(&self.w, one)).unwrap_or_default()
     }
 
     /// The names of a cell's account (till) and fund (purse); both empty for `None`.

@@ -3,7 +3,7 @@
 
 use super::monthly_statement_url;
 use crate::cash::load::CashbookWithPlace;
-use crate::cash::names::{fund_display_name, month_name, movement_title};
+use crate::cash::names::{fund_table_name, month_name, movement_title};
 use crate::cash::slots::{MovementSourceDocument, load_movement_source_documents};
 use crate::list_limits::truncate_to_page;
 use crate::{Error, Locale, Result};
@@ -98,7 +98,7 @@ pub fn load_monthly_statement(
 impl MonthlyStatementData {
     fn fund_label(&self, w: &Locale, end: Option<AccountFundPair>) -> String {
         let found = self.purses.iter().find(|(named, _)| Some(named.purse.id) == end.map(|cell| cell.purse));
-        found.map(|(named, _)| fund_display_name(w, named)).unwrap_or_default()
+        found.map(|(named, _)| fund_table_name(w, named)).unwrap_or_default()
     }
 
     /// Returns a line's title and the name of its fund (purse).
@@ -121,7 +121,7 @@ impl MonthlyStatementData {
     pub fn describe_fund_balances(&self, w: &Locale) -> String {
         let left = self.purses.iter().filter(|(_, sum)| *sum != Fen::default());
         let parts: Vec<String> = left
-            .map(|(named, sum)| w.t2("month-purse", "name", fund_display_name(w, named), "money", w.format_money(sum)))
+            .map(|(named, sum)| w.t2("month-purse", "name", fund_table_name(w, named), "money", w.format_money(sum)))
             .collect();
         w.join_list(&parts.iter().map(String::as_str).collect::<Vec<_>>())
     }
