@@ -30,7 +30,9 @@ macro_rules! staffed {
 macro_rules! listed {
     ($more:expr, $rows:expr, $end:expr) => {
         concat!(
-            "SELECT w.noun_id, w.kind, w.audience, w.post, w.page_id, NULLIF(w.due_on, '9999-12-31'), w.since_on, w.title,
+            "SELECT w.noun_id, w.kind, w.audience,
+                CASE WHEN w.kind = 'promise_keep' AND w.whom_id IS NOT NULL THEN (SELECT p.post FROM promise p WHERE p.county_id = $1 AND p.id = w.noun_id)
+                    ELSE w.post END, w.page_id, NULLIF(w.due_on, '9999-12-31'), w.since_on, w.title,
                 (SELECT j.ground FROM project j WHERE j.county_id = $1 AND j.id = w.page_id AND j.title = w.title), w.about, w.amount_fen,
                 w.urgent, w.barred_id,
                 CASE WHEN w.noun IN ('need', 'inspection', 'survey') THEN (SELECT g.name FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id
