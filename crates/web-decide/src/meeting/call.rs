@@ -292,7 +292,7 @@ async fn build_call_meeting_page(
         off: ground.off,
         title: ground.title,
         about: ground.about,
-        choices: if ground.fresh { views } else { Vec::new() },
+        choices: views,
         fresh: ground.fresh,
         on_paper: ground.on_paper,
         conveners: conveners.into_iter().map(|who| (who.as_str().to_owned(), w.enum_label(who))).collect(),
@@ -634,6 +634,23 @@ fn list_current_body_choice(loaded: &MeetingData) -> Result<Vec<DecidingBodyChoi
         .collect())
 }
 
+/// The answers about who decides a matter can have changed since its meeting was drafted.
+async fn find_unfit_body(ctx: &RequestContext, loaded: &MeetingData) -> Result<Option<String>> {
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let undated = Meeting { held_on: None, ..loaded.meeting.clone() };
+    let path = loaded.place_path();
+    let today = ctx.today;
+
+    let check = move |tx: &mut Tx<'_>| {
+        let in_force = rules.rules_in_force_at(&path, today);
+        undated
+            .matters
+            .iter()
+            .try_for_each(|id| app::decide::competence::check_body_may_decide_matter(tx, &in_force, &undated, *id))
+    };
+    super::load::describe_obstacle(ctx, check).await
+}
+
 /// Shows the form that calls an existing meeting again after it failed or was postponed. A new date needs a full new
 /// notice.
 pub(super) async fn show_call_again_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -670,7 +687,11 @@ pub(super) async fn show_call_again_form(ctx: RequestContext, Path(id): Path<Str
             .with_value("channels", NoticeChannel::Board.as_str())
             .with_value("agenda", whole(w.t1("call-agenda-usual", "title", loaded.title()))),
     };
-    let choices = list_current_body_choice(&loaded)?;
+
+    let mut choices = list_current_body_choice(&loaded)?;
+    if let Some(obstacle) = find_unfit_body(&ctx, &loaded).await? {
+        choices.iter_mut().for_each(|choice| choice.why = Err(obstacle.clone()));
+    }
     build_call_meeting_page(&ctx, build_call_again_context(&w, &loaded, &choices), form).await?.render_ok()
 }
 

@@ -61,6 +61,8 @@ struct NewResolutionData {
     matter: Matter,
     ancestors: Vec<Place>,
     ready: Vec<MotionAwaitingResolution>,
+    /// Why the only passed motion can get no resolution.
+    obstacle: Option<app::error::RefusalMessage>,
 }
 
 fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) -> Result<NewResolutionData> {
@@ -78,7 +80,18 @@ fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) ->
         let gaps = list_missing_prior_steps(tx, rules, &matter, &held, counted_on)?;
         ready.push(MotionAwaitingResolution { motion: put, meeting: held, counted_on, gaps });
     }
-    Ok(NewResolutionData { matter, ancestors, ready })
+
+    let obstacle = match ready.as_slice() {
+        [only] => app::error::find_refusal(check_body_could_decide(
+            tx,
+            rules,
+            &matter,
+            (&only.meeting, &only.motion),
+            only.counted_on,
+        ))?,
+        _ => None,
+    };
+    Ok(NewResolutionData { matter, ancestors, ready, obstacle })
 }
 
 struct MissingPriorStepView {
@@ -96,6 +109,7 @@ struct NewResolutionPage {
     title: String,
     action: String,
     motions: Vec<(String, String)>,
+    obstacle: Option<String>,
     gaps: Vec<MissingPriorStepView>,
     prepare: String,
 }
@@ -121,6 +135,12 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
     NewResolutionPage {
         title: passed.matter.title.clone().unwrap_or_default(),
         action: format!("/m/{number}/resolve"),
+        // A refused form stays, with what was typed.
+        obstacle: passed
+            .obstacle
+            .as_ref()
+            .filter(|_| form.is_valid())
+            .map(|refusal| w.refusal_message(refusal, &ctx.today)),
         prepare: format!("/m/{number}/prepare"),
         motions,
         gaps: chosen
@@ -183,6 +203,23 @@ pub(super) struct ResolutionTerms {
     pub(super) effective_on: Option<Day>,
 }
 
+fn check_body_could_decide(
+    tx: &mut Tx<'_>,
+    rules: &Rules,
+    matter: &Matter,
+    (held, put): (&Meeting, &Motion),
+    counted_on: Day,
+) -> Result<()> {
+    let force = rules.rules_in_force_at(&place::ancestor_ids(tx, held.place)?, counted_on);
+
+    // A merger moves the matter to the successor, and does not undo the vote.
+    let place = if held.place == matter.place { held.place } else { place::get_answering(tx, held.place)? };
+    let inherited = Meeting { place, ..held.clone() };
+
+    let case = app::decide::competence::load_decidable_case(tx, &force, &inherited, matter.id)?;
+    case.map_or(Ok(()), |case| case.check_counted_category(put.item)).map_err(|refusal| Error::refused(&*refusal))
+}
+
 pub(super) fn save_resolution(
     uow: &mut UnitOfWork<'_, '_>,
     rules: &Rules,
@@ -194,14 +231,8 @@ pub(super) fn save_resolution(
     let matter = uow.get(living)?;
     let held = uow.get(put.meeting)?;
     let last = uow.get(put.count.ok_or(store::Error::Clash)?)?;
-    let force = rules.rules_in_force_at(&place::ancestor_ids(uow.tx, held.place)?, last.counted_on);
 
-    // A merger moves the matter to the successor, and does not undo the vote.
-    let place = if held.place == matter.place { held.place } else { place::get_answering(uow.tx, held.place)? };
-    let inherited = Meeting { place, ..held.clone() };
-    if let Some(case) = app::decide::competence::load_decidable_case(uow.tx, &force, &inherited, living)? {
-        case.check_counted_category(put.item).map_err(|refusal| Error::refused(&*refusal))?;
-    }
+    check_body_could_decide(uow.tx, rules, &matter, (&held, put), last.counted_on)?;
     let gaps = list_missing_prior_steps(uow.tx, rules, &matter, &held, last.counted_on)?;
     let voted = put.current_wording().to_owned();
     let sum = match_sum_to_vote(&voted, text.as_deref(), sum).refuse()?;

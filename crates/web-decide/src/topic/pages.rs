@@ -328,9 +328,10 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     });
     let topic_refusal = loaded.matter.advance_to_state(DecisionStageState::Topic).err().filter(|_| standing.is_none());
     let page = PrepareTopicPage {
-        topic_obstacle: topic_refusal
-            .map(|refusal| w.refusal_message(&refusal, &ctx.today))
-            .or_else(|| loaded.is_topic_locked.then(|| w.refusal_message(&RevisionRefusal::Voted, &ctx.today))),
+        topic_obstacle: topic_refusal.map(|refusal| w.refusal_message(&refusal, &ctx.today)).or_else(|| {
+            (loaded.is_topic_locked && topic_form.is_valid())
+                .then(|| w.refusal_message(&RevisionRefusal::Voted, &ctx.today))
+        }),
         others: others.collect(),
         authorisations: find_representatives(&loaded.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),

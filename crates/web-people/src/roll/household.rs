@@ -109,6 +109,8 @@ struct HouseholdPage {
     from: String,
     ended: Option<String>,
     keeps: bool,
+    /// Why it cannot end on any day.
+    end_obstacle: Option<String>,
     people: Vec<MemberView>,
 }
 
@@ -133,7 +135,12 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
             }
         })
         .collect();
+
+    let staying = home.members.iter().filter(|member| member.membership.until.is_none()).count();
+    let ended = home.household.end(ctx.today.max(home.household.from), staying.try_into().unwrap_or_default());
+
     HouseholdPage {
+        end_obstacle: ended.err().filter(|_| staying > 0).map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         layout: PageLayout::for_place(ctx, &home.ancestors),
         form,
         id: home.household.id.to_string(),

@@ -237,8 +237,9 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
         put(&who, &meeting);
         count(&who, &meeting, [3, 1, 0]).send().is(303);
 
+        let resolution = who.get(&format!("/m/{number}/resolve")).form_ending("/resolve").set("who_acts", "村委会");
         say_that_the_hamlet_owns_it(&who, &number);
-        refused(resolve(&who, &number), &["按一般的事算的票"]);
+        refused(resolution.send(), &["按一般的事算的票"]);
         let motion = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
         refused(motion.set("text", "出租").set("ballot_mode", "hands").send(), &["要提前10天通知"]);
     });
@@ -373,8 +374,10 @@ fn a_correction_stops_the_new_call_the_motion_and_the_resolution_of_the_wrong_bo
 
         let resolve =
             || who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "村委会");
+        let early = resolve();
         reach("village");
-        refused(resolve().send(), &wrong);
+        who.get(&format!("/m/{number}/resolve")).offers_no("/resolve").says(wrong[0]);
+        refused(early.send(), &wrong);
         reach("hamlet");
         let late = questions(&who, &number).set("reach", "village").set("reason", "想改");
         resolve().send().is(303);
@@ -409,9 +412,8 @@ fn each_matter_of_a_meeting_is_checked_and_the_refusal_names_the_one_that_does_n
             let draft = draft.unwrap();
             let path = format!("/meetings/{}/call", draft.id);
             town.deed(move |deed| deed.insert(&draft, AuditVerb::Create));
-            let form = who.get(&path).ok().form_ending("/call").set("convener", "villagers_committee");
-            let sent = form.set("held_on", "2026-04-16").set("venue", "村部").send();
-            refused(sent, &[other.as_str(), &format!("要由他们的{lawful}定"), "依据：村民委员会组织法"]);
+            let page = who.get(&path).ok().offers_no("/call");
+            page.says(&other).says(&format!("要由他们的{lawful}定")).says("依据：村民委员会组织法");
         }
     });
 }

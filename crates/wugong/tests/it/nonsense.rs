@@ -53,7 +53,8 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 66] = [
+const LATER: [(&str, &str); 67] = [
+    ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
     ("/own-phone", "while a phone stays signed in: pressed in its story"),
     ("/announcements/{id}/files", "once an announcement has a file; nothing is typed"),

@@ -32,6 +32,7 @@ struct ManageSurveyPage {
     data: SurveyData,
     can_draw: bool,
     can_count: bool,
+    count_obstacle: Option<String>,
     surplus: i64,
     /// Why no paper can be entered now.
     shut: Option<String>,
@@ -68,6 +69,17 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormSt
         })
         .await?;
     ctx.set_access_log_subjects(found.iter().map(|one| one.id.uuid()));
+
+    let is_due = one.on(today).allows(SurveyStep::Count);
+    let waiting = if is_due {
+        ctx.read_transaction(move |tx| {
+            app::error::find_refusal(web::parts::pile::check_no_pending_scans(tx, id.uuid()))
+        })
+        .await?
+    } else {
+        None
+    };
+
     let areas =
         data.list_area_options().into_iter().zip(one.list_areas()).enumerate().map(|(at, ((_, name), area))| {
             ListItemLinkView {
@@ -84,7 +96,8 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormSt
         data: data.clone(),
         can_draw: one.on(today).check_step(SurveyStep::Answer) == Err(SurveyRefusal::NotDrawn),
         surplus: one.count_surplus_answers(&tally),
-        can_count: one.on(today).allows(SurveyStep::Count),
+        can_count: is_due && waiting.is_none(),
+        count_obstacle: waiting.map(|refusal| w.refusal_message(&refusal, &today)),
         shut: one
             .on(today)
             .check_step(SurveyStep::TypeSheets)
