@@ -118,8 +118,8 @@ fn choose_deciding_office(
     };
     let officers = list_role_holders(tx, &ancestors, &[StaffRole::Township, StaffRole::County], today)?;
     let local = [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator, StaffRole::Township];
-    let mut recused: BTreeSet<_> =
-        list_role_holders(tx, std::slice::from_ref(own), &local, today)?.into_iter().collect();
+    let concerned = ancestors.iter().take_while(|place| place.kind.level() == own.kind.level()).count();
+    let mut recused: BTreeSet<_> = list_role_holders(tx, &ancestors[..concerned], &local, today)?.into_iter().collect();
     recused.retain(|account| officers.contains(account));
     let mut to_county = to_county;
     for text in &texts {
@@ -128,7 +128,10 @@ fn choose_deciding_office(
             recused.extend(account);
         }
     }
-    let office = above.first().filter(|_| !to_county && recused.is_empty()).unwrap_or(root);
+
+    // A village that has ended stands below its successor, which decides nothing.
+    let higher = above.iter().find(|place| place.kind.level() != PlaceLevel::Village);
+    let office = higher.filter(|_| !to_county && recused.is_empty()).unwrap_or(root);
     // There is no office above the county. If all its officers are recused, lift the recusal so that somebody reads
     // the request.
     let county = list_role_holders(tx, std::slice::from_ref(root), &[StaffRole::County], today)?;
