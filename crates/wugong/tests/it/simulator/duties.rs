@@ -97,7 +97,9 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::BillCheck => by(&["/bills/{id}/check"]),
         K::BillApprove => by(&["/bills/{id}/agreed", "/bills/{id}/resolution", "/bills/{id}/approve"]),
         K::BillMend => by(&["/bills/{id}/answer", "/bills/{id}/correct", "/bills/{id}/withdraw"]),
-        K::BillPay => by(&["/bills/{id}/pay"]).or_follows(&[K::DistributionPay, K::DistributionDispute]),
+        K::BillPay => {
+            by(&["/bills/{id}/bank", "/bills/{id}/pay"]).or_follows(&[K::DistributionPay, K::DistributionDispute])
+        }
         K::BillHand => by(&["/cashbooks/{id}/bundles"]),
         K::BillTake => by(&["/bills/{id}/take"]),
         K::PollCheck => by(&["/polls/{id}/check"]),
@@ -141,7 +143,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::PollLot => by(&["/polls/{id}/lot"]),
         K::PanelList => by(&["/panels/{id}/lists", "/panels/{id}/put-off"]),
         K::PanelDraw => by(&["/panels/{id}/draw", "/panels/{id}/put-off"]),
-        K::StatementLook => by(&["/conversations/{id}/look"]),
+        K::StatementLook => by(&["/conversations/{id}/look"; 5]),
         K::MeetingCall => by(&["/meetings/{id}/call", "/talks/{id}/call"]),
         K::ConventionAdopt => by(&["/conventions/{id}/force"]),
         K::CasePublish => by(&["/m/{number}/case/publish"]),

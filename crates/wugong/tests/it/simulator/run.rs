@@ -19,6 +19,7 @@ const ATTEMPTS_PER_FILLING: usize = 6;
 const UNFORESEEN: &[(&str, &str)] = &[
     ("refusal-cash-purse-short", "a smaller sum or the next receipt lifts it"),
     ("refusal-cash-cell-short", "a smaller sum or the next receipt lifts it"),
+    ("refusal-bridge-borrowed", "a smaller sum or the next receipt lifts it"),
     ("refusal-consent-other-errand", "it tells a helper to ask the resident, which is the way on"),
     ("refusal-other-sign-in", "it names the sign-in that may change the row, which is the way on"),
 ];
