@@ -47,7 +47,7 @@ async fn load_for_keeper(ctx: &RequestContext, id: &str) -> Result<(PanelData, O
     let loaded = ctx.read_transaction(move |tx| Ok(load_panel(tx, id)?)).await?;
     if is_member(ctx, &loaded.panel).await? {
         let reader = ctx.with_checked_action(Action::JoinPanel);
-        reader.authorise(&loaded.place_path(), Visibility::Public)?;
+        reader.authorise(&loaded.list_current_places(), Visibility::Public)?;
         let one = loaded.panel.clone();
         ctx.read_transaction(move |tx| check_sign_in_predates_draw(tx, &reader, &one)).await?;
         return Ok((loaded, None, ctx.to_anonymous()));

@@ -9,6 +9,8 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::panel::{self as law, PanelForm, PanelRefusal, PanelStep, SEAT_COUNT_BOUNDS};
 use civic::evaluate::survey::SamplingFrame;
+use civic::id::PanelId;
+use civic::people::standing::Visibility;
 use civic::record::{Actor, AuditVerb};
 use civic::steps::Steps;
 use store::decide::panel;
@@ -110,10 +112,15 @@ pub(super) async fn volunteer_for_panel(ctx: RequestContext, Path(id): Path<Stri
 /// Withdraws the current resident from a panel, without asking why. Before the candidate lists are made, no record
 /// remains. After the draw, the next candidate gets the seat, and the audit log entry has no actor.
 pub(super) async fn leave_panel(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (loaded, _) = load_authorised_panel(&ctx, &id).await?;
-    let (own, today, who) = (loaded.panel.id, ctx.today, find_current_resident(&ctx).ok_or(Error::Forbidden)?);
+    let own = PanelId::parse(&id).ok_or(Error::NotFound)?;
+    let loaded = ctx.read_transaction(move |tx| Ok(super::load_panel(tx, own)?)).await?;
+    ctx.authorise(&loaded.list_current_places(), Visibility::Public)?;
+
+    let today = ctx.today;
+    let who = find_current_resident(&ctx).ok_or(Error::Forbidden)?;
     let reader = ctx.clone();
     ctx.read_transaction(move |tx| web::parts::sign_in_age::check_sign_in_may_change_setting(tx, &reader)).await?;
+
     if loaded.panel.on(today).allows(PanelStep::Replace) {
         return idempotent_write(&ctx, None, &form, move |uow| {
             let number = panel::find_volunteer(uow.tx, own, who)?.and_then(|one| one.number).unwrap_or(0);

@@ -66,6 +66,12 @@ impl PanelData {
     fn place_path(&self) -> Vec<PlaceId> {
         self.about.place_and_ancestor_ids()
     }
+
+    /// Volunteers and members stay on the panel when their hamlet merges, and then live at its successor.
+    fn list_current_places(&self) -> Vec<PlaceId> {
+        self.about.ancestors.iter().filter(|place| place.valid_until.is_none()).map(|place| place.id).collect()
+    }
+
     fn href(&self) -> String {
         format!("/panels/{}", self.panel.id)
     }
