@@ -200,7 +200,7 @@ fn resolve_evidence_links(known: &[ResolvedEvidence], wanted: &[EvidenceLink]) -
     let found = wanted.iter().filter_map(|to| known.iter().find(|one| one.to == *to));
     found
         .map(|one| Link {
-            title: one.title.clone(),
+            title: one.title.bare.clone(),
             href: match one.to {
                 EvidenceLink::Matter(_) => {
                     api_url("matters", one.matter.as_ref().map(|(number, ..)| number.as_str()).unwrap_or_default())

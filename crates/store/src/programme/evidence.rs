@@ -13,6 +13,7 @@ use civic::programme::evidence::EvidenceLink;
 use civic::public::SearchListingKind;
 use civic::stage::StageStates;
 use civic::time::Day;
+use civic::title::Title;
 use civic::token::StrEnum;
 use surveys::survey::SurveyTemplate;
 use uuid::Uuid;
@@ -25,7 +26,7 @@ const LINKS_PER_STATEMENT: usize = 40;
 pub struct ResolvedEvidence {
     pub to: EvidenceLink,
     /// The target's title. A meeting without one uses its first matter's.
-    pub title: String,
+    pub title: Title,
     /// For a matter: its public number and progress.
     pub matter: Option<(String, DecisionStageState, StageStates, Ground)>,
     /// The day of the record, or that on which a matter ended.
@@ -45,7 +46,7 @@ impl FromRow for MatterEvidenceRow {
         let (to, title) = (EvidenceLink::Matter(row.get()?), row.get::<Option<String>>()?.unwrap_or_default());
         Ok(Self(ResolvedEvidence {
             to,
-            title,
+            title: Title::without_ground(title),
             matter: Some((row.get()?, row.get_enum()?, read_stages(row)?, row.get_enum()?)),
             day: row.get()?,
             hit: None,
@@ -169,10 +170,14 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
 ), &batch)?);
     }
 
-    let resolve = |RowWithExtraColumn(hit, template): RowWithExtraColumn<SearchHit, Option<String>>| {
+    let (hits, templates): (Vec<_>, Vec<_>) =
+        hits.into_iter().map(|RowWithExtraColumn(hit, template)| (hit, template)).unzip();
+    let titles = crate::search::list_titles(tx, &hits)?;
+
+    let resolve = |((hit, template), title): ((SearchHit, Option<String>), Title)| {
         Some(ResolvedEvidence {
             to: EvidenceLink::from_listing(hit.kind, hit.id)?,
-            title: hit.title.clone(),
+            title,
             matter: None,
             day: Some(hit.day),
             hit: Some(hit),
@@ -180,11 +185,19 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
             kind_key: template.as_deref().and_then(SurveyTemplate::parse).map(StrEnum::key),
         })
     };
-    Ok(hits.into_iter().filter_map(resolve).collect())
+    Ok(hits.into_iter().zip(templates).zip(titles).filter_map(resolve).collect())
 }
 
 fn build_dated_evidence(to: EvidenceLink, title: Option<String>, day: Option<Day>) -> ResolvedEvidence {
-    ResolvedEvidence { to, title: title.unwrap_or_default(), matter: None, day, hit: None, deed: None, kind_key: None }
+    ResolvedEvidence {
+        to,
+        title: Title::without_ground(title.unwrap_or_default()),
+        matter: None,
+        day,
+        hit: None,
+        deed: None,
+        kind_key: None,
+    }
 }
 
 /// Splits the distinct ids into batches padded to equal length.

@@ -181,7 +181,8 @@ fn build_link_view(one: &ResolvedEvidence, w: &Locale, today: Day) -> EvidenceLi
         }
     };
     let is_unfinished_matter = one.matter.as_ref().is_some_and(|(_, _, stages, _)| stages.build != StageState::Done);
-    let title = one.deed.as_ref().map_or_else(|| one.title.clone(), |deed| app::people::deed::format_title(deed, w));
+    let title =
+        one.deed.as_ref().map_or_else(|| w.format_title(&one.title), |deed| app::people::deed::format_title(deed, w));
     EvidenceLinkView { to: one.to, is_unfinished_matter, href, title, text, met }
 }
 

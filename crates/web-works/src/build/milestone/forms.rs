@@ -68,7 +68,7 @@ fn build_milestone_page(ctx: &RequestContext, found: &MilestoneData, form: FormS
         project: format!("/projects/{}", one.project),
         id: one.id,
         one: build_milestone_view(&found.row, &found.loaded.project, &w, ctx.today),
-        has_diary: has_works_diary(&found.loaded.project),
+        has_diary: has_works_diary(&found.loaded.project) && !found.loaded.project.has_ended(),
         open: !checks && one.allows(MilestoneStep::MoveOrDrop),
         verdicts: if checks && one.allows(MilestoneStep::Check) { verdicts.into() } else { Vec::new() },
         form,
