@@ -193,6 +193,8 @@ fn browse(run: &mut Run, actor: &Actor, pages_max: usize, seed: u64) -> Vec<Page
                 let kind = format!("{} {}", link.route, link.href.split_once("as=").unwrap_or_default().1);
                 // The pages of one thing change most with its state.
                 let weight = if link.route.contains('{') && !link.route.starts_with("/help") { 4 } else { 1 };
+                // A file lies behind its print, so few walks come that far.
+                let weight = if link.href.contains("as=") { weight * 8 } else { weight };
                 if !followed.contains(&kind) {
                     links.entry((draw(seed, &kind) / weight, kind)).or_insert_with(|| (link.href, source.clone()));
                 }

@@ -33,14 +33,15 @@ pub fn list_offers(page: &Page) -> Vec<Offer> {
     sendable.map(|form| Offer { route: name_route("POST", &form.action), form }).collect()
 }
 
-/// The links of the page's own content, files included.
+/// The links of the page's own content and of a print's tools, files included.
 pub fn list_links(page: &Page) -> Vec<Link> {
     let html = page.html();
-    let main = html.split_once("<main").map_or("", |(_, rest)| rest.split("</main>").next().unwrap());
+    let cut = |start, end| html.split_once(start).map_or("", |(_, rest)| rest.split(end).next().unwrap());
+    let main = [cut("<p class=\"tools\">", "</p>"), cut("<main", "</main>")].concat();
     let here = page.path.split('?').next().unwrap();
 
     let complete = |href: String| if href.starts_with('?') { format!("{here}{href}") } else { href };
-    let hrefs = testkit::html::find_links(main, "").into_iter().map(complete).filter(|href| href.starts_with('/'));
+    let hrefs = testkit::html::find_links(&main, "").into_iter().map(complete).filter(|href| href.starts_with('/'));
     let links =
         hrefs.map(|href| Link { route: name_route("GET", &href), href: href.split('#').next().unwrap().to_owned() });
     // It would change the language of all later pages.
