@@ -66,9 +66,13 @@ impl Run {
             "SELECT s.account_id, s.place_id, s.post FROM standing s JOIN account a ON a.county_id = $1 AND a.id = s.account_id
              WHERE s.county_id = $1 AND a.state = 'active' AND s.from_day <= $2 AND (s.until_day IS NULL OR s.until_day >= $2) ORDER BY s.id",
         );
+
+        // Nobody checks their own committee.
+        let is_on_committee = |account| holders.iter().any(|holder| holder.0 == account && holder.2 == "committee");
         let fitting = holders
-            .into_iter()
-            .filter(|holder| (holder.1, &*holder.2) == (seat, post.as_str()) && Some(holder.0.uuid()) != barred);
+            .iter()
+            .filter(|holder| (holder.1, &*holder.2) == (seat, post.as_str()) && Some(holder.0.uuid()) != barred)
+            .filter(|holder| post != StaffRole::Supervision || !is_on_committee(holder.0));
 
         let account = pick(seed, fitting).map_or_else(|| self.town.staff_account(post, seat), |holder| holder.0);
         self.sign_in(&format!("the {}", post.as_str()), account)

@@ -47,6 +47,8 @@ const TENDER_ROUTES: [&str; 11] = {
 
 pub fn find_ending(kind: PendingTaskKind) -> Ending {
     use PendingTaskKind as K;
+    const BILL_DUTIES: &[K] = &[K::BillWitness, K::BillCheck, K::BillApprove, K::BillMend, K::BillPay];
+
     match kind {
         K::NeedSort => by(&["/needs/{id}/sort"]),
         K::NeedAnswer => by(&["/needs/{id}/answer", "/needs/{id}/sort", "/referrals/{id}/answer"]),
@@ -92,7 +94,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ClaimSettle => by(&["/claims/{id}/settle"]),
         K::AwardReturn => by(&["/claims/{id}/pay"]),
         K::PaymentConfirm => by(&["/claims/{id}/confirm"]),
-        K::AccountCheck => by(&["/final-accounts/{id}/check"]),
+        K::AccountCheck => by(&["/final-accounts/{id}/check"]).or_follows(BILL_DUTIES),
         K::BillWitness => by(&["/bills/{id}/witness"]),
         K::BillCheck => by(&["/bills/{id}/check"]),
         K::BillApprove => by(&["/bills/{id}/agreed", "/bills/{id}/resolution", "/bills/{id}/approve"]),
@@ -186,13 +188,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::PostFill => by(&["/standings"]).choosing("post", &["committee", "township"]),
         K::HandOverSign => by(&["/hand-overs"]),
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
-        K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(&[
-            K::BillWitness,
-            K::BillCheck,
-            K::BillApprove,
-            K::BillMend,
-            K::BillPay,
-        ]),
+        K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(BILL_DUTIES),
         K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
         K::ContractEnd => by(&["/projects/{id}/tender/end"]),
         K::PaymentsRule => by(&["/r/{id}/payments"]).or_says(&["ruling-hold"]),

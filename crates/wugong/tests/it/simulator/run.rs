@@ -15,11 +15,16 @@ use std::rc::Rc;
 
 const ATTEMPTS_PER_FILLING: usize = 6;
 
+const DEPENDS_ON_SUM: &str = "it compares a sum with a balance or limit, and the filler tries only a few sums";
+
 /// The refusals that no page need foresee, each with its reason.
 const UNFORESEEN: &[(&str, &str)] = &[
-    ("refusal-cash-purse-short", "a smaller sum or the next receipt lifts it"),
-    ("refusal-cash-cell-short", "a smaller sum or the next receipt lifts it"),
-    ("refusal-bridge-borrowed", "a smaller sum or the next receipt lifts it"),
+    ("refusal-cash-purse-short", DEPENDS_ON_SUM),
+    ("refusal-cash-cell-short", DEPENDS_ON_SUM),
+    ("refusal-cash-cannot-return", DEPENDS_ON_SUM),
+    ("refusal-bridge-borrowed", DEPENDS_ON_SUM),
+    ("refusal-procedure-above", DEPENDS_ON_SUM),
+    ("refusal-procedure-below-contract", DEPENDS_ON_SUM),
     ("refusal-consent-other-errand", "it tells a helper to ask the resident, which is the way on"),
     ("refusal-other-sign-in", "it names the sign-in that may change the row, which is the way on"),
 ];
