@@ -42,7 +42,7 @@ const SHARED: &[(&str, &str)] = &[
 const NEVER_NULL: &[&str] = &[
     "LEFT JOIN cash_cell c ON c.county_id = t.county_id AND c.cashbook_id = $2 AND c.purse_id = $3",
     "SELECT r.id, m.household_id, r.name, r.adult_from\n",
-    "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id, p.code FROM resident r\n",
+    "SELECT r.name, p.id, p.village_id, p.township_id, p.root_id, p.code, m.household_id FROM resident r\n",
 ];
 
 fn shared(text: &str) -> bool {
