@@ -1,6 +1,5 @@
 //! Resolves evidence links in batches, with few SQL statements.
 
-use crate::RowWithExtraColumn;
 use crate::lifecycle::matter::read_stages;
 use crate::search::SearchHit;
 use crate::{FromRow, Result, RowReader, Tx, Value, args, sql};
@@ -154,15 +153,30 @@ pub fn resolve_deeds(tx: &mut Tx<'_>, ids: &[Uuid]) -> Result<Vec<ResolvedEviden
     Ok(crate::people::deed::list_by_records(tx, ids)?.into_iter().map(resolve).collect())
 }
 
+struct ListedEvidenceRow {
+    hit: SearchHit,
+    template: Option<SurveyTemplate>,
+    ground: Option<Ground>,
+}
+
+impl FromRow for ListedEvidenceRow {
+    const TABLE: &'static str = SearchHit::TABLE;
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { hit: SearchHit::from_row(row)?, template: row.get_enum_or_none()?, ground: row.get_enum_or_none()? })
+    }
+}
+
 /// Finds these records in the search index.
 pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<ResolvedEvidence>> {
-    let mut hits = Vec::new();
+    let mut rows = Vec::new();
     for batch in split_into_padded_batches(&mut ids) {
-        hits.extend(tx.fetch_all::<RowWithExtraColumn<SearchHit, Option<String>>>(sql!(
+        rows.extend(tx.fetch_all::<ListedEvidenceRow>(sql!(
                 "SELECT t.kind, t.row_id, t.seat, t.number, t.stage,
                  COALESCE((SELECT s.closed_on FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id), t.on_day),
                  t.title, t.text, p.name, p.code, t.parent_id,
-                 (SELECT s.template FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id)
+                 (SELECT s.template FROM survey s WHERE s.county_id = $1 AND s.id = t.row_id),
+                 COALESCE((SELECT j.ground FROM project j WHERE j.county_id = $1 AND j.id IN (t.row_id, t.parent_id) LIMIT 1),
+                     (SELECT r.ground FROM resolution r WHERE r.county_id = $1 AND r.id = t.row_id))
                  FROM listing l CROSS JOIN search_text t CROSS JOIN place p
                  WHERE l.county_id = $1 AND t.county_id = $1 AND t.kind = l.kind AND t.row_id = l.noun_id AND p.county_id = $1 AND p.id = t.place_id
                      AND l.noun_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21,
@@ -170,22 +184,18 @@ pub fn resolve_listed(tx: &mut Tx<'_>, mut ids: Vec<Uuid>) -> Result<Vec<Resolve
 ), &batch)?);
     }
 
-    let (hits, templates): (Vec<_>, Vec<_>) =
-        hits.into_iter().map(|RowWithExtraColumn(hit, template)| (hit, template)).unzip();
-    let titles = crate::search::list_titles(tx, &hits)?;
-
-    let resolve = |((hit, template), title): ((SearchHit, Option<String>), Title)| {
+    let resolve = |ListedEvidenceRow { hit, template, ground }| {
         Some(ResolvedEvidence {
             to: EvidenceLink::from_listing(hit.kind, hit.id)?,
-            title,
+            title: Title::new(&hit.title, ground.unwrap_or(Ground::Holds)),
             matter: None,
             day: Some(hit.day),
             hit: Some(hit),
             deed: None,
-            kind_key: template.as_deref().and_then(SurveyTemplate::parse).map(StrEnum::key),
+            kind_key: template.map(StrEnum::key),
         })
     };
-    Ok(hits.into_iter().zip(templates).zip(titles).filter_map(resolve).collect())
+    Ok(rows.into_iter().filter_map(resolve).collect())
 }
 
 fn build_dated_evidence(to: EvidenceLink, title: Option<String>, day: Option<Day>) -> ResolvedEvidence {
