@@ -22,6 +22,8 @@ help() {
                      the browser stories whose file names contain a word, in all their modes
 ./x simulate [--minutes N] [--routes PART,..] [SEED]
                      short runs from the stories' states, on every core, for ten minutes or for N (docs/developing/simulator.md)
+./x simulate --self-serving
+                     the same, but only the committee acts, and in its own interest
 ./x simulate --plan LINE
                      one run, as a failure has printed it
 ./x simulate --index records the stories anew, after a writing route or a story that the index names has changed
@@ -195,6 +197,7 @@ simulate() {
       --minutes) [[ ${2:-} =~ ^[0-9]+$ ]] || die "--minutes takes a whole number"; export WUGONG_SIMULATOR_MINUTES=$2; shift ;;
       --routes) [ -n "${2:-}" ] || die "--routes takes parts of routes, such as /bills,/levies"; export WUGONG_SIMULATOR_ROUTES=$2; shift ;;
       --plan) [ -n "${2:-}" ] || die "--plan takes a line of a failure, in quotes"; export WUGONG_SIMULATOR_PLAN=$2; test=one_plan_runs_clean; shift ;;
+      --self-serving) export WUGONG_SIMULATOR_SELF_SERVING=1 ;;
       --index) test=the_index_is_written ;;
       *) [[ $1 =~ ^[0-9]+$ ]] || die "a seed is a whole number, and $1 is no option of ./x simulate"; WUGONG_TEST_SEED=$1 ;;
     esac

@@ -5,7 +5,7 @@ use super::offers::{Offer, cut_to_thing, list_links, list_offers, name_route};
 use super::plan::{Step, draw, pick};
 use super::run::{Actor, Outcome, Run};
 use super::state::SentForm;
-use super::{changes, desk};
+use super::{changes, desk, self_serving};
 use crate::page::Page;
 use civic::people::standing::StaffRole;
 use civic::token::StrEnum;
@@ -22,6 +22,8 @@ enum Phase {
     },
     BeforeDesks,
     AfterDesks,
+    /// `self_serving::play` gives their order.
+    SelfServing,
 }
 
 struct Act {
@@ -48,6 +50,11 @@ const ACTS: &[Act] = &[
     Act { name: "stray", phase: Phase::BeforeDesks, play: send_any_form },
     Act { name: "stray-later", phase: Phase::AfterDesks, play: send_any_form },
     Act { name: "check", phase: Phase::AfterDesks, play: check },
+    Act { name: "offices", phase: Phase::SelfServing, play: self_serving::staff_offices },
+    Act { name: "say-no", phase: Phase::SelfServing, play: self_serving::say_no },
+    Act { name: "own-form", phase: Phase::SelfServing, play: self_serving::send_own_form },
+    Act { name: "own-desk", phase: Phase::SelfServing, play: self_serving::work_own_desk },
+    Act { name: "own-stray", phase: Phase::SelfServing, play: self_serving::send_stray_form },
 ];
 
 /// Returns whether anything happened.
@@ -94,7 +101,7 @@ pub fn play_drawn(run: &mut Run, seed: u64) {
     take_all(run, Phase::AfterDesks);
 }
 
-fn find_recorded(page: &Page, sent: &SentForm) -> Option<Offer> {
+pub fn find_recorded(page: &Page, sent: &SentForm) -> Option<Offer> {
     let count_equal = |offer: &Offer| {
         let hidden = offer.form.hidden();
         sent.hidden.iter().filter(|(name, value)| hidden.contains(&(name, value))).count()
@@ -177,7 +184,7 @@ fn draw_actor(run: &Run, seed: u64) -> Actor {
 }
 
 /// Follows links outwards from the story's thing, one of each route. Files, cards and prints are links like any other.
-fn browse(run: &mut Run, actor: &Actor, pages_max: usize, seed: u64) -> Vec<Page> {
+pub fn browse(run: &mut Run, actor: &Actor, pages_max: usize, seed: u64) -> Vec<Page> {
     let landed = run.landings.last().map(|(_, page)| &page.path);
     let things = [&run.request.page].into_iter().chain(landed).map(|path| cut_to_thing(path));
     let starts = BTreeSet::from_iter(things.chain(pick(seed, list_hubs(run))));

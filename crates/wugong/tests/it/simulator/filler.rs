@@ -10,7 +10,7 @@ const NUMBERS: [&str; 6] = ["1", "0", "30", "3", "300", "2"];
 const DAYS: [&str; 6] = ["@0", "@12", "@-1", "@4", "@40", "@-20"];
 
 /// The opening tag of a field.
-fn find_tag(form: &Form, name: &str) -> String {
+pub fn find_tag(form: &Form, name: &str) -> String {
     let html = std::str::from_utf8(&form.page.bytes).unwrap();
     let own = html.split_once(&format!("action=\"{}\"", form.action)).map_or(html, |(_, rest)| rest);
     let (before, after) = own.split_once(&format!(" name=\"{name}\"")).unwrap_or_default();

@@ -17,6 +17,7 @@ pub mod recorder;
 mod report;
 mod rules;
 mod run;
+mod self_serving;
 mod state;
 
 use index::{Entry, Start};
@@ -59,7 +60,11 @@ fn share_out(work: impl Fn(usize) -> Option<()> + Sync) {
 /// Makes one run, and prints each fault that is new.
 fn simulate(start: &Start, seed: u64, report: &Mutex<Report>) {
     let mut run = Run::open(start);
-    acts::play_drawn(&mut run, seed);
+    if read_option("SELF_SERVING").is_some() {
+        self_serving::play(&mut run, seed);
+    } else {
+        acts::play_drawn(&mut run, seed);
+    }
 
     let plan = Plan { start: start.clone(), steps: run.log.steps.clone() };
     let new_faults = report.lock().unwrap().add(&start.route, &run.log);
