@@ -11,7 +11,8 @@ use crate::str_enum;
 use crate::time::Day;
 use uuid::Uuid;
 
-const STEP_IN_DAYS: i32 = 15;
+/// The days within which an office deals with what was passed up to it.
+pub const STEP_IN_DAYS: i32 = 15;
 
 pub use crate::lifecycle::work::PendingTaskKind;
 

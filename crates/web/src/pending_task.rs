@@ -1,7 +1,7 @@
 //! Chooses the link and button of a pending task for the current user. Used by home pages, matter pages and work lists.
 
 use crate::RequestContext;
-use civic::people::standing::Action;
+use civic::people::standing::{Action, StaffRole};
 use civic::wait::{PendingTaskKind, PendingTaskVisibility};
 use store::wait::ListedPendingTask;
 
@@ -36,7 +36,14 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
             format!("/projects/{of}")
         }
         K::AcceptanceConfirm | K::DefectMend | K::DefectRecheck => format!("/projects/{of}/acceptance"),
-        K::BillWitness | K::BillCheck | K::BillApprove | K::BillMend | K::BillPay | K::BillHand | K::BillTake => {
+        K::BillWitness
+        | K::BillCheck
+        | K::BillApprove
+        | K::BillMend
+        | K::BillPay
+        | K::BillHand
+        | K::BillTake
+        | K::BillDoubt => {
             format!("/bills/{of}")
         }
         K::AccountObject => format!("/projects/{of}/account"),
@@ -103,7 +110,11 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
     let (of, number) = (wait.of, wait.number.as_ref());
     Some(match wait.kind {
         K::ProjectFinish | K::ProjectAccept if wait.is_small_matter => format!("/projects/{of}/done"),
-        K::DoorstepLook | K::AccountCheck | K::BillCheck if wait.is_small_matter => format!("/m/{}/check", number?),
+        K::DoorstepLook | K::AccountCheck | K::BillCheck
+            if wait.is_small_matter && wait.role == Some(StaffRole::Supervision) =>
+        {
+            format!("/m/{}/check", number?)
+        }
         K::NeedSort | K::NeedAnswer | K::AnswerHand => format!("/needs/{of}"),
         K::ComplaintAnswer => format!("/complaints/{of}"),
         K::StepIn => format!("/referrals/{of}#answer"),
@@ -279,7 +290,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::NeedSort | K::SurveyWords => "wait-go-sort",
         K::AnswerHand | K::NotificationDeliver | K::BillHand => "wait-go-deliver",
         K::FollowUpCarry => "wait-go-ask",
-        K::StepIn | K::MonthDoubt | K::CashLate | K::ProposalLate | K::MonthGap => "wait-go-step-in",
+        K::StepIn | K::BillDoubt | K::MonthDoubt | K::CashLate | K::ProposalLate | K::MonthGap => "wait-go-step-in",
         K::QuestionTell => "wait-go-call",
         K::PointSettle
         | K::PromiseKeep

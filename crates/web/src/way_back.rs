@@ -47,7 +47,7 @@ pub const WAYS_BACK: &[Declaration] = &[
     Declaration {
         way: WayBack::Correction,
         words: "way-back-correction",
-        routes: "/bills/{id}/take /cashbooks/{id}/voucher-numbers /gifts/{id}/confirm /history/{kind}/{key}/correct
+        routes: "/bills/{id}/take /cashbooks/{id}/take /cashbooks/{id}/voucher-numbers /gifts/{id}/confirm /history/{kind}/{key}/correct
                  /levies/{id}/keep /m/{number}/resolve /meetings/{id}/point/{point} /meetings/{id}/resolve
                  /month-ends/{id}/check /needs/answers /needs/sort /needs/{id}/answer /needs/{id}/merge
                  /needs/spot /needs/{id}/sort /objections/{id} /projects/{id}/built /projects/{id}/stop
@@ -225,7 +225,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /final-accounts/{id}/refuse /ideas/{id}/review /levies/{id}/approve /levies/{id}/checks
                  /levies/{id}/photos/confirm /levies/{id}/review /m/{number}/honour/{id}/agreed
                  /m/{number}/stages/{stage}/waive /meetings/{id}/motion/{motion}/photos/confirm
-                 /meetings/{id}/photos/confirm /milestones/{id}/check /month-ends/{id}/review /projects/{id}/approve
+                 /meetings/{id}/photos/confirm /milestones/{id}/check /bills/{id}/settle /month-ends/{id}/review /projects/{id}/approve
                  /projects/{id}/review /rectifications/{id}/recheck /surveys/{id}/confirm /surveys/{id}/dispute
                  /surveys/{id}/photos/confirm /upkeep-awards/{id}/decide",
     },

@@ -6,7 +6,7 @@
 
 use super::procedure::limit::add_allowed_overrun;
 use super::procedure::split::SplitDetectionFields;
-use crate::cash::bill::{ApprovalPath, Bill, BillState, NewBillContext};
+use crate::cash::bill::{ApprovalPath, Bill, BillState, BillSubjectKind, NewBillContext};
 use crate::cash::cashbook::Cashbook;
 use crate::cash::movement::CashCategory;
 use crate::decide::meeting::{Meeting, MeetingState};
@@ -267,16 +267,27 @@ impl HouseholdWorksJob {
         }
     }
 
-    /// `heard` are the sums in the talk's notes, and `made` its earlier jobs. Notes without a sum leave only the cap.
-    pub fn check_against_notes(&self, heard: &[Fen], made: &[Self]) -> Result<(), HouseholdWorksRefusal> {
+    /// What a dropped job has cost all the same, by those of `bills` that are its own. `None` for any other job.
+    pub fn sum_bills_if_dropped(&self, bills: &[Bill]) -> Option<Fen> {
+        let own = bills.iter().filter(|bill| bill.subject == Some((BillSubjectKind::Job, self.id.uuid())));
+        (self.state == HouseholdWorksState::Dropped).then(|| sum_amounts(own.map(Bill::paid_or_requested_amount)))
+    }
+
+    /// `heard` are the sums in the talk's notes, `made` its earlier jobs, and `bills` those of the dropped ones. Notes
+    /// without a sum leave only the cap.
+    pub fn check_against_notes(
+        &self,
+        heard: &[Fen],
+        made: &[Self],
+        bills: &[Bill],
+    ) -> Result<(), HouseholdWorksRefusal> {
         if heard.is_empty() || self.estimate == Fen::default() {
             return Ok(());
         }
 
         let heard = sum_amounts(heard.iter().copied());
-        let sum = sum_amounts(
-            made.iter().chain([self]).filter(|one| one.state != HouseholdWorksState::Dropped).map(|one| one.estimate),
-        );
+        let sum =
+            sum_amounts(made.iter().chain([self]).map(|job| job.sum_bills_if_dropped(bills).unwrap_or(job.estimate)));
         if sum > heard { Err(HouseholdWorksRefusal::AboveNotes { heard, sum }) } else { Ok(()) }
     }
 

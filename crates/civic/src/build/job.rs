@@ -107,12 +107,10 @@ pub enum JobRoad {
     LargeProject,
 }
 
-/// What a matter's doorstep jobs count towards its thresholds today.
-pub fn sum_recent_jobs(jobs: &[HouseholdWorksJob], rule: &ProjectCostThresholds, today: Day) -> Fen {
-    let counts = |one: &&HouseholdWorksJob| {
-        one.state != HouseholdWorksState::Dropped && are_within_cost_merge_window(one.opened_on, today, rule)
-    };
-    sum_amounts(jobs.iter().filter(counts).map(|one| one.cost.unwrap_or(one.estimate)))
+/// What a matter's doorstep jobs count towards its thresholds today. `bills` are those of the dropped ones.
+pub fn sum_recent_jobs(jobs: &[HouseholdWorksJob], bills: &[Bill], rule: &ProjectCostThresholds, today: Day) -> Fen {
+    let recent = jobs.iter().filter(|job| are_within_cost_merge_window(job.opened_on, today, rule));
+    sum_amounts(recent.map(|job| job.sum_bills_if_dropped(bills).or(job.cost).unwrap_or(job.estimate)))
 }
 
 /// What a matter has cost so far. A checked account stands for its bills, and a bill for its job's typed cost.

@@ -74,6 +74,8 @@ str_enum! {
         BillHand = "bill_hand",
         /// A bill awaits acceptance by the township's accounting agency.
         BillTake = "bill_take",
+        /// The township must look into money that was paid for something doubtful.
+        BillDoubt = "bill_doubt",
         /// The paper ballots of a vote await the second teller's check.
         PollCheck = "poll_check",
         /// Voting has ended, and the vote must be counted.
@@ -477,6 +479,7 @@ impl PendingTaskKind {
             Self::BillMend => Action::WriteBill,
             Self::BillPay | Self::BillHand => Action::KeepCash,
             Self::BillTake => Action::TakeBill,
+            Self::BillDoubt => Action::SettleDispute,
             Self::PollCheck => Action::CheckPoll,
             Self::PollCount | Self::PollLot => Action::KeepPoll,
             Self::NotificationDeliver => Action::DeliverNotifications,
@@ -528,11 +531,12 @@ impl PendingTaskKind {
         }
     }
 
-    /// Several posts may keep promises, close programmes and host surveys, but each only its own.
+    /// Several posts may keep promises, check bills, close programmes and host surveys, but each only its own.
     pub const fn is_bound_to_post(self) -> bool {
         matches!(
             self,
             Self::PromiseKeep
+                | Self::BillCheck
                 | Self::ProgrammeClose
                 | Self::ReportPublish
                 | Self::OfferAgreed

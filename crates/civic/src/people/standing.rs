@@ -161,6 +161,8 @@ str_enum! {
         CollectSurvey = "collect_survey",
         /// Set a book's cash limit, and publish what became of a doubt or a difference.
         OverseeCash = "oversee_cash",
+        /// Rule on a no or a doubt that a village contests.
+        SettleDispute = "settle_dispute",
         /// Answer a survey of one's place.
         AnswerSurvey = "answer_survey",
         /// Create and count a priority vote, and hand out and enter its paper ballots.
@@ -495,14 +497,15 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         Action::ConfirmWorks => &[StaffRole::Supervision, StaffRole::Township, StaffRole::County],
         // Separation of duties: the payer does not confirm receipt, and the spender does not audit.
         Action::ClaimAward | Action::KeepAccount => &[StaffRole::Committee],
-        Action::DecideAward | Action::OverseeCash => &[StaffRole::Township, StaffRole::County],
+        Action::DecideAward | Action::OverseeCash | Action::SettleDispute => &[StaffRole::Township, StaffRole::County],
         Action::ReviewAward => &[StaffRole::Township],
         Action::ConfirmAward => &[StaffRole::Supervision, StaffRole::Committee],
         Action::CheckAccount => &[StaffRole::Supervision],
         Action::KeepCash => &[StaffRole::Committee],
         Action::WriteBill => &[StaffRole::Committee, StaffRole::Facilitator],
         Action::WitnessBill => &[StaffRole::Committee, StaffRole::Facilitator, StaffRole::Supervision],
-        Action::CheckBill => &[StaffRole::Supervision],
+        // The township checks a bill if no supervisor may.
+        Action::CheckBill => &[StaffRole::Supervision, StaffRole::Township],
         // The township approves a bill if every committee member has already signed it or would benefit from it.
         Action::ApproveBill => &[StaffRole::Committee, StaffRole::Township],
         Action::TakeBill => &[StaffRole::Township],

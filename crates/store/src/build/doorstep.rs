@@ -6,9 +6,9 @@ use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{Error, Result, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
-use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal};
+use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal, HouseholdWorksState};
 use civic::build::job::sum_recent_jobs;
-use civic::cash::bill::NewBillContext;
+use civic::cash::bill::{Bill, NewBillContext};
 use civic::decide::point::DiscussionPointOutcome;
 use civic::id::{DoorstepId, MatterId, MeetingId, PlaceId};
 use civic::public::filter_public_entities;
@@ -48,6 +48,7 @@ impl Entity for HouseholdWorksJob {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
+        bill::follow_job(uow, self, verb)?;
         crate::decide::promise::source::sync_promise_with_job(uow, self, verb)
     }
 }
@@ -128,6 +129,11 @@ pub(crate) fn load_bill_context(tx: &mut Tx<'_>, id: DoorstepId, base: NewBillCo
     Ok(job.bill_approval_context(&bill::list_by_job_or_work_order(tx, id.uuid())?, &book, base))
 }
 
+pub fn list_bills_of_dropped(tx: &mut Tx<'_>, jobs: &[HouseholdWorksJob]) -> Result<Vec<Bill>> {
+    let dropped: Vec<_> = jobs.iter().filter(|job| job.state == HouseholdWorksState::Dropped).cloned().collect();
+    bill::list_by_works(tx, &dropped, &[])
+}
+
 /// Saves a new job for the organisation that it names, unless its matter's jobs together pass the cap.
 pub fn insert_job(
     uow: &mut UnitOfWork<'_, '_>,
@@ -136,7 +142,10 @@ pub fn insert_job(
 ) -> Result<std::result::Result<DoorstepId, HouseholdWorksRefusal>> {
     if let Some((matter, rule)) = job.matter.zip(rule) {
         let living = uow.get(matter)?.merge_target_or_own_id();
-        if let Err(refusal) = job.check_cap_with(sum_recent_jobs(&list_by_matter(uow.tx, living)?, rule, uow.today)) {
+        let others = list_by_matter(uow.tx, living)?;
+        let bills = list_bills_of_dropped(uow.tx, &others)?;
+
+        if let Err(refusal) = job.check_cap_with(sum_recent_jobs(&others, &bills, rule, uow.today)) {
             return Ok(Err(refusal));
         }
         uow.touch_matter_last_activity(living)?;

@@ -30,6 +30,7 @@ pub(crate) mod refile;
 pub mod resident;
 pub mod responsibility;
 pub mod roll_import;
+pub mod second_party;
 pub mod security_log;
 pub mod session;
 pub mod setup;

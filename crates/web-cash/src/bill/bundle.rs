@@ -6,14 +6,17 @@ use super::labels;
 use app::cash::bill::bill_list_url;
 use app::cash::load::CashbookWithPlace;
 use app::list_limits::truncate_to_page;
-use app::{Error, Result};
+use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::cash::CashRefusal;
 use civic::cash::bill::{BILLS_PER_BUNDLE_MAX, Bill, BillState};
 use civic::id::{BillId, CashbookId};
 use civic::money::Fen;
 use civic::people::standing::Action;
+use civic::record::AuditVerb;
+use std::collections::BTreeSet;
 use store::cash::bill;
 use web::parts::bill::notify_staff_of_next_step;
 use web::parts::cashbook::load_authorised_cashbook;
@@ -46,6 +49,9 @@ struct HandoverBatchListPage {
     ready: Vec<(String, String, String)>,
     /// The notice that more bills are ready than fit into one bundle.
     more: Option<String>,
+    /// Id, title and details of each handed bill that the user can take in.
+    handed: Vec<(String, String, String)>,
+    take_action: String,
     unchecked: Vec<ListItemLinkView>,
     bundles: Vec<ListItemLinkView>,
     older: bool,
@@ -58,9 +64,15 @@ async fn build_handover_batches_page(
     form: Option<FormState>,
 ) -> Result<Page<HandoverBatchListPage>> {
     let (w, book, path) = (ctx.locale(), loaded.book.id, loaded.place_and_ancestor_ids());
-    let (paid, mut bundles) = ctx
+    let takes_in = ctx.is_allowed(Action::TakeBill, &path);
+    let (handed, paid, mut bundles) = ctx
         .read_transaction(move |tx| {
             Ok((
+                if takes_in {
+                    bill::list_by_state(tx, book, BillState::Handed, BILLS_PER_HANDOVER_BATCH_MAX)?
+                } else {
+                    Vec::new()
+                },
                 bill::list_by_state(tx, book, BillState::Paid, BILLS_PER_HANDOVER_BATCH_MAX)?,
                 bill::list_handover_batches(tx, book, LISTED_HANDOVER_BATCHES_MAX + 1)?,
             ))
@@ -69,8 +81,10 @@ async fn build_handover_batches_page(
     let (mut ready, unchecked): (Vec<Bill>, Vec<Bill>) = paid.into_iter().partition(|one| one.checker.is_some());
     let more = (ready.len() > BILLS_PER_BUNDLE_MAX).then(|| w.t1("bundle-more", "max", BILLS_PER_BUNDLE_MAX));
     ready.truncate(BILLS_PER_BUNDLE_MAX);
-    let all_ticked =
-        || ready.iter().fold(FormState::empty(&ctx.app), |form, one| form.with_value("bill", one.id.to_string()));
+    let all_ticked = || {
+        let fields = ready.iter().map(|bill| ("bill", bill)).chain(handed.iter().map(|bill| ("handed", bill)));
+        fields.fold(FormState::empty(&ctx.app), |form, (field, bill)| form.with_value(field, bill.id.to_string()))
+    };
     let older = truncate_to_page(&mut bundles, LISTED_HANDOVER_BATCHES_MAX);
     let listed = |one: &bill::HandoverBatchSummary| ListItemLinkView {
         href: handover_batch_url(book, one.number),
@@ -92,6 +106,8 @@ async fn build_handover_batches_page(
         hands: ctx.is_allowed(Action::KeepCash, &path),
         ready: ready.iter().map(row).collect(),
         more,
+        handed: handed.iter().map(row).collect(),
+        take_action: format!("{}/take", app::cash::names::cashbook_href(book)),
         unchecked: web::parts::bill::build_bill_items(ctx, &path, &unchecked),
         bundles: bundles.iter().map(listed).collect(),
         older,
@@ -128,6 +144,31 @@ pub(super) async fn create_handover_batch(
         form.add_error("bill", ctx.locale().t1("bundle-choose", "max", BILLS_PER_BUNDLE_MAX));
     }
     build_handover_batches_page(&ctx, &loaded, Some(form)).await?.render_unprocessable()
+}
+
+/// Books the ticked bills under one voucher number.
+pub(super) async fn take_in_bills(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let (loaded, role) = load_authorised_cashbook(&ctx, &id).await?;
+    let book = loaded.book.id;
+    let ids: BTreeSet<BillId> = form.all_values("handed").filter_map(BillId::parse).collect();
+    let voucher = form.value("voucher").to_owned();
+
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
+        if ids.is_empty() {
+            return Err(Error::refused(&CashRefusal::Choose { field: "handed" }));
+        }
+
+        for id in &ids {
+            let handed = Some(uow.get(*id)?).filter(|bill| bill.cashbook == book).ok_or(Error::NotFound)?;
+            uow.update(&handed.record_agency_booking(&voucher, uow.today).refuse()?, AuditVerb::Confirm)?;
+        }
+        Ok(handover_batches_url(book))
+    })
+    .await;
+    form.respond_or_redisplay_form(written, "handed", &ctx, |form| {
+        build_handover_batches_page(&ctx, &loaded, Some(form))
+    })
+    .await
 }
 
 /// One bill in the printed bundle.

@@ -6,11 +6,12 @@ use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
 use app::cash::names::{account_display_name, fund_display_name};
 use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
-use civic::cash::bill::{Bill, SignerRole};
+use civic::cash::bill::{Bill, BillState, SignerRole};
 use civic::cash::till::Till;
 use civic::id::BillId;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::rules::Rules;
+use civic::rules::spending::ReviewingBody;
 use civic::time::Day;
 use civic::title::Title;
 use store::Tx;
@@ -219,14 +220,23 @@ impl BillDetail {
             (false, _) => w.t("bill-no-rule"),
         }];
         for body in review.band.bodies.iter().copied() {
-            lines.push(match bill.find_reviewing_body_consent(body) {
-                Some(note) => {
-                    let said = w.t2("bill-agreed-on", "body", w.enum_label(body), "day", w.format_full_day(&note.on));
-                    w.join_list(&[&said, note.words.as_deref().filter(|_| staff).unwrap_or_default()])
+            let agreed = |day| w.t2("bill-agreed-on", "body", w.enum_label(body), "day", w.format_full_day(day));
+            let is_supervision = body == ReviewingBody::Supervision;
+
+            lines.push(match (bill.find_reviewing_body_consent(body), &bill.checker) {
+                _ if is_supervision && bill.is_checked_by_township() => continue,
+                (_, Some(signature)) if is_supervision => agreed(&signature.on),
+                (Some(note), _) if !is_supervision => {
+                    let noted_by =
+                        (!note.is_first_hand()).then(|| w.t1("bill-noted-by", "post", w.enum_label(note.role)));
+                    let minutes = note.words.as_deref().filter(|_| staff).unwrap_or_default();
+
+                    w.join_list(&[&agreed(&note.on), &noted_by.unwrap_or_default(), minutes])
                 }
-                None => w.t1("bill-not-agreed", "body", w.enum_label(body)),
+                _ => w.t1("bill-not-agreed", "body", w.enum_label(body)),
             });
         }
+        lines.extend(bill.is_checked_by_township().then(|| w.t("bill-township-checks")));
         lines
     }
 
@@ -249,8 +259,24 @@ impl BillDetail {
             .bill
             .find_passed_thresholds(&self.facing.limits)
             .filter(|(_, steps)| staff && (steps.tender || steps.county));
+        let refusal =
+            self.bill.find_standing_refusal().filter(|_| staff && self.bill.state == BillState::Signing).map(|note| {
+                w.t2(
+                    "bill-refusal-stands",
+                    "post",
+                    w.enum_label(note.role),
+                    "reason",
+                    note.words.as_deref().unwrap_or_default(),
+                )
+            });
+        let doubt = self.bill.find_open_doubt().map(|note| {
+            w.t(if note.role == StaffRole::Supervision { "bill-doubt-supervision" } else { "bill-doubt-dropped" })
+        });
+
         split
             .into_iter()
+            .chain(refusal)
+            .chain(doubt)
             .chain(self.facing.stop.as_ref().map(|stop| w.refusal_message(stop, &today)))
             .chain(overrun)
             .chain(self.bill.is_late().then(|| w.t("refusal-bill-late")))

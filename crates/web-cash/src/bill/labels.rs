@@ -1,7 +1,7 @@
 //! This module formats the heading of a bill's note and truncates long text.
 
 use app::Locale;
-use civic::cash::bill::BillHistoryEntry;
+use civic::cash::bill::{BillHistoryEntry, BillHistoryEntryKind as Kind};
 use civic::time::Day;
 
 /// A note's day, author and kind, without its text.
@@ -9,7 +9,9 @@ pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Da
     let who = match note.body {
         Some(body) => w.enum_label(body),
         // An automatic referral has no author.
-        None if note.kind == civic::cash::bill::BillHistoryEntryKind::Referred && note.words.is_none() => String::new(),
+        None if matches!(note.kind, Kind::Referred | Kind::CheckReferred | Kind::Unseen) && note.words.is_none() => {
+            String::new()
+        }
         None => w.enum_label(note.role),
     };
     w.join_list(&[&w.format_day(&note.on, &today), &who, &w.enum_label(note.kind)])

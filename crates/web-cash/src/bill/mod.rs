@@ -31,6 +31,7 @@ pub(super) fn routes() -> Vec<Route> {
             .with_file_uploads(),
         Route::get("/cashbooks/{id}/bundles", Action::ReadBill, MenuEntry::Bills, bundle::list_bundles),
         Route::post("/cashbooks/{id}/bundles", Action::KeepCash, bundle::create_handover_batch).no_public_text(),
+        Route::post("/cashbooks/{id}/take", Action::TakeBill, bundle::take_in_bills).no_public_text(),
         Route::get("/cashbooks/{id}/bundles/{n}", Action::ReadBill, MenuEntry::Bills, bundle::print_handover_batch),
         Route::get("/m/{number}/check", Action::CheckAccount, MenuEntry::Bills, job_check::show_job_checks),
         Route::get("/bills/{id}", Action::ReadPublic, MenuEntry::Bills, page::show_bill),
@@ -51,6 +52,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/bills/{id}/withdraw", Action::WriteBill, steps::withdraw_bill).no_public_text(),
         Route::post("/bills/{id}/answer", Action::WriteBill, steps::answer_query).no_public_text().with_file_uploads(),
         Route::post("/bills/{id}/take", Action::TakeBill, steps::record_accounting_agency_decision).no_public_text(),
+        Route::post("/bills/{id}/settle", Action::SettleDispute, steps::settle_doubt).no_public_text(),
     ]
 }
 

@@ -13,7 +13,7 @@ use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::cash::bill::{BillHistoryEntryKind, BillRefusal, BillState, BillStep, ResolutionCover, SignerRole};
+use civic::cash::bill::{Bill, BillHistoryEntryKind, BillRefusal, BillState, BillStep, ResolutionCover, SignerRole};
 use civic::cash::till::CashOrBankKind;
 use civic::id::PlaceId;
 use civic::people::standing::Action;
@@ -69,6 +69,7 @@ struct BillPage {
     edition: usize,
     /// Whether the user can approve with the form that notes the agreements.
     approves_with_agreements: bool,
+    is_checked: bool,
     /// The form for a new bill with this one's purpose and payee.
     copy_href: Option<String>,
     /// Why the current user cannot give the next signature.
@@ -94,6 +95,9 @@ impl BillPage {
     fn can_take_step(&self, step: BillStep) -> bool {
         self.steps.contains(&step)
     }
+    fn describe_noting(&self) -> String {
+        self.layout.t(if self.is_checked { "bill-agreed-after-check" } else { "bill-agreed-before-check" })
+    }
     fn has_reason_error(&self, name: &str) -> bool {
         self.sent == name && self.form.error_for("reason").is_some()
     }
@@ -112,6 +116,12 @@ pub(super) fn find_approving_post(ctx: &RequestContext, path: &[PlaceId]) -> Sta
     if ctx.is_allowed(Action::KeepCash, path) { StaffRole::Committee } else { StaffRole::Township }
 }
 
+/// Whether the user's post may give the bill's signature in this role.
+pub(super) fn has_signing_post(ctx: &RequestContext, path: &[PlaceId], bill: &Bill, role: SignerRole) -> bool {
+    let post = if ctx.is_allowed(Action::CheckAccount, path) { StaffRole::Supervision } else { StaffRole::Township };
+    ctx.is_allowed(role.required_permission(), path) && bill.check_post_may_sign(role, post).is_ok()
+}
+
 /// Renders the page, with status 422 if it shows a rejected form.
 pub(super) async fn render_bill_page(
     ctx: &RequestContext,
@@ -124,7 +134,7 @@ pub(super) async fn render_bill_page(
     let could = |action| ctx.is_allowed(action, &path);
     let (staff, state) = (could(Action::ReadBill), one.state);
 
-    let role = one.next_signer_role().filter(|role| could(role.required_permission()));
+    let role = one.next_signer_role().filter(|role| has_signing_post(ctx, &path, one, *role));
     let agrees = state == BillState::Signing && one.approver.is_none() && could(Action::ApproveBill);
     let past_limit = one.check_spending_limits(&facing.limits, find_approving_post(ctx, &path)).err();
     let lacks_decided_sum = matches!(
@@ -176,9 +186,13 @@ pub(super) async fn render_bill_page(
     let is_for_township = matches!(
         barred.as_ref().or(lacking.as_ref()),
         Some(
-            BillRefusal::Own | BillRefusal::Late | BillRefusal::NeedsTownship { .. } | BillRefusal::ResolutionDoubtful
+            BillRefusal::Own
+                | BillRefusal::Late
+                | BillRefusal::NeedsTownship { .. }
+                | BillRefusal::WorksAddUp { .. }
+                | BillRefusal::ResolutionDoubtful
         )
-    );
+    ) || (lacking.is_some() && lacking == one.find_reason_for_township());
     let mut steps = one.list_steps(could);
     steps.retain(|step| *step != BillStep::Refer || is_for_township);
 
@@ -226,6 +240,7 @@ pub(super) async fn render_bill_page(
             button: (lacking.is_none() && facing.stop.is_none()).then(|| w.t(key)),
         }),
         approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution && past_limit.is_none(),
+        is_checked: one.checker.is_some(),
         copy_href: (could(Action::WriteBill) && !one.is_payout() && !one.says.personal && one.paid.is_some())
             .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
         payout: one

@@ -1,7 +1,7 @@
 //! The bills that a signer can sign in a row. One with a warning or a missing step must be opened.
 
 use super::detail::{BillAttachmentView, BillDetail};
-use super::page::{find_approving_post, sign_route_and_button_key};
+use super::page::{find_approving_post, has_signing_post, sign_route_and_button_key};
 use app::Result;
 use app::cash::load::CashbookWithPlace;
 use civic::cash::bill::{BillState, SignerRole};
@@ -33,6 +33,7 @@ pub(super) async fn list_signable_bills(
         return Ok(Vec::new());
     }
     let (account, post, rules) = (ctx.account()?, find_approving_post(ctx, &path), ctx.app.rules(ctx.county.id).await?);
+    let reader = ctx.clone();
     ctx.read_transaction(move |tx| {
         let (signer, mut queue) = (bill::load_signer(tx, account, book.village, today)?, Vec::new());
         let waiting = [
@@ -47,6 +48,7 @@ pub(super) async fn list_signable_bills(
             let detail = BillDetail::load_by_id(tx, &rules, id, today)?;
             let (one, facing, (step, button)) = (&detail.bill, &detail.facing, sign_route_and_button_key(role));
             let is_plain = !one.is_payout()
+                && has_signing_post(&reader, &path, one, role)
                 && detail.warnings(&w, true, today).is_empty()
                 && !facing.review.band.resolution
                 && one.check_spending_limits(&facing.limits, post).is_ok();

@@ -85,10 +85,7 @@ async fn sign_or_decline(ctx: &RequestContext, id: &str, form: FormState, role: 
     run_bill_step(ctx, &found, form, (sign_route_and_button_key(role).0, &["step", "reason"]), move |uow, step| {
         let old = uow.get(step.id)?;
         if step.typed.has_value("step", "back") {
-            return Ok(uow.update(
-                &old.decline_to_sign(role, step.typed.value("reason"), step.by).refuse()?,
-                AuditVerb::Object,
-            )?);
+            return Ok(bill::decline_to_sign(uow, step.id, role, step.typed.value("reason"))??);
         }
         if role == SignerRole::Approver && step.typed.has_value("step", "refer") {
             return Ok(uow.update(&old.refer_to_township(&referred, step.by).refuse()?, AuditVerb::Change)?);
@@ -131,9 +128,13 @@ pub(super) async fn record_reviewer_agreements(
         let review = bill::load_requirements(uow.tx, &step.rules, &old, uow.today)?.review;
         let bodies: Vec<ReviewingBody> = typed.all_values("body").filter_map(ReviewingBody::parse).collect();
         let said = (bodies.as_slice(), Day::parse(typed.value("day")), minutes.as_str());
-        let agreed =
-            uow.update(&old.record_reviewing_body_consents(&review, said, step.by).refuse()?, AuditVerb::Change)?;
-        if !typed.has_value("step", "approve") {
+        let noted = old.record_reviewing_body_consents(&review, said, step.by).refuse()?;
+        let noted = bill::refer_unseen_consent(uow, &old, noted)?;
+
+        let agreed = uow.update(&noted, AuditVerb::Change)?;
+        // The page then says that the township approves.
+        let is_passed_up = agreed.find_reason_for_township() != old.find_reason_for_township();
+        if !typed.has_value("step", "approve") || is_passed_up {
             return Ok(agreed);
         }
         old.check_unchanged_since_viewed(typed.value("edition").parse().ok()).refuse()?;
@@ -210,6 +211,15 @@ pub(super) async fn answer_query(ctx: RequestContext, Path(id): Path<String>, mu
     run_bill_step(&ctx, &found, form, ("answer", &["reason", "photos"]), move |uow, step| {
         let files = insert_upload_rows(uow, &papers)?;
         Ok(bill::answer_returned_bill(uow, step.id, step.typed.value("reason"), &files)??)
+    })
+    .await
+}
+
+pub(super) async fn settle_doubt(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let found = load_authorised_bill(&ctx, &id).await?;
+    run_bill_step(&ctx, &found, form, ("settle", &["reason"]), |uow, step| {
+        let settled = uow.get(step.id)?.settle_doubt(step.typed.value("reason"), step.by).refuse()?;
+        Ok(uow.update(&settled, AuditVerb::Answer)?)
     })
     .await
 }

@@ -150,11 +150,12 @@ fn no_random_route_of_spending_passes_its_resolution_threshold_or_signers() {
             };
             let is_checked = (n < 5 || draw(6) > 0) && sign(&supervisor, "check");
             let is_approved = sign(approver, "approve");
+            // Supervision signs a doorstep job's bill last.
+            let is_checked = is_checked || (at == 3 && is_approved && sign(&supervisor, "check"));
             assert!(is_approved || n >= 5, "route {at}");
             if is_approved {
                 spent[at] += amount;
-                // A doorstep job is checked after its payment.
-                assert!(by > 0 && (is_checked || at == 3), "bill {n} of route {at} lacks a signer");
+                assert!(by > 0 && is_checked, "bill {n} of route {at} lacks a signer");
                 assert!(spent[at] <= *most && spent[0] + spent[2] <= 2_000_000, "{spent:?}");
                 assert!(spent[at] < 200_000 || by > 1, "{spent:?} without the township");
             }

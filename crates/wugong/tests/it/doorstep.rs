@@ -129,7 +129,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         who.get(&second).ok().form_ending("/drop").set("reason", "并到明年的项目里").send().is(303);
         anybody.get(&job).ok().hides("超过了");
 
-        // With a cash book, the one bill says the cost. It is paid before supervision checks it.
+        // With a cash book, the one bill says the cost.
         let cash = crate::cash::opened(town, "5000");
         let purse = cash.put_in(town, civic::cash::purse::FundPurpose::Own, "100").to.unwrap().purse;
         let third = opening(&who, &talk, "换灯", "300").set("spot", "晒场").send().is(303).location().to_owned();
@@ -145,7 +145,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         bill.unwrap().set("amount", "330.01").send().is(422).says("330元");
         let paid = crate::bill::paid(town, cash.id, &third.replace("/doorstep/", "job="), purse, "330");
         let paid = town.read(move |tx| tx.get(paid));
-        assert!(paid.paid.is_some() && paid.way == civic::cash::bill::ApprovalPath::Short && paid.checker.is_none());
+        assert!(paid.paid.is_some() && paid.way == civic::cash::bill::ApprovalPath::Short && paid.checker.is_some());
         anybody.get(&third).ok().says("330元");
         who.get(&third).ok().hides("填写报账单");
         assert_eq!(town.verify().problems, []);

@@ -57,6 +57,7 @@ fn finish_job_after_merger(town: &Town, serving: cash::Cash, other: Option<Cashb
         bill::form(town, &clerk, serving.id, &about, "300").set("purse", &bill::own(town, serving).to_string());
     let written = bill::sent(&written.set("witness", "任师傅"));
     bill::step(&town.staff(Committee, town.village_2), &written, "approve").send().is(303);
+    bill::sign(town, &written);
     bill::step(&clerk, &written, "pay").set("reference", "0415").send().is(303);
 
     assert!(list_tasks(&clerk, "doorstep_bill").is_empty());

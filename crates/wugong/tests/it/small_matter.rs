@@ -123,8 +123,11 @@ impl<'t> Road<'t> {
         );
     }
 
-    fn approve_and_pay(&self) {
+    fn approve(&self) {
         self.send(take_task(&self.chair, "/bills/").form_ending("/approve"), &[]);
+    }
+
+    fn pay(&self) {
         self.send(take_task(&self.clerk, "/bills/").form_ending("/pay"), &[("reference", "ZZ1")]);
     }
 
@@ -205,8 +208,9 @@ fn a_job_of_2500_yuan_follows_the_yards_yes() {
         let road = Road::begin(town, "discuss");
         road.arrange("村委会");
         road.report(&take_task(&road.clerk, "/doorstep/"), &[]);
-        road.approve_and_pay();
+        road.approve();
         road.supervise(&["/look", "/check"]);
+        road.pay();
 
         assert_eq!(road.finish("2,500 yuan"), (10, 9));
         assert_eq!(road.stages(), [Done, Open, Done, Done]);
@@ -248,7 +252,8 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead], "nobody has confirmed the acceptance");
 
         road.supervise(&["/confirm", "/check"]);
-        road.approve_and_pay();
+        road.approve();
+        road.pay();
         road.supervise(&["/check"]);
 
         assert_eq!(road.finish("5,000 yuan"), (18, 21));
@@ -355,7 +360,9 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
         road.public(MATTER).says("根本没做").hides("办好了");
 
         road.supervise(&["/look"]);
-        road.approve_and_pay();
+        road.approve();
+        road.supervise(&["/check"]);
+        road.pay();
         road.public(MATTER).says("办好了");
     });
 }
@@ -472,7 +479,9 @@ fn a_book_that_opens_later_asks_for_the_bill_and_the_disclosure_counts_the_cost_
         let form = attach(form.form_ending("/bills/new"), "photos", 3).set("amount", "2450");
         road.send(form, &[("purpose", "砂石"), ("payee", "石矶砂石场"), ("witness", "任大山")]);
         assert!(!road.clerk.get("/work").ok().html().contains("#bill"));
-        road.approve_and_pay();
+        road.approve();
+        road.supervise(&["/check"]);
+        road.pay();
         road.public(MATTER).says("支出2,450元");
 
         road.draft_disclosure().says("ZX-2026-001 塘边要修（支出：2,450元").hides("我们来办");

@@ -74,5 +74,7 @@ pub fn check_job_against_notes(tx: &mut Tx<'_>, job: &HouseholdWorksJob) -> Resu
         .iter()
         .flat_map(|text| importers::cues::list_possible_sums(text))
         .collect();
-    job.check_against_notes(&heard, &doorstep::list_by_informal_meeting(tx, job.talk)?).refuse()
+    let made = doorstep::list_by_informal_meeting(tx, job.talk)?;
+
+    job.check_against_notes(&heard, &made, &doorstep::list_bills_of_dropped(tx, &made)?).refuse()
 }

@@ -1,6 +1,7 @@
 //! The limits that belong to spending itself. Money leaves a book by a bill, whatever it pays for, and each bill passes here.
 
 use super::{Bill, BillHistoryEntryKind, BillRefusal, BillState, SignerRole};
+use crate::cash::Month;
 use crate::cash::cashbook::LegalBody;
 use crate::cash::movement::CashCategory;
 use crate::cash::purse::FundPurpose;
@@ -60,9 +61,16 @@ pub struct SpendingLimits {
     pub is_land_compensation: bool,
     /// The budget with which the bill's project passed the thresholds.
     pub budget: Fen,
+    /// The village's approved works outside projects with this bill, if the township must see that sum.
+    pub village_works: Option<Fen>,
 }
 
 impl super::BillInvoiceDetails {
+    /// Wages are no purchase. They recur, so only those of one month add up.
+    pub fn find_wage_month(&self) -> Option<Month> {
+        (self.personal && self.item == CashCategory::Pay).then(|| Month::from_day(self.dated))
+    }
+
     /// The handler picks the category, so a vague one does not outweigh the words.
     fn has_vague_category(&self) -> bool {
         matches!(self.item, CashCategory::OtherSpending | CashCategory::Welfare | CashCategory::Office)
@@ -86,6 +94,17 @@ impl Bill {
         self.project.is_none()
             && (matches!(self.says.item, CashCategory::Works | CashCategory::Upkeep)
                 || (self.says.has_vague_category() && builds))
+    }
+
+    /// Adds the bill to the village's `approved` works outside projects, whoever is paid. Returns the sum each time that it
+    /// passes the threshold anew, so the township sees one bill for each such amount and small jobs stay quick.
+    pub fn find_works_past_threshold(&self, approved: &[Self], rule: &ProjectCostThresholds) -> Option<Fen> {
+        let step = rule.tender.or(rule.township).filter(|_| self.is_unplanned_works())?.as_i64();
+        let before =
+            sum_amounts(approved.iter().filter(|bill| bill.is_unplanned_works()).map(Self::paid_or_requested_amount));
+
+        let after = sum_amounts([before, self.says.amount]);
+        (after.as_i64().checked_div(step) > before.as_i64().checked_div(step)).then_some(after)
     }
 
     /// The sum with its related bills and the steps for it, if it passes a threshold that no project's budget has passed.
@@ -133,8 +152,12 @@ impl Bill {
             _ if limits.cover == ResolutionCover::Doubtful && approver != StaffRole::Township => {
                 Err(BillRefusal::ResolutionDoubtful)
             }
-            _ if self.is_late() && approver != StaffRole::Township => Err(BillRefusal::Late),
-            _ => Ok(()),
+            _ if approver == StaffRole::Township => Ok(()),
+            _ if self.is_late() => Err(BillRefusal::Late),
+            _ => {
+                let works = limits.village_works.map(|sum| BillRefusal::WorksAddUp { sum });
+                self.find_reason_for_township().or(works).map_or(Ok(()), Err)
+            }
         }
     }
 
@@ -144,6 +167,7 @@ impl Bill {
             && !self.is_referred_to_township()
             && self.notes.len() < super::BILL_HISTORY_ENTRIES_MAX
             && (self.is_late()
+                || limits.village_works.is_some()
                 || self.find_passed_thresholds(limits).is_some()
                 || limits.cover == ResolutionCover::Doubtful)
         {
@@ -171,10 +195,10 @@ impl Bill {
     }
 
     pub fn is_referred_to_township(&self) -> bool {
-        self.has_note_since_rewrite(BillHistoryEntryKind::Referred)
+        self.has_note_since_rewrite(BillHistoryEntryKind::Referred) || self.find_reason_for_township().is_some()
     }
 
-    fn has_note_since_rewrite(&self, kind: BillHistoryEntryKind) -> bool {
+    pub(super) fn has_note_since_rewrite(&self, kind: BillHistoryEntryKind) -> bool {
         self.notes
             .iter()
             .rev()

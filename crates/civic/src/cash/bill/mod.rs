@@ -4,6 +4,7 @@
 //! The program pays nothing. It records who signed and what the bank did. States: `docs/states/bill.md`.
 
 mod limits;
+mod outside;
 mod overrun;
 mod payees;
 mod paying;
@@ -33,7 +34,7 @@ use crate::rules::spending::{BillSigningOrder, ReviewingBody};
 use crate::steps::Steps;
 use crate::time::{Day, Timestamp};
 use crate::token::StrEnum;
-use crate::wait::{PendingTask, PendingTaskKind, PendingTaskVisibility, Waits};
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, STEP_IN_DAYS, Waits};
 use crate::{refusals, str_enum};
 use uuid::Uuid;
 
@@ -82,8 +83,8 @@ str_enum! {
     pub enum ApprovalPath = "bill-way" {
         /// The bill needs all four signatures, and the agreement of the bodies that its amount requires.
         Full = "full",
-        /// A simplified approval for spending that the hamlet has already agreed to. The witness and approver sign, and
-        /// the supervision committee checks after the payment.
+        /// The hamlet has agreed to the spending, so the four signatures are enough. Supervision signs last, when it
+        /// looks at the job.
         Short = "short",
     }
     /// What a bill can pay for, other than a project.
@@ -115,6 +116,16 @@ str_enum! {
         Answered = "answered",
         /// The bill was withdrawn.
         Withdrawn = "withdrawn",
+        /// An outsider returned a withdrawn bill with the same paper.
+        ReturnedBefore = "returned_before",
+        /// No supervisor may sign, so the township checks.
+        CheckReferred = "check_referred",
+        /// Another body's yes was noted after supervision had signed.
+        Unseen = "unseen",
+        /// The paid job was queried or dropped.
+        Doubted = "doubted",
+        /// Somebody outside the committee ended the doubt.
+        Settled = "settled",
     }
 }
 
@@ -264,6 +275,12 @@ refusals! {
         DecidedByOtherBody => Conflict("refusal-bill-other-body"),
         ResolutionDoubtful => Conflict("refusal-bill-resolution-doubtful"),
         NeedsTownship { sum: Fen } => Conflict("refusal-bill-needs-township").values(sum),
+        /// The village's works outside projects pass a threshold together.
+        WorksAddUp { sum: Fen } => Conflict("refusal-bill-works-add-up").values(sum),
+        ReturnedBefore => Conflict("refusal-bill-returned-before"),
+        Referred => Conflict("refusal-bill-referred"),
+        Unseen => Conflict("refusal-bill-unseen"),
+        SupervisionChecks => Forbidden("refusal-bill-supervision-checks"),
         /// The payee stands for several people, so nobody can tell who may sign.
         Unlisted => Invalid("refusal-bill-unlisted").field("payees"),
         PayeeLine { line: usize, max: usize } => Invalid("refusal-bill-payee-line").field("payees").values(line, max),
@@ -323,7 +340,9 @@ impl Bill {
         words: &str,
         (role, on): (StaffRole, Day),
     ) -> Result<Self, BillRefusal> {
-        if self.notes.len() >= BILL_HISTORY_ENTRIES_MAX && kind != BillHistoryEntryKind::Withdrawn {
+        if self.notes.len() >= BILL_HISTORY_ENTRIES_MAX
+            && !matches!(kind, BillHistoryEntryKind::Withdrawn | BillHistoryEntryKind::Settled)
+        {
             return Err(BillRefusal::Full);
         }
         let words = Some(
@@ -385,7 +404,11 @@ crate::steps! {
     Withdraw(WriteBill):
         if !matches!(bill.state, BillState::Signing | BillState::Returned | BillState::Approved) => State { state: bill.state };
     Answer(WriteBill): if bill.state != BillState::SentBack => State { state: bill.state };
-    Pay(KeepCash): if bill.state != BillState::Approved || bill.is_payout() => State { state: bill.state };
+    // Earlier releases approved a small job's bill without supervision.
+    Pay(KeepCash):
+        if bill.state != BillState::Approved || bill.is_payout() => State { state: bill.state },
+        if bill.checker.is_none() => State { state: BillState::Signing };
+    Settle(SettleDispute): if bill.find_open_doubt().is_none() => State { state: bill.state };
     TakeBack(KeepCash): if !matches!(bill.state, BillState::Paid | BillState::SentBack) || bill.is_payout() => State { state: bill.state };
     Hand(KeepCash): if bill.state != BillState::Paid || bill.checker.is_none() => State { state: bill.state };
     Take(TakeBill): if bill.state != BillState::Handed => State { state: bill.state };
@@ -395,6 +418,27 @@ crate::steps! {
 impl Waits for Bill {
     type Known = ();
     fn waits(&self, (): &()) -> Vec<PendingTask> {
+        let doubt = self.find_open_doubt().map(|note| {
+            self.build_task(PendingTaskKind::BillDoubt)
+                .with_pending_since_day(note.on)
+                .with_due_day(note.on.plus_days(STEP_IN_DAYS))
+        });
+
+        doubt.into_iter().chain(self.find_next_task()).collect()
+    }
+}
+
+impl Bill {
+    fn build_task(&self, kind: PendingTaskKind) -> PendingTask {
+        let task = PendingTask::new_staff_task(kind, self.place)
+            .with_visibility(PendingTaskVisibility::Staff)
+            .with_matter(self.matter)
+            .with_title(&self.says.purpose);
+
+        PendingTask { amount: Some(self.paid_or_requested_amount()), ..task }
+    }
+
+    pub fn find_next_task(&self) -> Option<PendingTask> {
         let next = self.find_first_allowed([
             (BillStep::Answer, PendingTaskKind::BillMend),
             (BillStep::Pay, PendingTaskKind::BillPay),
@@ -408,8 +452,7 @@ impl Waits for Bill {
             _ if self.state == BillState::Returned => PendingTaskKind::BillMend,
             // A payout is paid through its dividend.
             _ if self.state == BillState::Approved && self.is_payout() => PendingTaskKind::BillPay,
-            Some(kind) => kind,
-            None => return Vec::new(),
+            next => next?,
         };
 
         // Exclude the witness from checking their own bill. A pending task can exclude only one account, and of the
@@ -419,20 +462,14 @@ impl Waits for Bill {
             PendingTaskKind::BillCheck => self.witness.as_ref().and_then(|one| one.account),
             _ => None,
         };
-        let wait = PendingTask::new_staff_task(kind, self.place)
-            .with_visibility(PendingTaskVisibility::Staff)
-            .with_matter(self.matter)
-            .with_pending_since_day(self.moved_on);
-        let is_referred = kind == PendingTaskKind::BillApprove && self.is_referred_to_township();
-        let wait = if is_referred {
-            wait.with_addressee(crate::wait::PendingTaskAddressee::Post(StaffRole::Township))
-        } else {
-            wait
+        let task = self.build_task(kind).with_pending_since_day(self.moved_on).with_excluded_account(barred);
+
+        let is_referred = match kind {
+            PendingTaskKind::BillApprove => self.is_referred_to_township(),
+            PendingTaskKind::BillCheck => self.is_checked_by_township(),
+            _ => false,
         };
-        vec![PendingTask {
-            amount: Some(self.paid_or_requested_amount()),
-            ..wait.with_title(&self.says.purpose).with_excluded_account(barred)
-        }]
+        Some(if is_referred { task.with_addressee(PendingTaskAddressee::Post(StaffRole::Township)) } else { task })
     }
 }
 

@@ -5,6 +5,7 @@ use super::{
     ApprovalPath, BILL_HISTORY_ENTRIES_MAX, BILL_LINE_CHARS_MAX, Bill, BillHistoryEntry, BillHistoryEntryKind,
     BillRefusal, BillState,
 };
+use crate::cash::Month;
 use crate::id::ResolutionId;
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
@@ -32,7 +33,10 @@ impl Bill {
     /// Whether `other` is added to this bill when choosing the required review: it has the same payee, and the same
     /// project or a close date.
     pub fn is_summed_with_for_approval(&self, other: &Self, rule: &SpendingRule) -> bool {
-        let near = self.says.dated.days_until(other.says.dated).abs() <= i32::from(rule.together_days);
+        let near = match self.says.find_wage_month() {
+            Some(month) => month == Month::from_day(other.says.dated),
+            None => self.says.dated.days_until(other.says.dated).abs() <= i32::from(rule.together_days),
+        };
         let same = match (self.project, other.project) {
             (Some(own), Some(theirs)) => own == theirs,
             _ => near,
@@ -76,9 +80,15 @@ impl Bill {
             .find(|note| note.body == Some(body))
     }
 
-    /// The bodies that must agree to a bill of this amount and have not yet done so.
-    pub fn bodies_yet_to_consent(&self, review: &RequiredReview) -> Vec<ReviewingBody> {
+    fn list_bodies_without_note(&self, review: &RequiredReview) -> Vec<ReviewingBody> {
         review.band.bodies.iter().copied().filter(|body| self.find_reviewing_body_consent(*body).is_none()).collect()
+    }
+
+    /// The bodies whose agreement the approval still awaits. Supervision gives its own by signing.
+    pub fn bodies_yet_to_consent(&self, review: &RequiredReview) -> Vec<ReviewingBody> {
+        let mut bodies = self.list_bodies_without_note(review);
+        bodies.retain(|body| *body != ReviewingBody::Supervision);
+        bodies
     }
 
     /// Records that reviewing bodies agreed to the bill on a day. `minutes` refers to the minutes that record this.
@@ -90,7 +100,7 @@ impl Bill {
     ) -> Result<Self, BillRefusal> {
         self.check_state(&[BillState::Signing])?;
         let new: Vec<ReviewingBody> =
-            self.bodies_yet_to_consent(review).into_iter().filter(|body| bodies.contains(body)).collect();
+            self.list_bodies_without_note(review).into_iter().filter(|body| bodies.contains(body)).collect();
         if new.is_empty() {
             return Err(BillRefusal::NoBody);
         }

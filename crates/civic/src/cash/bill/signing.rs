@@ -81,7 +81,7 @@ impl Bill {
     /// The role whose signature is due next.
     pub fn next_signer_role(&self) -> Option<SignerRole> {
         let next = self.signing_order().into_iter().find(|role| self.signature(*role).is_none());
-        next.filter(|_| matches!(self.state, BillState::Signing | BillState::Paid))
+        next.filter(|_| matches!(self.state, BillState::Signing | BillState::Approved | BillState::Paid))
     }
 
     /// The number of times the bill was rewritten. The signature form submits it, to detect a rewrite since the page
@@ -146,23 +146,29 @@ impl Bill {
                 next = Self { approver: signature, rule: rule.cloned(), together: Some(review.together), ..next };
             }
         }
-        let complete = next.approver.is_some() && (next.checker.is_some() || next.way == ApprovalPath::Short);
+        let complete = next.approver.is_some() && next.checker.is_some();
         if complete && next.state == BillState::Signing {
             next.state = BillState::Approved;
         }
         Ok(next)
     }
 
-    /// Records that the next signer declines, with a reason. A bill that is already paid (simplified approval) is sent
-    /// back for an answer instead.
+    /// Records that the next signer declines, with a reason. A bill that an earlier release let be paid is
+    /// sent back for an answer instead. The caller releases any reserved money.
     pub fn decline_to_sign(&self, role: SignerRole, reason: &str, by: (StaffRole, Day)) -> Result<Self, BillRefusal> {
+        self.check_post_may_sign(role, by.0)?;
+
         match self.next_signer_role() {
             None => Err(BillRefusal::State { state: self.state }),
             Some(next) if next != role => Err(BillRefusal::Turn { role: next }),
             Some(_) if self.state == BillState::Paid => {
                 self.transition_with_note(BillState::SentBack, BillHistoryEntryKind::SentBack, reason, by)
             }
-            Some(_) => self.transition_with_note(BillState::Returned, BillHistoryEntryKind::Returned, reason, by),
+            Some(_) => {
+                let returned =
+                    self.transition_with_note(BillState::Returned, BillHistoryEntryKind::Returned, reason, by)?;
+                Ok(Self { hold: None, ..returned })
+            }
         }
     }
 }

@@ -2,16 +2,18 @@
 
 use crate::build::{procedure, tender};
 use crate::lifecycle::matter;
-use crate::people::place;
+use crate::people::{place, second_party};
 use crate::{Result, Tx, args, sql};
 use civic::build::award::remaining_amount;
 use civic::build::procedure::is_budget_committed;
 use civic::build::project::ProjectState;
+use civic::cash::Month;
 use civic::cash::bill::{Bill, SpendingLimits, sum_approved_to, sum_reserved};
 use civic::cash::purse::FundPurpose;
 use civic::id::ProjectId;
 use civic::money::{Fen, sum_amounts};
 use civic::rules::Rules;
+use civic::rules::thresholds::ProjectCostThresholds;
 use civic::time::Day;
 
 /// A matter's resolutions share one sum, as they do for its projects. `None` if nothing names or implies a sum.
@@ -105,18 +107,42 @@ pub(super) fn load_spending_limits(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, 
     } else {
         in_force.spending_rule().map(|it| it.value).unwrap_or_default().together_days
     };
+    let wage_month = bill.says.find_wage_month();
     let sums: Option<(Fen, Fen)> = tx.fetch_optional(
         sql!(
             "SELECT COALESCE(CAST(SUM(amount_fen) AS BIGINT), 0),
                  COALESCE(CAST(SUM(CASE WHEN item <> 'held_paid_out' AND (NOT personal OR payee_key = $5) THEN amount_fen END) AS BIGINT), 0)
              FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on >= $3 AND id <> $4
              AND project_id IS NULL AND state NOT IN ('withdrawn', 'returned')
-             AND (payee_key = $5 OR purpose = $6 OR resolution_id = $7 OR subject_id = $8 OR facility_id = $9)"
+             AND (payee_key = $5 OR purpose = $6 OR resolution_id = $7 OR subject_id = $8 OR facility_id = $9)
+             AND dated_on >= COALESCE($10, dated_on) AND dated_on <= COALESCE($11, dated_on)"
         ),
         args![bill.place, today.plus_days(-i32::from(days)), bill.id, bill.says.payee_fingerprint(),
-            bill.says.purpose.as_str(), bill.resolution, bill.subject.map(|(_, id)| id), bill.facility],
+            bill.says.purpose.as_str(), bill.resolution, bill.subject.map(|(_, id)| id), bill.facility,
+            wage_month.map(Month::first_day), wage_month.map(Month::last_day)],
     )?;
     let (related, related_purchases) = sums.unwrap_or_default();
     let is_land_compensation = bill.says.personal && tx.get(bill.says.purse)?.earmark == FundPurpose::Land;
-    Ok(SpendingLimits { related, related_purchases, is_land_compensation, ..limits })
+    let village_works = find_village_works(tx, bill, &thresholds, today)?;
+    Ok(SpendingLimits { related, related_purchases, is_land_compensation, village_works, ..limits })
+}
+
+fn find_village_works(tx: &mut Tx<'_>, bill: &Bill, rule: &ProjectCostThresholds, today: Day) -> Result<Option<Fen>> {
+    if !bill.is_unplanned_works() {
+        return Ok(None);
+    }
+
+    let approved: Vec<Bill> = tx.fetch_whole(
+        sql!(
+            Bill,
+            "SELECT {} FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on >= $3 AND id <> $4
+             AND project_id IS NULL AND state NOT IN ('withdrawn', 'returned') LIMIT 10000"
+        ),
+        args![bill.place, today.plus_days(-i32::from(rule.together_days)), bill.id],
+    )?;
+
+    match bill.find_works_past_threshold(&approved, rule) {
+        Some(sum) if second_party::has_township(tx, bill.place, today)? => Ok(Some(sum)),
+        _ => Ok(None),
+    }
 }

@@ -3,6 +3,7 @@
 mod ground;
 mod limits;
 mod lists;
+mod outside;
 mod steps;
 mod subject;
 mod tell;
@@ -16,9 +17,11 @@ pub use lists::{
     list_by_job_or_work_order, list_by_project, list_by_state, list_by_works, list_handover_batches, list_latest,
     list_page, list_paid_before_approval, sum_paid_by_budget_line,
 };
+pub(crate) use outside::follow_job;
+pub use outside::refer_unseen_consent;
 pub use steps::{
-    BillStepResult, answer_returned_bill, hand_bills_to_accounting_agency, insert_new_bill, insert_payout_bill, pay,
-    reverse_payment, rewrite_unapproved_bill, sign_bill, withdraw,
+    BillStepResult, answer_returned_bill, decline_to_sign, hand_bills_to_accounting_agency, insert_new_bill,
+    insert_payout_bill, pay, reverse_payment, rewrite_unapproved_bill, sign_bill, withdraw,
 };
 pub use tell::{claim_phones_to_notify, set_notifications_enabled, wants_notifications};
 

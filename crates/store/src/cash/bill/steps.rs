@@ -4,7 +4,7 @@
 use super::ground::{
     BillChargeTarget, load_new_bill_context, load_requirements, load_rule_for_bill, load_rule_in_force, load_signer,
 };
-use super::lists;
+use super::{lists, outside};
 use crate::cash::{self, balance, hold};
 use crate::{Error, Result, Tx, UnitOfWork, args, files, sql};
 use civic::cash::CashRefusal;
@@ -75,6 +75,9 @@ fn build_bill(
     // Nobody should collect signatures for a bill that no approver can pass.
     let limits = super::limits::load_spending_limits(uow.tx, rules, &bill, uow.today)?;
     let bill = bill.mark_if_late(&limits, actor_role_and_day(uow)?);
+    let bill = outside::inherit_from_withdrawn_twins(uow, bill)?;
+    let bill = outside::refer_check_if_nobody_is_left(uow, bill)?;
+
     match bill.check_spending_limits(&limits, StaffRole::Township) {
         Err(refusal)
             if bill.is_unplanned_works()
@@ -184,14 +187,17 @@ pub fn sign_bill(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, role: 
     let old = uow.get(id)?;
     let (signer, facing) = (load_acting_signer(uow, old.place)?, load_requirements(uow.tx, rules, &old, uow.today)?);
     let terms = (&facing.review, facing.rule.as_ref(), facing.resolved);
-    let mut bill = allowed!(old.sign((role, &signer), terms, uow.today))
-        .refer_if_past_threshold(&facing.limits, actor_role_and_day(uow)?);
+    let signed = allowed!(old.sign((role, &signer), terms, uow.today));
+    allowed!(old.check_post_may_sign(role, actor_role_and_day(uow)?.0));
+
+    let signed = signed.refer_if_past_threshold(&facing.limits, actor_role_and_day(uow)?);
+    let mut bill = outside::refer_check_if_nobody_is_left(uow, signed)?;
     if role == SignerRole::Approver {
         allowed!(facing.stop.map_or(Ok(()), Err));
         allowed!(old.check_spending_limits(&facing.limits, actor_role_and_day(uow)?.0));
     }
     // Nothing else can draw on the purse of a payout.
-    if bill.state == BillState::Approved && !bill.is_payout() {
+    if bill.state == BillState::Approved && bill.hold.is_none() && !bill.is_payout() {
         let held = hold::reserve_money(
             uow,
             bill.says.purse,
@@ -201,6 +207,21 @@ pub fn sign_bill(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, role: 
         bill.hold = Some(allowed!(held).id);
     }
     uow.update(&bill, if role == SignerRole::Approver { AuditVerb::Certify } else { AuditVerb::Confirm }).map(Ok)
+}
+
+pub fn decline_to_sign(
+    uow: &mut UnitOfWork<'_, '_>,
+    id: BillId,
+    role: SignerRole,
+    reason: &str,
+) -> BillStepResult<Bill> {
+    let old = uow.get(id)?;
+    let bill = allowed!(old.decline_to_sign(role, reason, actor_role_and_day(uow)?));
+
+    if let Some(held) = old.hold {
+        allowed!(hold::release_reserved_money(uow, held)?);
+    }
+    uow.update(&bill, AuditVerb::Object).map(Ok)
 }
 
 /// Books the payment and releases any remaining reserved money.
@@ -255,6 +276,8 @@ pub fn pay(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, form: &BillP
     let voucher =
         Voucher { hold: held.map(|held| held.id), ..Voucher::from_single_movement(old.cashbook, paid.on, line) };
     paid.movement = allowed!(cash::book_voucher(uow, &voucher)?).first().ok_or(Error::Missing)?.id;
+
+    let bill = outside::doubt_payment_for_dropped_job(uow, bill)?;
     uow.update(&bill, AuditVerb::Close).map(Ok)
 }
 

@@ -6,7 +6,7 @@ use civic::cash::bill::Bill;
 use civic::id::AccountId;
 use civic::people::standing::{StaffRole, roles_permitted_for_action};
 use civic::time::Day;
-use civic::wait::{PendingTaskAddressee, Waits};
+use civic::wait::PendingTaskAddressee;
 
 /// An upper bound on the number of staff appointed at one place.
 const STAFF_PER_PLACE_MAX: u32 = 200;
@@ -36,7 +36,7 @@ pub fn claim_phones_to_notify(
     actor: Option<AccountId>,
     today: Day,
 ) -> Result<Vec<String>> {
-    let Some(wait) = bill.waits(&()).pop() else { return Ok(Vec::new()) };
+    let Some(wait) = bill.find_next_task() else { return Ok(Vec::new()) };
     let agency = wait.whom == PendingTaskAddressee::Post(StaffRole::Township);
     let filed = place::get_lineage(tx, bill.place)?;
     let at = if agency { filed.township } else { filed.village }.unwrap_or(bill.place);

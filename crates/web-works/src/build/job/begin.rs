@@ -229,7 +229,8 @@ impl JobRequest {
         grounds.mandate.check_can_be_used(self.may_plan).refuse()?;
 
         let rule = self.rule.as_ref().map(|rule| &rule.value);
-        let related = rule.map(|rule| sum_recent_jobs(&grounds.jobs, rule, uow.today)).unwrap_or_default();
+        let bills = store::build::doorstep::list_bills_of_dropped(uow.tx, &grounds.jobs)?;
+        let related = rule.map(|rule| sum_recent_jobs(&grounds.jobs, &bills, rule, uow.today)).unwrap_or_default();
         let road = choose_job_road(job.estimate, related, grounds.mandate, rule).refuse()?;
 
         let mut next = format!("/m/{}", matter.number.as_ref().ok_or(Error::NotFound)?);

@@ -80,10 +80,11 @@ fn supervise(village: &Village, job: Job, subject: Subject, act: &str) {
 pub fn finish_small_job(village: &Village, job: Job) {
     let clerk = village.employ(Clerk, Jobs);
     clerk.send(fill_report(village, &clerk.take_task(job.title, "/doorstep/")));
-    money::approve_and_pay(village, job.yuan);
+    let bill = money::approve(village);
 
     supervise(village, job, Jobs, "/look");
     supervise(village, job, Money, "/check");
+    money::pay(village, &bill, job.yuan);
 }
 
 pub fn finish_resolved_job(village: &Village, job: Job) {
@@ -93,7 +94,7 @@ pub fn finish_resolved_job(village: &Village, job: Job) {
 
     supervise(village, job, Jobs, "/confirm");
     supervise(village, job, Money, "/check");
-    money::approve_and_pay(village, job.yuan);
+    money::pay(village, &money::approve(village), job.yuan);
     // The payment completes the final account.
     supervise(village, job, Jobs, "/check");
 }

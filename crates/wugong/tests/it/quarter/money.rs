@@ -18,19 +18,22 @@ pub fn pay_bills(village: &Village, purchases: &[(&str, u32)]) {
 
         let supervisor = village.employ(Supervisor, Money);
         supervisor.send(supervisor.take_task("", "/bills/").form_ending("/check"));
-        approve_and_pay(village, *yuan);
+        pay(village, &approve(village), *yuan);
     }
 }
 
-/// Takes the one bill that waits for its approval.
-pub fn approve_and_pay(village: &Village, yuan: u32) {
+/// Takes the one bill that waits for its approval, and returns its path.
+pub fn approve(village: &Village) -> String {
     let chair = village.employ(Chair, Money);
     let bill = chair.take_task("批准", "/bills/");
     chair.send(bill.form_ending("/approve"));
+    bill.path
+}
 
+pub fn pay(village: &Village, bill: &str, yuan: u32) {
     let clerk = village.employ(Clerk, Money);
     let balance = village.balance.get() - yuan;
-    clerk.send(clerk.take_task("", &bill.path).form_ending("/pay").set("reference", &format!("ZZ{balance}")));
+    clerk.send(clerk.take_task("", bill).form_ending("/pay").set("reference", &format!("ZZ{balance}")));
     village.balance.set(balance);
 }
 
@@ -39,10 +42,9 @@ fn hand_in_bills(village: &Village) {
     clerk.send(clerk.follow(&open_bills(&clerk), "/bundles").form_ending("/bundles"));
 
     let township = village.employ(Township, Money);
-    while let Some(bill) = township.find_task("", "/bills/") {
-        let voucher = format!("记字第{}号", village.forms(Township, Money) + 1);
-        township.send(bill.form_ending("/take").set("voucher", &voucher));
-    }
+    let bundle = township.click(&township.take_task("", "/bills/"), "整批接收");
+    let voucher = format!("记字第{}号", village.forms(Township, Money) + 1);
+    township.send(bundle.form_ending("/take").set("voucher", &voucher));
 }
 
 /// Call it before the new month's first payment.

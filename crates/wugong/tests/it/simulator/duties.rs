@@ -104,6 +104,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         }
         K::BillHand => by(&["/cashbooks/{id}/bundles"]),
         K::BillTake => by(&["/bills/{id}/take"]),
+        K::BillDoubt => by(&["/bills/{id}/settle"]),
         K::PollCheck => by(&["/polls/{id}/check"]),
         K::PollCount => by(&["/polls/{id}/close"]),
         K::NotificationDeliver => by(&["/notifications"]),

@@ -26,7 +26,8 @@ pub fn play(run: &mut Run, seed: u64) {
     // The offices are there, whether or not the story needed them.
     run.take(&Step { act: "offices".to_owned(), seed: 0 });
 
-    let mut take = |name: &str, round: u64| run.take(&Step { act: name.to_owned(), seed: draw(seed + round, name) % 1000 });
+    let mut take =
+        |name: &str, round: u64| run.take(&Step { act: name.to_owned(), seed: draw(seed + round, name) % 1000 });
     if draw(seed, "wait").is_multiple_of(3) {
         take("16-days", 0);
     }
@@ -110,7 +111,8 @@ pub fn send_stray_form(run: &mut Run, seed: u64) -> Option<()> {
     let offer = offers.min_by_key(|offer| draw(seed, offer.route))?;
 
     let entry = pick(seed, super::index::list_entries(offer.route));
-    let mut filling = Filling { answers: entry.map(|entry| entry.typed.clone()).unwrap_or_default(), files: Vec::new() };
+    let mut filling =
+        Filling { answers: entry.map(|entry| entry.typed.clone()).unwrap_or_default(), files: Vec::new() };
     twist(run, &offer, &mut filling, seed);
     matches!(run.submit(&actor, &offer, vec![filling], seed), Outcome::Taken(_)).then_some(())
 }

@@ -30,7 +30,9 @@ fn a_job_has_one_result_with_its_name_doer_cost_and_verdict() {
         let job = follow(&road.council, &road.council.get("/work/organisation").ok(), "/doorstep/");
         road.report(&road.clerk.get(&job.path).ok(), &[("result_name", "六级石台阶")]);
         assert_eq!(list_results(town)[0].cost, None, "an unpaid bill is no cost");
-        road.approve_and_pay();
+        road.approve();
+        road.send(take_task(&road.supervisor, "-001/check").form_ending("/check"), &[]);
+        road.pay();
         road.send(Road::verdict_form(&road.public(&road.slip)).unwrap().pressed("is", "done"), &[]);
 
         let [result] = list_results(town).try_into().unwrap();
