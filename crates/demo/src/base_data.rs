@@ -294,6 +294,7 @@ fn create_staff_member(
         role,
         from: day,
         until: None,
+        namesake_on: None,
         document: title.map(str::to_owned),
     };
     book.queue_insert(&standing, AuditVerb::Create, actor, at);

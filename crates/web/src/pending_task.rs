@@ -194,7 +194,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::JurySeat => format!("/surveys/{of}"),
         K::TaskJoin => format!("/tasks/{of}"),
         K::ReporterName => format!("/cashbooks/{of}/keep"),
-        K::PostFill => format!("/standings?at={}", wait.place_code),
+        K::PostFill | K::PostConflict | K::PostNamesake => format!("/standings?at={}", wait.place_code),
         K::HandOverSign => format!("/hand-overs?id={of}"),
         K::CorrectionAgree => format!("/history?revision={of}"),
         K::ContractPay | K::RetentionPay => format!("/projects/{of}"),
@@ -262,6 +262,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::JurySeat
         | K::SelectionEnter
         | K::SurveyCollect
+        | K::PostNamesake
         | K::AttachmentRead => "wait-go-see",
         K::SurveyAnswer | K::SurveyScore => "wait-go-rate",
         K::Pledge => "wait-go-give",
@@ -344,6 +345,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::PetitionCheck
         | K::DistributionCheck
         | K::OperatingMend
+        | K::PostConflict
         | K::DepartureConfirm
         | K::SurveyCheck => "wait-go-check",
         K::LevyReview

@@ -233,6 +233,7 @@ fn insert_officer(uow: &mut UnitOfWork<'_, '_>, officer: &Account) -> store::Res
         role: StaffRole::County,
         from: uow.today,
         until: None,
+        namesake_on: None,
         document: None,
     };
 

@@ -3,7 +3,7 @@
 use super::acceptance::{
     ACCEPTANCE_TEXT_CHARS_MAX, Acceptance, AcceptanceLevel, AcceptanceState, AcceptanceVerdict, BudgetLineWithActuals,
 };
-use super::doorstep::{HouseholdWorksJob, HouseholdWorksState, JOB_LINE_CHARS_MAX};
+use super::doorstep::{HouseholdWorksJob, JOB_LINE_CHARS_MAX};
 use super::procedure::split::are_within_cost_merge_window;
 use super::project::{
     Budget, BudgetLine, BudgetResourceKind, ConstructionType, FundingSource, FundingSourceKind, Project, ProjectPlan,

@@ -1,8 +1,12 @@
 //! Who checks a village's committee: somebody outside it who gains nothing, and the next level up when nobody is left.
 
 use super::presence::Presence;
-use super::standing::StaffRole;
+use super::standing::{Appointment, StaffRole};
 use crate::id::AccountId;
+use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
+
+/// How long the county's desk shows the answer that two namesakes are different people.
+const NAMESAKE_NOTICE_DAYS: i32 = 30;
 
 /// From the nearest upwards.
 const CHECKING_POSTS: [StaffRole; 3] = [StaffRole::Supervision, StaffRole::Township, StaffRole::County];
@@ -29,6 +33,72 @@ impl Presence {
 
     pub fn list_accounts(&self, post: StaffRole) -> impl Iterator<Item = AccountId> {
         self.0.iter().filter(move |held| held.is_current && held.role == post).map(|held| held.account)
+    }
+}
+
+impl StaffRole {
+    /// A member of a committee cannot use this post in her own village. The county's post stays, because nobody is above
+    /// it where one village runs the program alone.
+    pub const fn is_void_for_insider(self) -> bool {
+        matches!(self, Self::Supervision | Self::Township)
+    }
+}
+
+crate::refusals! {
+    pub enum NamesakeRefusal {
+        Unanswered { holders: String } => Invalid("refusal-namesake-unanswered").field("same_person").values(holders),
+        Several => Invalid("refusal-namesake-several").field("same_person"),
+    }
+}
+
+/// An appointment with its holder's name, which a closed account lacks.
+#[derive(Clone, Copy)]
+pub struct NamedAppointment<'a> {
+    pub post: &'a Appointment,
+    pub name: Option<&'a str>,
+}
+
+impl NamedAppointment<'_> {
+    /// Whether one person holds both, against the law. Namesakes count as one until an office has said otherwise.
+    pub fn conflicts_with(self, other: Self) -> bool {
+        let is_answered = self.post.namesake_on.or(other.post.namesake_on).is_some();
+        let is_same_name = self.name.is_some() && self.name == other.name;
+
+        self.post.excludes(other.post) && (self.post.account == other.post.account || (is_same_name && !is_answered))
+    }
+}
+
+impl Appointment {
+    /// Whether no person may hold both.
+    pub fn excludes(&self, other: &Self) -> bool {
+        let roles = [self.role, other.role];
+        roles.contains(&StaffRole::Committee) && roles.contains(&StaffRole::Supervision) && self.overlaps(other)
+    }
+}
+
+impl Waits for Appointment {
+    /// For a supervisor: the seats on the committee that conflict with her post.
+    type Known = Vec<Self>;
+
+    fn waits(&self, seats: &Vec<Self>) -> Vec<PendingTask> {
+        let duty = |kind, post| {
+            PendingTask::new_staff_task(kind, self.place)
+                .with_addressee(PendingTaskAddressee::Post(post))
+                .with_visibility(PendingTaskVisibility::Staff)
+        };
+
+        let conflicts = seats.iter().map(|seat| {
+            let task =
+                duty(PendingTaskKind::PostConflict, StaffRole::Township).with_excluded_account(Some(self.account));
+            // A post that ends today needs nothing more.
+            PendingTask { until: self.until.into_iter().chain(seat.until).min().map(|day| day.plus_days(-1)), ..task }
+        });
+        let notice = self.namesake_on.map(|day| {
+            duty(PendingTaskKind::PostNamesake, StaffRole::County)
+                .with_pending_since_day(day)
+                .with_last_shown_day(day.plus_days(NAMESAKE_NOTICE_DAYS))
+        });
+        conflicts.chain(notice).collect()
     }
 }
 

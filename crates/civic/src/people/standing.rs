@@ -9,7 +9,6 @@ use crate::refusals;
 use crate::str_enum;
 use crate::text;
 use crate::time::Day;
-use crate::wait::never_waits;
 use uuid::Uuid;
 
 str_enum! {
@@ -254,6 +253,8 @@ pub struct Appointment {
     pub until: Option<Day>,
     /// Names the supporting document, such as an election result or a letter.
     pub document: Option<String>,
+    /// The day on which the appointing office answered that the holder is another person than a namesake in office.
+    pub namesake_on: Option<Day>,
 }
 
 impl HasPersonalData for Appointment {
@@ -275,6 +276,11 @@ impl Appointment {
     pub fn is_valid_on(&self, day: Day) -> bool {
         self.from <= day && self.until.is_none_or(|until| day <= until)
     }
+
+    /// Whether both are held at the same place on some day.
+    pub fn overlaps(&self, other: &Self) -> bool {
+        self.place == other.place && (self.is_valid_on(other.from) || other.is_valid_on(self.from))
+    }
 }
 
 /// Maximum length of a supporting document's name, in characters.
@@ -293,6 +299,8 @@ refusals! {
         EndsBeforeItBegins { from: Day } => Invalid("refusal-standing-ends-before-it-begins").field("until").values(from),
         /// Nobody may end their own appointment, or a county could be left without an officer.
         Own => Conflict("refusal-standing-own").field("until"),
+        /// Nobody sits on both a committee and its supervision (Villagers' Committees Law art. 37).
+        Excluded { held: StaffRole } => Invalid("refusal-standing-excluded").values(held),
     } wraps {
         Text(TextFieldError),
     }
@@ -361,14 +369,13 @@ pub fn validate_new_appointment(
     if standing.until.is_some_and(|until| until < standing.from) {
         return Err(AppointmentRefusal::EndsBeforeItBegins { from: standing.from });
     }
-    let same = |other: &&Appointment| {
-        other.account == standing.account
-            && other.place == standing.place
-            && other.role == standing.role
-            && other.until.is_none_or(|until| standing.from <= until)
-            && standing.until.is_none_or(|until| other.from <= until)
-    };
-    match others.iter().find(same) {
+
+    let own = || others.iter().filter(|other| other.account == standing.account);
+    if let Some(other) = own().find(|other| other.excludes(&standing)) {
+        return Err(AppointmentRefusal::Excluded { held: other.role });
+    }
+
+    match own().find(|other| other.role == standing.role && other.overlaps(&standing)) {
         Some(other) => Err(AppointmentRefusal::Held { from: other.from }),
         None => Ok(Appointment { document, ..standing }),
     }
@@ -574,9 +581,13 @@ pub fn decide_access(
     today: Day,
 ) -> AccessDecision {
     let reaches = |s: &&Appointment| s.is_valid_on(today) && path.contains(&s.place);
+    let holds = |role: StaffRole| asker.standings.iter().filter(reaches).any(|held| held.role == role);
+
+    let is_insider = holds(StaffRole::Committee);
     let role = roles_permitted_for_action(action)
         .iter()
-        .find_map(|role| asker.standings.iter().filter(reaches).find(|s| s.role == *role).map(|s| s.role));
+        .copied()
+        .find(|role| holds(*role) && !(is_insider && role.is_void_for_insider()));
     if let Some(role) = role {
         return AccessDecision::Yes(Some(role));
     }
@@ -615,8 +626,6 @@ pub fn decide_access(
     }
 }
 
-never_waits!(Appointment);
-
 impl Auditable for Appointment {
     const NOUN: EntityKind = EntityKind::Standing;
     fn noun_id(&self) -> Uuid {
@@ -635,6 +644,9 @@ impl Auditable for Appointment {
         sheet.write_day("from", self.from);
         sheet.write_optional_day("until", self.until);
         sheet.write_optional_text_digest("document", self.document.as_deref());
+        if let Some(day) = self.namesake_on {
+            sheet.write_day("namesake_on", day);
+        }
     }
 }
 
@@ -658,6 +670,7 @@ mod tests {
             from: day("2026-01-01"),
             until: None,
             document: Some(" 选举结果公告 ".into()),
+            namesake_on: None,
         }
     }
 

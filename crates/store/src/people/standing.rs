@@ -4,11 +4,14 @@ use crate::entity::{Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::cash::cashbook::Cashbook;
 use civic::id::{AccountId, PlaceId, StandingId};
+use civic::people::second_party::NamedAppointment;
 use civic::people::standing::{Appointment, StaffRole};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
 use std::collections::BTreeMap;
+
+const POSTS_PER_PLACE_MAX: u32 = 1000;
 
 entity_table! {
     Appointment in "standing", |row, one| {
@@ -20,6 +23,7 @@ entity_table! {
         from: fixed "from_day",
         until: mutable "until_day",
         document: fixed,
+        namesake_on: fixed,
     }
 }
 
@@ -33,10 +37,69 @@ impl Entity for Appointment {
                  WHERE p.county_id = $1 AND p.village_id = $2 AND b.county_id = $1 AND b.village_id = p.id LIMIT 100"
             );
             wait::refresh_child_pending_tasks::<Cashbook>(uow.tx, books, self.place)?;
+
+            let supervisors = sql!(
+                "SELECT id FROM standing WHERE county_id = $1 AND place_id = $2 AND post = 'supervision' LIMIT 1000"
+            );
+            wait::refresh_child_pending_tasks::<Self>(uow.tx, supervisors, self.place)?;
         }
 
         wait::refresh_pending_tasks(uow.tx, self.place)
     }
+}
+
+impl wait::LoadWaitContext<Appointment> for Vec<Appointment> {
+    fn load(tx: &mut Tx<'_>, post: &Appointment) -> Result<Self> {
+        if post.role != StaffRole::Supervision {
+            return Ok(Self::new());
+        }
+
+        let holders = list_with_holders(tx, post.place, post.from, POSTS_PER_PLACE_MAX)?;
+        let name = holders.iter().find(|held| held.standing.id == post.id).and_then(|held| held.name.as_deref());
+
+        let seats = holders.iter().filter(|held| held.to_named().conflicts_with(NamedAppointment { post, name }));
+        Ok(seats.map(|held| held.standing.clone()).collect())
+    }
+}
+
+/// A holder of a post, as an office is asked about her.
+pub struct Namesake {
+    pub account: AccountId,
+    pub role: StaffRole,
+    pub place: PlaceId,
+    pub place_name: String,
+}
+
+impl FromRow for Namesake {
+    const TABLE: &'static str = "standing";
+
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self {
+            account: row.get()?,
+            role: row.get_enum()?,
+            place: row.get()?,
+            place_name: super::place::read_short_name(row)?,
+        })
+    }
+}
+
+/// Lists the posts under this name at, above and below a place that have not ended before `day`.
+pub fn list_namesakes(tx: &mut Tx<'_>, name: &str, place: PlaceId, day: Day) -> Result<Vec<Namesake>> {
+    let [own, parent, grandparent, root] = crate::pad_id_list(&super::place::ancestor_ids(tx, place)?);
+
+    tx.fetch_all(
+        sql!(
+            "SELECT s.account_id, s.post, l.id, l.name FROM standing s JOIN account a ON a.county_id = s.county_id AND a.id = s.account_id
+             JOIN place l ON l.county_id = s.county_id AND l.id = s.place_id
+             WHERE s.county_id = $1 AND a.name = $2 AND COALESCE(s.until_day, $3) >= $3 AND s.place_id IN (
+                 SELECT p.id FROM place p WHERE p.county_id = $1 AND p.id IN ($4, $5, $6, $7)
+                 UNION ALL SELECT v.id FROM place v WHERE v.county_id = $1 AND v.village_id = $4
+                 UNION ALL SELECT t.id FROM place t WHERE t.county_id = $1 AND t.township_id = $4
+                 UNION ALL SELECT r.id FROM place r WHERE r.county_id = $1 AND r.root_id = $4)
+             ORDER BY s.id LIMIT 20"
+        ),
+        args![name, day, own, parent, grandparent, root],
+    )
 }
 
 pub(crate) fn find_last_staffed_day(tx: &mut Tx<'_>, place: PlaceId) -> Result<Option<Day>> {
@@ -74,6 +137,12 @@ pub struct AppointmentWithHolder {
     pub name: Option<String>,
     /// Whether the account has a password already.
     pub password_set: bool,
+}
+
+impl AppointmentWithHolder {
+    pub fn to_named(&self) -> NamedAppointment<'_> {
+        NamedAppointment { post: &self.standing, name: self.name.as_deref() }
+    }
 }
 
 impl FromRow for AppointmentWithHolder {

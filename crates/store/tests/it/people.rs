@@ -418,6 +418,7 @@ fn a_helper_acts_while_consent_and_post_hold_and_not_an_instant_longer() {
             role: StaffRole::Facilitator,
             from: today(),
             until: None,
+            namesake_on: None,
             document: None,
         };
         let given = ConsentInput {

@@ -8,9 +8,11 @@ use super::{
 use crate::place::load_current_places;
 use app::{Error, Result};
 use axum::response::Response;
+use civic::id::PlaceId;
 use civic::people::standing::{Action, StaffRole};
 use civic::time::Day;
 use importers::setup::{NamedRow, STAFF_COLUMNS, parse_staff, review_staff};
+use std::collections::BTreeMap;
 use store::Tx;
 use store::people::standing;
 use web::parts::import_upload::{ImportPageConfig, parse_upload};
@@ -49,6 +51,30 @@ fn partition_new_staff(tx: &mut Tx<'_>, rows: &StaffRows, today: Day) -> Result<
     Ok((new, old))
 }
 
+/// A table cannot answer whether a row is its namesake at a place above or below, so such a row is entered by hand.
+fn set_namesakes_aside(tx: &mut Tx<'_>, rows: StaffRows, today: Day) -> Result<(StaffRows, StaffRows)> {
+    let mut kept = StaffRows::new();
+    let mut aside = StaffRows::new();
+    let mut paths = BTreeMap::<String, Vec<Vec<PlaceId>>>::new();
+
+    for (row, role) in rows {
+        let path = store::people::place::ancestor_ids(tx, row.place.id)?;
+        let is_in_line = |other: &Vec<PlaceId>| *other != path && (other.ends_with(&path) || path.ends_with(other));
+
+        let earlier = paths.entry(row.name.clone()).or_default();
+        let namesakes = standing::list_namesakes(tx, &row.name, row.place.id, today)?;
+        let is_held = namesakes.iter().any(|held| held.place == row.place.id);
+
+        if !is_held && (!namesakes.is_empty() || earlier.iter().any(is_in_line)) {
+            aside.push((row, role));
+        } else {
+            earlier.push(path);
+            kept.push((row, role));
+        }
+    }
+    Ok((kept, aside))
+}
+
 pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
     configure_page(&load_own_place(&ctx).await?).show_form(&ctx, FormState::empty(&ctx.app))
 }
@@ -74,7 +100,11 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         };
     let own_name = ctx.signed.as_ref().and_then(|signed| signed.shown_name.as_ref());
     let own = rows.extract_if(.., |(row, _)| Some(&row.name) == own_name && row.place.id != seat.own.id);
-    let notes = own.map(|(row, _)| w.t1("staff-import-self", "row", row.number)).collect();
+    let mut notes: Vec<_> = own.map(|(row, _)| w.t1("staff-import-self", "row", row.number)).collect();
+
+    let (rows, namesakes) = ctx.read_transaction(move |tx| set_namesakes_aside(tx, rows.clone(), today)).await?;
+    notes.extend(namesakes.iter().map(|(row, _)| w.t2("staff-import-namesake", "row", row.number, "name", &row.name)));
+
     if !form.has_value("confirm", "1") {
         let (new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
         let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
@@ -108,6 +138,8 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
                 from: today,
                 until: None,
                 document: document.clone(),
+                is_same_person: None,
+                words: w.clone(),
             };
             insert_appointment(uow, &AppointeeInput { name: row.name, login: None }, &details)?;
         }

@@ -4,6 +4,7 @@
 mod account;
 mod import;
 mod links;
+mod namesake;
 
 use crate::place::list_ancestors_allowing_action;
 use app::error::RefusalMessage;
@@ -26,6 +27,7 @@ use civic::rules::DutyTopic;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
+use namesake::Identity;
 use store::people::standing::{self as rows, AppointmentWithHolder};
 use store::people::{account as accounts, place};
 use store::{Tx, UnitOfWork};
@@ -112,6 +114,8 @@ struct AppointmentView {
     holds: bool,
     ends: bool,
     no_password: bool,
+    /// A conflict with another post, or the answer about a namesake.
+    warning: Option<String>,
 }
 
 /// A committee's role value, display name and members.
@@ -146,6 +150,10 @@ impl AppointmentListPage {
     }
     fn was_rejected(&self, form: &str) -> bool {
         self.back.as_ref().is_some_and(|(name, _)| name == form)
+    }
+    /// The answers to the question about a namesake, once that form has been asked it.
+    fn list_namesake_answers(&self, form: &str) -> Vec<(String, String)> {
+        namesake::list_answers(self.form_state(form), &self.layout.w)
     }
     /// Whether the member `id` is ticked to stay in office, in the committee replacement form with the id prefix
     /// `form`.
@@ -184,6 +192,7 @@ fn build_list_page(
             holds: s.is_valid_on(ctx.today),
             ends: can_grant_role(seat.giver, s.role) && ctx.account().ok() != Some(s.account),
             no_password: !held.password_set,
+            warning: namesake::describe_warning(held, &seat.held, &w, ctx.today),
         }
     };
     let over = |held: &&AppointmentWithHolder| held.standing.until.is_some_and(|until| until < ctx.today);
@@ -320,6 +329,10 @@ struct NewAppointmentDetails {
     from: Day,
     until: Option<Day>,
     document: Option<String>,
+    /// Whether the appointee is the namesake who is in office, once the office has answered.
+    is_same_person: Option<bool>,
+    /// The language of that question.
+    words: Locale,
 }
 
 fn insert_appointment(
@@ -327,7 +340,12 @@ fn insert_appointment(
     newcomer: &AppointeeInput,
     what: &NewAppointmentDetails,
 ) -> Result<AccountId> {
-    let account = find_or_create_account(uow, newcomer, what.place.id)?;
+    let identity = namesake::identify(uow.tx, newcomer, what)?;
+    let account = match identity {
+        Identity::Known(id) => uow.get(id)?,
+        Identity::Namesake | Identity::Unknown => find_or_create_account(uow, newcomer, what.place.id)?,
+    };
+
     let others = rows::list_all_by_account(uow.tx, account.id)?;
     let standing = Appointment {
         id: uow.new_id(),
@@ -338,6 +356,7 @@ fn insert_appointment(
         from: what.from,
         until: what.until,
         document: what.document.clone(),
+        namesake_on: (identity == Identity::Namesake).then_some(uow.today),
     };
     let standing = law::validate_new_appointment(standing, what.place.kind.level(), what.giver, &others).refuse()?;
     uow.insert(&standing, AuditVerb::Create)?;
@@ -367,6 +386,8 @@ async fn create_appointment(ctx: RequestContext, mut fields: FormState) -> Resul
         from,
         until,
         document: Some(document),
+        is_same_person: namesake::read_answer(&fields),
+        words: ctx.locale(),
     };
     let done = idempotent_write(&ctx, Some(seat.giver), &fields, move |uow| {
         let account = insert_appointment(uow, &newcomer, &what)?;
@@ -488,6 +509,8 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
         from,
         until: None,
         document: Some(document),
+        is_same_person: namesake::read_answer(&fields),
+        words: ctx.locale(),
     };
     let to = format!("/standings?at={}&done=1", seat.own.code);
     let zh = ctx.app.locale(Lang::Zh);
@@ -509,6 +532,7 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
             })?;
             uow.update(&after, AuditVerb::End)?;
         }
+        namesake::ask_about_all(uow.tx, &people, &what)?;
         for newcomer in &people {
             insert_appointment(uow, newcomer, &what)?;
         }

@@ -269,8 +269,11 @@ impl RequestContext {
     /// Like `authorise`, for pages that belong to no place: holding the staff role anywhere is enough.
     pub fn authorise_at_any_place(&self) -> Result<Option<StaffRole>> {
         let asker = self.principal();
-        let anywhere: Vec<PlaceId> = asker.standings.iter().map(|s| s.place).collect();
-        self.authorise(&anywhere, Visibility::Public)
+        let mut places = asker.standings.iter().map(|post| post.place);
+
+        // Each post is asked by itself, because a seat on a committee voids other posts only in that village.
+        let allowed = places.find(|place| self.action.is_some_and(|action| self.is_allowed(action, &[*place])));
+        self.authorise(allowed.as_slice(), Visibility::Public)
     }
 
     /// Tells the access log whose personal data this page shows. Not needed if that is the single person in the URL, or

@@ -62,8 +62,17 @@ pub fn staff(deed: &mut UnitOfWork<'_, '_>, place: PlaceId, post: StaffRole, nam
         &civic::people::account::create_staff_account(account, &login, name, place, today).unwrap(),
         AuditVerb::Create,
     )?;
-    let standing =
-        Appointment { id, account, place, organisation: None, role: post, from: today, until: None, document: None };
+    let standing = Appointment {
+        id,
+        account,
+        place,
+        organisation: None,
+        role: post,
+        from: today,
+        until: None,
+        namesake_on: None,
+        document: None,
+    };
     deed.insert(&standing, AuditVerb::Create)?;
     Ok(account)
 }

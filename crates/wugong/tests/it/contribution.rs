@@ -173,7 +173,7 @@ fn whoever_is_called_as_the_giver_lets_somebody_else_confirm() {
     on_both(|town| {
         let (who, _, project) = building(town);
         let second = supervision(town);
-        let name = "柳村官";
+        let name = "柳监委";
         let household = town.household(town.hamlet, "柳家");
         town.villager(town.hamlet, household, name);
         let form = receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "resident");

@@ -163,11 +163,14 @@ fn my_sheet_counts_as_two_people_read_it() {
         town.deed(move |deed| deed.insert(&second, AuditVerb::Create));
         let keeper = town.signed_in(account);
         type_in(&keeper, &poll, "5\n2 3\n0").is(303);
-        assert!(keeper.get("/work").html().contains(&format!("{poll}/check")));
+        assert!(!keeper.get("/work").html().contains(&format!("{poll}/check")));
+        keeper.get(&format!("{poll}/check")).is(403);
+
+        let checker = town.staff(StaffRole::Supervision, town.village);
+        assert!(checker.get("/work").html().contains(&format!("{poll}/check")));
         let form =
-            keeper.get(&format!("{poll}/check")).ok().hides("录得不一样").form_ending("/witness").set("went_out", "3");
+            checker.get(&format!("{poll}/check")).ok().hides("录得不一样").form_ending("/witness").set("went_out", "3");
         form.send().is(422).says("都在场点数");
-        form.tick("present", "1").send().is(422).says("不能是同一个人");
 
         check(town, &poll, "3 2\n0\n4").follow().says("有1张两个人录得不一样").says("请对着纸票再看");
         close(town, &poll).is(422).says("请对着纸票再看");

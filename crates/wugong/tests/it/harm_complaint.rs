@@ -54,8 +54,17 @@ pub fn at_village(town: &Town, way: &str) -> Need {
 /// An officer who also holds a lower post, or held it until some days ago.
 fn with_post(town: &Town, account: AccountId, post: StaffRole, place: PlaceId, ended: bool) -> Visitor {
     let (from, until) = (town.today().plus_days(-90), ended.then(|| town.today().plus_days(-5)));
-    let one =
-        Appointment { id: town.id(), account, place, organisation: None, role: post, from, until, document: None };
+    let one = Appointment {
+        id: town.id(),
+        account,
+        place,
+        organisation: None,
+        role: post,
+        from,
+        until,
+        namesake_on: None,
+        document: None,
+    };
     town.deed(move |deed| deed.insert(&one, AuditVerb::Create));
     town.signed_in(account)
 }

@@ -319,6 +319,7 @@ fn a_backed_proposal_that_the_committee_ignores_reaches_the_township_and_the_rep
 fn no_word_refuses_a_critic_and_the_reviewer_masks_private_persons() {
     on_both(|town| {
         let people = households(town, 4);
+        town.staff(StaffRole::Committee, town.village);
         let home = town.household(town.hamlet, "西巷3号");
         for name in ["柳建平", "柳村官"] {
             town.villager(town.hamlet, home, name);

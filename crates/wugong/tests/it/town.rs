@@ -598,6 +598,7 @@ impl Town {
             role: post,
             from: Day::new(2026, 1, 1).unwrap(),
             until: None,
+            namesake_on: None,
             document: None,
         }
     }
@@ -627,7 +628,11 @@ impl Town {
         let account: AccountId = self.id();
         let standing = self.standing(account, post, place);
         let login = format!("staff-{}", &account.uuid().simple().to_string()[14..]);
-        let name = if post == StaffRole::County { "柳县官" } else { "柳村官" };
+        let name = match post {
+            StaffRole::County => "柳县官",
+            StaffRole::Supervision => "柳监委",
+            _ => "柳村官",
+        };
         let row = civic::people::account::create_staff_account(account, &login, name, place, self.today()).unwrap();
         self.deed(move |deed| {
             deed.insert(&row, AuditVerb::Create)?;

@@ -59,7 +59,7 @@ fn a_gift_names_its_receipt_and_who_may_confirm_it() {
         let gift = contribution::entered(&who, &project, "1000");
         assert!(own(&who, "gift_confirm").is_empty());
         let theirs = rows(&who.get("/work?kind=gift_confirm").ok().says("您记的，所以您不能确认"));
-        assert!(theirs[0].contains("柳村官"), "{theirs:?}");
+        assert!(theirs[0].contains("柳监委"), "{theirs:?}");
         assert!(own(&second, "gift_confirm")[0].contains("收据0012"));
         town.staff(StaffRole::Township, town.township).get("/work?kind=gift_confirm").ok().hides("收据0012");
         contribution::confirm(&second, &gift);

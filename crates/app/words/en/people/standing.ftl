@@ -68,3 +68,17 @@ links-go = Make the slips
 links-nobody = Nobody needs a new slip. If slips were lost, tick the box.
 links-once = This is shown only once. Print it now and cut along the dashed lines.
 links-how = Scan the code and set your password before { $until }. It works once. Give it to nobody.
+
+refusal-standing-excluded = This person holds another post here at the same time: { $held }. Nobody may sit on both the committee and its supervision (Villagers' Committees Law art. 37).
+refusal-namesake-unanswered = Somebody of this name is in office: { $holders }. Please say whether it is the same person.
+refusal-namesake-several = Several people have this name. Please give this person's user name.
+standing-known-holder = { $name } ({ $post }, { $place })
+standing-is-same = Is it the same person?
+standing-is-same-hint = If only some are, write their user names after their names, and choose "no".
+standing-same-person = Yes: use the existing account
+standing-other-person = No, only the name is the same. The county sees this answer
+standing-namesake = A namesake is in office. On { $day } the appointing office said that they are different people.
+standing-conflict = This name is on both the committee and its supervision, which the law forbids. If it is one person, end one post. If they are namesakes, end one post and enter it again with the answer "no".
+staff-import-namesake = Row { $row } is left out: an office above or below already has a { $name }. Enter this person by hand, and say whether it is the same one.
+work-kind-post_conflict = Somebody sits on both a committee and its supervision
+work-kind-post_namesake = Two namesakes were entered as different people

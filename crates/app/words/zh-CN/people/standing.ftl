@@ -68,3 +68,17 @@ links-go = 生成纸条
 links-nobody = 没有人需要新纸条。纸条丢了的，勾上重做。
 links-once = 只显示这一次，请现在打印，沿虚线剪开。
 links-how = 请在{ $until }以前扫码，自己设密码。只能用一次，不要给别人。
+
+refusal-standing-excluded = 这个人同一时间在本村任{ $held }。村委会成员和监督委员会成员不能兼任（村民委员会组织法第三十七条）。
+refusal-namesake-unanswered = 已经有同名的人在任：{ $holders }。请选是不是同一个人。
+refusal-namesake-several = 同名的有好几位，请填上他本人的登录名。
+standing-known-holder = { $name }（{ $place }{ $post }）
+standing-is-same = 是不是同一个人
+standing-is-same-hint = 有的是、有的不是的，请在是的那几位名字后面写上登录名，再选“不是”。
+standing-same-person = 是同一个人，用他原来的账号
+standing-other-person = 不是，只是同名。这个回答县里看得到
+standing-namesake = 有同名的人在任。{ $day }登记时答：不是同一个人。
+standing-conflict = 村委会和监督委员会里都有这个名字，法律不许兼任。是同一个人的，请免去一个职务；只是同名的，请免去后重新登记，选“不是”。
+staff-import-namesake = 第{ $row }行没有导入：上级或下级已经有一位{ $name }。请单独登记，说明是不是同一个人。
+work-kind-post_conflict = 有人兼任村委会和监督委员会，请核实
+work-kind-post_namesake = 同名的两位干部登记成了两个人

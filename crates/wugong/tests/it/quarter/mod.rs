@@ -140,7 +140,7 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     assert_eq!(forms(SetUp), [4, 1, 1, 1, 5, 0]);
     assert_eq!(forms(Needs), [35, 0, 0, 0, 0, 17]);
     assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
-    assert_eq!(forms(Money), [46, 20, 23, 20, 0, 0]);
+    assert_eq!(forms(Money), [46, 20, 23, 3, 0, 0]);
     assert_eq!(forms(Disclosures), [4, 0, 0, 0, 0, 0]);
     assert_eq!([Needs, Jobs, Money].map(|subject| village.sign_ins(Clerk, subject)), [1, 6, 7]);
 }

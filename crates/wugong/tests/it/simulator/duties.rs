@@ -187,6 +187,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::AttachmentRead => by(&["/announcements/{id}/files"]),
         K::ReporterName => by(&["/cashbooks/{id}/reporter"]),
         K::PostFill => by(&["/standings"]).choosing("post", &["committee", "township"]),
+        K::PostConflict => by(&["/standings/{standing}/end"]).or_says(&["standing-conflict"]),
         K::HandOverSign => by(&["/hand-overs"]),
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
         K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(BILL_DUTIES),
@@ -226,6 +227,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         | K::PanelSeat
         | K::JurySeat
         | K::TaskJoin
+        | K::PostNamesake
         | K::PanelSit => by(&[]),
         K::LevySign
         | K::LevyHalted
