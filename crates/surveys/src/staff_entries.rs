@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StaffEntries {
-    /// From paper, at the door or as a helper. Zero if they are too few to publish.
+    /// From paper, at the door, as a helper, or through a sign-in that the host gave out. Zero if they are too few to publish.
     pub typed: i64,
     /// The households that say an entry in their name is not theirs.
     pub disputed: i64,

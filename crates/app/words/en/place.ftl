@@ -163,3 +163,4 @@ succession-running = A merger must wait for these
 succession-running-hamlet = in a hamlet, so only a change between village and community waits
 place-own-stamp = Yours
 place-own-answer = Answer: { $answer }
+refusal-succession-needs-office = Households live here, and a merger cannot be undone. So the township does it, on this page.

@@ -144,3 +144,4 @@ succession-running = 这些结束以后才能合并
 succession-running-hamlet = 塆组的事，只在村改社区时要等
 place-own-stamp = 您的
 place-own-answer = 答复：{ $answer }
+refusal-succession-needs-office = 这里还有住户，合并以后不能撤销，所以要请乡镇来办。乡镇干部打开这一页就能办。

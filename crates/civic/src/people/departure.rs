@@ -27,6 +27,8 @@ str_enum! {
         Collective = "collective",
         /// Staff say that the resident asked for an erasure. Nothing has ended yet.
         Erasure = "erasure",
+        /// An adult was given a day of coming of age that lies ahead, and has lost her vote.
+        Minor = "minor",
     }
 }
 
@@ -72,6 +74,7 @@ impl DepartureKind {
             Self::Moved => DepartureReason::Moved.ends(kind),
             Self::Collective => matches!(kind, MembershipKind::Collective | MembershipKind::CollectiveRep),
             Self::Removed | Self::Died | Self::Erasure => true,
+            Self::Minor => false,
         }
     }
 
@@ -94,7 +97,7 @@ pub struct Departure {
     pub resident: ResidentId,
     pub village: PlaceId,
     pub kind: DepartureKind,
-    /// The last day, as staff typed it.
+    /// The last day, as staff typed it. For a minor, the day of coming of age.
     pub until: Day,
     pub entered_on: Day,
     /// Whether the resident has said "I still live here".
@@ -136,6 +139,7 @@ impl Departure {
         };
 
         all.iter()
+            .filter(|_| self.kind != DepartureKind::Minor)
             .filter(|one| one.until >= Some(self.until) && !is_replaced(one))
             .map(|one| Membership { until: None, ..one.clone() })
             .collect()

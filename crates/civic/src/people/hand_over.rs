@@ -81,11 +81,18 @@ refusals! {
         Successor => Invalid("field-choose").field("became"),
         Day { from: Day, until: Day } => Invalid("refusal-milestone-day").field("day").values(from, until),
         RunningVote { task: PendingTaskKind, matter: String } => Invalid("refusal-succession-vote").field("became").values(task, matter),
+        NeedsOffice => Conflict("refusal-succession-needs-office"),
         NotNow => Conflict("refusal-succession-not-now"),
     }
     wraps {
         Text(TextFieldError),
     }
+}
+
+/// A merger cannot be undone and changes who meets with whom, so a committee leaves it to the office above.
+pub fn check_may_merge(role: StaffRole, households: i64, office: Option<StaffRole>) -> Result<(), HandOverRefusal> {
+    let needs_office = role == StaffRole::Committee && households > 0 && office.is_some();
+    if needs_office { Err(HandOverRefusal::NeedsOffice) } else { Ok(()) }
 }
 
 impl HandOverPapers {

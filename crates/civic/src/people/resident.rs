@@ -66,6 +66,8 @@ refusals! {
         Namesake => Invalid("refusal-resident-namesake").field("namesake"),
         /// The person is below the minimum age.
         Child { years: i16 } => Invalid("refusal-resident-child").field("adult_from").values(years),
+        /// The township has not yet ruled on an earlier entry about this person.
+        EntryWaits => Invalid("refusal-resident-entry-waits").field("adult_from"),
     } wraps {
         Text(TextFieldError),
     }

@@ -8,6 +8,7 @@ use civic::people::departure::{Departure, DepartureKind, DepartureReason};
 use civic::people::household::Household;
 use civic::people::membership::{Membership, MembershipKind};
 use civic::people::place::find_village;
+use civic::people::resident::{Resident, ResidentRefusal, placeholder_adulthood_date};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -112,11 +113,53 @@ pub fn open(uow: &mut UnitOfWork<'_, '_>, last: &Membership, kind: DepartureKind
         is_confirmed: false,
     };
 
-    let joined = new.continue_from(find(uow.tx, last.resident)?);
+    // A person has one entry, and a new one must not hide that she has lost her vote.
+    let mut earlier = find(uow.tx, last.resident)?;
+    if let Some(minor) = earlier.take_if(|earlier| earlier.kind == DepartureKind::Minor) {
+        restore(uow, &minor, |_| true)?;
+    }
+
+    let joined = new.continue_from(earlier);
     if joined.is_stopped() {
         restore(uow, &joined, |_| true)?;
     }
     save(uow.tx, &joined)
+}
+
+/// Saves a person's corrected name or age. An adult who becomes a minor loses her vote, so the township checks that.
+pub fn correct_resident(
+    uow: &mut UnitOfWork<'_, '_>,
+    right: &Resident,
+) -> Result<std::result::Result<(), ResidentRefusal>> {
+    let before = uow.get(right.id)?;
+    let is_adult = right.is_adult_on(uow.today);
+    if before.adult_from == right.adult_from || (is_adult && before.is_adult_on(uow.today)) {
+        return uow.update(right, AuditVerb::Correct).map(|_| Ok(()));
+    }
+
+    let waiting = find(uow.tx, right.id)?.filter(|earlier| !earlier.is_confirmed);
+    let loses_vote = before.is_adult_on(uow.today);
+    if loses_vote && waiting.is_some() {
+        return Ok(Err(ResidentRefusal::EntryWaits));
+    }
+    uow.update(right, AuditVerb::Correct)?;
+
+    let waits_as_minor = waiting.is_some_and(|earlier| earlier.kind == DepartureKind::Minor);
+    let memberships = membership::list_by_resident(uow.tx, right.id)?;
+    let current = memberships.iter().find(|held| held.until.is_none());
+
+    if waits_as_minor {
+        delete(uow.tx, right.id)?;
+    }
+    if let Some(current) = current.filter(|_| loses_vote || (waits_as_minor && !is_adult)) {
+        open(uow, current, DepartureKind::Minor, right.adult_from)?;
+    }
+    Ok(Ok(()))
+}
+
+fn set_adulthood(uow: &mut UnitOfWork<'_, '_>, who: ResidentId, adult_from: Day) -> Result<()> {
+    let person = Resident { adult_from, ..uow.get(who)? };
+    uow.update(&person, AuditVerb::Correct).map(drop)
 }
 
 /// Opens a departure if the end of this membership amounts to one.
@@ -138,6 +181,11 @@ pub fn ask_township(uow: &mut UnitOfWork<'_, '_>, who: ResidentId, kind: Departu
 }
 
 fn restore(uow: &mut UnitOfWork<'_, '_>, one: &Departure, is_restored: impl Fn(MembershipKind) -> bool) -> Result<()> {
+    // We keep no birthday of an adult.
+    if let Some(day) = placeholder_adulthood_date().filter(|_| one.kind == DepartureKind::Minor) {
+        return set_adulthood(uow, one.resident, day);
+    }
+
     let all = membership::list_by_resident(uow.tx, one.resident)?;
     for restored in one.restore_memberships(&all).iter().filter(|restored| is_restored(restored.kind)) {
         let is_seat = matches!(restored.kind, MembershipKind::Representative | MembershipKind::CollectiveRep);
@@ -190,6 +238,12 @@ pub fn confirm(uow: &mut UnitOfWork<'_, '_>, one: &Departure) -> Result<()> {
         return erase_for_staff(uow, one.resident);
     }
 
+    if one.kind == DepartureKind::Minor {
+        set_adulthood(uow, one.resident, one.until)?;
+        delete(uow.tx, one.resident)?;
+        return record_step(uow, one.resident, AuditVerb::Confirm);
+    }
+
     // Only a dispute has reopened anything.
     for open in membership::list_by_resident(uow.tx, one.resident)? {
         if one.is_disputed && open.until.is_none() && one.kind.ends(open.kind) {
@@ -212,10 +266,15 @@ pub fn erase_for_staff(uow: &mut UnitOfWork<'_, '_>, who: ResidentId) -> Result<
     erasure::erase_resident(uow, who)
 }
 
-/// Whether a phone can confirm for the resident. One that staff attached may be in their own hands, until a
-/// second body has delivered its printed note and the resident has had time to object.
+/// Whether a phone can confirm for the resident.
 pub fn has_own_phone(tx: &mut Tx<'_>, who: ResidentId, today: Day) -> Result<bool> {
     let has_phone = super::account::list_by_resident(tx, who, today)?.iter().any(|account| account.phone.is_some());
+    Ok(has_phone && !has_attached_phone(tx, who, today)?)
+}
+
+/// A phone that staff attached may be in their own hands, until a second body has delivered its printed note and the
+/// resident has had time to object.
+pub fn has_attached_phone(tx: &mut Tx<'_>, who: ResidentId, today: Day) -> Result<bool> {
     let undelivered = tx.fetch_number(
         sql!(
             "SELECT COUNT(*) FROM notification
@@ -224,7 +283,7 @@ pub fn has_own_phone(tx: &mut Tx<'_>, who: ResidentId, today: Day) -> Result<boo
         args![who],
     )?;
 
-    Ok(has_phone && undelivered == 0 && !super::notification::has_recently_attached_phone(tx, who, today)?)
+    Ok(undelivered > 0 || super::notification::has_recently_attached_phone(tx, who, today)?)
 }
 
 pub fn can_confirm_own(tx: &mut Tx<'_>, one: &Departure, by: AccountKind, today: Day) -> Result<bool> {

@@ -124,7 +124,7 @@ pub fn save_changes(uow: &mut UnitOfWork<'_, '_>, changes: &ResidentRegisterChan
         uow.update(ended, AuditVerb::End)?;
     }
     for right in &changes.residents_changed {
-        uow.update(right, AuditVerb::Correct)?;
+        super::departure::correct_resident(uow, right)?.map_err(|_| Error::Clash)?;
     }
     for earlier in &changes.households_backdated {
         uow.update(earlier, AuditVerb::Correct)?;

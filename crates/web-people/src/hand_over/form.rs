@@ -8,7 +8,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
 use civic::people::hand_over::{
-    HandOver, HandOverKind, HandOverPapers, HandOverProgress, HandOverRefusal, PAPER_CHARS_MAX,
+    HandOver, HandOverKind, HandOverPapers, HandOverProgress, HandOverRefusal, PAPER_CHARS_MAX, check_may_merge,
 };
 use civic::people::organisation::Organisation;
 use civic::people::place::{Place, PlaceDependentCounts, PlaceLevel};
@@ -16,6 +16,7 @@ use civic::people::standing::{StaffRole, Visibility, can_manage_places};
 use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
+use store::people::second_party::find_office_above;
 use store::people::{household, place, standing};
 use store::{Tx, UnitOfWork};
 use web::parts::place::EntityWithPlace;
@@ -34,6 +35,8 @@ struct HandOverPage {
     effects: &'static [&'static str],
     needs_consent: bool,
     running: Vec<String>,
+    /// Why this user cannot do it.
+    obstacle: Option<String>,
 }
 
 /// Ends an empty place without a successor.
@@ -78,9 +81,15 @@ fn count_dependants(tx: &mut Tx<'_>, id: PlaceId, today: Day) -> Result<PlaceDep
     })
 }
 
+fn find_obstacle(tx: &mut Tx<'_>, id: PlaceId, role: StaffRole, today: Day) -> Result<Option<HandOverRefusal>> {
+    let households = household::count_by_place(tx, id, today)?;
+    Ok(check_may_merge(role, households, find_office_above(tx, id, today)?).err())
+}
+
 async fn build_place_page(
     ctx: &RequestContext,
     loaded: &EntityWithPlace<Place>,
+    role: StaffRole,
     form: FormState,
 ) -> Result<Page<HandOverPage>> {
     let one = loaded.noun.clone();
@@ -109,6 +118,9 @@ async fn build_place_page(
         })
         .await?;
 
+    let id = loaded.noun.id;
+    let obstacle = ctx.read_transaction(move |tx| find_obstacle(tx, id, role, today)).await?;
+
     let needs_consent = loaded.noun.kind.level() == PlaceLevel::Village;
     let effects: &[_] = if needs_consent {
         &["succession-effect-village", "way-back-place"]
@@ -125,12 +137,13 @@ async fn build_place_page(
         effects,
         needs_consent,
         running,
+        obstacle: obstacle.map(|refusal| ctx.locale().refusal_message(&refusal, &today)),
     }))
 }
 
 pub(super) async fn show_for_place(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (loaded, _) = load_place(&ctx, &id).await?;
-    build_place_page(&ctx, &loaded, FormState::empty(&ctx.app)).await?.render_ok()
+    let (loaded, role) = load_place(&ctx, &id).await?;
+    build_place_page(&ctx, &loaded, role, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
 fn end_empty_place(uow: &mut UnitOfWork<'_, '_>, one: &Place, became: &str) -> Result<()> {
@@ -164,7 +177,7 @@ pub(super) async fn submit_for_place(
         None
     };
     if !form.is_valid() {
-        return build_place_page(&ctx, &loaded, form).await?.render_unprocessable();
+        return build_place_page(&ctx, &loaded, role, form).await?.render_unprocessable();
     }
 
     let id = loaded.noun.id;
@@ -177,6 +190,7 @@ pub(super) async fn submit_for_place(
         let Some(papers) = papers.clone() else { return end_empty_place(uow, &one, &became).map(|()| back.clone()) };
         let to = uow.get(PlaceId::parse(&became).ok_or(HandOverRefusal::Successor).refuse()?)?;
         papers.check_day(one.valid_from, uow.today).refuse()?;
+        find_obstacle(uow.tx, id, role, uow.today)?.map_or(Ok(()), Err).refuse()?;
 
         let list = passing::place::list_what_is_open(uow.tx, &one, uow.today, &zh)?.join("\n");
         let kind = passing::place::hand_over(uow, &one, &to)?;
@@ -195,7 +209,7 @@ pub(super) async fn submit_for_place(
     })
     .await;
 
-    form.respond_or_redisplay_form(written, "became", &ctx, |form| build_place_page(&ctx, &loaded, form)).await
+    form.respond_or_redisplay_form(written, "became", &ctx, |form| build_place_page(&ctx, &loaded, role, form)).await
 }
 
 async fn build_organisation_page(
@@ -225,6 +239,7 @@ async fn build_organisation_page(
         effects: &["succession-effect-organisation"],
         needs_consent: false,
         running: Vec::new(),
+        obstacle: None,
     }))
 }
 

@@ -262,7 +262,7 @@ pub(super) async fn correct_person(
         let before = uow.get(id)?;
         let right = before.correct_name_and_adulthood_date(&name, day, uow.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
-        uow.update(&right, AuditVerb::Correct)?;
+        departure::correct_resident(uow, &right)?.refuse()?;
         Ok(success_url(id, "correct"))
     })
     .await

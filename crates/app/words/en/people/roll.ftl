@@ -296,3 +296,6 @@ departure-kind-collective = no longer a member of the collective
 departure-still-member = No, I am still a member
 departure-township-decides = The resident has objected, so only the township decides now.
 departure-future-death = A death cannot lie in the future.
+departure-kind-minor = Not of age, and without a vote until this day
+departure-still-adult = No, I am 18 or older
+refusal-resident-entry-waits = The township has yet to check another entry about this person. Until then she cannot be entered as a minor.

@@ -293,3 +293,6 @@ departure-kind-collective = 不再是集体经济组织成员
 departure-still-member = 不对，我还是成员
 departure-township-decides = 本人说过不对，现在只能由乡镇来定。
 departure-future-death = 去世的日期不能在今天以后。
+departure-kind-minor = 还没成年，到这一天才有表决权
+departure-still-adult = 不对，我已经年满18周岁
+refusal-resident-entry-waits = 这个人还有一条变动在等乡镇核实，核实以后才能改成未成年。

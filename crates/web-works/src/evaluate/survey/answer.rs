@@ -12,9 +12,12 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::people::account::AccountKind;
+use civic::people::standing::StaffRole;
 use civic::refusal::TextFieldError;
 use civic::steps::Steps;
 use store::UnauditedWriteReason;
+use store::people::departure::has_attached_phone;
 use surveys::answer::{Answer, AnswerFault, AnswerState};
 use surveys::refusal::SurveyRefusal;
 use surveys::survey::{Survey, SurveyStep};
@@ -162,11 +165,17 @@ pub(super) async fn submit_answer(
     }
     let (who, id) = (ctx.require_acting_resident_id()?, data.survey.id);
     let is_helped = ctx.signed.as_ref().is_some_and(|signed| signed.helped.is_some());
+    let has_card = ctx.signed.as_ref().is_some_and(|signed| signed.account_kind == AccountKind::Card);
+
     let written = ctx.write_transaction(None, UnauditedWriteReason::Secret, move |uow| {
         let one = uow.get(id)?;
         let by = Respondent::find_for_resident(uow.tx, &one, who, uow.today)?;
         record_online_answer(uow, &one, by, &answers)?;
-        if let Some(by) = by.filter(|_| is_helped) {
+
+        // The committee prints cards and attaches phones, so such an answer to its own survey may be its own.
+        let is_noted = is_helped
+            || (one.host == StaffRole::Committee && (has_card || has_attached_phone(uow.tx, who, uow.today)?));
+        if let Some(by) = by.filter(|_| is_noted) {
             store::evaluate::survey::mark_answered_by_helper(uow.tx, id, by.id)?;
         }
         Ok(redirect_see_other(&format!("/surveys/{id}?answered=1")))
