@@ -82,7 +82,7 @@ fn generate_promise_outcome(
     let done = uow.update(&one.mark_done("照说好的办了，大家可以去看。", None, day).refuse()?, AuditVerb::End)?;
     if let Some(verdict) = verdict {
         uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
-        uow.update(&done.record_verdict(verdict, day).refuse()?, verdict.audit_verb())?;
+        uow.update(&done.record_verdict(verdict, None, day).refuse()?, verdict.audit_verb())?;
     }
     Ok(())
 }

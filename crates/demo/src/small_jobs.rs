@@ -204,7 +204,8 @@ impl<'a> JobRun<'a> {
             JobEnding::Done | JobEnding::GivenUp(_) => return Ok(()),
         };
         uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
-        let judged = load_promise(uow, matter)?.record_verdict(verdict, uow.today).refuse()?;
+        let speaker = store::intake::need::list_by_matter(uow.tx, matter)?.first().map(|need| need.id);
+        let judged = load_promise(uow, matter)?.record_verdict(verdict, speaker, uow.today).refuse()?;
         let judged = uow.update(&judged, verdict.audit_verb())?;
 
         if self.ending == JobEnding::Disputed {

@@ -63,7 +63,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::OptionAdvise => format!("/m/{}/options", wait.number.as_ref()?),
         K::PanelSit | K::PanelJoin | K::PanelList | K::PanelDraw => format!("/panels/{of}"),
         K::SurveyAnswer | K::SurveyCount | K::SurveyCheck => format!("/surveys/{of}"),
-        K::PromiseKeep | K::PromiseJudge => format!("/promises/{of}"),
+        K::PromiseKeep | K::PromiseJudge | K::PromiseDispute => format!("/promises/{of}"),
         K::RosterTurn => format!("/rosters/{of}"),
         K::MilestoneReach | K::MilestoneCheck => format!("/projects/{of}/milestones"),
         K::WorksTranscribe => format!("/projects/{of}/works"),
@@ -121,6 +121,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::TextClear => format!("/clearances/{of}"),
         K::TextSend | K::TextAgree => "/mine/texts".to_owned(),
         K::PromiseKeep => format!("/promises/{of}/done"),
+        K::PromiseDispute => format!("/promises/{of}"),
         K::FollowUpAnswer => "/mine#mended".to_owned(),
         K::FollowUpCarry => format!("/follow-ups?at={}", wait.place_code),
         K::HonourAgree => "/mine/honours".to_owned(),
@@ -134,7 +135,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::KitEnter => format!("/meetings/{of}/join"),
         K::Post => format!("/r/{of}/post"),
         K::PostingCorrect => format!("/postings/{of}/correct"),
-        K::ObjectionAnswer => format!("/objections/{of}"),
+        K::ObjectionAnswer | K::ObjectionLate => format!("/objections/{of}"),
         K::PollVote => format!("/polls/{of}/ballot"),
         K::PollCheck => format!("/polls/{of}/check"),
         K::PollCount | K::PollLot => format!("/polls/{of}/keep"),
@@ -269,6 +270,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::NeedAnswer
         | K::ComplaintAnswer
         | K::ObjectionAnswer
+        | K::ObjectionLate
         | K::QuestionAnswer
         | K::HonourAgree
         | K::TextAgree
@@ -346,6 +348,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::DistributionCheck
         | K::OperatingMend
         | K::PostConflict
+        | K::PromiseDispute
         | K::DepartureConfirm
         | K::SurveyCheck => "wait-go-check",
         K::LevyReview

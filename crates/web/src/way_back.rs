@@ -225,7 +225,8 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /final-accounts/{id}/refuse /ideas/{id}/review /levies/{id}/approve /levies/{id}/checks
                  /levies/{id}/photos/confirm /levies/{id}/review /m/{number}/honour/{id}/agreed
                  /m/{number}/stages/{stage}/waive /meetings/{id}/motion/{motion}/photos/confirm
-                 /meetings/{id}/photos/confirm /milestones/{id}/check /bills/{id}/settle /month-ends/{id}/review /projects/{id}/approve
+                 /meetings/{id}/photos/confirm /milestones/{id}/check /bills/{id}/settle /promises/{id}/ruling
+                 /month-ends/{id}/review /projects/{id}/approve
                  /projects/{id}/review /rectifications/{id}/recheck /surveys/{id}/confirm /surveys/{id}/dispute
                  /surveys/{id}/photos/confirm /upkeep-awards/{id}/decide",
     },

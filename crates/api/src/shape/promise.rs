@@ -34,6 +34,9 @@ pub struct Promise {
     pub state: String,
     /// Whether it is open after its day, or after a raiser said "not yet".
     pub late: bool,
+    /// The day of a resident's "not yet", until she or the level above lifts it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub disputed_on: Option<String>,
     /// The day on which it was called done, given up or voided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_on: Option<String>,

@@ -4,6 +4,7 @@
 use super::convocation::write_rule_audit_field;
 use super::posting::PublicNotice;
 use crate::id::{FileId, FinalAccountId, LevyId, MatterId, ObjectionId, PostingId, ResidentId, SurveyId};
+use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -86,6 +87,11 @@ impl ObjectionWindow {
     pub fn accepts_objections_on(&self, day: Day) -> bool {
         self.posted_on <= day && day <= self.until
     }
+
+    /// After the period only the committee's word dates an objection. A selection's host is an office already.
+    pub fn needs_office_on(&self, entered_on: Day) -> bool {
+        entered_on > self.until && self.matter.is_some()
+    }
 }
 
 impl From<&PublicNotice> for ObjectionWindow {
@@ -123,6 +129,8 @@ pub struct Objection {
     pub answered_on: Option<Day>,
     /// When the objection was entered into the system.
     pub recorded_at: Timestamp,
+    /// The office that answers instead of the committee, because staff entered the objection after its period.
+    pub decided_by: Option<StaffRole>,
     pub version: i64,
 }
 
@@ -218,6 +226,7 @@ pub fn create_objection(
         answer: None,
         answered_on: None,
         recorded_at: now,
+        decided_by: None,
         version: 1,
     })
 }
@@ -281,8 +290,10 @@ impl Objection {
 impl Waits for Objection {
     type Known = PendingTaskParent;
     fn waits(&self, posted: &PendingTaskParent) -> Vec<PendingTask> {
-        let task = match self.against {
-            ObjectionTarget::Selection(_) => {
+        let task = match (self.against, self.decided_by) {
+            (_, Some(office)) => PendingTask::new_staff_task(PendingTaskKind::ObjectionLate, posted.place)
+                .with_addressee(PendingTaskAddressee::Post(office)),
+            (ObjectionTarget::Selection(_), _) => {
                 PendingTask::new_staff_task(PendingTaskKind::SelectionObjection, posted.place)
                     .with_addressee(PendingTaskAddressee::Office)
                     .with_visibility(PendingTaskVisibility::Staff)
@@ -327,6 +338,9 @@ impl Auditable for Objection {
         sheet.write_optional_text_digest("answer", self.answer.as_deref());
         sheet.write_optional_day("answered_on", self.answered_on);
         sheet.write_timestamp("recorded_at", self.recorded_at);
+        if let Some(office) = self.decided_by {
+            sheet.write_enum("decided_by", office);
+        }
     }
     fn shown(&self) -> DossierTextVisibility {
         DossierTextVisibility::Texts(&["answer"])

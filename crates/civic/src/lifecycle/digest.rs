@@ -6,13 +6,14 @@ use crate::time::Day;
 use std::ops::Range;
 
 /// The tasks that other people bring. She knows of those that follow from her own steps or from the calendar.
-pub const ANNOUNCED_KINDS: [PendingTaskKind; 13] = [
+pub const ANNOUNCED_KINDS: [PendingTaskKind; 14] = [
     PendingTaskKind::NeedSort,
     PendingTaskKind::NeedAnswer,
     PendingTaskKind::ComplaintAnswer,
     PendingTaskKind::StepIn,
     PendingTaskKind::FaultMend,
     PendingTaskKind::ObjectionAnswer,
+    PendingTaskKind::ObjectionLate,
     PendingTaskKind::QuestionAnswer,
     PendingTaskKind::BillWitness,
     PendingTaskKind::BillCheck,

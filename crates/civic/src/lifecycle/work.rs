@@ -86,6 +86,8 @@ str_enum! {
         AccountAnew = "account_anew",
         /// An objection waits for its answer.
         ObjectionAnswer = "objection_answer",
+        /// Staff entered an objection after its period, so the level above answers it.
+        ObjectionLate = "objection_late",
         /// A question about an announcement waits for its answer.
         QuestionAnswer = "question_answer",
         /// A text flagged by moderation awaits a second person's review.
@@ -105,6 +107,8 @@ str_enum! {
         MonthCheck = "month_check",
         /// An open promise must be fulfilled.
         PromiseKeep = "promise_keep",
+        /// Staff call something done, against a resident's no.
+        PromiseDispute = "promise_dispute",
         /// Staff must ask the reporting resident, by phone or in person, whether the problem is fixed.
         FollowUpCarry = "follow_up_carry",
         /// A contribution awaits confirmation by a second person.
@@ -483,7 +487,7 @@ impl PendingTaskKind {
             Self::BillMend => Action::WriteBill,
             Self::BillPay | Self::BillHand => Action::KeepCash,
             Self::BillTake => Action::TakeBill,
-            Self::BillDoubt => Action::SettleDispute,
+            Self::BillDoubt | Self::PromiseDispute | Self::ObjectionLate => Action::SettleDispute,
             Self::PollCheck => Action::CheckPoll,
             Self::PollCount | Self::PollLot => Action::KeepPoll,
             Self::NotificationDeliver => Action::DeliverNotifications,
@@ -508,6 +512,7 @@ impl PendingTaskKind {
             | Self::Resolve
             | Self::Post
             | Self::ObjectionAnswer
+            | Self::ObjectionLate
             | Self::PollCount
             | Self::PollLot
             | Self::ProjectPublish
@@ -540,6 +545,7 @@ impl PendingTaskKind {
         matches!(
             self,
             Self::PromiseKeep
+                | Self::PromiseDispute
                 | Self::BillCheck
                 | Self::ProgrammeClose
                 | Self::ReportPublish
@@ -553,7 +559,12 @@ impl PendingTaskKind {
     pub const fn owes_an_answer(self) -> bool {
         matches!(
             self,
-            Self::FaultMend | Self::NeedSort | Self::NeedAnswer | Self::ObjectionAnswer | Self::QuestionAnswer
+            Self::FaultMend
+                | Self::NeedSort
+                | Self::NeedAnswer
+                | Self::ObjectionAnswer
+                | Self::ObjectionLate
+                | Self::QuestionAnswer
         )
     }
 

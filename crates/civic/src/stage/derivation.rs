@@ -59,7 +59,8 @@ impl MatterProgress {
 
         // Praise for an earlier job says nothing about a later one.
         let latest = work().filter(|one| one.is_fulfilled()).max_by_key(|one| (one.ended, one.state));
-        let is_judged = holds(StageCondition::Survey) || latest.is_some_and(|one| one.state == PromiseState::Confirmed);
+        let is_praised = latest.is_some_and(|job| job.state == PromiseState::Confirmed && !job.has_standing_no());
+        let is_judged = holds(StageCondition::Survey) || is_praised;
         let is_being_judged = self.surveys.contains(&SurveyState::Open) || !holds(StageCondition::Rectified);
 
         let has_photo = matter.after.is_some()

@@ -37,6 +37,7 @@ entity_table! {
         answer: mutable,
         answered_on: mutable,
         recorded_at: fixed,
+        decided_by: fixed as token_or_none,
         version: fixed,
     }
 }
@@ -161,6 +162,7 @@ pub fn erase_personal_data(uow: &mut UnitOfWork<'_, '_>, one: &Objection) -> Res
         answer: kept.answer,
         answered_on: kept.answered_on,
         recorded_at: kept.recorded_at,
+        decided_by: kept.decided_by,
         version: kept.version,
     };
     let left = uow.save_with_erased_fields(&left, &["text", "audio"])?;

@@ -499,12 +499,21 @@ pub fn list_sent_by_helper(tx: &mut Tx<'_>, helper: AccountId, rows_max: u32) ->
     )
 }
 
-/// Whether nobody with a post in the need's village has seen its slip's code. A relative who entered it counts as its raiser.
+/// Whether nobody with a post in the need's village can have seen its slip's code. A relative who entered it counts as its raiser.
 pub fn is_slip_first_hand(tx: &mut Tx<'_>, need: &Need, today: Day) -> Result<bool> {
     // Erasure clears `helper`, but staff never enter a need as written on the site.
     if need.via != law::SubmissionChannel::Site {
         return Ok(false);
     }
+
+    // Staff can raise a nameless need and merge it into another, so its slip speaks for no older one.
+    if need.resident.is_none() {
+        let living = crate::lifecycle::matter::get_following_merge(tx, need.matter)?;
+        if list_by_matter(tx, living.id)?.first().is_some_and(|oldest| oldest.id != need.id) {
+            return Ok(false);
+        }
+    }
+
     let Some(helper) = need.helper else { return Ok(true) };
 
     for day in [need.raised, today] {

@@ -23,6 +23,7 @@ use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::lifecycle::matter;
 use store::people::resident;
+use store::people::second_party::find_office_above;
 use store::{UnitOfWork, limit};
 use web::parts::named_staff::{StaffNames, ask_about_named_staff};
 use web::parts::{transcript, voice_note};
@@ -95,7 +96,11 @@ fn save_objection(
     let path = hung.place_path();
     let in_force = rules.rules_in_force_at(&path, objected.received_on);
     let new = uow.new_id();
-    let made = law::create_objection(hung.hanging, objected, &in_force, uow.today, new, uow.now).refuse()?;
+    let mut made = law::create_objection(hung.hanging, objected, &in_force, uow.today, new, uow.now).refuse()?;
+
+    if let Some(place) = path.first().filter(|_| hung.hanging.needs_office_on(uow.today)) {
+        made.decided_by = find_office_above(uow.tx, *place, uow.today)?;
+    }
     uow.insert(&made, AuditVerb::Object)?;
     if let Some(id) = made.matter {
         matter::touch_last_activity_by_resident(uow.tx, id, uow.now)?;
@@ -309,7 +314,9 @@ async fn load_answer_context(ctx: &RequestContext, id: &str) -> Result<Objection
         .await?;
     // An objection's existence is public, but only the staff who answer it may see its text and author.
     // If it names staff, the offices above may answer too, without learning the author. They also answer for their selections.
-    let role = if names_staff || hung.matter.is_none() {
+    let role = if objection.decided_by.is_some() {
+        hung.authorise(&ctx.with_checked_action(Action::SettleDispute))?
+    } else if names_staff || hung.matter.is_none() {
         hung.authorise(&ctx.with_checked_action(Action::StepIn))?
     } else {
         hung.authorise(ctx)?
@@ -334,7 +341,7 @@ fn build_answer_page(
         text: one.text.clone(),
         spoken: one.audio.is_some(),
         came: w.t2(
-            "objection-came",
+            if one.decided_by.is_some() { "objection-came-late" } else { "objection-came" },
             "day",
             w.format_day(&one.received_on, &ctx.today),
             "channel",

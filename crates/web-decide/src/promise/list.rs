@@ -79,7 +79,7 @@ pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Resu
         {
             if one.state == PromiseState::Done
                 && one.on(today).allows(PromiseStep::Judge)
-                && super::verdict::find_verdict_actor(tx, &one, &reader)?.is_some()
+                && super::verdict::find_speaker(tx, &one, &reader)?.is_some()
             {
                 return Ok((parts, Some(one)));
             }

@@ -32,6 +32,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise).texts(PROMISE_TEXTS),
         Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder).no_public_text(),
         Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in).no_public_text(),
+        Route::post("/promises/{id}/ruling", Action::SettleDispute, verdict::rule_on_no).no_public_text(),
         Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code)
             .no_public_text(),
         Route::post("/promises/{id}/hand-back", Action::ActForOrganisation, report::hand_promise_back)

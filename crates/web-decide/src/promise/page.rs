@@ -1,6 +1,6 @@
 //! The page of one promise, and its photo.
 
-use super::verdict::find_verdict_actor;
+use super::verdict::{find_ruling_post, find_speaker};
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -41,6 +41,8 @@ struct PromisePage {
     /// The author of the last report: an organisation, or the village's staff.
     reporter: Option<String>,
     promise: PromiseView,
+    /// The form with which the level above rules on a contested no.
+    ruling: Option<FormState>,
     /// The promise's full text, if it is too long for the heading.
     whole: Option<String>,
     /// URL and label of the promise's source, matter and list.
@@ -70,7 +72,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
                 source,
                 about,
                 promise::count_reminders(tx, one.id)?,
-                find_verdict_actor(tx, &one, &reader)?.is_some(),
+                find_speaker(tx, &one, &reader)?.is_some(),
                 store::revision::has_history(tx, RevisablePageKind::Promise, one.id.uuid())?,
                 store::record::author::find_last_writing_organisation(
                     tx,
@@ -107,6 +109,9 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
         whole: (one.title() != one.what).then(|| ctx.locale().format_title(&one.to_whole_title())),
         promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
+        ruling: find_ruling_post(one, &ctx, &placed.place_path())
+            .filter(|_| one.on(ctx.today).allows(PromiseStep::Rule))
+            .map(|_| FormState::empty(&ctx.app)),
         links: links.into_iter().flatten().collect(),
         layout: placed.page_layout(&ctx),
     };

@@ -6,10 +6,10 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, PromiseRefusal, ResidentVerdictOnPromise};
-use civic::id::PromiseId;
+use civic::id::{NeedId, PlaceId, PromiseId};
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::{AccessDecision, Action, StaffRole, Visibility, decide_access};
-use civic::record::Actor;
+use civic::record::{Actor, AuditVerb};
 use civic::token::StrEnum;
 use store::intake::need;
 use store::lifecycle::matter;
@@ -18,14 +18,20 @@ use store::{Tx, UnitOfWork};
 use web::parts::matrix_permissions::LEAD_ROLES;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::promise::view::can_confirm_promise_done;
-use web::parts::promise::{SlipPromises, load_authorised_promise};
+use web::parts::promise::{SlipPromises, load_authorised_promise, load_promise};
 use web::parts::sign_in_age::SignInMethodLinkedSince;
 use web::{FormState, RequestContext, idempotent_write};
 
-/// Returns the audit log actor for confirming or disputing a promise; `None` if the current user is neither a
-/// raiser nor a neighbour of a small job. A resident is recorded anonymously; an office that set the task is recorded with its staff
-/// role.
-pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestContext) -> Result<Option<Actor>> {
+pub(super) struct Speaker {
+    /// A resident is recorded anonymously, and an office that set the task with its post.
+    actor: Actor,
+    need: Option<NeedId>,
+}
+
+/// Returns `None` if the user has neither set the task nor raised the matter, and is no neighbour of a small job.
+pub(super) fn find_speaker(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestContext) -> Result<Option<Speaker>> {
+    let as_office = |role| Speaker { actor: ctx.audit_actor(role), need: None };
+
     if let PromiseSource::Task(task) = one.source {
         let programme = tx.get(task)?.programme;
         let programme = tx.get(programme)?;
@@ -36,7 +42,7 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
             && responsibility::holds_role(tx, own.id, programme.id.uuid(), LEAD_ROLES, ctx.today)?
             && tx.get(task)?.owner.doer.organisation() != Some(own.id)
         {
-            return Ok(Some(ctx.audit_actor(Some(StaffRole::Organisation))));
+            return Ok(Some(as_office(Some(StaffRole::Organisation))));
         }
         let at = programme.place;
         return Ok(
@@ -47,7 +53,7 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
                 Visibility::Public,
                 ctx.today,
             ) {
-                AccessDecision::Yes(role) => Some(ctx.audit_actor(role)),
+                AccessDecision::Yes(role) => Some(as_office(role)),
                 _ => None,
             },
         );
@@ -56,7 +62,8 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
     let living = matter::get_following_merge(tx, about)?;
     let age = SignInMethodLinkedSince::load(tx, ctx.signed.as_deref().ok_or(Error::SignIn)?, reader)?;
     let needs = need::list_by_matter(tx, living.id)?;
-    let is_raiser = needs.iter().any(|need| need.resident == Some(reader) && age.may_open_need(need));
+    let own = needs.iter().filter(|need| need.resident == Some(reader) && age.may_open_need(need));
+    let need = own.map(|need| need.id).max_by_key(|need| one.objector == Some(*need));
 
     // The committee issues cards, so a sign-in that is newer than the promise may be its own.
     let lives_there = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().contains(&living.place));
@@ -64,19 +71,20 @@ pub(super) fn find_verdict_actor(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestCo
         && living.is_small
         && one.is_work_of(&living, &needs)
         && age.may_have_written_row(one.id.uuid(), one.made);
-    Ok((is_raiser || is_neighbour).then_some(Actor::ANONYMOUS_OR_SYSTEM))
+    Ok((need.is_some() || is_neighbour).then_some(Speaker { actor: Actor::ANONYMOUS_OR_SYSTEM, need }))
 }
 
 fn save_verdict(
     uow: &mut UnitOfWork<'_, '_>,
     one: &Promise,
     verdict: ResidentVerdictOnPromise,
+    speaker: Option<NeedId>,
     may_confirm: bool,
 ) -> Result<()> {
     if verdict == ResidentVerdictOnPromise::Done && !may_confirm {
         return Err(PromiseRefusal::OwnWork).refuse();
     }
-    let after = one.record_verdict(verdict, uow.today).refuse()?;
+    let after = one.record_verdict(verdict, speaker, uow.today).refuse()?;
     uow.update(&after, verdict.audit_verb())?;
     if let Some(about) = one.matter {
         matter::touch_last_activity_by_resident(uow.tx, about, uow.now)?;
@@ -93,8 +101,10 @@ pub(super) async fn submit_verdict_signed_in(
     let verdict = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
     idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one = uow.get(id)?;
-        uow.actor = find_verdict_actor(uow.tx, &one, &ctx)?.ok_or(Error::Forbidden)?;
-        save_verdict(uow, &one, verdict, can_confirm_promise_done(&one, &ctx, None))?;
+        let speaker = find_speaker(uow.tx, &one, &ctx)?.ok_or(Error::Forbidden)?;
+
+        uow.actor = speaker.actor;
+        save_verdict(uow, &one, verdict, speaker.need, can_confirm_promise_done(&one, &ctx, None))?;
         Ok(format!("/promises/{id}?saved=1"))
     })
     .await
@@ -115,8 +125,31 @@ pub(super) async fn submit_verdict_by_receipt_code(
         let slip = SlipPromises::load(uow.tx, &ctx, code)?;
         let promise = slip.promises.iter().find(|promise| promise.id == id).ok_or(Error::NotFound)?;
 
-        save_verdict(uow, promise, verdict, can_confirm_promise_done(promise, &ctx, Some(&slip)))?;
+        save_verdict(uow, promise, verdict, Some(slip.need), can_confirm_promise_done(promise, &ctx, Some(&slip)))?;
         Ok(format!("/s/{}#promises", code.to_digit_string()))
+    })
+    .await
+}
+
+/// The post with which the user may rule on a no. Of two posts the higher counts, as a township cannot rule on itself.
+pub(super) fn find_ruling_post(promise: &Promise, ctx: &RequestContext, path: &[PlaceId]) -> Option<StaffRole> {
+    let posts = ctx.principal().standings;
+    let mut roles = posts.iter().filter(|post| path.contains(&post.place)).map(|post| post.role);
+
+    roles.find(|role| promise.can_be_ruled_on_by(*role)).filter(|_| ctx.is_allowed(Action::SettleDispute, path))
+}
+
+pub(super) async fn rule_on_no(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
+    let placed = load_promise(&ctx, &id).await?;
+    let held = ctx.authorise(&placed.place_path(), Visibility::Public)?;
+    let post = find_ruling_post(&placed.noun, &ctx, &placed.place_path()).or(held).ok_or(Error::Forbidden)?;
+
+    let id = placed.noun.id;
+    let finding = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
+    idempotent_write(&ctx, Some(post), &form, move |uow| {
+        let ruled = uow.get(id)?.rule_on_no(finding, post, uow.today).refuse()?;
+        uow.update(&ruled, AuditVerb::Answer)?;
+        Ok(format!("/promises/{id}?saved=1"))
     })
     .await
 }

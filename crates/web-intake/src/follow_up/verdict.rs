@@ -27,7 +27,7 @@ pub(super) fn save_verdict(
         let promise = uow.get(id)?;
         let need = uow.get(need)?;
         let counts = !by_staff && store::intake::need::is_slip_first_hand(uow.tx, &need, today)?;
-        if let Some(confirmed) = promise.record_verdict(verdict, today).ok().filter(|_| counts) {
+        if let Some(confirmed) = promise.record_verdict(verdict, Some(need.id), today).ok().filter(|_| counts) {
             uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
             uow.update(&confirmed, verdict.audit_verb())?;
         }
@@ -39,7 +39,11 @@ pub(super) fn save_verdict(
     }
     uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
     if let Some(id) = report.promise {
-        let back = uow.get(id)?.record_verdict(verdict, today).refuse()?;
+        let speaker = match one.subject {
+            TicketId::Need(need) => Some(need),
+            TicketId::Fault(_) => None,
+        };
+        let back = uow.get(id)?.record_verdict(verdict, speaker, today).refuse()?;
         uow.update(&back, verdict.audit_verb())?;
         return Ok(());
     }

@@ -38,6 +38,7 @@ pub fn build_objection_views(objections: &[Objection], w: &Locale, today: Day, h
                 anchor: format!("o-{}", one.id.public_alias()),
                 title: w.t2("objection-number", "n", at + 1, "day", w.format_day(&one.received_on, &today)),
                 owed: match one.due_on.filter(|_| waits) {
+                    _ if waits && one.decided_by.is_some() => w.t("objection-owed-above"),
                     Some(due) => w.t1("objection-owed-by", "day", w.format_day(&due, &today)),
                     None if waits => w.t("objection-owed"),
                     None => String::new(),
@@ -47,7 +48,7 @@ pub fn build_objection_views(objections: &[Objection], w: &Locale, today: Day, h
                 outcome: one.outcome.map(|outcome| w.enum_label(outcome)),
                 answer: one.answer.clone(),
                 answered,
-                handle: (handles && waits).then(|| format!("/objections/{}", one.id)),
+                handle: (handles && waits && one.decided_by.is_none()).then(|| format!("/objections/{}", one.id)),
             }
         })
         .collect()
@@ -65,7 +66,7 @@ pub fn format_objection_confirmation(
         return Some(w.t("objection-arrived-unnamed"));
     }
     let (at, one) = objections.iter().enumerate().find(|(_, one)| one.id.to_string() == id)?;
-    Some(match one.due_on {
+    Some(match one.due_on.filter(|_| one.decided_by.is_none()) {
         Some(due) => w.t2("objection-arrived-due", "n", at + 1, "day", w.format_day(&due, &today)),
         None => w.t1("objection-arrived", "n", at + 1),
     })

@@ -449,7 +449,7 @@ fn an_overturn_reaches_the_matters_wants_conventions_and_funds() {
         let posting = find_id("SELECT id FROM posting WHERE county_id = $1");
         let slip = clerk.get(&format!("/postings/{posting}/object-for")).form_ending("/object-for");
         slip.set("channel", "paper").set("received_on", "2026-04-14").set("text", "没有通知东头的人").send().is(303);
-        let answer = take_task(&clerk, "objection_answer")
+        let answer = take_task(&town.staff(StaffRole::Township, town.township), "objection_late")
             .forms()
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"));

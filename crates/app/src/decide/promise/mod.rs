@@ -41,6 +41,9 @@ pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> Strin
         }
         PromiseState::GivenUp | PromiseState::Void => w.enum_label(one.state),
     };
+    let no = dated("promise-no-stands", one.disputed.filter(|_| one.has_standing_no() && !one.is_open()));
+    let state = w.join_list(&[&state, &no, &dated("promise-no-lifted", one.lifted)]);
+
     let doer = w.t1("promise-doer", "who", responsible_body_name(one, w));
     let progress = if state.is_empty() { state } else { w.t1("promise-progress", "state", state) };
 

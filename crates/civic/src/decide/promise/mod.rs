@@ -1,12 +1,13 @@
 //! A promise: something that a staff role owes the residents, and whether it was done (Villagers' Committees Law art.
 //! 35).
 //!
-//! A promise names no resident. States and limits: `docs/states/promise.md`.
+//! A promise shows no resident. States and limits: `docs/states/promise.md`.
 
 mod settle;
 pub mod source;
+mod verdict;
 
-use crate::id::{FileId, MatterId, OrganisationId, PlaceId, PromiseId, ResidentId};
+use crate::id::{FileId, MatterId, NeedId, OrganisationId, PlaceId, PromiseId, ResidentId};
 use crate::people::standing::StaffRole;
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, AuditVerb, Auditable, DossierTextVisibility, EntityKind};
@@ -87,6 +88,10 @@ pub struct Promise {
     pub ended: Option<Day>,
     /// The most recent day on which a resident disputed that the promise was done.
     pub disputed: Option<Day>,
+    /// The need whose raiser said that no, while it stands. The nil id stands for a neighbour, or for several people.
+    pub objector: Option<NeedId>,
+    /// The day on which the level above lifted the no.
+    pub lifted: Option<Day>,
     /// The organisation of the register that made the promise or was given it.
     pub organisation: Option<OrganisationId>,
     pub is_private: bool,
@@ -117,6 +122,8 @@ refusals! {
         /// The promise comes from a work plan task, which only the office that set it can drop.
         Task => Conflict("refusal-promise-task"),
         ReportOnJob => Invalid("promise-report-on-job"),
+        NotContested => Conflict("refusal-promise-not-contested"),
+        NotAbove => Forbidden("refusal-promise-not-above"),
     } wraps {
         /// A text field is invalid.
         Text(TextFieldError),
@@ -135,6 +142,7 @@ crate::steps! {
     HandBack(ActForOrganisation):
         if matches!(promise.state, PromiseState::Confirmed | PromiseState::Void) => NotOpen { state: promise.state };
     Judge(OwnThings): if promise.confirmation_deadline().is_none_or(|last| last < today) => NotAsked;
+    Rule(SettleDispute): if !promise.is_contested() => NotContested;
     Remind(Remind): if !promise.is_late(today) => NotLate;
 }
 
@@ -175,11 +183,6 @@ impl Promise {
     /// Whether the promise was reported done and not disputed.
     pub fn is_fulfilled(&self) -> bool {
         matches!(self.state, PromiseState::Done | PromiseState::Confirmed)
-    }
-
-    /// Whether a resident said "not yet", and none has confirmed since. A new report does not lift that.
-    pub fn has_standing_no(&self) -> bool {
-        self.disputed.is_some() && self.state != PromiseState::Confirmed
     }
 
     /// The last day on which the promise is not late. A resident's "not yet" verdict makes it late at once.
@@ -295,19 +298,6 @@ impl Promise {
         })
     }
 
-    /// Records a resident's verdict. Several residents can have raised one matter, and a confirmation by one does not
-    /// stop the others from disputing.
-    pub fn record_verdict(&self, verdict: ResidentVerdictOnPromise, today: Day) -> Result<Self, PromiseRefusal> {
-        self.on(today).check_step(PromiseStep::Judge)?;
-
-        match verdict {
-            ResidentVerdictOnPromise::Done => Ok(Self { state: PromiseState::Confirmed, ..self.clone() }),
-            ResidentVerdictOnPromise::NotYet => {
-                Ok(Self { state: PromiseState::Open, ended: None, disputed: Some(today), ..self.clone() })
-            }
-        }
-    }
-
     pub fn check_report(&self, after: &Self) -> Result<(), PromiseRefusal> {
         if self.is_reported_on_its_job() && !after.is_open() { Err(PromiseRefusal::ReportOnJob) } else { Ok(()) }
     }
@@ -338,7 +328,9 @@ impl Waits for Promise {
         } else {
             Some(duty)
         };
-        duty.filter(|_| self.on(self.made).allows(PromiseStep::Postpone) && !listed).into_iter().collect()
+        let duty = duty.filter(|_| self.on(self.made).allows(PromiseStep::Postpone) && !listed);
+
+        duty.into_iter().chain(self.find_ruling_task()).collect()
     }
 }
 
@@ -366,6 +358,12 @@ impl Auditable for Promise {
         sheet.write_optional_id("photos", self.photo);
         sheet.write_optional_day("ended", self.ended);
         sheet.write_optional_day("disputed", self.disputed);
+        if let Some(need) = self.objector {
+            sheet.write_text_digest("objector", &need.to_string());
+        }
+        if let Some(day) = self.lifted {
+            sheet.write_day("lifted", day);
+        }
         if let Some(organisation) = self.organisation {
             sheet.write_id("organisation", organisation);
         }

@@ -40,10 +40,35 @@ fn it_is_late_after_its_day_even_if_a_later_day_was_announced() {
 #[test]
 fn not_yet_makes_it_late_at_once_and_is_heard_to_the_last_day() {
     let done = gravel().mark_done("垫好了", None, may(2)).unwrap();
-    assert!(done.record_verdict(ResidentVerdictOnPromise::NotYet, may(2)).unwrap().is_late(may(2)));
+    assert!(done.record_verdict(ResidentVerdictOnPromise::NotYet, None, may(2)).unwrap().is_late(may(2)));
     let last = may(2).plus_days(60);
-    assert!(done.record_verdict(ResidentVerdictOnPromise::NotYet, last).is_ok());
-    assert_eq!(done.record_verdict(ResidentVerdictOnPromise::NotYet, last.plus_days(1)), Err(PromiseRefusal::NotAsked));
+    assert!(done.record_verdict(ResidentVerdictOnPromise::NotYet, None, last).is_ok());
+    assert_eq!(
+        done.record_verdict(ResidentVerdictOnPromise::NotYet, None, last.plus_days(1)),
+        Err(PromiseRefusal::NotAsked)
+    );
+}
+
+#[test]
+fn a_no_stays_until_its_author_or_the_level_above_lifts_it() {
+    use ResidentVerdictOnPromise::{Done, NotYet};
+    let [her, other] = [7, 8].map(|n| Some(Uuid::from_u128(n).into()));
+    let report = |promise: Promise| promise.mark_done("垫好了", None, may(2)).unwrap();
+    let say = |promise: &Promise, verdict, who| promise.record_verdict(verdict, who, may(2)).unwrap();
+
+    let contested = report(say(&report(gravel()), NotYet, her));
+    assert!(contested.is_contested());
+    assert!(say(&contested, Done, other).has_standing_no());
+    assert!(say(&contested, Done, None).has_standing_no());
+    assert!(!say(&contested, Done, her).has_standing_no());
+    assert!(say(&report(say(&contested, NotYet, other)), Done, other).has_standing_no());
+
+    assert!(!contested.rule_on_no(Done, StaffRole::Township, may(3)).unwrap().has_standing_no());
+    assert!(contested.rule_on_no(NotYet, StaffRole::Township, may(3)).unwrap().is_late(may(3)));
+
+    let own = Promise { role: StaffRole::Township, ..contested.clone() };
+    assert_eq!(own.rule_on_no(Done, StaffRole::Township, may(3)), Err(PromiseRefusal::NotAbove));
+    assert!(!Promise { is_private: true, ..contested }.is_contested());
 }
 
 #[test]
@@ -60,8 +85,8 @@ fn the_diagram_draws_what_a_promise_can_do() {
             one.mark_done("垫好了", None, today).ok(),
             one.announce_delay(may(20), "下雨", today).ok(),
             one.abandon("没有钱", today).ok(),
-            one.record_verdict(ResidentVerdictOnPromise::Done, today).ok(),
-            one.record_verdict(ResidentVerdictOnPromise::NotYet, today).ok(),
+            one.record_verdict(ResidentVerdictOnPromise::Done, None, today).ok(),
+            one.record_verdict(ResidentVerdictOnPromise::NotYet, None, today).ok(),
             clause(PromiseState::Done).end_promise_to_match_source(&one, today),
             clause(PromiseState::Void).end_promise_to_match_source(&one, today),
         ];

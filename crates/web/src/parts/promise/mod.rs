@@ -11,7 +11,7 @@ use crate::RequestContext;
 use crate::parts::place::EntityWithPlace;
 use app::{Error, Result};
 use civic::decide::promise::{Promise, PromiseStep};
-use civic::id::{CountyId, PlaceId, PromiseId};
+use civic::id::{CountyId, NeedId, PlaceId, PromiseId};
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::{Appointment, StaffRole, Visibility};
 use civic::time::Day;
@@ -105,6 +105,7 @@ impl ReminderSenderTracker {
 /// The promises behind a slip, and what its holder may say to them.
 pub struct SlipPromises {
     pub code: ReceiptCode,
+    pub need: NeedId,
     pub promises: Vec<Promise>,
     /// Whether no post of the village knows the slip's code.
     is_first_hand: bool,
@@ -126,6 +127,7 @@ impl SlipPromises {
         let posts = staff.map(|signed| need::list_posts_in_village(tx, signed.account, raised.place, ctx.today));
         Ok(Self {
             code,
+            need: raised.id,
             promises,
             is_first_hand: is_asked && need::is_slip_first_hand(tx, &raised, ctx.today)?,
             posts: posts.transpose()?.unwrap_or_default(),

@@ -92,7 +92,8 @@ impl PromiseView {
             late: one.is_late(today),
             note: one.note.as_ref().map(|note| w.t1("promise-note-is", "note", note)),
             photo: one.photo.is_some(),
-            confirmed: one.state == PromiseState::Confirmed,
+            // Whoever said no can still lift it after another has said yes.
+            confirmed: one.state == PromiseState::Confirmed && !one.has_standing_no(),
             reports: one.on(ctx.today).allows(PromiseStep::MarkDone)
                 && find_role_responsible_for_promise(one, ctx, path).is_some(),
             ..Self::default()

@@ -47,9 +47,12 @@ pub fn overturn(run: &mut Run, seed: u64) -> Option<()> {
     let slip = [("channel", "paper"), ("received_on", &posted_on), ("text", "没有通知东头的人")];
     send(run, &committee, &format!("/postings/{posting}/object-for"), "/postings/{id}/object-for", &slip)?;
 
-    let (objection,): (Uuid,) = run.query("SELECT id FROM objection WHERE county_id = $1 ORDER BY id").pop()?;
+    let sql = "SELECT id, decided_by IS NOT NULL FROM objection WHERE county_id = $1 ORDER BY id";
+    let (objection, is_late): (Uuid, bool) = run.query(sql).pop()?;
+    let answerer = if is_late { run.staff(StaffRole::County, seed) } else { committee };
+
     let answer = [("outcome", "to_meeting"), ("answer", "再开一次会。")];
-    send(run, &committee, &format!("/objections/{objection}"), "/objections/{id}", &answer)
+    send(run, &answerer, &format!("/objections/{objection}"), "/objections/{id}", &answer)
 }
 
 pub fn stop_works(run: &mut Run, seed: u64) -> Option<()> {
