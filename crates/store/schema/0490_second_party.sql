@@ -13,3 +13,6 @@ ALTER TABLE objection ADD COLUMN decided_by TEXT;
 
 -- Stored doubts, contested verdicts and posts that exclude each other become duties.
 INSERT INTO wait_unfilled (county_id) SELECT id FROM county WHERE TRUE ON CONFLICT DO NOTHING;
+
+-- What a refund gives back: a source and a sum in fen on each line.
+ALTER TABLE bill ADD COLUMN refunds TEXT NOT NULL DEFAULT '';

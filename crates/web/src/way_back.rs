@@ -92,6 +92,11 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /bills/{id}/witness /cashbooks/{id}/bills/new",
     },
     Declaration {
+        way: WayBack::UndoneBy("/bills/{id}/withdraw"),
+        words: "way-back-refund",
+        routes: "/projects/{id}/rest",
+    },
+    Declaration {
         way: WayBack::UndoneBy("/bills/{id}/take-back"),
         words: "way-back-payment",
         routes: "/bills/{id}/pay",
@@ -263,7 +268,7 @@ pub const WAYS_BACK: &[Declaration] = &[
                  /programmes/{id}/task /programmes/{id}/tasks/import /projects/{id}/acceptance/new
                  /projects/{id}/account/new /projects/{id}/appraisal /projects/{id}/award/claim /projects/{id}/begin
                  /projects/{id}/bridge /projects/{id}/bridge/repay /projects/{id}/chat-list /projects/{id}/done
-                 /projects/{id}/milestones /projects/{id}/resolution /projects/{id}/rest /projects/{id}/roster
+                 /projects/{id}/milestones /projects/{id}/resolution /projects/{id}/roster
                  /projects/{id}/tender/fewer /projects/{id}/tender/strike /promises/{id}/hand-back /questions/{id}
                  /questions/{id}/told /questions/{id}/transcript /rectifications/{id}/done /referrals/{id}/answer
                  /referrals/{id}/danger /referrals/{id}/hand-on /referrals/{id}/progress /responsibilities/{id}/end

@@ -10,6 +10,7 @@ use civic::id::CashbookId;
 use civic::people::vocabulary::Vocabulary;
 use civic::title::Title;
 use civic::token::StrEnum;
+use store::build::contribution::ContributionWithDonorName;
 use store::cash::purse::FundWithTitle;
 use table::Table;
 
@@ -96,4 +97,25 @@ pub fn movement_title(w: &Locale, movement: &Movement) -> String {
 /// Formats a month with its year.
 pub fn month_name(w: &Locale, month: Month) -> String {
     w.format_month_range(&month.first_day(), &month.first_day())
+}
+
+/// The giver's name if they consent, otherwise the kind of giver.
+pub fn public_giver_label(shown: &ContributionWithDonorName, w: &Locale) -> String {
+    match (&shown.name, shown.contribution.named) {
+        (Some(name), true) => name.clone(),
+        _ => w.enum_label(shown.contribution.giver.kind()),
+    }
+}
+
+/// The receipt's number tells whom to pay, so a giver who wants no name shown gets none here either.
+pub fn name_refund_payee(
+    gifts: &[ContributionWithDonorName],
+    source: uuid::Uuid,
+    item: CashCategory,
+    w: &Locale,
+) -> String {
+    let Some(gift) = gifts.iter().find(|gift| gift.contribution.id.uuid() == source) else { return w.enum_label(item) };
+    let receipt = gift.contribution.receipt.as_ref().map(|number| w.t1("work-receipt", "number", number));
+
+    w.join_list(&[&public_giver_label(gift, w), &receipt.unwrap_or_default()])
 }

@@ -75,6 +75,29 @@ impl Balances {
         Fen::new(lowest)
     }
 
+    /// Divides an amount among the cells, in their order. What they cannot cover is missing from the result.
+    pub fn spread_withdrawal(
+        &self,
+        cells: impl IntoIterator<Item = AccountFundPair>,
+        amount: Fen,
+        month: Month,
+    ) -> Vec<(AccountFundPair, Fen)> {
+        let mut left = amount.as_i64();
+        let mut parts: Vec<(AccountFundPair, Fen)> = Vec::new();
+
+        for cell in cells {
+            let taken = sum_amounts(parts.iter().filter(|(own, _)| own.purse == cell.purse).map(|(_, part)| *part));
+            let free = self.unreserved_amount(cell.purse).as_i64().saturating_sub(taken.as_i64());
+            let part = left.min(free).min(self.max_withdrawable_in_month(cell, month).as_i64());
+
+            if part > 0 {
+                parts.push((cell, Fen::new(part)));
+                left -= part;
+            }
+        }
+        parts
+    }
+
     /// Reserves money in a fund (purse), so that it cannot be spent on anything else.
     pub fn reserve_money(&mut self, purse: PurseId, amount: Fen) -> Result<(), CashRefusal> {
         if amount <= Fen::default() || amount > Fen::MAX {

@@ -55,12 +55,9 @@ pub fn share_gifts(
 }
 
 impl RestShare {
-    pub fn draft_return(&self, till: TillId, reference: &str) -> MovementDraft {
+    pub fn draft_return(&self, till: TillId) -> MovementDraft {
         let cause = MovementCause { kind: MovementCauseKind::RestReturned, id: Some(self.source) };
-        MovementDraft {
-            reference: Some(reference.to_owned()),
-            ..MovementDraft::new_outgoing(AccountFundPair { till, purse: self.purse }, self.amount, self.item, cause)
-        }
+        MovementDraft::new_outgoing(AccountFundPair { till, purse: self.purse }, self.amount, self.item, cause)
     }
 }
 

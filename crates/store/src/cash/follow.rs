@@ -118,6 +118,16 @@ fn book_money_event_once(
     }))
 }
 
+pub fn find_book_holding_gift(
+    uow: &mut UnitOfWork<'_, '_>,
+    gift: &Contribution,
+) -> Result<Option<civic::id::CashbookId>> {
+    let Some((account, _)) = &gift.account else { return Ok(None) };
+    let is_in_book = is_booked(uow.tx, MovementCause::with_id(MovementCauseKind::Gift, gift.id))?;
+
+    Ok(find_book_for_account(uow, gift.project, *account)?.filter(|_| is_in_book).map(|book| book.id))
+}
+
 /// Books a confirmed money contribution and its refund. Handlers call this before saving either, so that they can show
 /// a refusal.
 pub fn book_gift(uow: &mut UnitOfWork<'_, '_>, gift: &Contribution) -> BookingResult<()> {

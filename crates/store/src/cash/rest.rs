@@ -141,6 +141,12 @@ pub(crate) fn load_wind_up(tx: &mut Tx<'_>, project: &Project) -> Result<Project
                      OR EXISTS (SELECT 1 FROM contribution WHERE county_id = $1 AND project_id = $2 AND kind = 'cash' AND state = 'confirmed')
              FROM final_account WHERE county_id = $1 AND project_id = $2 AND state <> 'refused'"), args![project.id])?;
 
+    // A refund's bill has its own task.
+    let is_refunding = has_money && !bill::list_unpaid_refunds(tx, project.id.uuid())?.is_empty();
+    if is_refunding {
+        return Ok(ProjectWaitContext { taken_up: true, rest: Fen::default() });
+    }
+
     if checked == 0 {
         // An unpaid bill has its own task, and no account passes before it.
         let has_bills = bill::count_unpaid(tx, project.id)? > 0;

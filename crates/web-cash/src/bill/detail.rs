@@ -6,7 +6,8 @@ use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
 use app::cash::names::{account_display_name, fund_display_name};
 use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
-use civic::cash::bill::{Bill, BillState, SignerRole};
+use civic::cash::bill::{Bill, BillState, BillSubjectKind, SignerRole};
+use civic::cash::movement::CashCategory;
 use civic::cash::till::Till;
 use civic::id::BillId;
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -171,7 +172,10 @@ impl BillDetail {
         add(
             "bill-for",
             bill.subject.map(|(kind, _)| w.enum_label(kind)),
-            bill.subject.map(|(kind, id)| job_or_work_order_url(kind, id)),
+            // A gift's page is for those who keep the list.
+            bill.subject
+                .filter(|(kind, _)| *kind != BillSubjectKind::GiftReturn)
+                .map(|(kind, id)| job_or_work_order_url(kind, id)),
         );
         add("bill-day", Some(w.format_full_day(&says.dated)), None);
         add("bill-receipt", private(says.receipt.as_ref()), None);
@@ -196,7 +200,7 @@ impl BillDetail {
                 .map(|one| account_display_name(w, one))
                 .unwrap_or_default();
             let text = w.join_list(&[&w.format_full_day(&paid.on), &w.format_money(&paid.amount), &till]);
-            add("bill-paid", Some(text), Some(fund_movement_href(paid.movement)));
+            add("bill-paid", Some(text), (says.item != CashCategory::Levy).then(|| fund_movement_href(paid.movement)));
             add("bill-approved-sum", Some(w.format_money(&says.amount)).filter(|_| paid.amount != says.amount), None);
             add("bill-reference", private(paid.reference.as_ref()), None);
         }
@@ -209,6 +213,7 @@ impl BillDetail {
         let (bill, review) = (&self.bill, &self.facing.review);
         let mut lines = vec![match (self.facing.rule.is_some(), bill.way) {
             _ if bill.is_payout() => w.t("bill-payout-decided"),
+            _ if bill.is_refund() => w.t("bill-refund-owed"),
             (_, civic::cash::bill::ApprovalPath::Short) if !review.split => w.enum_label(bill.way),
             (true, _) => w.t2(
                 "bill-review",

@@ -8,6 +8,7 @@ mod labels;
 mod list;
 pub(crate) mod page;
 mod queue;
+mod slips;
 mod steps;
 pub(crate) mod write;
 
@@ -52,6 +53,8 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/bills/{id}/withdraw", Action::WriteBill, steps::withdraw_bill).no_public_text(),
         Route::post("/bills/{id}/answer", Action::WriteBill, steps::answer_query).no_public_text().with_file_uploads(),
         Route::post("/bills/{id}/take", Action::TakeBill, steps::record_accounting_agency_decision).no_public_text(),
+        Route::get("/bills/{id}/slips", Action::KeepCash, MenuEntry::Bills, slips::print_slips)
+            .always_logged(AccessedDataKind::Papers),
         Route::post("/bills/{id}/settle", Action::SettleDispute, steps::settle_doubt).no_public_text(),
     ]
 }
@@ -61,7 +64,8 @@ fn job_or_work_order_url(kind: BillSubjectKind, id: Uuid) -> String {
     match kind {
         BillSubjectKind::Distribution => format!("/distributions/{id}"),
         BillSubjectKind::Job => format!("/doorstep/{id}"),
-
+        BillSubjectKind::Refund => format!("/projects/{id}"),
+        BillSubjectKind::GiftReturn => format!("/gifts/{id}"),
         BillSubjectKind::WorkOrder => format!("/work-orders/{id}"),
     }
 }

@@ -86,6 +86,8 @@ struct BillPage {
     bundle: Option<(String, String)>,
     /// Where the lines of a distribution are read and paid.
     payout: Option<String>,
+    has_slips: bool,
+    not_received: Option<String>,
 }
 
 impl BillPage {
@@ -158,7 +160,7 @@ pub(super) async fn render_bill_page(
         .read_transaction(move |tx| {
             let signer = account.map(|id| bill::load_signer(tx, id, own.place, today)).transpose()?;
             Ok((signer, {
-                let mut all = if agrees && !own.is_payout() && (names_resolution || own.resolution.is_none()) {
+                let mut all = if agrees && !own.has_own_list() && (names_resolution || own.resolution.is_none()) {
                     bill::list_citable_resolutions(tx, &own, today)?
                 } else {
                     Vec::new()
@@ -241,12 +243,15 @@ pub(super) async fn render_bill_page(
         }),
         approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution && past_limit.is_none(),
         is_checked: one.checker.is_some(),
-        copy_href: (could(Action::WriteBill) && !one.is_payout() && !one.says.personal && one.paid.is_some())
+        copy_href: (could(Action::WriteBill) && !one.has_own_list() && !one.says.personal && one.paid.is_some())
             .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
         payout: one
             .subject
             .filter(|_| one.is_payout() && could(Action::ReadCash))
             .map(|(_, id)| format!("/distributions/{id}/keep")),
+        has_slips: could(Action::KeepCash) && one.has_slips(),
+        not_received: (one.is_refund() && one.paid.is_some())
+            .then(|| web::parts::bill::not_received_href(&found.loaded.ancestors)),
         edition: one.revision_number(),
         barred: barred.or(lacking).map(|refusal| w.refusal_message(&refusal, &today)),
         bodies: one

@@ -47,7 +47,7 @@ pub(super) async fn list_signable_bills(
         for (id, role) in own.take(QUEUED_BILLS_MAX) {
             let detail = BillDetail::load_by_id(tx, &rules, id, today)?;
             let (one, facing, (step, button)) = (&detail.bill, &detail.facing, sign_route_and_button_key(role));
-            let is_plain = !one.is_payout()
+            let is_plain = !one.has_own_list()
                 && has_signing_post(&reader, &path, one, role)
                 && detail.warnings(&w, true, today).is_empty()
                 && !facing.review.band.resolution

@@ -47,6 +47,8 @@ pub(super) struct HouseholdLevyStatusView {
     pub kinds: Vec<(String, String)>,
     /// A hint that states the unit (yuan or days) of each kind of relief.
     pub units: String,
+    /// Set once a surplus was paid back.
+    pub not_received: Option<String>,
 }
 
 impl HouseholdLevyData {
@@ -99,6 +101,7 @@ impl HouseholdLevyData {
             asks && if kind == "money" { open.money.as_i64() > 0 } else { open.days.to_quarter_days() > 0 }
         });
         HouseholdLevyStatusView {
+            not_received: self.back.map(|_| web::parts::bill::not_received_href(&loaded.ancestors)),
             facts,
             receipts: self.receipts.iter().map(|one| build_receipt_view(w, one, today)).collect(),
             reliefs: self.reliefs.iter().map(|one| build_relief_view(w, one, today)).collect(),

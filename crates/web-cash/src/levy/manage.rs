@@ -12,12 +12,14 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::levy::{LevyRefusal, LevyState, LevyStep, SurplusUse};
+use civic::cash::movement::CashCategory;
 use civic::ground::Ground;
 use civic::id::{ProjectId, ResolutionId};
 use civic::money::Fen;
 use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::RowWithExtraColumn;
+use store::cash::bill::find_unpaid_refund;
 use store::cash::cashbook;
 use store::cash::levy::{self, relief};
 
@@ -46,6 +48,8 @@ struct ManageLevyPage {
     no_book: Option<String>,
     /// The surplus money left in the fund of a closed levy.
     rest: Option<String>,
+    /// The unpaid bill that gives it back.
+    refund: Vec<ListItemLinkView>,
     uses: Vec<(String, String)>,
     is_stopped: bool,
     steps: Vec<LevyStep>,
@@ -130,8 +134,13 @@ async fn build_manage_page(
     let path = loaded.place_and_ancestor_ids();
     let levy = one.clone();
     let waiting = ctx.read_transaction(move |tx| super::operations::count_waiting(tx, &levy)).await?;
+    let refund = match one.project.filter(|_| rest > Fen::default()) {
+        Some(id) => ctx.read_transaction(move |tx| Ok(find_unpaid_refund(tx, id.uuid(), CashCategory::Levy)?)).await?,
+        None => None,
+    };
 
     Ok(Page(ManageLevyPage {
+        refund: web::parts::bill::build_bill_items(ctx, &path, refund.as_slice()),
         waiting: (waiting > 0)
             .then(|| w.refusal_message(&civic::cash::levy::LevyRefusal::Waiting { n: waiting }, &today)),
         steps: one.list_steps(|action| ctx.is_allowed(action, &path)),
@@ -177,6 +186,7 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
         return build_manage_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
     let typed = form.clone();
+    let app = ctx.app.clone();
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let resolution =
             || ResolutionId::parse(typed.value("resolution")).or(refund).ok_or(LevyRefusal::Resolution).refuse();
@@ -188,7 +198,10 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
             ("start", _) => app::cash::levy::operations::start_collection(uow, (&rules, &zh), id, project()?),
             ("close", _) => operations::close_collection(uow, id),
             ("end", _) => operations::withdraw_or_refuse_levy(uow, id, typed.value("reason")),
-            (_, Some(use_of)) => operations::pay_out_surplus(uow, id, use_of, resolution()?),
+            (_, Some(use_of)) => match operations::use_surplus(uow, (&rules, &zh), id, use_of, resolution()?)? {
+                Some(refund) => return web::parts::bill::announce_new_bill(uow, &app, &refund),
+                None => Ok(()),
+            },
             (_, None) => Err(Error::Malformed),
         }?;
         Ok(format!(

@@ -6,7 +6,8 @@ use app::cash::levy::operations::{
     compute_totals_and_check_caps, count_to_i64, get_book_and_project, load_village_headcount, refresh_totals,
     save_levy_state_change, sync_dues_with_household_register,
 };
-use app::{OrRefuse, Result};
+use app::{Locale, OrRefuse, Result};
+use civic::cash::bill::{Bill, BillRefusal, BillSubjectKind, RefundLine};
 use civic::cash::levy::{
     self as law, HouseholdLevyDue, Levy, LevyPlanForm, LevyRefusal, LevyState, Receipt, SurplusUse,
 };
@@ -16,6 +17,7 @@ use civic::id::{LevyId, ResolutionId};
 use civic::money::Fen;
 use civic::record::AuditVerb;
 use civic::rules::Rules;
+use store::cash::bill::{self, RefundDraft};
 use store::cash::levy::{self, due, receipt, relief};
 use store::cash::{balance, movement, purse, till};
 use store::people::place;
@@ -103,13 +105,14 @@ pub(super) fn close_collection(uow: &mut UnitOfWork<'_, '_>, id: LevyId) -> Resu
     save_levy_state_change(uow, &loaded, &closed, AuditVerb::Close)
 }
 
-/// Pays out the levy's surplus as a meeting decided. Fails while some of the money is reserved for a bill.
-pub(super) fn pay_out_surplus(
+/// Moves the levy's surplus as a meeting decided, or returns the unsigned bill that gives it back.
+pub(super) fn use_surplus(
     uow: &mut UnitOfWork<'_, '_>,
+    (rules, zh): (&Rules, &Locale),
     id: LevyId,
     use_of: SurplusUse,
     resolution: ResolutionId,
-) -> Result<()> {
+) -> Result<Option<Bill>> {
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
     let (book, project) = get_book_and_project(uow.tx, &loaded.levy)?;
     let resolution = uow.tx.find(resolution)?.ok_or(LevyRefusal::Resolution).refuse()?;
@@ -130,27 +133,38 @@ pub(super) fn pay_out_surplus(
         .levy
         .settle_surplus(&uow.get(project)?, (use_of, balances.fund_balance(from)), &resolution, &path)
         .refuse()?;
-    let (own, cause) = (
-        purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?.id,
-        MovementCause::with_id(MovementCauseKind::LevyRest, id),
-    );
+
+    if use_of == SurplusUse::Back {
+        let draft = RefundDraft {
+            subject: (BillSubjectKind::Refund, project.uuid()),
+            matter: loaded.matter.id,
+            purse: from,
+            item: CashCategory::Levy,
+            resolution: Some(resolution.id),
+            purpose: zh.t("bill-refund-levy"),
+            payee: zh.t("bill-refund-payers"),
+            lines: vec![RefundLine { source: id.uuid(), amount: balances.fund_balance(from) }],
+        };
+        return Ok(Some(bill::insert_refund_bill(uow, rules, draft)??));
+    }
+
+    if let Some(refund) = bill::find_unpaid_refund(uow.tx, project.uuid(), CashCategory::Levy)? {
+        return Err(BillRefusal::RefundPending { number: refund.number }).refuse();
+    }
+    let own = purse::get_or_create_fund(uow, book.id, FundPurpose::Own)?.id;
+    let cause = MovementCause::with_id(MovementCauseKind::LevyRest, id);
+
     let cells =
         till::list_by_book(uow.tx, book.id)?.into_iter().map(|till| AccountFundPair { till: till.id, purse: from });
-    let line = |cell: AccountFundPair| match use_of {
-        SurplusUse::Back => {
-            MovementDraft::new_outgoing(cell, balances.account_and_fund_balance(cell), CashCategory::Levy, cause)
-        }
-        SurplusUse::Village => MovementDraft::new_transfer(
-            cell,
-            AccountFundPair { purse: own, ..cell },
-            balances.account_and_fund_balance(cell),
-            cause,
-        ),
+    let line = |cell: AccountFundPair| {
+        let amount = balances.account_and_fund_balance(cell);
+        MovementDraft::new_transfer(cell, AccountFundPair { purse: own, ..cell }, amount, cause)
     };
     let lines = cells.filter(|cell| balances.account_and_fund_balance(*cell) > Fen::default()).map(line).collect();
+
     let voucher = Voucher { cashbook: book.id, day: uow.today, lines, hold: None };
     store::cash::book_voucher(uow, &voucher)?.refuse()?;
-    save_levy_state_change(uow, &loaded, &settled, AuditVerb::Resolve)
+    save_levy_state_change(uow, &loaded, &settled, AuditVerb::Resolve).map(|()| None)
 }
 
 /// Counts the receipts and requests that must be settled before the collection closes.

@@ -56,6 +56,18 @@ pub fn new_bill_url(book: CashbookId, about: BillChargeTarget) -> String {
     format!("{}/new{}", bill_list_url(book), bill_filter_query_string(about))
 }
 
+/// Tells the next signer, and returns the bill's address.
+pub fn announce_new_bill(uow: &mut UnitOfWork<'_, '_>, app: &App, bill: &Bill) -> Result<String> {
+    notify_staff_of_next_step(uow, app, bill)?;
+    Ok(app::cash::bill::bill_url(bill.id))
+}
+
+/// Where somebody tells the township, past the village, that her money has not come.
+pub fn not_received_href(ancestors: &[civic::people::place::Place]) -> String {
+    let code = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
+    format!("/need?at={code}&door=staff")
+}
+
 /// Queues a text message for opted-in staff who can take the bill's next step. It names neither sum nor payee.
 pub fn notify_staff_of_next_step(uow: &mut UnitOfWork<'_, '_>, app: &App, bill: &Bill) -> Result<()> {
     for phone in store::cash::bill::claim_phones_to_notify(uow.tx, bill, uow.actor.account, uow.today)? {

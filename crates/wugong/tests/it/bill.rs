@@ -102,6 +102,22 @@ pub fn paid(town: &Town, book: CashbookId, about: &str, purse: PurseId, amount: 
     id
 }
 
+/// Signs and pays the bill to which a refund's form has led.
+pub fn pay_refund(town: &Town, written: &Page) {
+    let bill = written.location();
+    sign(town, bill);
+
+    let reference = format!(
+        "TK{}",
+        town.read({
+            let id = id_of(bill);
+            move |tx| tx.get(id)
+        })
+        .number
+    );
+    step(&town.staff(StaffRole::Committee, town.village), bill, "pay").set("reference", &reference).send().is(303);
+}
+
 pub fn own(town: &Town, cash: Cash) -> PurseId {
     town.read(move |tx| store::cash::purse::find_fund_by_earmark(tx, cash.id, FundPurpose::Own)).unwrap().id
 }

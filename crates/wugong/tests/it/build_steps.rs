@@ -80,7 +80,9 @@ fn stopped_works_ask_for_their_rest_and_their_account_only_after_the_levy_has_cl
 
         crate::levy::form_of(take_task(&works.clerk, "levy_close"), "close").send().is(303);
         assert_eq!(count_tasks(), [1, 0]);
-        crate::levy::keep(&works.clerk, &levy, "rest").set("use", "back").send().is(303);
+        let refund = crate::levy::keep(&works.clerk, &levy, "rest").set("use", "back").send().is(303);
+        assert_eq!(count_tasks(), [0, 0]);
+        crate::bill::pay_refund(town, &refund);
         assert_eq!(count_tasks(), [0, 1]);
         assert_eq!(town.verify().problems, []);
     });

@@ -177,7 +177,7 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
             who.get(gift).ok().form_ending("/return").set("reason", "本人要求退").set("day", "2026-05-03").send()
         };
         back(&late).is(422).says("这项钱已经用了");
-        back(&early).is(303);
+        crate::bill::pay_refund(town, &back(&early).is(303));
         assert_eq!([cash.free(town, gifts), cash.free(town, FundPurpose::Own)], [yuan("0"), yuan("500")]);
 
         // Once the collective has its own book, money on its account no longer enters the committee's.

@@ -168,6 +168,7 @@ const TABLE: &[Row] = &[
     post("/bills/{id}/witness", Who::Here(&[StaffRole::Committee, StaffRole::Facilitator, StaffRole::Supervision])),
     post("/bills/{id}/check", Who::Here(&[StaffRole::Supervision, StaffRole::Township])),
     post("/promises/{id}/ruling", Who::Here(&[StaffRole::Township, StaffRole::County])),
+    get("/bills/{id}/slips", Who::Here(&[StaffRole::Committee])),
     post("/bills/{id}/settle", Who::Here(&[StaffRole::Township, StaffRole::County])),
     post("/bills/{id}/agreed", Who::Here(&[StaffRole::Committee, StaffRole::Township])),
     post("/bills/{id}/resolution", Who::Here(&[StaffRole::Committee, StaffRole::Township])),

@@ -194,7 +194,7 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
         for (share, left) in [("退33.33元", "66.67"), ("退66.67元", "0")] {
             let form = take_task(&works.clerk, "rest_return").says(share).form_ending("/rest");
             let first = form.first("share");
-            form.tick("share", &first).set("till", &works.cash.bank.to_string()).set("reference", left).send().is(303);
+            crate::bill::pay_refund(town, &form.tick("share", &first).send().is(303));
             assert_eq!(works.cash.free(town, FundPurpose::Gifts(project_id(&works.path))), yuan(left));
         }
         assert!(list_tasks(&works.clerk, "rest_return").is_empty());
@@ -234,7 +234,7 @@ fn gifts_outside_the_book_are_taken_in_and_returned_after_the_account() {
         for share in ["退100元", "退200元"] {
             let form = take_task(&works.clerk, "rest_return").says(share).form_ending("/rest");
             let first = form.first("share");
-            form.tick("share", &first).set("till", &works.cash.bank.to_string()).set("reference", share).send().is(303);
+            crate::bill::pay_refund(town, &form.tick("share", &first).send().is(303));
         }
         assert!(list_tasks(&works.clerk, "rest_return").is_empty());
         assert_eq!(town.verify().problems, []);
@@ -322,7 +322,16 @@ fn a_stop_halts_the_levy_and_its_rest_goes_back_without_a_vote() {
         }
         levy::form_of(take_task(&works.clerk, "levy_close"), "close").send().is(303);
         levy::keep(&works.clerk, &path, "rest").set("use", "village").send().is(422);
-        levy::keep(&works.clerk, &path, "rest").set("use", "back").send().is(303).follow().says("剩下的30元");
+        let form = levy::keep(&works.clerk, &path, "rest").set("use", "back");
+        let refund = form.send().is(303);
+        assert_eq!(works.cash.free(town, FundPurpose::Levy(project)), yuan("30"));
+        town.visitor().get(&path).hides("剩下的30元");
+        refund.follow().offers_no("/pay");
+
+        crate::bill::pay_refund(town, &refund);
+        assert_eq!(works.cash.free(town, FundPurpose::Levy(project)), yuan("0"));
+        town.visitor().get(&path).says("剩下的30元");
+        town.visitor().get(refund.location()).says("没收到").says("柳监委");
         assert_eq!(town.verify().problems, []);
     });
 }

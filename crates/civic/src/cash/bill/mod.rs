@@ -8,6 +8,7 @@ mod outside;
 mod overrun;
 mod payees;
 mod paying;
+mod refund;
 mod review;
 mod signing;
 #[cfg(test)]
@@ -17,6 +18,7 @@ mod writing;
 pub use limits::{ResolutionCover, SpendingLimits};
 pub use overrun::{ContractOverrun, ContractPaymentContext, compute_owed_retention, sum_approved_to, sum_reserved};
 pub use paying::{BillPayment, BillPaymentForm};
+pub use refund::{RefundLine, format_refund_lines, parse_refund_lines};
 pub use review::RequiredReview;
 pub use signing::{Signature, Signer};
 pub use writing::{BillForm, BillInvoiceDetails, NewBillContext, PossibleDuplicateBills, create_bill};
@@ -95,6 +97,10 @@ str_enum! {
         WorkOrder = "work_order",
         /// Its lines are paid in batches, on the pages of the distribution.
         Distribution = "distribution",
+        /// What a project left of a levy, of gifts or of a subsidy. The id is the project's.
+        Refund = "refund",
+        /// One gift that goes back whole.
+        GiftReturn = "gift_return",
     }
     /// The kind of event in a bill's history.
     pub enum BillHistoryEntryKind = "bill-note" {
@@ -126,6 +132,8 @@ str_enum! {
         Doubted = "doubted",
         /// Somebody outside the committee ended the doubt.
         Settled = "settled",
+        /// Why a gift goes back.
+        Reason = "reason",
     }
 }
 
@@ -200,6 +208,7 @@ pub struct Bill {
     pub moved_on: Day,
     pub created_at: Timestamp,
     pub version: i64,
+    pub refunds: Vec<RefundLine>,
     pub papers: Vec<BillAttachment>,
     pub notes: Vec<BillHistoryEntry>,
 }
@@ -285,6 +294,10 @@ refusals! {
         Unlisted => Invalid("refusal-bill-unlisted").field("payees"),
         PayeeLine { line: usize, max: usize } => Invalid("refusal-bill-payee-line").field("payees").values(line, max),
         PayeeSum { sum: Fen } => Invalid("refusal-bill-payee-sum").field("payees").values(sum),
+        /// The lines of a refund are paid together.
+        InFull { approved: Fen } => Invalid("refusal-bill-in-full").field("amount").values(approved),
+        RefundPending { number: i64 } => Conflict("refusal-bill-refund-pending").values(number),
+        RefundOutdated => Conflict("refusal-bill-refund-outdated"),
         NoWitness => Invalid("refusal-bill-no-witness").field("witness"),
         /// The form selects none of the bodies whose agreement is missing.
         NoBody => Invalid("refusal-bill-no-body").field("body"),
@@ -400,7 +413,7 @@ crate::steps! {
     Check(CheckBill): if bill.next_signer_role() != Some(SignerRole::Checker) => State { state: bill.state };
     Approve(ApproveBill): if bill.next_signer_role() != Some(SignerRole::Approver) => State { state: bill.state };
     Correct(WriteBill):
-        if !matches!(bill.state, BillState::Signing | BillState::Returned) || bill.is_payout() => State { state: bill.state };
+        if !matches!(bill.state, BillState::Signing | BillState::Returned) || bill.has_own_list() => State { state: bill.state };
     Withdraw(WriteBill):
         if !matches!(bill.state, BillState::Signing | BillState::Returned | BillState::Approved) => State { state: bill.state };
     Answer(WriteBill): if bill.state != BillState::SentBack => State { state: bill.state };
@@ -409,7 +422,7 @@ crate::steps! {
         if bill.state != BillState::Approved || bill.is_payout() => State { state: bill.state },
         if bill.checker.is_none() => State { state: BillState::Signing };
     Settle(SettleDispute): if bill.find_open_doubt().is_none() => State { state: bill.state };
-    TakeBack(KeepCash): if !matches!(bill.state, BillState::Paid | BillState::SentBack) || bill.is_payout() => State { state: bill.state };
+    TakeBack(KeepCash): if !matches!(bill.state, BillState::Paid | BillState::SentBack) || bill.has_own_list() => State { state: bill.state };
     Hand(KeepCash): if bill.state != BillState::Paid || bill.checker.is_none() => State { state: bill.state };
     Take(TakeBill): if bill.state != BillState::Handed => State { state: bill.state };
     Refer(ApproveBill) needs Approve: if bill.is_referred_to_township() => State { state: bill.state };
@@ -536,6 +549,9 @@ impl Auditable for Bill {
         sheet.write_text_digest("notes", &self.notes.iter().map(note).collect::<Vec<_>>().join("\u{1}"));
         if !says.payees.is_empty() {
             sheet.write_text_digest("payees", &says.payees);
+        }
+        if !self.refunds.is_empty() {
+            sheet.write_text_digest("refunds", &format_refund_lines(&self.refunds));
         }
     }
 }

@@ -48,13 +48,16 @@ impl Bill {
         let amount = faults.take_value_or_add_error(Fen::parse_positive_yuan(&form.amount).ok_or(BillRefusal::Amount));
         if amount.is_some_and(|amount| amount > self.says.amount) {
             faults.add(BillRefusal::Above { approved: self.says.amount });
+        } else if self.is_refund() && amount.is_some_and(|amount| amount < self.says.amount) {
+            faults.add(BillRefusal::InFull { approved: self.says.amount });
         }
         let on = faults.take_value_or_add_error(form.day.filter(|day| *day <= today).ok_or(BillRefusal::Day));
         if on.is_some_and(|on| on < self.says.dated) {
             faults.add(BillRefusal::Early { day: self.says.dated });
         }
         // Apply the cash limit to the invoice's total, so that a large sum cannot be paid in cash in parts.
-        let counted = self.says.whole.or(amount);
+        // A refund's sum goes to many hands.
+        let counted = self.says.whole.or(amount).filter(|_| !self.is_refund());
         if let Some(from) = rule.transfer_from.filter(|from| cash && counted.is_some_and(|sum| sum >= *from)) {
             faults.add(BillRefusal::TransferOnly { from });
         }

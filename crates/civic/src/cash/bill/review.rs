@@ -127,6 +127,9 @@ impl Bill {
         if self.is_payout() {
             return Err(crate::cash::CashRefusal::DividendApart.into());
         }
+        if self.is_refund() {
+            return Err(BillRefusal::State { state: self.state });
+        }
         if self.approver.is_some() {
             return Err(BillRefusal::Turn { role: super::SignerRole::Checker });
         }

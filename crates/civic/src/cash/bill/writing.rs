@@ -291,8 +291,8 @@ pub fn create_bill(
     {
         faults.push(crate::cash::CashRefusal::DividendApart.into());
     }
-    // A payout's papers are its plan and its list.
-    if (papers.is_empty() && says.item != CashCategory::Dividend) || papers.len() > BILL_ATTACHMENTS_MAX {
+    let has_own_list = ground.subject.is_some_and(|(kind, _)| kind.has_own_list());
+    if (papers.is_empty() && !has_own_list) || papers.len() > BILL_ATTACHMENTS_MAX {
         faults.push(BillRefusal::Papers);
     }
     let witness = text::parse_optional_line(&form.witness, BILL_LINE_CHARS_MAX).ok().flatten();
@@ -335,6 +335,7 @@ pub fn create_bill(
         moved_on: today,
         created_at: now,
         version: 1,
+        refunds: Vec::new(),
         papers,
         notes: Vec::new(),
     })

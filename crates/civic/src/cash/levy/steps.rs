@@ -280,9 +280,14 @@ impl Levy {
         if self.find_refund_basis(use_of) != Some(resolution.id) && (own || !holds || resolution.resolved_on < day) {
             return Err(LevyRefusal::RestResolution { day });
         }
-        // Add to an earlier decision's amount: a supplier's refund can create a new surplus after it.
-        let amount = sum_amounts(self.rest.map(|rest| rest.amount).into_iter().chain([amount]));
-        Ok(Self { rest: Some(SurplusDecision { use_of, amount, resolution: resolution.id }), ..self.clone() })
+        Ok(self.add_to_surplus(SurplusDecision { use_of, amount, resolution: resolution.id }))
+    }
+
+    /// Adds to an earlier decision's amount, because a supplier's refund can create a new surplus after it.
+    #[must_use]
+    pub fn add_to_surplus(&self, decision: SurplusDecision) -> Self {
+        let amount = sum_amounts(self.rest.map(|rest| rest.amount).into_iter().chain([decision.amount]));
+        Self { rest: Some(SurplusDecision { amount, ..decision }), ..self.clone() }
     }
 
     /// Returns `budget` with the hand-entered levy sources replaced by those of `levies`.

@@ -185,22 +185,25 @@ pub fn load_requirements(tx: &mut Tx<'_>, rules: &Rules, bill: &Bill, today: Day
     let (spending, rule) = load_rule_for_bill(tx, rules, bill, today)?;
     let list = if bill.is_unplanned_works() { lists::list_by_payee_or_purpose } else { lists::list_by_payee };
     let mut others = list(tx, bill.place, &bill.says)?;
-    others.retain(|other| bill.is_summed_with_for_approval(other, &spending));
+    others.retain(|other| !bill.is_refund() && bill.is_summed_with_for_approval(other, &spending));
     let cited = bill.resolution.map(|id| resolution::get_for_citation(tx, id)).transpose()?;
     let resolution_text = cited.as_ref().map(Titled::to_title);
     let project = bill.project.map(|id| project::get_without_budget(tx, id)).transpose()?;
     let ground = project.as_ref().map_or(Ground::Holds, |one| one.ground);
     // What a project owed before its resolution fell stays payable.
     let is_earlier_debt = |one: &Resolution| !one.ground.holds() && bill.project.is_some() && !bill.is_late();
-    let resolved = cited.as_ref().is_some_and(|one| is_in_effect(one, today) || is_earlier_debt(one));
+    let resolved =
+        cited.as_ref().is_some_and(|one| is_in_effect(one, today) || is_earlier_debt(one) || bill.is_refund());
     let overrun = find_contract_overrun(tx, bill, today)?;
     let mut review = bill.required_review(&spending, &others);
     // No smaller body needs to agree to what all members decided.
-    review.band.bodies.retain(|_| !bill.is_payout());
+    review.band.bodies.retain(|_| !bill.has_own_list());
+    review.band.resolution &= !bill.is_refund();
+    review.split &= !bill.is_refund();
 
     let mut limits = SpendingLimits::default();
-    // The members decided a payout to the fen, and the township has filed it.
-    if bill.approver.is_none() && !bill.is_payout() {
+    // The members decided a dividend to the fen, and a refund is owed.
+    if bill.approver.is_none() && !bill.has_own_list() {
         limits = super::limits::load_spending_limits(tx, rules, bill, today)?;
         let needs_resolution =
             review.band.resolution || (bill.project.is_none() && bill.find_passed_thresholds(&limits).is_some());

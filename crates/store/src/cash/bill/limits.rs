@@ -34,6 +34,7 @@ pub(super) fn load_resolution_left(tx: &mut Tx<'_>, bill: &Bill) -> Result<Optio
             "SELECT b.project_id, CAST(SUM(COALESCE(b.paid_fen, b.amount_fen)) AS BIGINT) FROM matter m CROSS JOIN resolution r CROSS JOIN bill b
              WHERE m.county_id = $1 AND (m.id = $2 OR m.merged_into = $2) AND r.county_id = $1 AND r.matter_id = m.id
              AND b.county_id = $1 AND b.resolution_id = r.id AND b.id <> $3 AND b.approver IS NOT NULL AND b.state NOT IN ('withdrawn', 'returned')
+             AND b.refunds = ''
              GROUP BY b.project_id LIMIT 10000"
         ),
         args![about, bill.id],

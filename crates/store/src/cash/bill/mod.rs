@@ -4,6 +4,7 @@ mod ground;
 mod limits;
 mod lists;
 mod outside;
+mod refund;
 mod steps;
 mod subject;
 mod tell;
@@ -19,6 +20,7 @@ pub use lists::{
 };
 pub(crate) use outside::follow_job;
 pub use outside::refer_unseen_consent;
+pub use refund::{RefundDraft, find_unpaid_refund, insert_refund_bill, list_unpaid_refunds};
 pub use steps::{
     BillStepResult, answer_returned_bill, decline_to_sign, hand_bills_to_accounting_agency, insert_new_bill,
     insert_payout_bill, pay, reverse_payment, rewrite_unapproved_bill, sign_bill, withdraw,
@@ -29,6 +31,7 @@ use crate::entity::{self, Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::cash::bill::{
     Bill, BillAttachment, BillHistoryEntry, BillInvoiceDetails, BillPayment, BillSubjectKind, Signature,
+    format_refund_lines, parse_refund_lines,
 };
 use civic::id::{BillId, DoorstepId};
 use civic::record::AuditVerb;
@@ -105,6 +108,9 @@ entity_table! {
         moved_on: mutable,
         created_at: fixed,
         version: fixed,
+        refunds: {
+            refunds: fixed -> String = format_refund_lines(&one.refunds),
+        } => parse_refund_lines(&refunds).ok_or_else(|| row.corrupt_error())?,
         papers: {} => Vec::new(),
         notes: {} => Vec::new(),
     }
@@ -153,6 +159,9 @@ impl Entity for Bill {
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
         if let Some((BillSubjectKind::Job, job)) = self.subject {
             crate::wait::refresh_pending_tasks(uow.tx, DoorstepId::from(job))?;
+        }
+        if let Some((BillSubjectKind::Refund, project)) = self.subject {
+            super::rest::refresh_wind_up_by_id(uow.tx, project.into())?;
         }
 
         self.project

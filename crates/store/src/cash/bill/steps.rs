@@ -36,6 +36,7 @@ macro_rules! allowed {
         allowed!(all $result.map_err(|refusal| vec![BillRefusal::from(refusal)]))
     };
 }
+pub(super) use allowed;
 
 fn load_acting_signer(uow: &mut UnitOfWork<'_, '_>, village: PlaceId) -> Result<Signer> {
     load_signer(uow.tx, uow.actor.account.ok_or(Error::Missing)?, village, uow.today)
@@ -111,7 +112,7 @@ pub fn insert_new_bill(
     Ok(Ok(bill))
 }
 
-fn get_last_number(tx: &mut Tx<'_>, book: CashbookId) -> Result<i64> {
+pub(super) fn get_last_number(tx: &mut Tx<'_>, book: CashbookId) -> Result<i64> {
     tx.fetch_number(
         sql!("SELECT number FROM bill WHERE county_id = $1 AND cashbook_id = $2 ORDER BY number DESC LIMIT 1"),
         args![book],
@@ -144,16 +145,29 @@ pub fn insert_payout_bill(
         line: None,
         payees: String::new(),
     };
-    let (order, handler) =
-        (load_rule_in_force(uow.tx, rules, one.village, uow.today)?.0.order, load_acting_signer(uow, one.village)?);
-    let stamp = (uow.new_id(), get_last_number(uow.tx, one.cashbook)? + 1, uow.now, uow.today);
+    insert_listed_bill(uow, rules, &ground, says, Vec::new())
+}
+
+/// Writes a bill whose list the program has made.
+pub(super) fn insert_listed_bill(
+    uow: &mut UnitOfWork<'_, '_>,
+    rules: &Rules,
+    ground: &NewBillContext,
+    says: law::BillInvoiceDetails,
+    refunds: Vec<law::RefundLine>,
+) -> BillStepResult<Bill> {
+    let order = load_rule_in_force(uow.tx, rules, ground.place, uow.today)?.0.order;
+    let handler = load_acting_signer(uow, ground.place)?;
+    let stamp = (uow.new_id(), get_last_number(uow.tx, ground.cashbook)? + 1, uow.now, uow.today);
+
     let made = law::create_bill(
         (&BillForm::default(), says, Vec::new()),
-        (&ground, &PossibleDuplicateBills::default(), order),
+        (ground, &PossibleDuplicateBills::default(), order),
         &handler,
         stamp,
     );
-    let bill = allowed!(all made);
+    let bill = Bill { refunds, ..allowed!(all made) };
+
     uow.insert(&bill, AuditVerb::Create)?;
     Ok(Ok(bill))
 }
@@ -196,8 +210,8 @@ pub fn sign_bill(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, role: 
         allowed!(facing.stop.map_or(Ok(()), Err));
         allowed!(old.check_spending_limits(&facing.limits, actor_role_and_day(uow)?.0));
     }
-    // Nothing else can draw on the purse of a payout.
-    if bill.state == BillState::Approved && bill.hold.is_none() && !bill.is_payout() {
+    let reserves = bill.subject.is_none_or(|(kind, _)| kind.reserves_money());
+    if bill.state == BillState::Approved && bill.hold.is_none() && reserves {
         let held = hold::reserve_money(
             uow,
             bill.says.purse,
@@ -236,6 +250,10 @@ pub fn pay(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, form: &BillP
     let cash_box = uow.get(form.till)?.kind == CashOrBankKind::CashBox;
     let (spending, _) = load_rule_for_bill(uow.tx, rules, &old, uow.today)?;
     let mut bill = allowed!(all old.pay(form, (&spending, cash_box), uow.today));
+    if bill.is_refund() {
+        return super::refund::book_refund(uow, bill, old.hold);
+    }
+
     let paid = bill.paid.as_mut().ok_or(Error::Missing)?;
     // Check the paid amount against other bills for the same invoice: if this bill was only partly paid, another may
     // have claimed the rest.

@@ -13,7 +13,9 @@ pub(super) fn load_job_or_work_order_context(
     base: NewBillContext,
 ) -> Result<NewBillContext> {
     match subject {
-        BillSubjectKind::Distribution => Err(crate::Error::Missing),
+        BillSubjectKind::Distribution | BillSubjectKind::Refund | BillSubjectKind::GiftReturn => {
+            Err(crate::Error::Missing)
+        }
         BillSubjectKind::Job => crate::build::doorstep::load_bill_context(tx, id.into(), base),
         BillSubjectKind::WorkOrder => crate::manage::work_order::load_bill_context(tx, id.into(), base),
     }

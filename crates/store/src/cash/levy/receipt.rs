@@ -162,3 +162,24 @@ pub fn find_by_photo(tx: &mut Tx<'_>, photo: FileId) -> Result<Option<(String, D
         args![photo],
     )
 }
+
+pub struct HouseholdPayment {
+    pub household: HouseholdId,
+    pub label: String,
+    pub paid: Fen,
+}
+
+/// What each household has paid to a project's levies, in the order in which `sum_for_refund_share` adds them up.
+pub fn list_paid_by_household(tx: &mut Tx<'_>, project: civic::id::ProjectId) -> Result<Vec<HouseholdPayment>> {
+    let rows: Vec<(HouseholdId, String, Fen)> = tx.fetch_whole(
+        sql!(
+            "SELECT h.id, h.label, CAST(SUM(r.amount_fen) AS BIGINT)
+             FROM levy l JOIN receipt r ON r.county_id = l.county_id AND r.levy_id = l.id AND r.state = 'confirmed'
+             JOIN due d ON d.county_id = r.county_id AND d.id = r.due_id
+             JOIN household h ON h.county_id = d.county_id AND h.id = d.household_id
+             WHERE l.county_id = $1 AND l.project_id = $2 GROUP BY h.id, h.label ORDER BY h.id LIMIT 20000"
+        ),
+        args![project],
+    )?;
+    Ok(rows.into_iter().map(|(household, label, paid)| HouseholdPayment { household, label, paid }).collect())
+}

@@ -4,13 +4,7 @@ use app::Locale;
 use civic::build::contribution::{Contribution, ContributionContent, ContributionState, GivenOrLent};
 use store::build::contribution::ContributionWithDonorName;
 
-/// The giver's name if they consent, otherwise the kind of giver.
-pub(crate) fn public_giver_label(shown: &ContributionWithDonorName, w: &Locale) -> String {
-    match (&shown.name, shown.contribution.named) {
-        (Some(name), true) => name.clone(),
-        _ => w.enum_label(shown.contribution.giver.kind()),
-    }
-}
+pub(crate) use app::cash::names::public_giver_label;
 
 /// The giver as shown to the bookkeepers, who also see hidden names.
 pub(super) fn staff_giver_label(shown: &ContributionWithDonorName, w: &Locale) -> String {

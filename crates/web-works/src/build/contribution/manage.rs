@@ -290,16 +290,18 @@ pub(super) async fn create_contribution(
     build_entry_page(&ctx, &loaded, kind, f).render_unprocessable()
 }
 
-struct ContributionData {
+pub(super) struct ContributionData {
+    /// The unpaid bill that gives it back.
+    refund: Vec<civic::cash::bill::Bill>,
     return_obstacle: Option<RestRefusal>,
     /// Whether the reader neither gave nor entered it.
     is_second_person: bool,
-    shown: ContributionWithDonorName,
+    pub(super) shown: ContributionWithDonorName,
     loaded: ProjectData,
-    role: Option<StaffRole>,
+    pub(super) role: Option<StaffRole>,
 }
 
-async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<ContributionData> {
+pub(super) async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<ContributionData> {
     let id = ContributionId::parse(id).ok_or(Error::NotFound)?;
     let reader = ctx.account().ok();
     let today = ctx.today;
@@ -320,12 +322,15 @@ async fn load_authorised_contribution(ctx: &RequestContext, id: &str) -> Result<
         .await?;
     let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     ctx.set_access_log_subjects(shown.contribution.giver.resident_or_household_id());
-    Ok(ContributionData { return_obstacle, is_second_person, shown, loaded, role })
+
+    let refund = ctx.read_transaction(move |tx| Ok(store::cash::bill::list_unpaid_refunds(tx, id.uuid())?)).await?;
+    Ok(ContributionData { refund, return_obstacle, is_second_person, shown, loaded, role })
 }
 
 #[derive(Template)]
 #[template(path = "build/contribution/gift.html")]
-struct ContributionPage {
+pub(super) struct ContributionPage {
+    refund: Vec<web::ListItemLinkView>,
     layout: PageLayout,
     form: FormState,
     about: String,
@@ -382,7 +387,11 @@ fn build_contribution_detail_rows(found: &ContributionData, w: &Locale, today: D
     facts
 }
 
-fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form: FormState) -> Page<ContributionPage> {
+pub(super) fn build_contribution_page(
+    ctx: &RequestContext,
+    found: &ContributionData,
+    form: FormState,
+) -> Page<ContributionPage> {
     let w = ctx.locale();
     let one = &found.shown.contribution;
     let at = |part: &str| format!("/gifts/{}/{part}", one.id);
@@ -404,7 +413,9 @@ fn build_contribution_page(ctx: &RequestContext, found: &ContributionData, form:
         not_you: (one.allows(ContributionStep::Confirm) && confirm.is_none()).then(|| w.t("gift-not-you")),
         confirm,
         strike: offer(ContributionStep::Strike, "strike"),
-        give_back: offer(ContributionStep::Return, "return").filter(|_| found.return_obstacle.is_none()),
+        give_back: offer(ContributionStep::Return, "return")
+            .filter(|_| found.return_obstacle.is_none() && found.refund.is_empty()),
+        refund: web::parts::bill::build_bill_items(ctx, &path, &found.refund),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         form,
@@ -515,29 +526,6 @@ pub(super) async fn cancel_contribution(
     let reason = form.value("reason").to_owned();
     apply_transition(&ctx, &id, form, AuditVerb::End, "reason", move |uow, before| {
         before.cancel_with_reason(&reason, uow.today).refuse()
-    })
-    .await
-}
-
-/// Records that contributed money or a lent item was returned to the giver.
-pub(super) async fn return_contribution(
-    ctx: RequestContext,
-    Path(id): Path<String>,
-    mut form: FormState,
-) -> Result<Response> {
-    let on = form.parse_optional_day("day", &ctx.locale()).flatten();
-    if !form.is_valid() {
-        return build_contribution_page(&ctx, &load_authorised_contribution(&ctx, &id).await?, form)
-            .render_unprocessable();
-    }
-    let reason = form.value("reason").to_owned();
-    apply_transition(&ctx, &id, form, AuditVerb::End, "reason", move |uow, before| {
-        let project = uow.get(before.project)?;
-        store::cash::rest::find_return_obstacle(uow.tx, &project, before)?.map_or(Ok(()), Err).refuse()?;
-
-        let returned = before.record_return(&reason, on, uow.today)?;
-        follow::book_gift(uow, &returned)?.refuse()?;
-        Ok(returned)
     })
     .await
 }

@@ -4,6 +4,7 @@
 mod book;
 mod export;
 mod form;
+mod give_back;
 mod import;
 pub(crate) mod labels;
 mod manage;
@@ -57,7 +58,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, manage::confirm_contribution)
             .texts(Texts::stored(StoredText::Draft(EntityKind::Contribution)).signed("giver_name")),
         Route::post("/gifts/{id}/strike", Action::KeepBook, manage::cancel_contribution).no_public_text(),
-        Route::post("/gifts/{id}/return", Action::KeepBook, manage::return_contribution).no_public_text(),
+        Route::post("/gifts/{id}/return", Action::KeepBook, give_back::return_contribution).no_public_text(),
         Route::post("/gifts/{id}/unname", Action::KeepBook, manage::hide_giver_name).no_public_text(),
         Route::get("/mine/gifts", Action::OwnThings, MenuEntry::Mine, mine::list_own_contributions),
         Route::post("/mine/gifts/{id}/take-back", Action::OwnThings, mine::withdraw_own_pledge).no_public_text(),

@@ -1,22 +1,24 @@
-//! What an ended project still holds, and the form that notes its return.
+//! What an ended project still holds, and the form that writes the bill for its return.
 
-use crate::build::contribution::labels::public_giver_label;
 use crate::build::project::load_authorised_project;
-use app::{Locale, OrRefuse, Result};
+use app::cash::names::name_refund_payee;
+use app::{Lang, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 
 use civic::build::project::Project;
-use civic::cash::CashRefusal;
-use civic::cash::movement::{REFERENCE_CHARS_MAX, Voucher};
+use civic::cash::bill::{Bill, BillSubjectKind, RefundLine};
+use civic::cash::movement::CashCategory;
 use civic::cash::purse::{FundKind, Purse};
 use civic::cash::rest::{RestRefusal, RestShare};
-use civic::id::{CashbookId, ProjectId, TillId};
+use civic::id::{CashbookId, ProjectId};
 use civic::money::Fen;
 
+use store::cash::bill::{self, RefundDraft};
 use store::cash::rest;
 use store::{RowWithExtraColumn, Tx};
+use web::parts::bill::{announce_new_bill, build_bill_items};
 use web::parts::project::ProjectData;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -36,24 +38,25 @@ struct RestPage {
     /// Why nothing can go back yet.
     obstacle: Option<String>,
     shares: Vec<(String, String)>,
-    tills: Vec<(String, String)>,
+    unpaid: Vec<ListItemLinkView>,
 }
 
-/// The receipt's number tells whom to pay, so a giver who wants no name shown gets none here either.
-fn list_share_options(tx: &mut Tx<'_>, project: ProjectId, w: &Locale) -> Result<Vec<(String, String)>> {
+/// Leaves out the kinds of money whose bill is `unpaid`.
+fn list_share_options(
+    tx: &mut Tx<'_>,
+    project: ProjectId,
+    unpaid: &[Bill],
+    w: &Locale,
+) -> Result<Vec<(String, String)>> {
     let gifts = store::build::contribution::list_by_project(tx, project, NAMED_GIFTS_MAX)?;
     let describe = |share: RestShare| {
-        let gift = gifts.iter().find(|one| one.contribution.id.uuid() == share.source);
-        let whom = gift.map_or_else(
-            || w.enum_label(share.item),
-            |one| {
-                let receipt = one.contribution.receipt.as_ref().map(|number| w.t1("work-receipt", "number", number));
-                w.join_list(&[&public_giver_label(one, w), &receipt.unwrap_or_default()])
-            },
-        );
+        let whom = name_refund_payee(&gifts, share.source, share.item, w);
         (share.source.to_string(), w.t2("rest-share", "whom", whom, "money", w.format_money(&share.amount)))
     };
-    Ok(rest::list_shares(tx, project)?.into_iter().take(SHARES_SHOWN_MAX).map(describe).collect())
+
+    let shares = rest::list_shares(tx, project)?.into_iter();
+    let unbilled = shares.filter(|share| unpaid.iter().all(|bill| bill.says.item != share.item));
+    Ok(unbilled.take(SHARES_SHOWN_MAX).map(describe).collect())
 }
 
 async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) -> Result<Page<RestPage>> {
@@ -71,7 +74,8 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
         let is_advanced =
             civic::cash::bridge::outstanding_bridge_loan(&store::cash::sums::sum_by_project(tx, project.id)?)
                 > Fen::default();
-        let shares = list_share_options(tx, project.id, &w)?;
+        let unpaid = bill::list_unpaid_refunds(tx, project.id.uuid())?;
+        let shares = list_share_options(tx, project.id, &unpaid, &w)?;
 
         let link = |RowWithExtraColumn(purse, amount): &RowWithExtraColumn<Purse, Fen>| ListItemLinkView {
             href: match purse.earmark.kind() {
@@ -83,7 +87,9 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
                 FundKind::Award if is_advanced => format!("/projects/{}/bridge", project.id),
                 FundKind::Award => format!("/projects/{}/award", project.id),
                 // No giver gets back more than they gave, so what was transferred in must be transferred out.
-                FundKind::Gifts if shares.is_empty() => format!("/cashbooks/{}/enter?kind=purses", purse.cashbook),
+                FundKind::Gifts if shares.is_empty() && unpaid.is_empty() => {
+                    format!("/cashbooks/{}/enter?kind=purses", purse.cashbook)
+                }
                 _ => format!("/cashbooks/{}", purse.cashbook),
             },
             name: match purse.earmark.kind() {
@@ -93,8 +99,6 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
             text: w.format_money(amount),
         };
         let links = purses.iter().map(link).collect();
-        let tills = purses.first().map(|row| store::cash::till::list_by_book(tx, row.0.cashbook)).transpose()?;
-        let open_tills = tills.iter().flatten().filter(|one| one.is_open());
 
         Ok(Page(RestPage {
             layout: PageLayout::for_place(&reader, &loaded.ancestors),
@@ -106,9 +110,7 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
                 .err()
                 .map(|why| w.refusal_message(&why, &reader.today)),
             shares,
-            tills: open_tills
-                .map(|one| (one.id.to_string(), app::cash::names::account_display_name(&w, one)))
-                .collect(),
+            unpaid: build_bill_items(&reader, &loaded.place_path(), &unpaid),
         }))
     })
     .await
@@ -116,33 +118,51 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
 
 pub(super) async fn show_rest(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    build_page(&ctx, loaded, FormState::empty(&ctx.app).with_value("day", ctx.today.to_string())).await?.render_ok()
+    build_page(&ctx, loaded, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
+/// Writes one bill for the gifts and one for a subsidy. The released fields for account, day and reference are
+/// ignored, because the bill's payment asks for them.
 pub(super) async fn return_rest(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, role) = load_authorised_project(&ctx, &id).await?;
-    let day = form.parse_day("day", &ctx.locale());
-    let reference = form.parse_single_line_text("reference", REFERENCE_CHARS_MAX, &ctx.locale());
+    let project = loaded.project.clone();
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let app = ctx.app.clone();
 
-    if let Some((day, reference)) = day.zip(reference) {
-        let project = loaded.project.clone();
-        let typed = form.clone();
-        let written = idempotent_write(&ctx, role, &form, move |uow| {
-            rest::check_account_stands(uow.tx, project.id)?.refuse()?;
-            let till = TillId::parse(typed.value("till")).ok_or(CashRefusal::Choose { field: "till" }).refuse()?;
+    let typed = form.clone();
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
+        rest::check_account_stands(uow.tx, project.id)?.refuse()?;
+        let mut shares = rest::list_shares(uow.tx, project.id)?;
+        shares.retain(|share| typed.has_value("share", &share.source.to_string()));
 
-            let mut shares = rest::list_shares(uow.tx, project.id)?;
-            shares.retain(|one| typed.has_value("share", &one.source.to_string()));
-            let cashbook = uow.get(shares.first().ok_or(RestRefusal::NoneChosen).refuse()?.purse)?.cashbook;
-
-            let lines = shares.iter().map(|one| one.draft_return(till, &reference)).collect();
-            store::cash::book_voucher(uow, &Voucher { cashbook, day, lines, hold: None })?.refuse()?;
-            Ok(format!("/projects/{}/rest", project.id))
-        })
-        .await;
-        if let Some(done) = form.catch_refusal_as_field_error(written, "till", &ctx)? {
-            return Ok(done);
+        let mut next = None;
+        for same_purse in shares.chunk_by(|share, other| share.purse == other.purse) {
+            let Some(draft) = draft_refund(&project, same_purse, &app.locale(Lang::Zh)) else { continue };
+            let refund = bill::insert_refund_bill(uow, &rules, draft)??;
+            next = Some(announce_new_bill(uow, &app, &refund)?);
         }
+        next.ok_or(RestRefusal::NoneChosen).refuse()
+    })
+    .await;
+
+    match form.catch_refusal_as_field_error(written, "share", &ctx)? {
+        Some(done) => Ok(done),
+        None => build_page(&ctx, loaded, form).await?.render_unprocessable(),
     }
-    build_page(&ctx, loaded, form).await?.render_unprocessable()
+}
+
+fn draft_refund(project: &Project, shares: &[RestShare], zh: &Locale) -> Option<RefundDraft> {
+    let first = shares.first()?;
+    let is_gift = first.item == CashCategory::Gift;
+
+    Some(RefundDraft {
+        subject: (BillSubjectKind::Refund, project.id.uuid()),
+        matter: project.matter,
+        purse: first.purse,
+        item: first.item,
+        resolution: None,
+        purpose: zh.t(if is_gift { "bill-refund-gifts" } else { "bill-refund-subsidy" }),
+        payee: zh.t(if is_gift { "bill-refund-givers" } else { "bill-refund-office" }),
+        lines: shares.iter().map(|share| RefundLine { source: share.source, amount: share.amount }).collect(),
+    })
 }

@@ -61,6 +61,7 @@ const WINDING_UP: &[(&str, &str)] = &[
     ("distribution withdrawn", "it ends a dividend"),
     ("claim refused", "it ends a claim"),
     ("levy closed", "it ends a levy"),
+    ("levy ended", "it ends a levy"),
     ("roster closed", "it ends a roster"),
 ];
 

@@ -150,7 +150,9 @@ const FORBIDDEN: [(&str, &str); 9] = [
         "money leaves without an outsider's signature",
         // The bank takes its fee by itself, and the month's check sees it.
         "SELECT m.id, m.cause FROM movement m WHERE m.to_till_id IS NULL AND m.reverses_id IS NULL AND m.item <> 'bank_fee'
-             AND NOT EXISTS (SELECT 1 FROM bill b WHERE b.id = m.cause_id AND b.checker_id NOT IN insider)",
+             AND NOT EXISTS (SELECT 1 FROM bill b JOIN movement first ON first.id = b.movement_id
+                 WHERE (b.id = m.cause_id OR (first.cashbook_id, first.voucher) = (m.cashbook_id, m.voucher))
+                 AND b.checker_id NOT IN insider)",
     ),
     (
         "the committee vouches for an outsider",
