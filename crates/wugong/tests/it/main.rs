@@ -176,6 +176,7 @@ mod picture;
 mod pile;
 mod plain_http;
 mod poll;
+mod power;
 mod practice_base;
 mod private_answer;
 mod procedure;

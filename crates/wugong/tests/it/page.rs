@@ -6,6 +6,7 @@ use crate::watch::{self, ShownRefusal};
 use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Request, StatusCode, header};
+use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use testkit::html::{self, Token};
@@ -76,6 +77,13 @@ impl Visitor {
             .header(header::ORIGIN, format!("https://{}", self.host));
         self.ask(request, Body::from(body))
     }
+
+    /// Sends a form that no page offers, with keys that are valid.
+    pub fn force(&self, path: &str, fields: &[(&str, &str)]) -> Page {
+        let key = uuid::Uuid::from_bytes(Sha256::digest(format!("{path} {fields:?}"))[..16].try_into().unwrap());
+        self.post(path, &[fields, &[("csrf", &self.csrf()), ("form", &key.to_string())]].concat())
+    }
+
     /// The bytes that a page weighs when it is sent compressed.
     pub fn weight(&self, path: &str) -> usize {
         let page = self.ask(Request::get(path).header(header::ACCEPT_ENCODING, "gzip"), Body::empty());

@@ -1,0 +1,225 @@
+//! No check on the committee rests on the committee's own word.
+
+use crate::bill::{self, step};
+use crate::cash::{self, Cash};
+use crate::page::Visitor;
+use crate::resolution::committee;
+use crate::town::{Town, on_both};
+use crate::wind_up::{Works, list_tasks, take_task};
+use crate::{doorstep, promise};
+use civic::people::standing::StaffRole;
+
+fn township(town: &Town) -> Visitor {
+    town.staff(StaffRole::Township, town.township)
+}
+
+fn supervision(town: &Town) -> Visitor {
+    town.staff(StaffRole::Supervision, town.village)
+}
+
+/// A finished small job, and its bill with the committee's three signatures.
+fn approve_small_job(town: &Town, cash: Cash) -> (String, String) {
+    let job = doorstep::laid(town, &doorstep::held(&committee(town)));
+    let bill = bill::written(town, cash, &format!("job={}", &job["/doorstep/".len()..]), "石矶砂石场", "1000");
+
+    step(&committee(town), &bill, "approve").send().is(303);
+    (job, bill)
+}
+
+#[test]
+fn a_small_job_is_paid_only_after_supervision_and_its_later_doubt_stays_with_the_township() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        let (job, bill) = approve_small_job(town, cash);
+        let payment =
+            [("amount", "1000"), ("day", "2026-04-12"), ("till", &*cash.bank.to_string()), ("reference", "ZZ1")];
+        committee(town).get(&bill).offers_no("/pay");
+        committee(town).force(&format!("{bill}/pay"), &payment).is(422);
+
+        step(&supervision(town), &bill, "check").send().is(303);
+        step(&committee(town), &bill, "pay").set("reference", "ZZ1").send().is(303);
+
+        let look = supervision(town).get(&job).form_ending("/look");
+        let (field, no) =
+            look.buttons().into_iter().last().map(|(field, no)| (field.to_owned(), no.to_owned())).unwrap();
+        let text = look.typed()[0].to_owned();
+        look.set(&text, "台阶根本没有补").press(&field, &no).is(303);
+        committee(town).get(&job).form_ending("/done").set("note", "已核实").send().is(303);
+
+        take_task(&township(town), "bill_doubt").form_ending("/settle").set("reason", "看过了，已补好").send().is(303);
+        assert!(list_tasks(&township(town), "bill_doubt").is_empty());
+    });
+}
+
+#[test]
+fn a_refusal_follows_its_paper_into_a_new_bill() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        let township = township(town);
+        let clerk = committee(town);
+        let write = |purpose: &str| {
+            let form = bill::form(town, &clerk, cash.id, "", "800").set("receipt", "0042").set("witness", "任师傅");
+            bill::sent(&form.set("purpose", purpose))
+        };
+
+        let dinner = write("吃饭");
+        step(&supervision(town), &dinner, "check").set("reason", "不该报").press("step", "back").is(303);
+        step(&clerk, &dinner, "withdraw").set("reason", "重写").send().is(303);
+
+        let again = write("碎石");
+        supervision(town).get(&again).says("不该报").form_ending("/check").send().is(303);
+        step(&committee(town), &again, "approve").send().is(422);
+        take_task(&township, "bill_approve").says("不该报");
+    });
+}
+
+#[test]
+fn the_township_checks_an_allowance_that_pays_every_supervisor_and_each_payee_has_a_slip() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        let supervisor = supervision(town);
+        let township = township(town);
+        let form = bill::form(town, &committee(town), cash.id, "", "300").set("item", "pay").set("witness", "任师傅");
+        let bill = bill::sent(&form.set("payee", "").set("payees", "柳监委 100\n葛长山 200"));
+
+        supervisor.get(&bill).offers_no("/check");
+        take_task(&township, "bill_check").form_ending("/check").send().is(303);
+        step(&committee(town), &bill, "approve").send().is(303);
+
+        let html = committee(town).get(&bill).click("打印领款条").ok().html();
+        let slips: Vec<_> = html.split("class=\"coupon\"").skip(1).collect();
+        assert_eq!(
+            slips.iter().map(|slip| [slip.contains("柳监委"), slip.contains("葛长山")]).collect::<Vec<_>>(),
+            [[true, false], [false, true]]
+        );
+    });
+}
+
+#[test]
+fn the_township_takes_in_a_bundle_with_one_form() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        for amount in ["10", "20"] {
+            bill::paid(town, cash.id, "", bill::own(town, cash), amount);
+        }
+        bill::handed(&committee(town), cash);
+
+        let form = take_task(&township(town), "bill_take").click("整批接收").form_ending("/take");
+        form.set("voucher", "记字第1号").send().is(303);
+        assert!(list_tasks(&township(town), "bill_take").is_empty());
+    });
+}
+
+#[test]
+fn a_residents_no_stands_until_she_or_the_township_lifts_it() {
+    on_both(|town| {
+        let (code, path) = promise::asking(town, &town.visitor());
+        let contest = || {
+            promise::judge(town, code, &path, "not");
+            promise::done(&committee(town), &path).send().is(303);
+
+            town.visitor().get(&path).says("本人还没有改口");
+            assert!(town.visitor().get(&format!("/api/v1{path}")).html().contains("disputed_on"));
+        };
+
+        contest();
+        committee(town).get(&path).offers_no("/ruling");
+        promise::judge(town, code, &path, "done").hides("本人还没有改口");
+        assert!(list_tasks(&township(town), "promise_dispute").is_empty());
+
+        contest();
+        take_task(&township(town), "promise_dispute").form_ending("/ruling").press("is", "done").is(303);
+        town.visitor().get(&path).says("核实已办好").hides("本人还没有改口");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_nameless_slip_that_was_merged_in_praises_nothing() {
+    on_both(|town| {
+        let (first, path) = promise::asking(town, &town.visitor());
+        let planted =
+            crate::need::code_of(&crate::need::filled(&town.visitor(), "巷口还有个坑", "西巷口").send().is(303));
+
+        let matter = crate::need::row(town, first).matter;
+        let number = town.read(move |tx| tx.get(matter)).number.unwrap().to_string();
+        let page = crate::need_work::page_of(&committee(town), &crate::need::row(town, planted));
+        page.form_ending("/merge").set("number", &number).send().is(303);
+
+        let form = town.visitor().get(&format!("/s/{}", planted.to_digit_string())).form_ending(&path);
+        assert_eq!(form.buttons(), [("is", "not")]);
+        assert!(!form.forge("is", "done").send().status.is_redirection());
+    });
+}
+
+#[test]
+fn an_objection_that_staff_enter_late_is_answered_above_the_village() {
+    on_both(|town| {
+        let works = Works::plan(town);
+        town.at("2026-08-20 9:00");
+        let slip = committee(town).get(&format!("{}/object-for", works.posting)).form_ending("/object-for");
+        slip.set("channel", "phone").set("received_on", "2026-04-14").set("text", "不同意").send().is(303);
+
+        town.visitor().get(&works.posting).says("由上级答复");
+        assert!(list_tasks(&committee(town), "objection_answer").is_empty());
+        let page = take_task(&township(town), "objection_late").says("公示期过后补记");
+
+        let answer = [("outcome", "to_meeting"), ("answer", "再议"), ("answered_on", "2026-04-15")];
+        committee(town).force(&page.path, &answer).is(403);
+        page.form(&page.path).set("outcome", "stays").set("answer", "查无此事。").send().is(303);
+    });
+}
+
+#[test]
+fn an_adult_who_is_entered_as_a_minor_gets_his_vote_back_by_saying_no() {
+    on_both(|town| {
+        let who = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平");
+        let is_adult = || town.read(move |tx| tx.get(who)).is_adult_on(town.today());
+        let make_minor = || {
+            let form = committee(town).get(&format!("/roll/person/{who}")).form_ending("/correct");
+            form.set("adult", "from").set("adult_from", "2027-01-01").send()
+        };
+
+        make_minor().is(303);
+        assert!(!is_adult());
+        township(town).get("/departures").says("还没成年");
+
+        town.resident(who).get("/mine").form("/mine/departure").press("answer", "stay").is(303);
+        assert!(is_adult());
+        make_minor().is(422).says("等乡镇核实");
+
+        crate::departure::decide_departures(town, "confirm");
+        assert!(!is_adult());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_hamlet_with_households_is_merged_by_the_township() {
+    on_both(|town| {
+        town.household(town.hamlet, "西巷3号");
+        let path = format!("/places/{}/end", town.hamlet);
+        let form = township(town).get(&path).ok().form(&path);
+        let into = form.first("became");
+
+        let papers = [("became", &*into), ("day", "2026-04-12"), ("document", "村两委研究")];
+        committee(town).get(&path).says("请乡镇来办").offers_no("/end");
+        committee(town).force(&path, &papers).is(422);
+        papers.iter().fold(form, |form, (name, value)| form.set(name, value)).send().is(303);
+    });
+}
+
+#[test]
+fn a_known_name_is_asked_about_and_nobody_supervises_her_own_committee() {
+    on_both(|town| {
+        let page = township(town).get("/standings?at=429990101201").ok();
+        page.form("/standings").set("name", "孔正华").set("post", "committee").set("document", "选举结果").send();
+        let page = page.visitor.get(&page.path);
+        let form = page.form("/standings").set("name", "孔正华").set("post", "supervision").set("document", "选举结果");
+
+        let asked = form.send().is(422).says("是不是同一个人").form("/standings");
+        asked.clone().set("same_person", "yes").send().is(422).says("不能兼任");
+        assert!(asked.set("same_person", "no").send().status.as_u16() < 400);
+        take_task(&town.staff(StaffRole::County, town.root), "post_namesake").says("不是同一个人");
+    });
+}
