@@ -184,6 +184,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     488 "0488_place_indexes"
     489 "0489_announcement_details"
     490 "0490_second_party"
+    491 "0491_books_on_paper"
 };
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.

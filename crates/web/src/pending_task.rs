@@ -165,7 +165,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::CasePublish => format!("/m/{}/case", number?),
         K::QuestionAnswer | K::QuestionTell => format!("/questions/{of}"),
         K::DiscloseGeneral | K::DiscloseFinance => format!("/disclosures/{of}/hang-out"),
-        K::MonthClose | K::MonthCheck => format!("/month-ends/{of}"),
+        K::MonthClose | K::MonthCheck | K::MonthList => format!("/month-ends/{of}"),
         K::ActivityReport => format!("/activities/{}", wait.id),
         K::TaskDo => format!("/tasks/{}", wait.id),
         K::TermRenew => format!("/terms/{}", wait.id),
@@ -338,6 +338,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         K::LevyCheck
         | K::BillCheck
         | K::MonthCheck
+        | K::MonthList
         | K::PollCheck
         | K::AccountCheck
         | K::DefectRecheck

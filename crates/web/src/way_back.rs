@@ -57,6 +57,7 @@ pub const WAYS_BACK: &[Declaration] = &[
     Declaration { way: WayBack::FinalForOthers, words: "way-back-book", routes: "/p/{code}/cashbook" },
     Declaration { way: WayBack::FinalForOthers, words: "way-back-start", routes: "/p/{code}/start" },
     Declaration { way: WayBack::FinalForOthers, words: "way-back-month", routes: "/month-ends/{id}/close" },
+    Declaration { way: WayBack::FinalForOthers, words: "way-back-agency", routes: "/month-ends/{id}/ties /month-ends/{id}/totals" },
     Declaration {
         way: WayBack::FinalForOthers,
         words: "way-back-erasure",
@@ -157,6 +158,7 @@ pub const WAYS_BACK: &[Declaration] = &[
         words: "way-back-again",
         routes: "/announcements/{id}/correct /bases/{id}/change /bases/{id}/move /bills/{id}/correct
                  /bookables/{id}/edit /bookables/{id}/leave /cashbooks/{id}/cash-limit /cashbooks/{id}/reporter
+                 /bill-signing /cashbooks/{id}/end /cashbooks/{id}/signing /month-ends/{id}/list
                  /cashbooks/{id}/shares/import /conventions/{id}/edit /distributions/{id}/photos
                  /distributions/{id}/photos/settle /duty-phones /f/{number}/edit /f/{number}/photos /f/{number}/point
                  /factors/app /factors/confirm /factors/passkey /factors/recovery /factors/remove /ideas/{id}/support

@@ -2,6 +2,7 @@
 //! cash count, explains every difference, and closes the month. The supervision committee checks the month before
 //! its statement is posted (`docs/states/month_end.md`).
 
+mod agency;
 pub mod bank_line;
 pub mod comparison;
 pub mod difference;
@@ -25,7 +26,8 @@ mod tests;
 
 use bank_line::{BankStatementLine, LineMergeCounts};
 use civic::build::import::statement::BankStatement;
-use civic::cash::cashbook::Cashbook;
+use civic::cash::agency_list::{AgencyList, AgencyListRefusal};
+use civic::cash::cashbook::{Cashbook, SigningWay};
 use civic::cash::movement::{
     AccountFundPair, CashCategory, CategoryGroup, DESCRIPTION_CHARS_MAX, MovementCause, MovementCauseKind,
     MovementDraft, validate_public_text_line,
@@ -36,6 +38,7 @@ use civic::cash::{CashRefusal, Month};
 use civic::hex::encode_hex;
 use civic::id::{AccountId, CashbookId, MatterId, MonthEndId, PlaceId, TillId};
 use civic::money::Fen;
+use civic::people::standing::StaffRole;
 use civic::persons::{HasPersonalData, PersonalDataColumns};
 use civic::public::{Public, SearchListing};
 use civic::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -43,7 +46,7 @@ use civic::refusal::{TextFieldError, ValidationErrors};
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
-use civic::wait::{PendingTask, PendingTaskKind, PendingTaskVisibility, Waits};
+use civic::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 use civic::{refusals, str_enum, text};
 use comparison::AccountReconciliation;
 use difference::{DifferenceKind, ExplainedDifference};
@@ -162,6 +165,8 @@ pub struct MonthEnd {
     pub differences: Vec<ExplainedDifference>,
     pub pairs: Vec<pairing::PairDecision>,
     pub review: Option<review::OfficeReview>,
+    /// Only a month whose bills are signed on paper has one.
+    pub agency: Option<AgencyList>,
     pub version: i64,
 }
 
@@ -215,6 +220,7 @@ refusals! {
     } wraps {
         /// The cash book's rules refuse the operation.
         Cash(CashRefusal),
+        Agency(AgencyListRefusal),
         /// A text field failed validation.
         Text(TextFieldError),
     }
@@ -234,6 +240,7 @@ pub fn start_month_end(id: MonthEndId, book: &Cashbook) -> MonthEnd {
         differences: Vec::new(),
         pairs: Vec::new(),
         review: None,
+        agency: None,
         version: 1,
     }
 }
@@ -430,7 +437,11 @@ impl MonthEnd {
         tills: &[AccountReconciliation],
         closing: MonthClosing,
     ) -> Result<(Self, Cashbook), Vec<MonthEndRefusal>> {
-        let obstacles = self.reasons_month_cannot_close(tills, closing.on);
+        let obstacles = if self.is_on_paper(book) {
+            Vec::from_iter(self.check_agrees_with_list(closing.totals).err())
+        } else {
+            self.reasons_month_cannot_close(tills, closing.on)
+        };
         if !obstacles.is_empty() {
             return Err(obstacles);
         }
@@ -479,24 +490,26 @@ impl MonthEnd {
 }
 
 impl Waits for MonthEnd {
-    /// Whether no later month is closed.
-    type Known = bool;
-    fn waits(&self, is_latest: &bool) -> Vec<PendingTask> {
+    type Known = Cashbook;
+
+    fn waits(&self, book: &Cashbook) -> Vec<PendingTask> {
         let (month, last) = (self.month.to_string(), self.month.last_day());
         let duty = |kind| {
             PendingTask::new_staff_task(kind, self.village)
                 .with_detail(&month)
                 .with_visibility(PendingTaskVisibility::Staff)
         };
+        let after_month = |kind| {
+            duty(kind)
+                .with_first_shown_day(last.plus_days(1))
+                .with_pending_since_day(last)
+                .with_due_day(last.period_end(CLOSING_DEADLINE_DAY_OF_MONTH))
+        };
+        let is_open = self.allows(MonthEndStep::Reconcile) && book.ended_on.is_none();
+        let is_on_paper = book.signing_in(self.month) == SigningWay::Paper;
+
         let own = match self.closing {
-            _ if self.allows(MonthEndStep::Reconcile) => {
-                vec![
-                    duty(PendingTaskKind::MonthClose)
-                        .with_first_shown_day(last.plus_days(1))
-                        .with_pending_since_day(last)
-                        .with_due_day(last.period_end(CLOSING_DEADLINE_DAY_OF_MONTH)),
-                ]
-            }
+            _ if is_open => after_month(PendingTaskKind::MonthClose).into_vec_if(!is_on_paper || self.awaits_ties()),
             Some(MonthClosing { on, by, .. }) if self.allows(MonthEndStep::Check) => {
                 vec![
                     duty(PendingTaskKind::MonthCheck)
@@ -511,7 +524,11 @@ impl Waits for MonthEnd {
             task.escalate_to_township(PendingTaskKind::CashLate, civic::cash::cashbook::LATE_BOOK_GRACE_DAYS)
         });
         let late = late.map(|task| task.with_page(self.cashbook)).collect();
-        [own, late, self.list_review_tasks(*is_latest)].concat()
+
+        let list = after_month(PendingTaskKind::MonthList)
+            .with_addressee(PendingTaskAddressee::Post(StaffRole::Township))
+            .into_vec_if(is_open && is_on_paper && !self.is_list_confirmed());
+        [own, late, list, self.list_review_tasks(book.closed <= Some(self.month))].concat()
     }
 }
 
@@ -524,10 +541,16 @@ impl Public for MonthEnd {
 
 impl HasPersonalData for MonthEnd {
     fn persons() -> Vec<PersonalDataColumns> {
-        vec![PersonalDataColumns::for_staff_accounts(
-            "month_end.closed_by, checked_by",
-            "to say who closed and who checked a month; public",
-        )]
+        vec![
+            PersonalDataColumns::for_staff_accounts(
+                "month_end.closed_by, checked_by",
+                "to say who closed and who checked a month; public",
+            ),
+            PersonalDataColumns::for_names_in_public_documents(
+                "month_end.agency_lines",
+                "who was paid, as the agency's list says; staff only",
+            ),
+        ]
     }
 }
 
@@ -569,6 +592,13 @@ impl Auditable for MonthEnd {
         }
         if !self.pairs.is_empty() {
             sheet.write_text_digest("pairs", &self.serialise_pairs());
+        }
+        if let Some(list) = &self.agency {
+            sheet.write_money("agency_opening", list.opening);
+            sheet.write_text_digest("agency_lines", &list.format_lines());
+            sheet.write_optional_day("agency_confirmed_on", list.confirmed_on);
+            sheet.write_optional_day("agency_tied_on", list.tied_on);
+            sheet.write_money("agency_gap", list.gap);
         }
         if let Some(review) = &self.review {
             sheet.write_day("reviewed_on", review.on);

@@ -33,7 +33,9 @@ impl MonthEnd {
     pub(super) fn awaits_review(&self) -> bool {
         self.closing.is_some()
             && self.review.is_none()
-            && (self.find_doubt_day().is_some() || self.list_lasting_differences().next().is_some())
+            && (self.find_doubt_day().is_some()
+                || self.find_list_gap().is_some()
+                || self.list_lasting_differences().next().is_some())
     }
 
     pub fn record_review(self, finding: &str, role: StaffRole, on: Day) -> Result<Self, MonthEndRefusal> {
@@ -46,13 +48,14 @@ impl MonthEnd {
     /// A difference that still stands is in the latest closed month too, and raises its task there.
     pub(super) fn list_review_tasks(&self, is_latest: bool) -> Vec<PendingTask> {
         let lasting = || self.list_lasting_differences().filter(|_| is_latest);
+        let gaps = || lasting().map(|difference| (difference.day, difference.amount)).chain(self.find_list_gap());
         let causes = [
             (PendingTaskKind::MonthDoubt, self.find_doubt_day(), DOUBT_DAYS, None),
             (
                 PendingTaskKind::MonthGap,
-                lasting().map(|one| one.day).min(),
+                gaps().map(|(day, _)| day).min(),
                 DIFFERENCE_DAYS,
-                Some(sum_amounts(lasting().map(|one| one.amount))),
+                Some(sum_amounts(gaps().map(|(_, amount)| amount))),
             ),
         ];
         let mut tasks = Vec::new();

@@ -45,6 +45,7 @@ fn month_end_to_json(end: &law::MonthEnd) -> MonthEnd {
             went_fen: it.totals.went.as_i64(),
             closing_fen: it.totals.closing.as_i64(),
         }),
+        copied: end.agency.is_some().then_some(true),
         checked_on: end.check.as_ref().map(|check| check.on.to_string()),
         verdict: end.check.as_ref().map(|check| check.verdict.as_str().to_owned()),
         remark: end.check.as_ref().and_then(|check| check.remark.clone()),

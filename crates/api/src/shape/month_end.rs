@@ -15,6 +15,9 @@ pub struct MonthEnd {
     /// Its sums.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub totals: Option<MonthTotals>,
+    /// `true` if its figures are copied from the agency's list, and its bills were signed on paper.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub copied: Option<bool>,
     /// The day of the supervision committee's check.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checked_on: Option<String>,

@@ -6,8 +6,9 @@
 
 use super::procedure::limit::add_allowed_overrun;
 use super::procedure::split::SplitDetectionFields;
+use crate::cash::Month;
 use crate::cash::bill::{ApprovalPath, Bill, BillState, BillSubjectKind, NewBillContext};
-use crate::cash::cashbook::Cashbook;
+use crate::cash::cashbook::{Cashbook, SigningWay};
 use crate::cash::movement::CashCategory;
 use crate::decide::meeting::{Meeting, MeetingState};
 use crate::id::{DoorstepId, FileId, MatterId, MeetingId, OrganisationId, PlaceId};
@@ -316,7 +317,8 @@ impl HouseholdWorksJob {
 
     /// The duty lasts as long as the bill is missing, whatever supervision says of the work.
     pub fn owes_bill(&self, bills: &[Bill], book: &Cashbook) -> bool {
-        self.ended_on.is_some() && self.can_add_bill(bills, book)
+        let is_signed_here = |day| book.signing_in(Month::from_day(book.clamp_to_open_period(day))) == SigningWay::Here;
+        self.ended_on.is_some_and(is_signed_here) && self.can_add_bill(bills, book)
     }
 
     pub fn declare_free(&self, bills: &[Bill], book: &Cashbook) -> Result<Self, HouseholdWorksRefusal> {

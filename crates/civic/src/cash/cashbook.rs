@@ -26,6 +26,12 @@ str_enum! {
         /// The rural collective economic organisation.
         Collective = "collective",
     }
+    /// Where a book's bills are signed.
+    pub enum SigningWay = "signing-way" {
+        Here = "here",
+        /// On paper at the township's agency, whose monthly list is the book.
+        Paper = "paper",
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,10 +53,58 @@ pub struct Cashbook {
     /// The number of the first movement that waits for a second person, and since when. One person typed it, and it
     /// lifts an earmark or moves money to another bank account.
     pub unchecked: Option<(i64, Day)>,
+    pub signing: SigningWay,
+    /// Earlier months went the other way.
+    pub signing_since: Option<Month>,
+    pub ended_on: Option<Day>,
     pub version: i64,
 }
 
 impl Cashbook {
+    /// Holds for the months that are not closed. A closed month knows its own way.
+    pub fn signing_in(&self, month: Month) -> SigningWay {
+        match (self.signing, self.signing_since.is_some_and(|since| month < since)) {
+            (SigningWay::Here, false) | (SigningWay::Paper, true) => SigningWay::Here,
+            _ => SigningWay::Paper,
+        }
+    }
+
+    /// A month that was signed here takes its late bills until it is closed.
+    pub fn check_takes_typed_bills(&self, today: Day) -> Result<(), CashRefusal> {
+        let months = [self.first_open_month(), Month::from_day(today)];
+
+        match self.ended_on {
+            Some(_) => Err(CashRefusal::Ended),
+            None if months.into_iter().any(|month| self.signing_in(month) == SigningWay::Here) => Ok(()),
+            None => Err(CashRefusal::OnPaper),
+        }
+    }
+
+    /// The new way begins with the next month. Until then the change can be taken back.
+    pub fn change_signing(&self, signing: SigningWay, today: Day) -> Result<Self, CashRefusal> {
+        let month = Month::from_day(today);
+        let signing_since = match self.signing_since {
+            since if signing == self.signing => since,
+            Some(since) if since > month => None,
+            Some(since) if since > self.first_open_month() => {
+                return Err(CashRefusal::WayChanging { month: since.previous() });
+            }
+            _ => Some(month.next()),
+        };
+
+        Ok(Self { signing, signing_since, ..self.clone() })
+    }
+
+    /// `is_settled` says that no bill is unpaid and no open month has a movement.
+    pub fn end(&self, balance: Fen, is_settled: bool, today: Day) -> Result<Self, CashRefusal> {
+        match self.ended_on {
+            Some(_) => Err(CashRefusal::Ended),
+            None if balance != Fen::default() => Err(CashRefusal::NotEmpty { balance }),
+            None if !is_settled => Err(CashRefusal::NotSettled),
+            None => Ok(Self { ended_on: Some(today), ..self.clone() }),
+        }
+    }
+
     /// Whether the cash book was created before the project. If so, the project's money is kept in this book from the
     /// start.
     pub fn was_created_before_project(&self, project: &Project) -> bool {
@@ -74,6 +128,9 @@ impl Cashbook {
 
     /// Checks that a new movement may be dated `day`.
     pub fn check_booking_day(&self, day: Day, today: Day) -> Result<(), CashRefusal> {
+        if self.ended_on.is_some() {
+            return Err(CashRefusal::Ended);
+        }
         if day > today {
             return Err(CashRefusal::DayToCome);
         }
@@ -133,7 +190,7 @@ impl Waits for Cashbook {
                 [Some(own.clone()), own.escalate_to_township(PendingTaskKind::CashLate, LATE_BOOK_GRACE_DAYS)]
             })
             .flatten()
-            .chain(reporter)
+            .chain(reporter.filter(|_| self.ended_on.is_none()))
             .collect()
     }
 }
@@ -171,6 +228,15 @@ impl Auditable for Cashbook {
         if let Some((amount, since)) = self.drawn {
             sheet.write_money("drawn", amount);
             sheet.write_day("drawn_on", since);
+        }
+        if self.signing == SigningWay::Paper {
+            sheet.write_enum("signing", self.signing);
+        }
+        if let Some(month) = self.signing_since {
+            sheet.write_unsalted_str("signing_since", &month.to_string());
+        }
+        if let Some(day) = self.ended_on {
+            sheet.write_day("ended_on", day);
         }
     }
 }

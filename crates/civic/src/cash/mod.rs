@@ -1,6 +1,7 @@
 //! A village's money: the cash book and the entities that write to it. The program never makes payments
 //! (`docs/reference/cash.md`).
 
+pub mod agency_list;
 pub mod audit_bundle;
 pub mod balance;
 pub mod bill;

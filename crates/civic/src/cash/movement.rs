@@ -112,6 +112,8 @@ str_enum! {
         Upkeep = "upkeep",
         /// A line of the bank's statement, such as interest or a fee.
         Statement = "statement",
+        /// The agency's list has it, or differs by it from what the book had.
+        Agency = "agency",
         Opening = "opening",
         /// Entered by hand by the committee.
         Typed = "typed",

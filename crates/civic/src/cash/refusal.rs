@@ -107,6 +107,12 @@ refusals! {
         LandApart => Invalid("refusal-cash-land-apart").field("purse"),
         ReserveApart => Invalid("refusal-cash-reserve-apart").field("purse"),
         NotFromEarmark => Invalid("refusal-cash-not-from-earmark").field("purse"),
+        OnPaper => Conflict("refusal-cash-on-paper"),
+        /// The last month of the way before the present one is still open.
+        WayChanging { month: Month } => Conflict("refusal-cash-way-changing").values(month),
+        Ended => Conflict("refusal-cash-ended"),
+        NotEmpty { balance: Fen } => Conflict("refusal-cash-not-empty").values(balance),
+        NotSettled => Conflict("refusal-cash-not-settled"),
         NoPayment => Invalid("refusal-cash-no-payment").field("corrects"),
     } wraps {
         /// A text field failed validation.

@@ -34,8 +34,9 @@ impl BookSubject<'_> {
 
     /// `own` are the books of the village in which the place was set up, and `successors` those of the village that it joined.
     pub fn choose_book(&self, mut own: Vec<Cashbook>, successors: Vec<Cashbook>) -> Option<Cashbook> {
+        own.retain(|book| book.ended_on.is_none());
         if own.is_empty() && self.follows_merger {
-            return successors.into_iter().find(|book| book.body == LegalBody::Committee);
+            return successors.into_iter().find(|book| book.body == LegalBody::Committee && book.ended_on.is_none());
         }
 
         own.retain(|book| self.project.is_none_or(|project| book.was_created_before_project(project)));

@@ -309,6 +309,8 @@ ProjectDecideAgain = "project_decide_again",
         MonthDoubt = "month_doubt",
         /// The book and the bank or the cash differ.
         MonthGap = "month_gap",
+        /// The township uploads the agency's list of a month, or confirms its totals.
+        MonthList = "month_list",
         /// A village is late with closing or checking its book.
         CashLate = "cash_late",
         /// A committee is late with a backed proposal or a petition.
@@ -435,7 +437,7 @@ impl PendingTaskKind {
             Self::RetentionPay => Action::KeepCash,
             Self::CashConfirm => Action::CheckAccount,
 
-            Self::MonthDoubt | Self::MonthGap | Self::CashLate => Action::OverseeCash,
+            Self::MonthDoubt | Self::MonthGap | Self::MonthList | Self::CashLate => Action::OverseeCash,
             Self::ProposalLate => Action::StepIn,
             Self::SelectionConfirm => Action::HostSurvey,
             Self::SelectionObjection => Action::HostSurvey,

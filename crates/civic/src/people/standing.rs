@@ -160,6 +160,8 @@ str_enum! {
         CollectSurvey = "collect_survey",
         /// Set a book's cash limit, and publish what became of a doubt or a difference.
         OverseeCash = "oversee_cash",
+        /// Upload the agency's monthly list.
+        UploadAgencyList = "upload_agency_list",
         /// Rule on a no or a doubt that a village contests.
         SettleDispute = "settle_dispute",
         /// Answer a survey of one's place.
@@ -461,7 +463,7 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         | Action::AskQuestion => &[],
         Action::HelpRaise | Action::NoteVisit => &[StaffRole::Facilitator, StaffRole::Committee],
         Action::HandleComplaints => &[StaffRole::Township, StaffRole::County],
-        Action::StepIn => &[StaffRole::Committee, StaffRole::Township, StaffRole::County],
+        Action::StepIn | Action::UploadAgencyList => &[StaffRole::Committee, StaffRole::Township, StaffRole::County],
         Action::KeepLayers | Action::KeepPartners | Action::KeepRemits => &[StaffRole::County],
         Action::ReadNeeds => &[StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision],
         Action::OverseeAnswers => &[StaffRole::Supervision],

@@ -1,5 +1,6 @@
 //! Tables of a project's money and work, and cash journals. `docs/formats/ledgers.md` lists their columns.
 
+pub mod agency_list;
 pub mod budget;
 pub mod changes;
 pub mod final_account;

@@ -6,7 +6,7 @@ use crate::{Result, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
 use civic::cash::serving::BookSubject;
 
 use civic::cash::CashRefusal;
-use civic::cash::cashbook::{Cashbook, LegalBody};
+use civic::cash::cashbook::{Cashbook, LegalBody, SigningWay};
 use civic::cash::movement::{AccountFundPair, Movement, Voucher};
 use civic::cash::purse::FundPurpose;
 use civic::cash::till::{self, CashOrBankKind, Till};
@@ -15,6 +15,7 @@ use civic::id::{AccountId, CashbookId, PlaceId};
 use civic::money::{Fen, sum_amounts};
 use civic::record::AuditVerb;
 use civic::time::Day;
+use civic::token::StrEnum;
 use uuid::Uuid;
 
 pub use super::project_opening::{
@@ -40,6 +41,9 @@ entity_table! {
             number: mutable "unchecked_number" -> Option<i64> = one.unchecked.map(|(number, _)| number),
             since: mutable "unchecked_on" = one.unchecked.map(|(_, since)| since),
         } => number.zip(since),
+        signing: mutable "signing_way" as token,
+        signing_since: mutable,
+        ended_on: mutable,
     }
 }
 
@@ -48,13 +52,48 @@ impl Entity for Cashbook {
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
-        if matches!(verb, AuditVerb::Create | AuditVerb::Open) {
+        if matches!(verb, AuditVerb::Create | AuditVerb::Open | AuditVerb::End) {
             crate::build::doorstep::refresh_bill_duties(uow.tx, self.village)?;
             super::rest::refresh_stopped_works(uow.tx, self.village)?;
         }
 
         super::month_end::create_open_month_end_if_missing(uow, self)
     }
+}
+
+/// Where a new book's bills are signed. `None` until the county has said it.
+pub fn find_county_signing(tx: &mut Tx<'_>) -> Result<Option<SigningWay>> {
+    let (way,): (Option<String>,) = tx.fetch_one(sql!("SELECT signing_way FROM county WHERE id = $1"), &[])?;
+    Ok(way.as_deref().and_then(SigningWay::parse))
+}
+
+pub fn set_county_signing(uow: &mut UnitOfWork<'_, '_>, way: SigningWay) -> Result<()> {
+    uow.tx.execute_one(sql!("UPDATE county SET signing_way = $2 WHERE id = $1"), args![way.as_str()])?;
+
+    let county = uow.tx.county();
+    crate::people::county::record_settings_change(uow, county)
+}
+
+/// Whether no bill is unpaid, and no open month has a movement.
+pub fn is_settled(tx: &mut Tx<'_>, book: &Cashbook) -> Result<bool> {
+    let (is_busy,): (bool,) = tx.fetch_one(
+        sql!(
+            "SELECT EXISTS (SELECT 1 FROM movement WHERE county_id = $1 AND cashbook_id = $2 AND month >= $3)
+                 OR EXISTS (SELECT 1 FROM bill WHERE county_id = $1 AND cashbook_id = $2 AND state IN ('signing', 'returned', 'approved'))
+             FROM cashbook WHERE county_id = $1 AND id = $2"
+        ),
+        args![book.id, book.first_open_month()],
+    )?;
+    Ok(!is_busy)
+}
+
+/// Saves a book with the duties of its open month, as after its end.
+pub fn save_with_duties(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook) -> Result<()> {
+    uow.update(book, if book.ended_on.is_some() { AuditVerb::End } else { AuditVerb::Open })?;
+
+    let open = super::month_end::find_by_month(uow.tx, book.id, book.first_open_month())?;
+    open.map_or(Ok(()), |month| crate::wait::refresh_pending_tasks(uow.tx, month.id))?;
+    super::month_end::disclosure::refresh_disclosure_tasks(uow.tx, book.village)
 }
 
 /// Opens a cash book with its first bank account and the fund for the organisation's own money. `bank` is the account's
@@ -80,6 +119,9 @@ pub fn open(
         cash_limit: None,
         unchecked: None,
         drawn: None,
+        signing: find_county_signing(uow.tx)?.unwrap_or(SigningWay::Here),
+        signing_since: None,
+        ended_on: None,
         created_at: uow.now,
         version: 1,
     };
@@ -205,7 +247,7 @@ pub fn list_served_places(tx: &mut Tx<'_>, book: &Cashbook) -> Result<Vec<(Place
             "SELECT p.id, SUBSTR(p.code, 1, 12) = o.code FROM place o CROSS JOIN place p WHERE o.county_id = $1 AND o.id = $2
              AND p.county_id = $1 AND p.village_id = o.village_id AND (SUBSTR(p.code, 1, 12) = o.code OR ($3 AND o.id = o.village_id
                  AND NOT EXISTS (SELECT 1 FROM place v CROSS JOIN cashbook b WHERE v.county_id = $1 AND v.code = SUBSTR(p.code, 1, 12)
-                     AND v.village_id = p.village_id AND b.county_id = $1 AND b.village_id = v.id))) LIMIT 1000"
+                     AND v.village_id = p.village_id AND b.county_id = $1 AND b.village_id = v.id AND b.ended_on IS NULL))) LIMIT 1000"
         ),
         args![book.village, book.body == LegalBody::Committee],
     )

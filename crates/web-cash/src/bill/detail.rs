@@ -139,7 +139,7 @@ impl BillDetail {
                 mine: mine == Some(role),
             }
         };
-        self.bill.signing_order().into_iter().map(view).collect()
+        self.bill.signing_order().into_iter().filter(|_| !self.bill.is_copied()).map(view).collect()
     }
 
     pub(super) fn attachment_views(&self, w: &Locale) -> Vec<BillAttachmentView> {
@@ -211,6 +211,10 @@ impl BillDetail {
     /// Returns sentences that say which amount band the bill falls in and whose agreement it therefore needs.
     pub(super) fn describe_required_review(&self, w: &Locale, staff: bool) -> Vec<String> {
         let (bill, review) = (&self.bill, &self.facing.review);
+        if bill.is_copied() {
+            return vec![w.enum_label(bill.way)];
+        }
+
         let mut lines = vec![match (self.facing.rule.is_some(), bill.way) {
             _ if bill.is_payout() => w.t("bill-payout-decided"),
             _ if bill.is_refund() => w.t("bill-refund-owed"),
@@ -249,7 +253,7 @@ impl BillDetail {
     /// includes unapproved bills.
     pub(super) fn warnings(&self, w: &Locale, staff: bool, today: Day) -> Vec<String> {
         let review = &self.facing.review;
-        let split = review.split.then(|| {
+        let split = (review.split && !self.bill.is_copied()).then(|| {
             w.t2("bill-split", "sum", w.format_money(&review.together), "from", w.format_money(&review.band.from))
         });
         let overrun = self.facing.overrun.filter(|_| staff).map(|over| {
@@ -275,7 +279,11 @@ impl BillDetail {
                 )
             });
         let doubt = self.bill.find_open_doubt().map(|note| {
-            w.t(if note.role == StaffRole::Supervision { "bill-doubt-supervision" } else { "bill-doubt-dropped" })
+            w.t(match note.role {
+                StaffRole::Supervision => "bill-doubt-supervision",
+                StaffRole::Township => "bill-doubt-over-limit",
+                _ => "bill-doubt-dropped",
+            })
         });
 
         split

@@ -8,6 +8,7 @@ use civic::time::Day;
 pub(super) fn format_note_heading(w: &Locale, note: &BillHistoryEntry, today: Day) -> String {
     let who = match note.body {
         Some(body) => w.enum_label(body),
+        None if note.kind == Kind::OverLimit => String::new(),
         // An automatic referral has no author.
         None if matches!(note.kind, Kind::Referred | Kind::CheckReferred | Kind::Unseen) && note.words.is_none() => {
             String::new()

@@ -66,7 +66,8 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
         },
         about: title.map(|title| w.format_title(&title)),
         lines: build_bill_items(&ctx, &path, &bills),
-        new: ctx.is_allowed(Action::WriteBill, &path).then(|| new_bill_url(book, about)),
+        new: (ctx.is_allowed(Action::WriteBill, &path) && loaded.book.check_takes_typed_bills(ctx.today).is_ok())
+            .then(|| new_bill_url(book, about)),
         bundles: staff.then(|| bundle::handover_batches_url(book)),
         next: bills.last().filter(|_| more).map(|last| format!("{here}{joint}before={}", last.number)),
         first: before.map(|_| here),

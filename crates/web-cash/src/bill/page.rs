@@ -243,8 +243,12 @@ pub(super) async fn render_bill_page(
         }),
         approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution && past_limit.is_none(),
         is_checked: one.checker.is_some(),
-        copy_href: (could(Action::WriteBill) && !one.has_own_list() && !one.says.personal && one.paid.is_some())
-            .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
+        copy_href: (could(Action::WriteBill)
+            && !one.has_own_list()
+            && !one.is_copied()
+            && !one.says.personal
+            && one.paid.is_some())
+        .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
         payout: one
             .subject
             .filter(|_| one.is_payout() && could(Action::ReadCash))

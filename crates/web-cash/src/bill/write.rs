@@ -141,9 +141,12 @@ async fn build_form_page(
         lead: match (old, ground.way) {
             (Some(_), _) => w.t("bill-correct-lead"),
             (None, ApprovalPath::Short) => w.enum_label(ApprovalPath::Short),
-            (None, ApprovalPath::Full) => w.t("bill-new-lead"),
+            (None, _) => w.t("bill-new-lead"),
         },
-        obstacle: (old.is_none() && !ground.open).then(|| w.refusal_message(&BillRefusal::NotOpen, &ctx.today)),
+        obstacle: (loaded.book.check_takes_typed_bills(ctx.today).err().map(BillRefusal::Cash))
+            .or((!ground.open).then_some(BillRefusal::NotOpen))
+            .filter(|_| old.is_none())
+            .map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         papers: old.map(|old| build_attachment_views(old, &photos, &w)).unwrap_or_default(),
         purses: ground.purses.iter().filter_map(purse).collect(),
         items: if ground.item.is_some() {

@@ -24,6 +24,7 @@ struct CashbookListPage {
     more: bool,
     /// URL of the form that opens a book.
     open: Option<String>,
+    sets_signing: bool,
 }
 
 pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -71,6 +72,7 @@ pub(super) async fn list_cashbooks(ctx: RequestContext, asked: FormState) -> Res
         lines: rows.into_iter().map(item).collect(),
         more,
         open,
+        sets_signing: ctx.is_allowed(Action::ActivateRules, &path),
         layout: PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?,
     })
     .render_ok()

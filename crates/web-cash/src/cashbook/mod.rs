@@ -10,6 +10,7 @@ mod older_projects;
 mod open;
 mod oversight;
 mod page;
+mod signing;
 
 use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
@@ -46,5 +47,9 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/cashbooks/{id}/cash-seen", Action::CheckAccount, oversight::confirm_as_second_person)
             .no_public_text(),
         Route::post("/cashbooks/{id}/cash-limit", Action::OverseeCash, oversight::set_cash_limit).no_public_text(),
+        Route::post("/cashbooks/{id}/signing", Action::ActivateRules, oversight::change_signing).no_public_text(),
+        Route::post("/cashbooks/{id}/end", Action::TakeBill, oversight::end_or_resume).no_public_text(),
+        Route::get("/bill-signing", Action::ActivateRules, MenuEntry::Cash, signing::show_signing),
+        Route::post("/bill-signing", Action::ActivateRules, signing::save_signing).no_public_text(),
     ]
 }

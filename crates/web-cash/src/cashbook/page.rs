@@ -146,6 +146,7 @@ pub(super) struct CashbookPage {
     confirms_through: Option<i64>,
     excess_cash: Option<String>,
     sets_limit: bool,
+    office: super::oversight::OfficeView,
     layout: PageLayout,
     name: String,
     book: String,
@@ -276,6 +277,7 @@ fn build_book_page(
     loaded: &CashbookWithPlace,
     month: Month,
     read: &MonthData,
+    office: super::oversight::OfficeView,
     form: FormState,
 ) -> CashbookPage {
     let (w, today, book) = (ctx.locale(), ctx.today, cashbook_href(loaded.book.id));
@@ -322,6 +324,7 @@ fn build_book_page(
     let could = |action| ctx.is_allowed(action, &loaded.place_and_ancestor_ids());
     let is_second_person = could(Action::CheckAccount) && !could(Action::KeepCash);
     CashbookPage {
+        office,
         form,
         year: describe_year(&read.year, month, &w),
         status: super::oversight::describe_status(&loaded.book, &read.status, &w, today),
@@ -366,7 +369,7 @@ fn build_book_page(
         before: (month > Month::from_day(loaded.book.opened_on)).then(|| at(month.previous())),
         after: (!current).then(|| at(month.next())),
         links: slots::list_book_links(ctx, loaded),
-        keeps: could(Action::KeepCash),
+        keeps: could(Action::KeepCash) && loaded.book.ended_on.is_none(),
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
         book: cashbook_href(loaded.book.id),
         month: name,
@@ -399,7 +402,9 @@ pub(super) async fn load_book_page(
 ) -> Result<Page<CashbookPage>> {
     let (book, is_current) = (loaded.book.clone(), month == Month::from_day(ctx.today));
     let found = ctx.read_pipelined(move |tx| load_month_data(tx, &book, month, is_current)).await?;
-    let mut page = build_book_page(ctx, loaded, month, &found, form);
+    let office = super::oversight::load_office_view(ctx, loaded, found.balances.total()).await?;
+
+    let mut page = build_book_page(ctx, loaded, month, &found, office, form);
     page.layout = page.layout.with_money_entries(Some(loaded.book.id)).await?;
     Ok(Page(page))
 }

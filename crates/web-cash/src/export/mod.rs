@@ -56,7 +56,7 @@ fn describe_workday_price(price: Option<&WorkdayPrice>, w: &Locale) -> String {
 
 /// Returns an import's response, or shows its form again with the errors. An error may name a field of the single-entry
 /// form, which this form lacks.
-fn respond_or_show_errors(
+pub(crate) fn respond_or_show_errors(
     answer: Result<Response>,
     entrance: ImportPageConfig<'_>,
     ctx: &RequestContext,

@@ -1,6 +1,7 @@
 //! Month-end pages: reconciling the accounts, closing the month, the supervision committee's check, and the public
 //! statement.
 
+mod agency;
 mod forms;
 mod list;
 mod page;
@@ -32,6 +33,12 @@ pub(super) fn routes() -> Vec<Route> {
         Route::get("/month-ends/{id}", Action::ReadCash, MenuEntry::Months, page::show_month),
         Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month).no_public_text(),
         Route::post("/month-ends/{id}/check", Action::CheckAccount, page::record_verdict).texts(MONTH_END_TEXTS),
+        Route::get("/month-ends/{id}/list", Action::UploadAgencyList, MenuEntry::Months, agency::show_upload_form),
+        Route::post("/month-ends/{id}/list", Action::UploadAgencyList, agency::upload_list)
+            .no_public_text()
+            .with_table_upload(),
+        Route::post("/month-ends/{id}/totals", Action::OverseeCash, agency::confirm_totals).no_public_text(),
+        Route::post("/month-ends/{id}/ties", Action::KeepCash, agency::tie_lines).texts(Texts::public("words-#")),
         Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
             .with_page_caching(),
         Route::get("/month-ends/{id}/print", Action::ReadPublic, MenuEntry::Months, sheet::print_sheet)

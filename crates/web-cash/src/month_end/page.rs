@@ -1,5 +1,6 @@
 //! The page of one month for the staff who keep and check the cash book.
 
+use super::agency::{AgencyData, AgencyView};
 use super::{
     MonthEndData, ReconciliationView, build_reconciliation_view, describe_state, load_authorised_month, month_end_href,
 };
@@ -15,6 +16,7 @@ use axum::response::Response;
 use civic::cash::bill::{Bill, BillState};
 use civic::steps::Steps;
 
+use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::token::StrEnum;
 use store::Tx;
@@ -27,10 +29,7 @@ const REMINDER_BILLS_PER_STATE_MAX: u32 = 10;
 
 /// Reconciles the accounts, and loads the bills that staff still have to pay, hand over or fix, or paid before
 /// their approval. These bills do not block closing the month.
-fn reconcile_accounts_and_load_bills(
-    tx: &mut Tx<'_>,
-    end: &MonthEnd,
-) -> store::Result<(Vec<AccountReconciliation>, Vec<Bill>)> {
+fn reconcile_accounts_and_load_bills(tx: &mut Tx<'_>, end: &MonthEnd) -> store::Result<Workings> {
     let mut bills = Vec::new();
     if end.state != MonthEndState::Checked {
         for state in [BillState::SentBack, BillState::Approved, BillState::Paid] {
@@ -40,12 +39,32 @@ fn reconcile_accounts_and_load_bills(
     let early = bill::list_paid_before_approval(tx, end)?;
     bills.retain(|one| one.says.dated <= end.month.last_day() && early.iter().all(|it| it.id != one.id));
     bills.splice(..0, early);
-    Ok((month_end::reconcile_all_accounts(tx, end)?, bills))
+    Ok(Workings { tills: month_end::reconcile_all_accounts(tx, end)?, bills, agency: None })
+}
+
+pub(super) struct Workings {
+    tills: Vec<AccountReconciliation>,
+    bills: Vec<Bill>,
+    pub(super) agency: Option<AgencyData>,
+}
+
+pub(super) async fn load_workings(
+    ctx: &RequestContext,
+    id: &str,
+) -> Result<(MonthEndData<Workings>, Option<StaffRole>)> {
+    let (mut found, role) = load_authorised_month(ctx, id, reconcile_accounts_and_load_bills).await?;
+
+    if found.end.is_on_paper(&found.loaded.book) {
+        found.compared.tills.clear();
+        found.compared.agency = Some(AgencyData::load(ctx, &found.end, &found.loaded.book).await?);
+    }
+    Ok((found, role))
 }
 
 #[derive(Template)]
 #[template(path = "cash/month_end/month.html")]
-struct MonthPage {
+pub(super) struct MonthPage {
+    agency: Option<AgencyView>,
     layout: PageLayout,
     form: FormState,
     name: String,
@@ -67,12 +86,23 @@ struct MonthPage {
     can_review: bool,
 }
 
-fn build_month_page(
+impl MonthPage {
+    fn describe_check(&self) -> String {
+        self.layout.t(if self.agency.is_some() { "agency-check-says" } else { "month-check-says" })
+    }
+}
+
+pub(super) fn build_month_page(
     ctx: &RequestContext,
-    found: &MonthEndData<(Vec<AccountReconciliation>, Vec<Bill>)>,
+    found: &MonthEndData<Workings>,
     form: FormState,
 ) -> Page<MonthPage> {
-    let (w, today, MonthEndData { end, loaded, compared: (compared, bills) }) = (ctx.locale(), ctx.today, found);
+    let w = ctx.locale();
+    let today = ctx.today;
+    let MonthEndData { end, loaded, compared: Workings { tills: compared, bills, agency } } = found;
+
+    let agency = agency.as_ref().map(|data| AgencyView::new(ctx, found, data));
+    let form = agency.iter().fold(form, |form, view| view.preset(form));
     let (book, path, open) = (
         app::cash::names::cashbook_href(end.cashbook),
         loaded.place_and_ancestor_ids(),
@@ -99,6 +129,8 @@ fn build_month_page(
         here: month_end_href(end.id),
         month: month_name(&w, end.month),
         lead: match (open, obstacles.is_empty()) {
+            (true, _) if loaded.book.ended_on.is_some() => w.t("refusal-cash-ended"),
+            (true, _) if agency.is_some() => w.t("agency-lead"),
             (true, true) if compared.iter().any(|one| !one.conflicts.is_empty()) => w.t("month-ready-with-alarm"),
             (true, true) if compared.iter().any(|one| !end.list_discarded_lines(one.till.id).is_empty()) => {
                 w.t("month-ready-with-discarded")
@@ -110,7 +142,7 @@ fn build_month_page(
         tills: shown.map(|one| build_reconciliation_view(end, one, &w, today)).collect(),
         bills: web::parts::bill::build_bill_items(ctx, &path, bills),
         keeps: found.can_edit(ctx),
-        closes: found.can_edit(ctx) && obstacles.is_empty(),
+        closes: found.can_edit(ctx) && obstacles.is_empty() && agency.is_none() && loaded.book.ended_on.is_none(),
         obstacles: obstacles.iter().map(|refusal| w.refusal_message(refusal, &today)).collect(),
         verdicts: verdicts.collect(),
         remarks: end
@@ -122,20 +154,21 @@ fn build_month_page(
             .collect(),
         can_review: steps.contains(&MonthEndStep::Review),
         remark_max: CHECK_REMARK_CHARS_MAX,
+        agency,
         links,
         form,
     })
 }
 
 pub(super) async fn show_month(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (found, _) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, _) = load_workings(&ctx, &id).await?;
     build_month_page(&ctx, &found, FormState::empty(&ctx.app)).render_ok()
 }
 
 /// Closes the month. The transaction reconciles every account again, because a movement may have been booked since the
 /// page was shown.
 pub(super) async fn close_month(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
-    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, role) = load_workings(&ctx, &id).await?;
     let id = found.end.id;
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
@@ -155,7 +188,7 @@ pub(super) async fn record_verdict(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, role) = load_workings(&ctx, &id).await?;
     let verdict = form.parse_enum::<SupervisionVerdict>("verdict", &ctx.locale());
     if let Some(verdict) =
         form.parse_optional_multiline_text("remark", CHECK_REMARK_CHARS_MAX, &ctx.locale()).and(verdict)
@@ -174,7 +207,7 @@ pub(super) async fn record_verdict(
 }
 
 pub(super) async fn record_review(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    let (found, role) = load_authorised_month(&ctx, &id, reconcile_accounts_and_load_bills).await?;
+    let (found, role) = load_workings(&ctx, &id).await?;
     let (id, finding, office) = (found.end.id, form.value("finding").to_owned(), role.ok_or(app::Error::Forbidden)?);
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let reviewed = uow.get(id)?.record_review(&finding, office, uow.today).refuse()?;

@@ -127,7 +127,10 @@ fn build_sheet_view(ctx: &RequestContext, sheet: &MonthlyStatementData) -> Month
         lines: lines.into_iter().map(|line| build_line_view(ctx, sheet, line)).collect(),
         next: sheet.next,
         kept_for: sheet.describe_fund_balances(&w),
-        closed: w.t2("month-closed-by", "name", closer.clone().unwrap_or_default(), "day", closed),
+        closed: match end.agency.as_ref().and_then(|list| list.confirmed_on) {
+            Some(day) => w.t1("agency-confirmed-on", "day", w.format_full_day(&day)),
+            None => w.t2("month-closed-by", "name", closer.clone().unwrap_or_default(), "day", closed),
+        },
         verdict: sheet.describe_verdict(&w),
         checked: end.state == MonthEndState::Checked,
         differences: differences.collect(),

@@ -23,12 +23,16 @@ pub fn format_title(w: &Locale, bill: &Bill) -> String {
 
 /// The payee's display name. Only staff see the name of a private payee.
 pub fn payee_label(w: &Locale, bill: &Bill, staff: bool) -> String {
-    if staff || !bill.says.personal { bill.says.payee.clone() } else { w.t("bill-a-person") }
+    match bill.says.public_payee() {
+        None if !staff => w.t(if bill.is_copied() { "bill-payee-on-paper" } else { "bill-a-person" }),
+        _ => bill.says.payee.clone(),
+    }
 }
 
 /// The bill's state, or the signature that it awaits.
 pub fn state_label(w: &Locale, bill: &Bill) -> String {
     match (bill.state, bill.next_signer_role()) {
+        _ if bill.is_copied() => w.t("bill-copied"),
         (BillState::Paid, Some(_)) => w.t("bill-paid-unchecked"),
         (_, Some(role)) => w.t1("bill-waits-for", "role", w.enum_label(role)),
         (state, None) => w.enum_label(state),

@@ -160,6 +160,7 @@ mod own_words;
 mod page;
 mod page_growth;
 mod panel;
+mod paper_book;
 mod papers;
 mod passed;
 #[allow(dead_code, reason = "what stories need; each uses a part")]

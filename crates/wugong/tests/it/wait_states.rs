@@ -115,7 +115,11 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
         ("levy", 0) => ask(&(), |one: &mut civic::cash::levy::Levy| one.state = token(state)),
         ("inspection", 0) => ask(&(parent, None), |one: &mut Inspection| one.state = token(state)),
         ("meeting", _) => ask(&(), |one: &mut Meeting| one.state = token(state)),
-        ("month_end", 0) => ask(&true, |one: &mut accounting::month_end::MonthEnd| one.state = token(state)),
+        ("month_end", 0) => {
+            let county = crate::demo::shared().1;
+            let books = town.db.read_blocking(county, |tx| store::cash::cashbook::list_page(tx, None, 1)).unwrap();
+            ask(&books[0], |one: &mut accounting::month_end::MonthEnd| one.state = token(state))
+        }
         ("need", 0) => ask(&Default::default(), |one: &mut Need| one.state = token(state)),
         ("objection", 0) => ask(&parent, |one: &mut Objection| one.state = token(state)),
         ("organisation", 0) => ask(&(), |one: &mut Organisation| one.state = token(state)),

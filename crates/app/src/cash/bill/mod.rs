@@ -4,6 +4,7 @@ pub mod labels;
 
 use super::slots::MovementSourceDocument;
 use crate::Result;
+use civic::cash::bill::SignerRole;
 use civic::cash::movement::{Movement, MovementCauseKind};
 use civic::id::{BillId, CashbookId, MovementId};
 use civic::token::StrEnum;
@@ -23,7 +24,7 @@ pub(super) fn load_bill_details_for_movements(
         let bill = bills.iter().find(|bill| Some(bill.id.uuid()) == movement.cause.id)?;
         let signers =
             bill.signing_order().into_iter().filter_map(|role| Some((role.key(), bill.signature(role)?.name.clone())));
-        let handler = Some(bill.handler.name.clone());
+        let handler = bill.signature(SignerRole::Handler).map(|signature| signature.name.clone());
         Some((
             movement.id,
             MovementSourceDocument {

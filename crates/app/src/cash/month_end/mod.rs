@@ -1,6 +1,7 @@
 //! This module holds the public statement (sheet) of a cash book's closed month, its URL, and the disclosure text built
 //! from it.
 
+pub mod agency;
 pub mod disclosure;
 pub mod sheet;
 

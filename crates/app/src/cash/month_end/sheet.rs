@@ -128,6 +128,11 @@ impl MonthlyStatementData {
 
     /// Describes the result of the month's check in one sentence.
     pub fn describe_verdict(&self, w: &Locale) -> String {
+        let check = self.describe_check(w);
+        if self.end.agency.is_some() { w.t1("agency-copied-with", "check", check) } else { check }
+    }
+
+    fn describe_check(&self, w: &Locale) -> String {
         let Some(check) = &self.end.check else { return w.t("month-sheet-unchecked") };
         let ([_, name], day) = (&self.names, w.format_full_day(&check.on));
         let said = w.t3(

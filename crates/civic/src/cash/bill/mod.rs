@@ -3,6 +3,7 @@
 //!
 //! The program pays nothing. It records who signed and what the bank did. States: `docs/states/bill.md`.
 
+mod copied;
 mod limits;
 mod outside;
 mod overrun;
@@ -88,6 +89,8 @@ str_enum! {
         /// The hamlet has agreed to the spending, so the four signatures are enough. Supervision signs last, when it
         /// looks at the job.
         Short = "short",
+        /// Copied from the agency's list. It was signed on paper, and we know no signer.
+        Agency = "agency",
     }
     /// What a bill can pay for, other than a project.
     pub enum BillSubjectKind = "bill-subject" {
@@ -132,6 +135,8 @@ str_enum! {
         Doubted = "doubted",
         /// Somebody outside the committee ended the doubt.
         Settled = "settled",
+        /// A copied line breaks a spending limit.
+        OverLimit = "over_limit",
         /// Why a gift goes back.
         Reason = "reason",
     }

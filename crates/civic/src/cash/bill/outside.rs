@@ -89,7 +89,7 @@ impl Bill {
     /// The doubt about paid money that nobody outside the committee has settled. An answer does not end it.
     pub fn find_open_doubt(&self) -> Option<&BillHistoryEntry> {
         let last = self.notes.iter().rfind(|note| match note.kind {
-            Kind::Doubted | Kind::Settled => true,
+            Kind::Doubted | Kind::OverLimit | Kind::Settled => true,
             Kind::SentBack => note.role == StaffRole::Supervision && self.checker.is_none(),
             _ => false,
         });

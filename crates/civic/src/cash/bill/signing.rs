@@ -71,6 +71,7 @@ impl Bill {
 
     pub const fn signature(&self, role: SignerRole) -> Option<&Signature> {
         match role {
+            _ if self.is_copied() => None,
             SignerRole::Handler => Some(&self.handler),
             SignerRole::Witness => self.witness.as_ref(),
             SignerRole::Checker => self.checker.as_ref(),

@@ -308,7 +308,19 @@ pub fn create_bill(
     if !faults.is_empty() {
         return Err(faults);
     }
-    Ok(Bill {
+
+    let witness = witness.map(|name| Signature { account: None, name, on: today });
+    let blank = start_bill(ground, says, handler.to_signature(today), (id, number, now, today));
+    Ok(Bill { order, witness, papers, ..blank })
+}
+
+pub(super) fn start_bill(
+    ground: &NewBillContext,
+    says: BillInvoiceDetails,
+    handler: Signature,
+    (id, number, now, today): (BillId, i64, Timestamp, Day),
+) -> Bill {
+    Bill {
         id,
         cashbook: ground.cashbook,
         place: ground.place,
@@ -320,11 +332,11 @@ pub fn create_bill(
         way: ground.way,
         says,
         resolution: ground.resolution,
-        order,
+        order: BillSigningOrder::CheckFirst,
         rule: None,
         together: None,
-        handler: handler.to_signature(today),
-        witness: witness.map(|name| Signature { account: None, name, on: today }),
+        handler,
+        witness: None,
         checker: None,
         approver: None,
         hold: None,
@@ -336,9 +348,9 @@ pub fn create_bill(
         created_at: now,
         version: 1,
         refunds: Vec::new(),
-        papers,
+        papers: Vec::new(),
         notes: Vec::new(),
-    })
+    }
 }
 
 impl Bill {

@@ -1,5 +1,6 @@
 //! Bills: their rows, their lists, and the steps that write a bill together with the cash book.
 
+mod copied;
 mod ground;
 mod limits;
 mod lists;
@@ -9,6 +10,7 @@ mod steps;
 mod subject;
 mod tell;
 
+pub use copied::{CopiedPayment, book_copied_bill, draft_copied_bill};
 pub use ground::{
     BillChargeTarget, BillReviewRequirements, judge_cover, list_citable_resolutions, load_bill_form_choices,
     load_new_bill_context, load_requirements, load_signer,

@@ -104,6 +104,8 @@ pub fn insert_new_bill(
     form: &BillForm,
     papers: &[FileId],
 ) -> BillStepResult<Bill> {
+    allowed!(uow.get(book)?.check_takes_typed_bills(uow.today));
+
     let (ground, papers) = (load_new_bill_context(uow.tx, book, about)?, merge_attachments(uow.tx, &[], papers)?);
     let last = get_last_number(uow.tx, book)?;
     let id = uow.new_id();

@@ -37,7 +37,7 @@ pub fn load_months_in_disclosure(tx: &mut Tx<'_>, disclosure: &Disclosure) -> Re
         for month in months.filter(|month| *month <= last) {
             match ends.iter().find(|end| end.month == month && end.allows(MonthEndStep::Disclose)) {
                 Some(end) => covered.checked.push(end.clone()),
-                None if is_new => {}
+                None if is_new || (book.ended_on.is_some() && month >= book.first_open_month()) => {}
                 None => covered.waiting = covered.waiting.or(Some((month, book.id))),
             }
         }

@@ -16,6 +16,7 @@ use accounting::month_end::{
     SupervisionCheck, SupervisionVerdict, bank_line,
 };
 use civic::cash::Month;
+use civic::cash::agency_list::AgencyList;
 use civic::cash::balance::Balances;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::movement::{AccountFundPair, CashCategory, Movement, Voucher};
@@ -72,6 +73,16 @@ entity_table! {
             role: mutable "review_post" as token_or_none = one.review.as_ref().map(|it| it.role.as_str()),
             finding: mutable "review" = one.review.as_ref().map(|it| it.finding.as_str()),
         } => on.zip(role).zip(finding).map(|((on, role), finding)| law::review::OfficeReview { on, role, finding }),
+        agency: {
+            opening: mutable "agency_opening_fen" -> Option<Fen> = one.agency.as_ref().map(|list| list.opening),
+            lines: mutable "agency_lines" -> String = one.agency.as_ref().map(AgencyList::format_lines).unwrap_or_default(),
+            confirmed_on: mutable "agency_confirmed_on" = one.agency.as_ref().and_then(|list| list.confirmed_on),
+            tied_on: mutable "agency_tied_on" = one.agency.as_ref().and_then(|list| list.tied_on),
+            gap: mutable "agency_gap_fen" = one.agency.as_ref().map(|list| list.gap).unwrap_or_default(),
+        } => {
+            let lines = AgencyList::parse_lines(&lines).ok_or_else(|| row.corrupt_error())?;
+            opening.map(|opening| AgencyList { opening, lines, confirmed_on, tied_on, gap })
+        },
         tills: {} => Vec::new(),
         differences: {} => Vec::new(),
     }
@@ -143,9 +154,9 @@ impl Entity for MonthEnd {
     }
 }
 
-impl crate::wait::LoadWaitContext<MonthEnd> for bool {
-    fn load(tx: &mut Tx<'_>, one: &MonthEnd) -> Result<Self> {
-        Ok(one.differences.is_empty() || tx.get(one.cashbook)?.closed <= Some(one.month))
+impl crate::wait::LoadWaitContext<MonthEnd> for Cashbook {
+    fn load(tx: &mut Tx<'_>, end: &MonthEnd) -> Result<Self> {
+        tx.get(end.cashbook)
     }
 }
 
@@ -279,6 +290,19 @@ pub fn book_missing_bank_transaction(
         uow.update(&next, AuditVerb::Change)?;
     }
     Ok(Ok(()))
+}
+
+/// The book's balance before the month's income and spending.
+pub fn load_opening(tx: &mut Tx<'_>, end: &MonthEnd) -> Result<Fen> {
+    let closing = balance::load_at_month_end(tx, end.cashbook, end.month)?.total();
+    Ok(MonthEndTotals::from_sums(&sums::sum_by_months(tx, end.cashbook, end.month, end.month)?, closing).opening)
+}
+
+pub fn list_movements(tx: &mut Tx<'_>, end: &MonthEnd) -> Result<Vec<Movement>> {
+    tx.fetch_whole(
+        sql!(Movement, "SELECT {} FROM movement WHERE county_id = $1 AND cashbook_id = $2 AND month = $3 ORDER BY number LIMIT 100000"),
+        args![end.cashbook, end.month],
+    )
 }
 
 /// Closes a month, with totals summed by the database.

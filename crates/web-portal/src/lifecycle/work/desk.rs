@@ -44,6 +44,7 @@ struct DeskPage {
     faults: Vec<Finding>,
     lacks_clocks: bool,
     lacks_thresholds: bool,
+    lacks_signing: bool,
     calendar_reminders: Vec<crate::record::MissingCalendarReminder>,
     lacks_factor_rule: bool,
     setup: Option<ListItemLinkView>,
@@ -305,6 +306,8 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
                 .rules_in_force_at(&[place.id], ctx.today)
                 .works_thresholds()
                 .is_none(),
+        lacks_signing: ctx.is_allowed(civic::people::standing::Action::ActivateRules, &[place.id])
+            && ctx.read_transaction(|tx| Ok(store::cash::cashbook::find_county_signing(tx)?)).await?.is_none(),
         calendar_reminders: crate::record::list_calendar_reminders(ctx).await?,
         lacks_factor_rule: web_people::needs_second_factor_policy(ctx).await?,
         // The periodic disclosures stand on a new village's desk from its first day, so the desk is never quite empty.

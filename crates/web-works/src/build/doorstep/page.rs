@@ -120,7 +120,8 @@ pub(super) async fn build_household_works_page(
     let promise = ctx
         .read_transaction(move |tx| Ok(store::decide::promise::find_by_source(tx, PromiseSource::Job(Some(id)))?))
         .await?;
-    let writes_bills = ctx.is_allowed(Action::WriteBill, &path);
+    let writes_bills = ctx.is_allowed(Action::WriteBill, &path)
+        && loaded.cashbook.as_ref().is_some_and(|book| book.check_takes_typed_bills(today).is_ok());
     let book =
         loaded.cashbook.as_ref().filter(|book| writes_bills && one.can_add_bill(&bills, book)).map(|book| book.id);
     let owes_bill = loaded.cashbook.as_ref().is_some_and(|book| one.owes_bill(&bills, book));

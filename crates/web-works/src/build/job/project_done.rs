@@ -40,9 +40,11 @@ struct DonePage {
 async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState) -> Result<DonePage> {
     let project = loaded.project.clone();
     let id = project.id;
+    let today = ctx.today;
     let book = ctx.read_transaction(move |tx| {
         let is_unbilled = bill::list_by_project(tx, id)?.iter().all(|one| one.state == BillState::Withdrawn);
-        Ok(store::cash::cashbook::find_serving(tx, &project)?.filter(|_| is_unbilled && project.is_public()))
+        let book = store::cash::cashbook::find_serving(tx, &project)?;
+        Ok(book.filter(|book| is_unbilled && project.is_public() && book.check_takes_typed_bills(today).is_ok()))
     });
 
     Ok(DonePage {

@@ -153,6 +153,7 @@ async fn build_order_page(
     });
     let (book, bills) = read.await?;
     let rest = one.unbilled_cost(bills.iter().map(Bill::paid_or_requested_amount));
+    let book = book.filter(|book| book.check_takes_typed_bills(ctx.today).is_ok());
     let book = book.filter(|_| rest > Fen::default() && ctx.is_allowed(Action::WriteBill, &path));
     let keeps = ctx.is_allowed(Action::KeepFacility, &path)
         || matrix_permissions::has_responsibility_role(

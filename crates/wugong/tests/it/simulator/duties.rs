@@ -115,7 +115,10 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::TextSend => by(&["/mine/texts/drop"]),
         K::RemovalDecide => by(&["/removals/{id}"]),
         K::DiscloseGeneral | K::DiscloseFinance => by(&["/disclosures/{id}/hang-out"]),
-        K::MonthClose => by(&["/month-ends/{id}/tills/{till}/balance", "/month-ends/{id}/close"]),
+        K::MonthClose => {
+            by(&["/month-ends/{id}/ties", "/month-ends/{id}/tills/{till}/balance", "/month-ends/{id}/close"])
+        }
+        K::MonthList => by(&["/month-ends/{id}/totals"]),
         K::MonthCheck => by(&["/month-ends/{id}/check"]),
         K::PromiseDispute => by(&["/promises/{id}/ruling"]),
         K::PromiseKeep => by(&["/promises/{id}/done", "/promises/{id}/give-up"]),

@@ -1,0 +1,161 @@
+//! A book whose bills are signed on paper copies the agency's list each month.
+
+use crate::cash::{self, Cash, yuan};
+use crate::month_end::open_month;
+use crate::page::{Form, Page, Visitor};
+use crate::resolution::committee;
+use crate::town::{Town, on_both};
+use crate::wind_up::{list_tasks, take_task};
+use civic::cash::purse::FundPurpose;
+use civic::people::standing::StaffRole;
+
+const HEAD: &str = "日期,凭证号,摘要,收入,支出,余额\n";
+
+fn township(town: &Town) -> Visitor {
+    town.staff(StaffRole::Township, town.township)
+}
+
+fn sign_on_paper(town: &Town) {
+    let form = town.staff(StaffRole::County, town.root).get("/bill-signing").ok().form("/bill-signing");
+    form.set("way", "paper").send().is(303);
+}
+
+/// A book of 100,000 yuan from April, and the address of that month.
+fn open_on_paper(town: &Town) -> (Cash, String) {
+    sign_on_paper(town);
+    let cash = cash::opened(town, "10万");
+    (cash, open_month(town, cash))
+}
+
+fn upload(who: &Visitor, month: &str, rows: &str) -> Page {
+    who.get(&format!("{month}/list")).ok().form_ending("/list").set("table", &format!("{HEAD}{rows}")).send()
+}
+
+fn fill_totals(town: &Town, went: &str, closing: &str) -> Form {
+    take_task(&township(town), "month_list").form_ending("/totals").set("went", went).set("closing", closing)
+}
+
+fn tie(town: &Town) -> Form {
+    take_task(&committee(town), "month_close").form_ending("/ties")
+}
+
+fn check(town: &Town) -> Page {
+    let form = take_task(&town.staff(StaffRole::Supervision, town.village), "month_check").form_ending("/check");
+    town.visitor().get(form.set("verdict", "agreed").send().is(303).location()).ok()
+}
+
+#[test]
+fn the_list_is_booked_only_with_the_townships_word_and_keeps_persons_private() {
+    on_both(|town| {
+        let (cash, month) = open_on_paper(town);
+        let job = crate::doorstep::laid(town, &crate::doorstep::held(&committee(town)));
+        assert!(list_tasks(&committee(town), "doorstep_bill").is_empty());
+        committee(town).get(&format!("{}/bills/new", cash.path())).says("不用在这里填").offers_no("/bills/new");
+
+        town.at("2026-05-04 9:00");
+        let rows = "4月20日,记1,鱼塘租金,600,,100600\n4月21日,记2,补台阶,,1100,99500\n\
+                    4月22日,记3,慰问葛长山,,200,99300\n4月23日,记4,救助何小妹,,300,99000\n";
+        upload(&committee(town), &month, &rows.replace("99300", "99400")).is(422).says("第4行").says("99,300");
+        upload(&committee(town), &month, rows).is(303);
+        tie(town).send().is(303);
+        committee(town).force(&format!("{month}/close"), &[]).is(422);
+        assert_eq!(cash.free(town, FundPurpose::Own), yuan("10万"));
+
+        fill_totals(town, "1500", "99000").send().is(422).says("1,600元");
+        fill_totals(town, "1600", "99000").send().is(303);
+        assert_eq!(cash.free(town, FundPurpose::Own), yuan("99000"));
+
+        let sheet = check(town).says("抄自代理中心").says("鱼塘租金").says("本月合计").says("500");
+        let bill = town.visitor().get(&job).says("1,100元").click("补台阶，1,100元").says("没有核对签字").hides("未签");
+        for page in
+            [sheet, bill, town.visitor().get(&cash.path()), town.visitor().get(&format!("{}/bills", cash.path()))]
+        {
+            page.ok().hides("葛长山").hides("何小妹").hides("经手");
+        }
+        assert!(list_tasks(&township(town), "bill_doubt").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_broken_limit_and_a_missing_gift_are_booked_and_go_to_the_township() {
+    on_both(|town| {
+        crate::procedure::adopt(town, &[("tender", "50000")]);
+        sign_on_paper(town);
+        let works = crate::wind_up::Works::plan(town);
+        let month = open_month(town, works.cash);
+
+        town.at("2026-05-04 9:00");
+        let rows = "4月20日,记1,捐款,100,,200100\n4月21日,记2,村部围墙施工,,60000,140100\n";
+        upload(&township(town), &month, rows).is(303).follow().says("少200元").offers_no("/totals");
+        assert!(committee(town).get(&format!("{month}/list")).status.is_redirection());
+        tie(town).send().is(303);
+
+        assert_eq!(works.cash.balances(town).total(), yuan("140100"));
+        check(town).says("村部围墙施工（超限");
+        take_task(&township(town), "month_gap").says("差了200元");
+
+        let doubt = take_task(&township(town), "bill_doubt").form_ending("/settle");
+        doubt.set("reason", "已责令补办手续").send().is(303);
+        assert!(list_tasks(&township(town), "bill_doubt").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn another_books_list_is_not_confirmed_by_its_upload_and_an_idle_month_needs_none() {
+    on_both(|town| {
+        let (cash, month) = open_on_paper(town);
+        town.at("2026-05-04 9:00");
+        upload(&township(town), &month, "3月2日,记1,电费,,50,950\n").is(422).says("表里没有2026-04");
+        upload(&township(town), &month, "4月20日,记1,电费,,50,950\n").is(303).follow().says("是不是传错了表");
+
+        let stale = tie(town);
+        upload(&township(town), &month, "4月20日,记1,电费,,50,99950\n").is(303);
+        stale.send().is(422).says("重新上传过");
+        tie(town).send().is(303);
+
+        town.at("2026-06-04 9:00");
+        fill_totals(town, "0", "99950").send().is(303);
+        assert_eq!(town.read(move |tx| tx.get(cash.id)).closed.unwrap().to_string(), "2026-05");
+    });
+}
+
+#[test]
+fn only_the_county_changes_a_books_way_and_only_from_the_next_month() {
+    on_both(|town| {
+        let cash = cash::opened(town, "1000");
+        sign_on_paper(town);
+        let takes_bills = || committee(town).get(&format!("{}/bills", cash.path())).ok().html().contains("/bills/new");
+
+        township(town).get(&cash.path()).offers_no("/signing");
+        let form = town.staff(StaffRole::County, town.root).get(&cash.path()).form_ending("/signing");
+        form.press("way", "paper").is(303).follow().says("从2026年5月起");
+
+        town.at("2026-05-04 9:00");
+        assert!(takes_bills());
+        crate::month_end::closed(town, cash, true);
+        assert!(!takes_bills());
+    });
+}
+
+#[test]
+fn the_township_ends_an_empty_book_and_its_duties_stop() {
+    on_both(|town| {
+        let cash = cash::opened(town, "0");
+        let end = |step| township(town).get(&cash.path()).form_ending("/end").press("step", step).is(303);
+        committee(town).get(&cash.path()).offers_no("/end");
+        end("end");
+
+        town.at("2026-07-04 9:00");
+        town.visitor().get(&cash.path()).says("停用").hides("还没结账");
+        assert!(list_tasks(&committee(town), "month_close").is_empty());
+        assert!(list_tasks(&township(town), "cash_late").is_empty());
+
+        end("resume");
+        assert_eq!(list_tasks(&committee(town), "month_close").len(), 1);
+        cash.put_in(town, FundPurpose::Own, "1");
+        township(town).get(&cash.path()).offers_no("/end");
+        assert_eq!(town.verify().problems, []);
+    });
+}
