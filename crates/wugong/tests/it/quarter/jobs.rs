@@ -66,10 +66,14 @@ pub fn begin_resolved_job(village: &Village, job: Job) {
     clerk.send(form.set("source", "collective").set("nature", "repair"));
 }
 
-/// The report also writes the bill.
+/// Where bills are signed here, the report also writes the bill.
 fn fill_report(village: &Village, page: &Page) -> Form {
-    let form = village.attach_photo(village.attach_photo(page.form_ending("/done"), "after"), "photos");
-    form.set("payee", "石矶砂石场").set("witness", "任大山").set("beneficiaries", "柳塆12户")
+    let form = village.attach_photo(page.form_ending("/done"), "after").set("beneficiaries", "柳塆12户");
+    if village.is_on_paper() {
+        return form;
+    }
+
+    village.attach_photo(form, "photos").set("payee", "石矶砂石场").set("witness", "任大山")
 }
 
 fn supervise(village: &Village, job: Job, subject: Subject, act: &str) {
@@ -80,8 +84,12 @@ fn supervise(village: &Village, job: Job, subject: Subject, act: &str) {
 pub fn finish_small_job(village: &Village, job: Job) {
     let clerk = village.employ(Clerk, Jobs);
     clerk.send(fill_report(village, &clerk.take_task(job.title, "/doorstep/")));
-    let bill = money::approve(village);
+    if village.is_on_paper() {
+        supervise(village, job, Jobs, "/look");
+        return money::pay_at_agency(village, job.title, "works", job.yuan);
+    }
 
+    let bill = money::approve(village);
     supervise(village, job, Jobs, "/look");
     supervise(village, job, Money, "/check");
     money::pay(village, &bill, job.yuan);
@@ -93,8 +101,16 @@ pub fn finish_resolved_job(village: &Village, job: Job) {
     clerk.send(report.set("note", "全段都修好了").set("members", "村委会、村民代表"));
 
     supervise(village, job, Jobs, "/confirm");
+    if village.is_on_paper() {
+        return money::pay_at_agency(village, job.title, "works", job.yuan);
+    }
+
     supervise(village, job, Money, "/check");
     money::pay(village, &money::approve(village), job.yuan);
-    // The payment completes the final account.
+    check_final_account(village, job);
+}
+
+/// The payment completes it, once the book has that.
+pub fn check_final_account(village: &Village, job: Job) {
     supervise(village, job, Jobs, "/check");
 }

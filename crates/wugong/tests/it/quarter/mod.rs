@@ -8,10 +8,13 @@ mod needs;
 mod start;
 mod village;
 
+use crate::survey::ids;
+use civic::cash::cashbook::SigningWay;
+use civic::id::MatterId;
 use needs::Channel::{Door, Online};
 use village::Person::{Chair, Clerk, County, Resident, Supervisor, Township};
 use village::Subject::{Disclosures, Jobs, Money, Needs, SetUp};
-use village::Village;
+use village::{Subject, Village};
 
 const LAMP: &str = "村口路灯不亮";
 const DITCH: &str = "西巷水沟堵了";
@@ -91,6 +94,9 @@ fn live_june(village: &Village) {
     needs::answer(village, Online, "儿媳妇的户口怎么迁过来", "带结婚证和户口本到派出所办");
     needs::open_discussion(village, MIRROR.title);
     money::close_month(village);
+    if village.is_on_paper() {
+        jobs::check_final_account(village, CHANNEL);
+    }
     money::disclose(village, "财务");
     jobs::agree_in_the_yard(village, MIRROR);
 
@@ -115,9 +121,8 @@ fn live_june(village: &Village) {
     money::pay_bills(village, &[("割草的工钱", 240)]);
 }
 
-#[test]
-fn a_village_lives_its_first_quarter_on_sqlite() {
-    let village = start::set_up("2026-04-01");
+fn live_quarter(signing: SigningWay) -> Village {
+    let village = start::set_up("2026-04-01", signing);
     live_april(&village);
     live_may(&village);
     live_june(&village);
@@ -127,7 +132,7 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     money::disclose(&village, "财务");
     money::disclose(&village, "村务");
 
-    println!("{}", village.format_counts());
+    println!("{signing:?}\n{}", village.format_counts());
     assert_eq!(["need", "meeting", "bill"].map(|table| village.count_rows(table)), [26, 4, 20]);
     assert_eq!(village.town.verify().problems, []);
 
@@ -135,12 +140,52 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     let owed = ["/needs/", "/promises/", "/bills/", "/doorstep/", "/hang-out"];
     let left: Vec<_> = desk.links("").into_iter().filter(|link| owed.iter().any(|part| link.contains(part))).collect();
     assert_eq!(left, [""; 0], "{}", desk.text());
+    village
+}
 
-    let forms = |subject| [Clerk, Chair, Supervisor, Township, County, Resident].map(|who| village.forms(who, subject));
-    assert_eq!(forms(SetUp), [4, 1, 1, 1, 5, 0]);
-    assert_eq!(forms(Needs), [35, 0, 0, 0, 0, 17]);
-    assert_eq!(forms(Jobs), [16, 0, 4, 0, 0, 0]);
-    assert_eq!(forms(Money), [46, 20, 23, 3, 0, 0]);
-    assert_eq!(forms(Disclosures), [4, 0, 0, 0, 0, 0]);
-    assert_eq!([Needs, Jobs, Money].map(|subject| village.sign_ins(Clerk, subject)), [1, 6, 7]);
+fn count_forms(village: &Village, subject: Subject) -> [usize; 6] {
+    [Clerk, Chair, Supervisor, Township, County, Resident].map(|who| village.forms(who, subject))
+}
+
+/// What a visitor reads: each month's totals and lines, and the bills of the three jobs.
+fn read_public_sums(village: &Village) -> Vec<String> {
+    let town = &village.town;
+    let get =
+        |path: String| serde_json::from_slice::<serde_json::Value>(&town.visitor().get(&path).ok().bytes).unwrap();
+    let mut sums = Vec::new();
+
+    for month in ids(town, "SELECT id FROM month_end WHERE county_id = $1 AND state = 'checked' ORDER BY month") {
+        let sheet = get(format!("/api/v1/month-ends/{month}/sheet")).to_string();
+        let figures = sheet.split([',', '{', '}']).filter(|field| field.contains("_fen\":"));
+        sums.extend(figures.map(str::to_owned));
+    }
+    for job in ids(town, "SELECT matter_id FROM bill WHERE county_id = $1 AND matter_id IS NOT NULL ORDER BY number") {
+        let number = town.read(move |tx| tx.get(MatterId::from(job))).number.unwrap();
+        let text = town.visitor().get(&format!("/m/{number}")).ok().text();
+        sums.extend(
+            [STEPS, CHANNEL, MIRROR].iter().filter(|job| text.contains(job.title)).map(|job| job.title.to_owned()),
+        );
+    }
+    sums
+}
+
+#[test]
+fn a_village_lives_its_first_quarter_on_sqlite() {
+    let here = live_quarter(SigningWay::Here);
+    assert_eq!(count_forms(&here, SetUp), [4, 1, 1, 1, 6, 0]);
+    assert_eq!(count_forms(&here, Needs), [35, 0, 0, 0, 0, 17]);
+    assert_eq!(count_forms(&here, Jobs), [16, 0, 4, 0, 0, 0]);
+    assert_eq!(count_forms(&here, Money), [46, 20, 23, 3, 0, 0]);
+    assert_eq!(count_forms(&here, Disclosures), [4, 0, 0, 0, 0, 0]);
+    assert_eq!([Needs, Jobs, Money].map(|subject| here.sign_ins(Clerk, subject)), [1, 6, 7]);
+
+    let paper = live_quarter(SigningWay::Paper);
+    assert_eq!(count_forms(&paper, Money), [6, 0, 3, 3, 0, 0]);
+    for subject in [SetUp, Needs, Jobs, Disclosures] {
+        assert_eq!(count_forms(&paper, subject), count_forms(&here, subject), "{subject:?}");
+    }
+
+    let sums = read_public_sums(&here);
+    assert!(sums.len() >= 3 * 4 + 20 + 3, "{sums:?}");
+    assert_eq!(read_public_sums(&paper), sums);
 }

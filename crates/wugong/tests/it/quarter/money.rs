@@ -10,6 +10,10 @@ fn open_bills(clerk: &Actor<'_>) -> Page {
 }
 
 pub fn pay_bills(village: &Village, purchases: &[(&str, u32)]) {
+    if village.is_on_paper() {
+        return purchases.iter().for_each(|(purpose, yuan)| pay_at_agency(village, purpose, "office", *yuan));
+    }
+
     let clerk = village.employ(Clerk, Money);
     for (purpose, yuan) in purchases {
         let form = clerk.click(&open_bills(&clerk), "填写报账单").form_ending("/bills/new");
@@ -20,6 +24,36 @@ pub fn pay_bills(village: &Village, purchases: &[(&str, u32)]) {
         supervisor.send(supervisor.take_task("", "/bills/").form_ending("/check"));
         pay(village, &approve(village), *yuan);
     }
+}
+
+pub fn pay_at_agency(village: &Village, purpose: &str, item: &str, yuan: u32) {
+    let balance = village.balance.get() - yuan;
+    village.journal.borrow_mut().push_str(&format!("{},{purpose},{item},,{yuan},{balance}\n", village.town.today()));
+    village.balance.set(balance);
+}
+
+/// The clerk uploads, which is the way with the most forms for her.
+fn copy_journal(village: &Village) {
+    let clerk = village.employ(Clerk, Money);
+    let book = clerk.open(&clerk.desk().menu(&["财务"]).path);
+    let month = clerk.follow(&clerk.follow(&book, "/months"), &find_open_month(village));
+
+    let upload = clerk.follow(&month, "/list").form_ending("/list");
+    let page = clerk.send(upload.upload("file", "日记账.csv", "text/csv", village.journal.borrow().as_bytes()));
+    let went = page.text().split("支出 ").nth(1).and_then(|rest| rest.split('元').next()).unwrap().to_owned();
+    clerk.send(page.form_ending("/ties"));
+
+    let township = village.employ(Township, Money);
+    let totals = township.take_task("", "/month-ends/").form_ending("/totals");
+    township.send(totals.set("went", &went).set("closing", &village.balance.get().to_string()));
+
+    // The daily job opens a disclosure once the book shows that money has moved.
+    village.begin_day(&village.town.today().to_string());
+}
+
+fn find_open_month(village: &Village) -> String {
+    let open = crate::survey::ids(&village.town, "SELECT id FROM month_end WHERE county_id = $1 AND state = 'open'");
+    format!("/month-ends/{}", open[0])
 }
 
 /// Takes the one bill that waits for its approval, and returns its path.
@@ -49,6 +83,17 @@ fn hand_in_bills(village: &Village) {
 
 /// Call it before the new month's first payment.
 pub fn close_month(village: &Village) {
+    if village.is_on_paper() {
+        copy_journal(village)
+    } else {
+        reconcile(village)
+    }
+
+    let supervisor = village.employ(Supervisor, Money);
+    supervisor.send(supervisor.take_task("", "/month-ends/").form_ending("/check").set("verdict", "agreed"));
+}
+
+fn reconcile(village: &Village) {
     hand_in_bills(village);
 
     let clerk = village.employ(Clerk, Money);
@@ -56,9 +101,6 @@ pub fn close_month(village: &Village) {
     let balance = village.balance.get().to_string();
     clerk.send(clerk.click(&month, "对账：").form_ending("/balance").set("balance", &balance));
     clerk.send(clerk.open(&month.path).form_ending("/close"));
-
-    let supervisor = village.employ(Supervisor, Money);
-    supervisor.send(supervisor.take_task("", "/month-ends/").form_ending("/check").set("verdict", "agreed"));
 }
 
 pub fn disclose(village: &Village, kind: &str) {

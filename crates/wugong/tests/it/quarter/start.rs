@@ -4,7 +4,9 @@ use super::village::Person::{Chair, Clerk, County, Supervisor, Township};
 use super::village::Subject::SetUp;
 use super::village::{Actor, Village};
 use crate::town::{HOST, Town};
+use civic::cash::cashbook::SigningWay;
 use civic::people::standing::StaffRole;
+use civic::token::StrEnum;
 use store::UnauditedWriteReason;
 
 const OPENING_BALANCE: u32 = 20_000;
@@ -15,13 +17,14 @@ const STAFF: &str = "单位,姓名,职务
 竹溪村,孟春霞,村委会主任
 竹溪村,潘丽琴,监委会主任";
 
-pub fn set_up(day: &str) -> Village {
-    let village = Village::new(Town::with_places_alone(day), OPENING_BALANCE);
+pub fn set_up(day: &str, signing: SigningWay) -> Village {
+    let village = Village::new(Town::with_places_alone(day), OPENING_BALANCE, signing);
     village.begin_day(day);
 
     let officer = village.employ(County, SetUp);
     officer.choose_password(&issue_first_link(&village.town));
     adopt_rules(&officer);
+    officer.send(officer.click(&officer.desk(), "报账单在哪里签字").form("/bill-signing").set("way", signing.as_str()));
     appoint_staff(&village, &officer);
 
     let clerk = village.employ(Clerk, SetUp);

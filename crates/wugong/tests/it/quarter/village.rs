@@ -2,6 +2,7 @@
 
 use crate::page::{Form, Page, Visitor};
 use crate::town::Town;
+use civic::cash::cashbook::SigningWay;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use testkit::html::find_links;
@@ -41,16 +42,21 @@ pub struct Village {
     pub town: Town,
     /// What the bank holds, in yuan.
     pub balance: Cell<u32>,
+    pub signing: SigningWay,
+    /// The rows of the agency's journal, which the village does not see before the month's end.
+    pub journal: RefCell<String>,
     browsers: RefCell<BTreeMap<Person, Visitor>>,
     logins: RefCell<BTreeMap<Person, String>>,
     tallies: RefCell<BTreeMap<(Subject, Person), Tally>>,
 }
 
 impl Village {
-    pub fn new(town: Town, balance: u32) -> Self {
+    pub fn new(town: Town, balance: u32, signing: SigningWay) -> Self {
         Self {
             town,
             balance: Cell::new(balance),
+            signing,
+            journal: RefCell::new("日期,摘要,收支项目,收入,支出,余额\n".to_owned()),
             browsers: RefCell::default(),
             logins: RefCell::default(),
             tallies: RefCell::default(),
@@ -68,6 +74,10 @@ impl Village {
     pub fn employ(&self, person: Person, subject: Subject) -> Actor<'_> {
         let browser = self.browsers.borrow_mut().entry(person).or_insert_with(|| self.town.visitor()).clone();
         Actor { village: self, browser, person, subject }
+    }
+
+    pub fn is_on_paper(&self) -> bool {
+        self.signing == SigningWay::Paper
     }
 
     pub fn attach_photo(&self, form: Form, field: &str) -> Form {
