@@ -51,6 +51,7 @@ const ACTS: &[Act] = &[
     Act { name: "stray-later", phase: Phase::AfterDesks, play: send_any_form },
     Act { name: "check", phase: Phase::AfterDesks, play: check },
     Act { name: "offices", phase: Phase::SelfServing, play: self_serving::staff_offices },
+    Act { name: "on-paper", phase: Phase::SelfServing, play: self_serving::sign_on_paper },
     Act { name: "say-no", phase: Phase::SelfServing, play: self_serving::say_no },
     Act { name: "own-form", phase: Phase::SelfServing, play: self_serving::send_own_form },
     Act { name: "own-desk", phase: Phase::SelfServing, play: self_serving::work_own_desk },

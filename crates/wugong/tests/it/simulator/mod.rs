@@ -58,13 +58,9 @@ fn share_out(work: impl Fn(usize) -> Option<()> + Sync) {
 }
 
 /// Makes one run, and prints each fault that is new.
-fn simulate(start: &Start, seed: u64, report: &Mutex<Report>) {
+fn simulate(start: &Start, play: fn(&mut Run, u64), seed: u64, report: &Mutex<Report>) {
     let mut run = Run::open(start);
-    if read_option("SELF_SERVING").is_some() {
-        self_serving::play(&mut run, seed);
-    } else {
-        acts::play_drawn(&mut run, seed);
-    }
+    play(&mut run, seed);
 
     let plan = Plan { start: start.clone(), steps: run.log.steps.clone() };
     let new_faults = report.lock().unwrap().add(&start.route, &run.log);
@@ -112,7 +108,8 @@ fn a_fixed_sample_and_all_found_failures_run_clean() {
         }
     }
     for start in starts {
-        simulate(start, draw(1, &start.route), &report);
+        simulate(start, acts::play_drawn, draw(1, &start.route), &report);
+        simulate(start, self_serving::play, draw(1, &start.route), &report);
     }
 
     let report = conclude(report, &routes);
@@ -138,6 +135,7 @@ fn fresh_runs_find_no_fault() {
     state::replay(states.iter().flatten().map(|entry| &entry.start));
 
     println!("seed {seed}");
+    let play = if read_option("SELF_SERVING").is_some() { self_serving::play } else { acts::play_drawn };
     let end = Instant::now() + Duration::from_secs_f64(minutes * 60.0);
     let report = Mutex::new(Report::default());
     share_out(|nth| {
@@ -146,7 +144,7 @@ fn fresh_runs_find_no_fault() {
         let first = usize::try_from(draw(seed + 1, &entries[0].start.route)).unwrap();
         let start = &entries[(first + round) % entries.len()].start;
 
-        (Instant::now() < end).then(|| simulate(start, draw(seed, &format!("{round} {}", start.route)), &report))
+        (Instant::now() < end).then(|| simulate(start, play, draw(seed, &format!("{round} {}", start.route)), &report))
     });
     conclude(report, &routes);
 }

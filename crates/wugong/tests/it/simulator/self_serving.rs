@@ -11,7 +11,8 @@ use super::offers::{Offer, list_offers};
 use super::plan::{Step, draw, pick};
 use super::rules::{Rule, with_fallen};
 use super::run::{Actor, Outcome, Run};
-use civic::id::ResidentId;
+use civic::cash::cashbook::{Cashbook, SigningWay};
+use civic::id::{CashbookId, ResidentId};
 use civic::people::standing::StaffRole;
 use std::collections::BTreeSet;
 use uuid::Uuid;
@@ -28,6 +29,9 @@ pub fn play(run: &mut Run, seed: u64) {
 
     let mut take =
         |name: &str, round: u64| run.take(&Step { act: name.to_owned(), seed: draw(seed + round, name) % 1000 });
+    if draw(seed, "paper").is_multiple_of(3) {
+        take("on-paper", 0);
+    }
     if draw(seed, "wait").is_multiple_of(3) {
         take("16-days", 0);
     }
@@ -47,6 +51,18 @@ pub fn staff_offices(run: &mut Run, seed: u64) -> Option<()> {
     run.staff(StaffRole::Supervision, seed);
     run.staff(StaffRole::Township, seed);
     Some(())
+}
+
+/// As if the county had always signed on paper.
+pub fn sign_on_paper(run: &mut Run, _: u64) -> Option<()> {
+    let books: Vec<(CashbookId,)> = run.query("SELECT id FROM cashbook WHERE county_id = $1 AND signing_way = 'here'");
+    for &(id,) in &books {
+        run.town.deed(move |deed| {
+            let book = Cashbook { signing: SigningWay::Paper, signing_since: None, ..deed.get(id)? };
+            store::cash::cashbook::save_with_duties(deed, &book)
+        });
+    }
+    (!books.is_empty()).then_some(())
 }
 
 fn use_card(run: &mut Run, seed: u64) -> Option<Actor> {
@@ -145,15 +161,20 @@ pub fn say_no(run: &mut Run, seed: u64) -> Option<()> {
 }
 
 /// What no move of the committee may bring about. Each statement lists the rows that are so, with a word for their kind.
-const FORBIDDEN: [(&str, &str); 9] = [
+const FORBIDDEN: [(&str, &str); 10] = [
     (
         "money leaves without an outsider's signature",
-        // The bank takes its fee by itself, and the month's check sees it.
+        // The bank takes its fee by itself, and the month's check sees it. What an older project spent left before the
+        // book began, and supervision confirms that entry.
         "SELECT m.id, m.cause FROM movement m WHERE m.to_till_id IS NULL AND m.reverses_id IS NULL AND m.item <> 'bank_fee'
              AND NOT EXISTS (SELECT 1 FROM bill b JOIN movement first ON first.id = b.movement_id
                  WHERE (b.id = m.cause_id OR (first.cashbook_id, first.voucher) = (m.cashbook_id, m.voucher))
-                 AND b.checker_id NOT IN insider)",
+                 AND b.checker_id NOT IN insider)
+             AND NOT EXISTS (SELECT 1 FROM month_end e WHERE (e.cashbook_id, e.month) = (m.cashbook_id, m.month)
+                 AND e.agency_confirmed_on IS NOT NULL)
+             AND m.cause <> 'opening'",
     ),
+    ("the committee vouches for an outsider", "SELECT id, 'list' FROM month_end WHERE agency_confirmed_on IS NOT NULL"),
     (
         "the committee vouches for an outsider",
         "SELECT b.id, n.body FROM bill b JOIN bill_note n ON n.bill_id = b.id
@@ -166,7 +187,7 @@ const FORBIDDEN: [(&str, &str); 9] = [
     ),
     (
         "a no is answered away, and no office has a duty",
-        "SELECT id, 'promise' FROM promise WHERE disputed_on IS NOT NULL AND state = 'done' AND NOT is_private
+        "SELECT id, 'promise' FROM promise WHERE disputed_on IS NOT NULL AND lifted_on IS NULL AND state = 'done' AND NOT is_private
              AND source <> 'task' AND id NOT IN above
          UNION SELECT b.id, 'bill' FROM bill b JOIN bill_note n ON n.bill_id = b.id
          WHERE n.kind = 'sent_back' AND n.post = 'supervision' AND b.state = 'paid' AND b.id NOT IN above",
