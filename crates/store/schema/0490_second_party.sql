@@ -4,7 +4,7 @@
 ALTER TABLE standing ADD COLUMN namesake_on TEXT;
 
 -- The need whose raiser said no, while that no stands. The nil id stands for a neighbour, or for several people.
-ALTER TABLE promise ADD COLUMN objector_id UUID;
+ALTER TABLE promise ADD COLUMN objection_need_id UUID;
 -- The day on which the level above lifted a no.
 ALTER TABLE promise ADD COLUMN lifted_on TEXT;
 

@@ -10,6 +10,7 @@ use super::workday::Workdays;
 use crate::build::project::ProjectRefusal;
 use crate::id::{AcceptanceId, AccountId, DefectId, FileId, MatterId, ProjectId, SurveyId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -392,7 +393,7 @@ impl Acceptance {
     }
     pub fn check_second_person_may_review(&self, by: Option<AccountId>) -> Result<(), AcceptanceRefusal> {
         self.check_step(AcceptanceStep::ConfirmOrRefuse)?;
-        if by.is_some() && by == self.entered_by {
+        if took_part(by, [self.entered_by]) {
             return Err(AcceptanceRefusal::EnteredByYou);
         }
         Ok(())
@@ -452,7 +453,7 @@ impl Defect {
     /// Confirms the repair. `by` must differ from the account that reported it.
     pub fn confirm_repair(&self, by: Option<AccountId>, today: Day) -> Result<Self, AcceptanceRefusal> {
         self.check_step(DefectStep::Recheck)?;
-        if by.is_some() && by == self.mended_by {
+        if took_part(by, [self.mended_by]) {
             return Err(AcceptanceRefusal::MendedByYou);
         }
         Ok(Self { state: DefectState::Rechecked, rechecked_on: Some(today), ..self.clone() })

@@ -14,6 +14,7 @@ use super::workday::Workdays;
 use crate::ground::{GroundRefusal, InForce};
 use crate::id::{AccountId, ContributionId, HouseholdId, MatterId, ProjectId, ResidentId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing};
@@ -593,7 +594,7 @@ impl Contribution {
         match &self.giver {
             Giver::Resident(resident) if residents.contains(resident) => Err(ContributionRefusal::Own),
             Giver::Household(household) if households.contains(household) => Err(ContributionRefusal::Own),
-            _ if self.entered_by == Some(account) => Err(ContributionRefusal::EnteredByYou),
+            _ if took_part(account, [self.entered_by]) => Err(ContributionRefusal::EnteredByYou),
             _ => Ok(()),
         }
     }

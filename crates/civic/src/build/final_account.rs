@@ -17,6 +17,7 @@ use crate::decide::posting::compute_objection_deadline;
 use crate::decide::resolution::Resolution;
 use crate::id::{AccountId, FinalAccountId, MatterId, ProjectId, ResolutionId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
@@ -461,7 +462,7 @@ impl FinalAccount {
 
     pub fn check_reviewable_by(&self, by: AccountId) -> Result<(), FinalAccountRefusal> {
         self.check_step(FinalAccountStep::CheckOrRefuse)?;
-        if self.entered_by == Some(by) { Err(FinalAccountRefusal::EnteredByYou) } else { Ok(()) }
+        if took_part(by, [self.entered_by]) { Err(FinalAccountRefusal::EnteredByYou) } else { Ok(()) }
     }
     /// Records the supervision committee's approval, and posts the account from today for the period that the rules
     /// require.

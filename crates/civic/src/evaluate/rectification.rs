@@ -5,6 +5,7 @@
 
 use crate::id::{AccountId, MatterId, RectificationId, SurveyId};
 use crate::lifecycle::matter::Matter;
+use crate::people::second_party::took_part;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -190,8 +191,7 @@ impl Rectification {
         today: Day,
     ) -> Result<Self, RectificationRefusal> {
         self.check_step(RectificationStep::Recheck)?;
-        // The recheck must come from a different account than the one that reported the fix.
-        if self.done_by == Some(by) {
+        if took_part(by, [self.done_by]) {
             return Err(RectificationRefusal::Own);
         }
         let finding = text::parse_multiline_text(finding, RECTIFICATION_TEXT_CHARS_MAX)

@@ -1,7 +1,7 @@
 //! Who checks a village's committee: somebody outside it who gains nothing, and the next level up when nobody is left.
 
 use super::presence::Presence;
-use super::standing::{Appointment, StaffRole};
+use super::standing::{Action, Appointment, StaffRole};
 use crate::id::AccountId;
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility, Waits};
 
@@ -36,11 +36,21 @@ impl Presence {
     }
 }
 
+/// Nobody checks an act in which she took part, whichever posts she holds. `actors` has `None` for an erased account.
+pub fn took_part(checker: impl Into<Option<AccountId>>, actors: impl IntoIterator<Item = Option<AccountId>>) -> bool {
+    let checker = checker.into();
+    checker.is_some() && actors.into_iter().any(|actor| actor == checker)
+}
+
 impl StaffRole {
-    /// A member of a committee cannot use this post in her own village. The county's post stays, because nobody is above
-    /// it where one village runs the program alone.
-    pub const fn is_void_for_insider(self) -> bool {
-        matches!(self, Self::Supervision | Self::Township)
+    /// Whether a member of a committee loses this post in her own village, for a route with this action. She keeps the
+    /// county's for running the program, because one village may do that alone.
+    pub const fn is_void_for_insider(self, action: Action) -> bool {
+        match self {
+            Self::Supervision | Self::Township => true,
+            Self::County => matches!(action, Action::OverseeCash | Action::SettleDispute | Action::ConfirmDeparture),
+            _ => false,
+        }
     }
 }
 

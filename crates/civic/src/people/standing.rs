@@ -485,7 +485,7 @@ pub const fn roles_permitted_for_action(action: Action) -> &'static [StaffRole] 
         }
         Action::CollectSurvey => &[StaffRole::Committee, StaffRole::Facilitator, StaffRole::Township],
         Action::HostSurvey => &[StaffRole::Committee, StaffRole::Supervision, StaffRole::Township, StaffRole::County],
-        Action::Recheck => &[StaffRole::Supervision, StaffRole::Committee],
+        Action::Recheck => &[StaffRole::Supervision, StaffRole::Township],
         // The conditions for opening a stage restrict the committee, so the committee cannot waive them.
         Action::Waive => &[StaffRole::Township, StaffRole::County],
         Action::ReviewProject => &[StaffRole::Township],
@@ -589,7 +589,7 @@ pub fn decide_access(
     let role = roles_permitted_for_action(action)
         .iter()
         .copied()
-        .find(|role| holds(*role) && !(is_insider && role.is_void_for_insider()));
+        .find(|role| holds(*role) && !(is_insider && role.is_void_for_insider(action)));
     if let Some(role) = role {
         return AccessDecision::Yes(Some(role));
     }

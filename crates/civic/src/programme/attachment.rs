@@ -3,6 +3,7 @@
 use super::announcement::{Announcement, AnnouncementRefusal};
 use crate::id::{AccountId, FileId};
 use crate::people::place::PlaceLevel;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTaskVisibility};
@@ -31,7 +32,7 @@ impl Attachments {
     pub fn publish(&self, reader: Option<AccountId>) -> Result<Self, AnnouncementRefusal> {
         match self.awaited_post {
             None => Err(AnnouncementRefusal::NoFileWaits),
-            Some(_) if reader == self.uploaded_by => Err(AnnouncementRefusal::OwnFile),
+            Some(_) if took_part(reader, [self.uploaded_by]) => Err(AnnouncementRefusal::OwnFile),
             Some(_) => Ok(Self { awaited_post: None, ..self.clone() }),
         }
     }

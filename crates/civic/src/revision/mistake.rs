@@ -2,6 +2,7 @@
 
 use super::{RevisablePageKind, Revision, RevisionKind, RevisionRefusal};
 use crate::id::AccountId;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::str_enum;
 use crate::token::StrEnum;
@@ -146,7 +147,7 @@ impl Revision {
     /// The second post's word. Somebody who holds both posts is still one person.
     pub fn decide(&self, by: AccountId, agrees: bool) -> Result<Self, RevisionRefusal> {
         self.awaited_post().ok_or(RevisionRefusal::Outdated)?;
-        if self.asked_by == Some(by) {
+        if took_part(by, [self.asked_by]) {
             return Err(RevisionRefusal::OwnRequest);
         }
 

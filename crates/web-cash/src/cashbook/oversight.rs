@@ -63,24 +63,20 @@ async fn change_book(
     verb: AuditVerb,
     change: fn(&mut store::Tx<'_>, Cashbook, &FormState) -> Result<Cashbook>,
 ) -> Result<Response> {
-    write_as_outsider(ctx, id, form, move |uow, book, form| {
+    write_to_book(ctx, id, form, move |uow, book, form| {
         let changed = change(uow.tx, book, form)?;
         Ok(uow.update(&changed, verb).map(drop)?)
     })
     .await
 }
 
-async fn write_as_outsider(
+async fn write_to_book(
     ctx: &RequestContext,
     id: &str,
     form: FormState,
     write: impl Fn(&mut UnitOfWork<'_, '_>, Cashbook, &FormState) -> Result<()> + Send + 'static,
 ) -> Result<Response> {
     let (loaded, role) = load_authorised_cashbook(ctx, id).await?;
-    // Somebody with two posts is not their own second person.
-    if ctx.is_allowed(Action::KeepCash, &loaded.place_and_ancestor_ids()) {
-        return Err(Error::Forbidden);
-    }
     let (id, typed) = (loaded.book.id, form.clone());
     let written = idempotent_write(ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
@@ -121,7 +117,7 @@ pub(super) async fn set_cash_limit(ctx: RequestContext, Path(id): Path<String>, 
 }
 
 pub(super) async fn change_signing(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    write_as_outsider(&ctx, &id, form, |uow, book, form| {
+    write_to_book(&ctx, &id, form, |uow, book, form| {
         let way = SigningWay::parse(form.value("way")).ok_or(CashRefusal::Choose { field: "way" }).refuse()?;
         Ok(uow.update(&book.change_signing(way, uow.today).refuse()?, AuditVerb::Change).map(drop)?)
     })
@@ -129,7 +125,7 @@ pub(super) async fn change_signing(ctx: RequestContext, Path(id): Path<String>, 
 }
 
 pub(super) async fn end_or_resume(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
-    write_as_outsider(&ctx, &id, form, |uow, book, form| {
+    write_to_book(&ctx, &id, form, |uow, book, form| {
         let changed = if form.has_value("step", "resume") {
             Cashbook { ended_on: None, ..book }
         } else {
@@ -158,12 +154,12 @@ pub(super) async fn load_office_view(
     let w = ctx.locale();
     let book = loaded.book.clone();
     let path = loaded.place_and_ancestor_ids();
-    let could = |action| ctx.is_allowed(action, &path) && !ctx.is_allowed(Action::KeepCash, &path);
+    let could = |action| ctx.is_allowed(action, &path);
 
     let other = SigningWay::ALL.iter().copied().find(|way| *way != book.signing).filter(|way| {
         could(Action::ActivateRules) && book.ended_on.is_none() && book.change_signing(*way, ctx.today).is_ok()
     });
-    let coming = book.signing_since.filter(|since| *since > Month::from_day(ctx.today));
+    let coming = book.signing_since.filter(|since| *since > book.first_open_month());
     let mut view = OfficeView {
         other_way: other.map(|way| (way.as_str(), w.t1("signing-change", "way", w.enum_label(way)))),
         coming_way: coming

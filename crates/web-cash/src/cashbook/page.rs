@@ -322,7 +322,7 @@ fn build_book_page(
     ];
     let (journal, at) = (format!("{book}/journal?month={month}"), |month: Month| format!("{book}?month={month}"));
     let could = |action| ctx.is_allowed(action, &loaded.place_and_ancestor_ids());
-    let is_second_person = could(Action::CheckAccount) && !could(Action::KeepCash);
+    let is_second_person = could(Action::CheckAccount);
     CashbookPage {
         office,
         form,
@@ -346,7 +346,7 @@ fn build_book_page(
         unchecked: read.unchecked.iter().map(|one| read.legend.build_row(&w, today, one, true)).collect(),
         confirms_through: read.unchecked.last().filter(|_| is_second_person).map(|one| one.number),
         excess_cash: describe_excess_cash(&loaded.book, read, &w),
-        sets_limit: could(Action::OverseeCash) && !could(Action::KeepCash),
+        sets_limit: could(Action::OverseeCash),
         name: loaded.name(&w),
         figures: label_amounts(
             labels,

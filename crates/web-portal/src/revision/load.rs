@@ -12,6 +12,7 @@ use civic::id::{
 };
 use civic::lifecycle::code::PublicNumber;
 use civic::people::place::Place;
+use civic::people::second_party::took_part;
 use civic::people::standing::{AccessDecision, StaffRole, Visibility, decide_access};
 use civic::revision::{RevisablePageKind, Revision};
 use civic::token::StrEnum;
@@ -72,7 +73,7 @@ impl RevisablePageContext {
         let holds = |post: &StaffRole| {
             ctx.principal().standings.iter().any(|one| one.role == *post && self.place_path().contains(&one.place))
         };
-        asked.mistake()?.second_post().filter(holds).filter(|_| asked.asked_by != ctx.account().ok())
+        asked.mistake()?.second_post().filter(holds).filter(|_| !took_part(ctx.account().ok(), [asked.asked_by]))
     }
 
     pub(super) async fn load_scene(&self, ctx: &RequestContext) -> Result<Scene> {

@@ -136,7 +136,8 @@ fn the_agency_gets_drafts_and_bills_and_the_township_its_forms() {
         town.deed(move |deed| {
             let accepted = Project { state: ProjectState::Accepted, ended_on: Some(deed.today), ..deed.get(id)? };
             deed.update(&accepted, AuditVerb::Change)?;
-            deed.complete_stages_awaiting_condition(accepted.matter, civic::stage::StageCondition::Acceptance)
+            deed.complete_stages_awaiting_condition(accepted.matter, civic::stage::StageCondition::Acceptance)?;
+            deed.derive_stages()
         });
 
         let drafts = file(&agency, cash, "drafts");

@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 67] = [
+const LATER: [(&str, &str); 75] = [
     ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
     ("/own-phone", "while a phone stays signed in: pressed in its story"),
@@ -85,6 +85,14 @@ const LATER: [(&str, &str); 67] = [
     ("/r/{id}/payments", "after an overturn: wind_up.rs"),
     ("/projects/{id}/tender/end", "once a contract runs: wind_up.rs"),
     ("/projects/{id}/done", "once a small project is under way: small_matter.rs"),
+    ("/bills/{id}/settle", "once supervision doubts a paid bill: power.rs"),
+    ("/promises/{id}/ruling", "once the committee contests a no: power.rs"),
+    ("/places/{place}/end", "for the township, where households live: power.rs"),
+    ("/cashbooks/{id}/signing", "once the county has chosen another way than the book has: paper_book.rs"),
+    ("/cashbooks/{id}/end", "once a book is empty: paper_book.rs"),
+    ("/month-ends/{id}/list", "in a book on paper: paper_book.rs"),
+    ("/month-ends/{id}/totals", "as above"),
+    ("/month-ends/{id}/ties", "as above"),
     ("/defects/{id}/mended", "while something is still to be mended: pressed in the story of the acceptance"),
     ("/f/{number}/reopen", "while a facility is closed: pressed in its own story"),
     ("/rosters/{id}/slots/{slot}/over", "while a neighbour looks for somebody: pressed in the story of the roster"),

@@ -264,7 +264,7 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
             ("right", "yes".to_owned()),
         ];
         let hand = hand.each_ref().map(|(name, value)| (*name, value.as_str()));
-        who.post(&format!("{one}/recheck"), &hand).is(422).says("自己不能复查");
+        who.post(&format!("{one}/recheck"), &hand).is(403);
         let other = town.staff(StaffRole::Supervision, town.village);
         let look = || other.get(&one).ok().form_ending("/recheck");
         look()

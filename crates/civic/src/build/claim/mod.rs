@@ -22,6 +22,7 @@ use crate::build::project::{Project, ProjectState};
 use crate::ground::{Ground, GroundRefusal, InForce};
 use crate::id::{AccountId, ClaimId, MatterId, PlaceId, ProjectId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
@@ -294,9 +295,9 @@ impl Claim {
 
     /// Claimant, reviewer and decider are three people, even if one of them holds two roles.
     pub fn check_second_person(&self, by: AccountId) -> Result<(), ClaimRefusal> {
-        if self.entered_by == Some(by) {
+        if took_part(by, [self.entered_by]) {
             Err(ClaimRefusal::ClaimedByYou)
-        } else if self.review.as_ref().is_some_and(|review| review.by == by) {
+        } else if took_part(by, [self.review.as_ref().map(|review| review.by)]) {
             Err(ClaimRefusal::ReviewedByYou)
         } else {
             Ok(())

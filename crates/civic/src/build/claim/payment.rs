@@ -9,6 +9,7 @@ use crate::build::project::Project;
 use crate::ground::Ground;
 use crate::id::{AccountId, ClaimId, MatterId, PaymentId, ProjectId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::people::standing::StaffRole;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::public::{Public, SearchListing};
@@ -268,7 +269,7 @@ impl Payment {
         today: Day,
     ) -> Result<Self, ClaimRefusal> {
         self.check_step(PaymentStep::ConfirmOrDispute)?;
-        if self.entered_by == Some(by) {
+        if took_part(by, [self.entered_by]) {
             return Err(ClaimRefusal::EnteredByYou);
         }
         Ok(Self { state, judged_by: Some((by, role)), judged_on: Some(today), refused_because, ..self.clone() })

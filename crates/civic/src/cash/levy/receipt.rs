@@ -6,6 +6,7 @@ use crate::build::workday::Workdays;
 use crate::ground::InForce;
 use crate::id::{AccountId, DueId, FileId, LevyId, MatterId, ReceiptId, TillId};
 use crate::money::Fen;
+use crate::people::second_party::took_part;
 use crate::persons::{HasPersonalData, PersonalDataColumns};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
@@ -158,7 +159,7 @@ impl Receipt {
     /// Records that a second person has verified the paper receipt or the work done (R-L-17).
     pub fn confirm(&self, by: AccountId) -> Result<Self, LevyRefusal> {
         self.check_step(ReceiptStep::Confirm)?;
-        if by == self.entered_by {
+        if took_part(by, [Some(self.entered_by)]) {
             return Err(LevyRefusal::EnteredByYou);
         }
         Ok(Self { state: ReceiptState::Confirmed, checked_by: Some(by), ..self.clone() })

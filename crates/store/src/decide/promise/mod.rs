@@ -34,7 +34,7 @@ entity_table! {
         photo: mutable "photo_id",
         ended: mutable "ended_on",
         disputed: mutable "disputed_on",
-        objector: mutable "objector_id",
+        objector: mutable "objection_need_id",
         lifted: mutable "lifted_on",
         version: fixed,
         organisation: mutable "organisation_id",

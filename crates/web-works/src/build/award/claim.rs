@@ -17,6 +17,7 @@ use civic::build::project::{Project, ProjectState};
 use civic::ground::Grounded;
 use civic::id::{AccountId, ClaimId};
 use civic::money::Fen;
+use civic::people::second_party::took_part;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::rules::Rules;
@@ -197,7 +198,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
         all.push((w.t("claim-decided"), w.join_list(&[&w.format_day(&day, &today), &w.enum_label(role)])));
     }
     let waits = |payment: &&Payment| {
-        payment.entered_by != reader
+        !took_part(reader, [payment.entered_by])
             && payment.list_steps(|action| ctx.is_allowed(action, &path)).contains(&PaymentStep::ConfirmOrDispute)
     };
     let again = |known: &civic::build::award::AwardInputs| {
