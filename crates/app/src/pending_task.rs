@@ -36,6 +36,7 @@ pub fn format_task_subject_title(wait: &ListedPendingTask, w: &Locale) -> String
             PendingTaskKind::DiscloseGeneral | PendingTaskKind::DiscloseFinance => "work-title-disclosure",
             PendingTaskKind::MonthClose
             | PendingTaskKind::MonthCheck
+            | PendingTaskKind::MonthList
             | PendingTaskKind::MonthDoubt
             | PendingTaskKind::MonthGap => "noun-month_end",
             PendingTaskKind::UpkeepAwardDecide | PendingTaskKind::UpkeepAwardReceive => "noun-upkeep_award",

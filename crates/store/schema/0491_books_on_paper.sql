@@ -9,7 +9,7 @@ ALTER TABLE cashbook ADD COLUMN signing_way TEXT NOT NULL DEFAULT 'here';
 ALTER TABLE cashbook ADD COLUMN signing_since TEXT;
 ALTER TABLE cashbook ADD COLUMN ended_on TEXT;
 
--- The agency's list of a month, with one tab-separated row on each line.
+-- The agency's list of a month, with one of its rows on each line.
 ALTER TABLE month_end ADD COLUMN agency_opening_fen BIGINT;
 ALTER TABLE month_end ADD COLUMN agency_lines TEXT NOT NULL DEFAULT '';
 ALTER TABLE month_end ADD COLUMN agency_confirmed_on TEXT;

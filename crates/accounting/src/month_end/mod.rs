@@ -38,6 +38,7 @@ use civic::cash::{CashRefusal, Month};
 use civic::hex::encode_hex;
 use civic::id::{AccountId, CashbookId, MatterId, MonthEndId, PlaceId, TillId};
 use civic::money::Fen;
+use civic::people::second_party::took_part;
 use civic::people::standing::StaffRole;
 use civic::persons::{HasPersonalData, PersonalDataColumns};
 use civic::public::{Public, SearchListing};
@@ -452,7 +453,7 @@ impl MonthEnd {
     /// Neither the book's reporter nor the person who closed the month checks it.
     pub fn check_checker(&self, book: &Cashbook, by: Option<AccountId>) -> Result<(), MonthEndRefusal> {
         let closing = self.closing.filter(|_| self.allows(MonthEndStep::Check)).ok_or(MonthEndRefusal::NotToCheck)?;
-        if by == closing.by || by == Some(book.reporter) { Err(MonthEndRefusal::OwnWork) } else { Ok(()) }
+        if took_part(by, [closing.by, Some(book.reporter)]) { Err(MonthEndRefusal::OwnWork) } else { Ok(()) }
     }
 
     /// Records the verdict of the supervision committee. A doubt requires a remark.

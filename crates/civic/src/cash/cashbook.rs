@@ -80,6 +80,16 @@ impl Cashbook {
         }
     }
 
+    /// Refuses a receipt of a month whose bills are signed on paper.
+    pub fn check_takes_bill_of(&self, dated: Day, today: Day) -> Result<(), CashRefusal> {
+        self.check_takes_typed_bills(today)?;
+
+        match self.signing_in(Month::from_day(self.clamp_to_open_period(dated))) {
+            SigningWay::Here => Ok(()),
+            SigningWay::Paper => Err(CashRefusal::DayOnPaper),
+        }
+    }
+
     /// The new way begins with the next month. Until then the change can be taken back.
     pub fn change_signing(&self, signing: SigningWay, today: Day) -> Result<Self, CashRefusal> {
         let month = Month::from_day(today);
@@ -95,7 +105,7 @@ impl Cashbook {
         Ok(Self { signing, signing_since, ..self.clone() })
     }
 
-    /// `is_settled` says that no bill is unpaid and no open month has a movement.
+    /// `is_settled` says that nothing is left to pay, to close or to check.
     pub fn end(&self, balance: Fen, is_settled: bool, today: Day) -> Result<Self, CashRefusal> {
         match self.ended_on {
             Some(_) => Err(CashRefusal::Ended),

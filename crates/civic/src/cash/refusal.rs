@@ -108,6 +108,7 @@ refusals! {
         ReserveApart => Invalid("refusal-cash-reserve-apart").field("purse"),
         NotFromEarmark => Invalid("refusal-cash-not-from-earmark").field("purse"),
         OnPaper => Conflict("refusal-cash-on-paper"),
+        DayOnPaper => Invalid("refusal-cash-day-on-paper").field("day"),
         /// The last month of the way before the present one is still open.
         WayChanging { month: Month } => Conflict("refusal-cash-way-changing").values(month),
         Ended => Conflict("refusal-cash-ended"),

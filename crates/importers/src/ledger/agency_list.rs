@@ -9,7 +9,7 @@ use civic::time::Day;
 use table::{Column, Row, Table, plain};
 
 pub const AGENCY_COLUMNS: &[Column<'_>] = &[
-    Column::needed(&["日期", "Day", "记账日期", "凭证日期", "业务日期", "时间", "date"]),
+    Column::needed(&["日期", "Day", "记账日期", "凭证日期", "业务日期", "时间", "date", "日"]),
     Column::needed(&["摘要", "Words", "事由", "用途", "说明"]),
     Column::needed(&["收入", "In", "收入金额", "借方", "借方金额"]).once(),
     Column::needed(&["支出", "Out", "支出金额", "贷方", "贷方金额", "付出"]).once(),
@@ -17,6 +17,7 @@ pub const AGENCY_COLUMNS: &[Column<'_>] = &[
     Column::optional(&["收支项目", "Item", "类别", "对方科目", "科目"]),
     Column::optional(&["对方单位", "Payee", "收款人", "收款单位", "对方户名"]),
     Column::optional(&["凭证号", "Voucher", "凭证字号", "凭据号"]),
+    Column::optional(&["月", "月份", "Month"]),
 ];
 const COL_DAY: usize = 0;
 const COL_WORDS: usize = 1;
@@ -26,6 +27,7 @@ const COL_BALANCE: usize = 4;
 const COL_ITEM: usize = 5;
 const COL_PAYEE: usize = 6;
 const COL_VOUCHER: usize = 7;
+const COL_MONTH: usize = 8;
 
 const TEXT_CHARS_MAX: usize = 120;
 const CARRY_WORDS: [&str; 7] = ["期初", "结转", "承前页", "过次页", "上月余额", "上月结余", "建账时有的"];
@@ -42,9 +44,14 @@ struct ReadRow {
     balance: Option<Fen>,
 }
 
-/// A journal of one year often leaves the year out.
-fn read_day(reader: &mut CellReader<'_>, row: &Row, year: i16) -> Option<Day> {
+/// A journal of one year often leaves the year out. If it has a column for the month, it writes each month once.
+fn read_day(reader: &mut CellReader<'_>, row: &Row, year: i16, month: &str) -> Option<Day> {
     let text = reader.cell_text(row, COL_DAY);
+    let number = |text: &str| text.trim_end_matches(['月', '日']).parse::<i8>().ok();
+    if let Some(day) = number(month).zip(number(&text)).and_then(|(month, day)| Day::new(year, month, day)) {
+        return Some(day);
+    }
+
     let with_year = |sign: char| table::date(&format!("{year}{sign}{text}")).ok();
     let yearless = ['年', '-', '/', '.'].into_iter().filter(|_| table::date(&text).is_err()).find_map(with_year);
 
@@ -54,7 +61,7 @@ fn read_day(reader: &mut CellReader<'_>, row: &Row, year: i16) -> Option<Day> {
     }
 }
 
-fn read_row(reader: &mut CellReader<'_>, row: &Row, year: i16) -> ReadRow {
+fn read_row(reader: &mut CellReader<'_>, row: &Row, year: i16, month: &str) -> ReadRow {
     let [came, went] = [COL_IN, COL_OUT].map(|column| reader.read_money(row, column).unwrap_or_default().as_i64());
     let balance = reader.read_money(row, COL_BALANCE);
 
@@ -72,7 +79,16 @@ fn read_row(reader: &mut CellReader<'_>, row: &Row, year: i16) -> ReadRow {
 
     let item = reader.parse_enum::<CashCategory>(&item);
     let amount = Fen::new(came - went);
-    let line = read_day(reader, row, year).map(|day| ListedLine { day, amount, words, payee, voucher, item });
+    let is_reversal = came < 0 || went < 0;
+    let line = read_day(reader, row, year, month).map(|day| ListedLine {
+        day,
+        amount,
+        is_reversal,
+        words,
+        payee,
+        voucher,
+        item,
+    });
     ReadRow { number: row.number, line, balance }
 }
 
@@ -108,13 +124,22 @@ fn prove_balances(rows: &[ReadRow]) -> Result<Fen, RowError> {
 /// Unreadable cells, or the first row whose balance does not follow from the rows before it.
 pub fn read_journal(table: &Table, words: BilingualLabelLookup<'_>, year: i16) -> Result<Journal, Vec<RowError>> {
     let mut reader = CellReader::new(table, words)?;
-    let rows: Vec<ReadRow> = table.rows.iter().map(|row| read_row(&mut reader, row, year)).collect();
+    let mut rows = Vec::new();
+    let mut month = String::new();
+
+    for row in &table.rows {
+        if reader.is_filled(row, COL_MONTH) {
+            month = reader.cell_text(row, COL_MONTH);
+        }
+        rows.push(read_row(&mut reader, row, year, &month));
+    }
     let mut rows = reader.into_result(rows)?;
 
-    let opening = prove_balances(&rows).or_else(|fault| {
+    let days = || rows.iter().filter_map(|row| Some(row.line.as_ref()?.day));
+    if days().next() > days().next_back() {
         rows.reverse();
-        prove_balances(&rows).map_err(|_| vec![fault])
-    })?;
+    }
+    let opening = prove_balances(&rows).map_err(|fault| vec![fault])?;
     Ok(Journal { opening, lines: rows.into_iter().filter_map(|row| row.line).collect() })
 }
 
@@ -135,6 +160,8 @@ mod tests {
     fn layouts_of_one_journal_give_the_same_lines() {
         let layouts = [
             "日期,摘要,收入,支出,余额\n2026-04-02,租金,50,,150\n2026-04-09,电费,,20,130",
+            "月,日,摘要,收入,支出,余额\n4,2,租金,50,,150\n,9,电费,,20,130",
+            "2026年,,摘要,收入,支出,余额\n月,日,,,,\n4,2,租金,50,,150\n4,9,电费,,20,130",
             "日期,摘要,收入,支出,余额\n2026-04-09,电费,,20,130\n2026-04-02,租金,50,,150",
             "日期,摘要,收入,支出,余额\n2026-04-01,上月结转,100,,100\n4月2日,租金,50,,\n4/9,电费,-20,,130",
             "竹溪村银行存款日记账\n凭证日期,凭证号,摘要,借方,贷方,余额\n,,期初余额,,,100\n2026/4/2,记1,租金,50,,150\n\

@@ -74,12 +74,13 @@ pub fn set_county_signing(uow: &mut UnitOfWork<'_, '_>, way: SigningWay) -> Resu
     crate::people::county::record_settings_change(uow, county)
 }
 
-/// Whether no bill is unpaid, and no open month has a movement.
+/// Whether no bill is unpaid, no open month has a movement, and no month awaits its check.
 pub fn is_settled(tx: &mut Tx<'_>, book: &Cashbook) -> Result<bool> {
     let (is_busy,): (bool,) = tx.fetch_one(
         sql!(
             "SELECT EXISTS (SELECT 1 FROM movement WHERE county_id = $1 AND cashbook_id = $2 AND month >= $3)
                  OR EXISTS (SELECT 1 FROM bill WHERE county_id = $1 AND cashbook_id = $2 AND state IN ('signing', 'returned', 'approved'))
+                 OR EXISTS (SELECT 1 FROM month_end WHERE county_id = $1 AND cashbook_id = $2 AND state = 'closed')
              FROM cashbook WHERE county_id = $1 AND id = $2"
         ),
         args![book.id, book.first_open_month()],

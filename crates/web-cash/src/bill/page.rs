@@ -178,6 +178,12 @@ pub(super) async fn render_bill_page(
         })
         .await?;
     let barred = role.zip(signer).and_then(|(role, signer)| one.check_signer_may_sign(role, &signer).err());
+    // The handler types a witness's name, and must not be able to silence a signer by that.
+    let is_noted_witness = barred == Some(BillRefusal::Twice { role: SignerRole::Witness })
+        && one.witness.as_ref().is_some_and(|witness| witness.account.is_none());
+    let declines = role.filter(|_| barred.is_none() || is_noted_witness);
+    let barred = if is_noted_witness { Some(BillRefusal::NotedWitness) } else { barred };
+
     let role = role.filter(|_| barred.is_none());
     let lacking = one
         .check_approvable(&facing.review, facing.resolved)
@@ -237,9 +243,9 @@ pub(super) async fn render_bill_page(
             .filter(|note| staff && note.kind != BillHistoryEntryKind::Agreed)
             .map(|note| (labels::format_note_heading(&w, note, today), note.words.clone().unwrap_or_default()))
             .collect(),
-        sign: role.map(sign_route_and_button_key).map(|(step, key)| SignForm {
+        sign: declines.map(sign_route_and_button_key).map(|(step, key)| SignForm {
             step,
-            button: (lacking.is_none() && facing.stop.is_none()).then(|| w.t(key)),
+            button: (role.is_some() && lacking.is_none() && facing.stop.is_none()).then(|| w.t(key)),
         }),
         approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution && past_limit.is_none(),
         is_checked: one.checker.is_some(),

@@ -38,7 +38,8 @@ pub(super) fn routes() -> Vec<Route> {
             .no_public_text()
             .with_table_upload(),
         Route::post("/month-ends/{id}/totals", Action::OverseeCash, agency::confirm_totals).no_public_text(),
-        Route::post("/month-ends/{id}/ties", Action::KeepCash, agency::tie_lines).texts(Texts::public("words-#")),
+        Route::post("/month-ends/{id}/ties", Action::KeepCash, agency::tie_lines)
+            .texts(Texts::public("words-#").in_templates("cash/month_end/agency")),
         Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
             .with_page_caching(),
         Route::get("/month-ends/{id}/print", Action::ReadPublic, MenuEntry::Months, sheet::print_sheet)

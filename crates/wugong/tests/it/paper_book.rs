@@ -103,6 +103,22 @@ fn a_broken_limit_and_a_missing_gift_are_booked_and_go_to_the_township() {
 }
 
 #[test]
+fn the_checkers_are_warned_of_what_the_clerk_has_refiled_or_reworded() {
+    on_both(|town| {
+        let (_, month) = open_on_paper(town);
+        town.at("2026-05-04 9:00");
+        let rows = "4月20日,记1,招待餐费,,800,99200\n4月21日,记2,付柳村官借款,,500,98700\n\
+                    4月22日,记3,电费,,860,97840\n4月23日,记4,冲销电费,,-860,98700\n";
+        upload(&committee(town), &month, rows).is(303);
+        tie(town).set("item-1", "welfare").set("words-2", "抗旱抽水").send().is(303);
+
+        township(town).get(&month).says("记成了“公益和福利”").says("涉及村委会成员柳村官").says("改写为“抗旱抽水”");
+        fill_totals(town, "1300", "98700").send().is(303);
+        check(town).says("抗旱抽水（摘要由村里另写）").says("1,300元").hides("2,160");
+    });
+}
+
+#[test]
 fn another_books_list_is_not_confirmed_by_its_upload_and_an_idle_month_needs_none() {
     on_both(|town| {
         let (cash, month) = open_on_paper(town);
@@ -134,6 +150,7 @@ fn only_the_county_changes_a_books_way_and_only_from_the_next_month() {
 
         town.at("2026-05-04 9:00");
         assert!(takes_bills());
+        crate::bill::form(town, &committee(town), cash.id, "", "10").send().is(422).says("这个月的单据在代理中心签字");
         crate::month_end::closed(town, cash, true);
         assert!(!takes_bills());
     });

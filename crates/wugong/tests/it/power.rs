@@ -223,3 +223,16 @@ fn a_known_name_is_asked_about_and_nobody_supervises_her_own_committee() {
         take_task(&town.staff(StaffRole::County, town.root), "post_namesake").says("不是同一个人");
     });
 }
+
+#[test]
+fn a_supervisor_whom_the_handler_notes_as_witness_can_still_return_the_bill() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        let supervisor = supervision(town);
+        let bill = bill::sent(&bill::form(town, &committee(town), cash.id, "", "800").set("witness", "柳监委"));
+
+        let form = supervisor.get(&bill).says("经手人代记").says("请退回").form_ending("/check");
+        assert!(!form.has_plain_button());
+        form.set("reason", "我没有签过").press("step", "back").is(303);
+    });
+}

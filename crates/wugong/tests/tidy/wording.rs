@@ -18,6 +18,7 @@ const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
     ("cash/export/", "price document"),
     ("chat_list/", "list name said"),
     ("cash/month_end/till", "balance"),
+    ("cash/month_end/agency", "went closing"),
     ("cash/levy/household", "amount number task reason asked_by q"),
     ("cash/levy/own", "amount"),
     ("cash/sharing/import", "ground"),
@@ -72,6 +73,7 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("build/project/rows", "row.quantity", "line-1-quantity"),
     ("build/project/rows", "row.whose", "source-1-whose"),
     ("build/project/rows", "row.document", "source-1-document"),
+    ("cash/month_end/agency", "line.words_field", "words-1"),
     ("chat_list/list", "row.name.as_str()", "name"),
     ("chat_list/list", "row.said.as_str()", "said"),
     ("decide/kit/join", "one.field.as_str()", "said-1"),
@@ -147,7 +149,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       need.desk need.sorting need.pressing need.adoption objection.outcome overview panel.changes panel_file conversation_file point.outcome
       poll.chosen poll.lot practice_base.theme practice_base.links prior_step.body project.nature project.purpose
       promise.source promise.shelf responsibility.subject responsibility.role
-      bill.way bill.item bill.sign_order
+      bill.way bill.item bill.sign_order bill.refunds objection.decided_by
       levy.aim levy.changes levy.nature levy.proposer levy.rest_use due.opinion due.signed due.signer
       danger alert meeting.caller point.became
       cashbook cash_cell hold movement.item movement.cause movement.month till.digits
@@ -165,7 +167,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       bill_note bill.receipt bill.reference bill.voucher
       due.asked_by due_head receipt.task receipt.reason
       hand_over pile_photo second_count tick_sheet
-      movement.reference
+      movement.reference month_end.agency_lines
       removal resident roll_import roll_import_row session standing subscription follow_up survey_choice survey_remark survey_tally visit_note"),
     ("a removal makes it anew from the texts", "listing look_alike look_alike_word matter_piece poll_file search_text wait"),
     ("decisions cite the digest of its text; the form checks title and source before they become public", "overlay"),

@@ -6,7 +6,7 @@ use civic::build::doorstep::HouseholdWorksState;
 use civic::cash::agency_list::{AgencyList, Entry, EntryKind, Tie, rank_purse};
 use civic::cash::bill::{BillInvoiceDetails, BillRefusal, BillSubjectKind};
 use civic::cash::cashbook::Cashbook;
-use civic::cash::movement::{AccountFundPair, MovementCause, MovementCauseKind, MovementDraft, Voucher};
+use civic::cash::movement::{AccountFundPair, CategoryGroup, MovementCause, MovementCauseKind, MovementDraft, Voucher};
 use civic::cash::till::CashOrBankKind;
 use civic::cash::{CashRefusal, Month};
 use civic::id::{PurseId, TillId};
@@ -106,6 +106,7 @@ impl Copier<'_> {
     fn describe(&self, entry: &Entry) -> String {
         match &entry.kind {
             EntryKind::Line(line) if line.public_words.is_empty() => self.zh.enum_label(entry.item),
+            EntryKind::Line(line) if line.is_reworded() => self.zh.t1("agency-reworded", "words", &line.public_words),
             EntryKind::Line(line) => line.public_words.clone(),
             EntryKind::Sum => self.zh.t1("agency-sum", "item", self.zh.enum_label(entry.item)),
             EntryKind::Difference => self.zh.t("agency-difference"),
@@ -133,7 +134,7 @@ impl Copier<'_> {
         purses.sort_by_key(|(rank, _)| rank.unwrap_or(u8::MAX));
 
         for (cell, amount) in self.spread(uow.tx, entry, &purses)? {
-            if entry.kind == EntryKind::Difference {
+            if entry.kind == EntryKind::Difference || entry.item.category_group() != CategoryGroup::Spending {
                 self.book_movement(uow, entry, MovementDraft::new_outgoing(cell, amount, entry.item, cause))?;
             } else {
                 self.book_payment(uow, entry, (cell, amount), purses.contains(&(None, cell.purse)))?;

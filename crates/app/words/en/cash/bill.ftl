@@ -117,7 +117,7 @@ bill-whole-hint = Write one bill for each part, and give this sum on each.
 
 bill-waits-for = Waiting for a signature: { $role }
 bill-paid-unchecked = Paid; supervision has still to check it
-bill-on-paper = on the paper
+bill-on-paper = on the paper, as the handler noted
 bill-your-turn = your turn
 bill-not-yet = not yet
 bill-photo-n = Paper { $n } (photo)
@@ -332,3 +332,4 @@ bill-slips-how = Cut along the dashed lines first. Each person sees only her own
 bill-slip-sign = Signature: ______________ Date: __________
 bill-slip-object = Sign once you have the money. If it is wrong or missing, scan the code and tell the township.
 way-back-refund = While the refund is unpaid, open its bill, withdraw it, and write it anew.
+refusal-bill-noted-witness = The handler has noted you as the witness, so you cannot sign again. Return the bill if you did not sign its paper, or if it is wrong.

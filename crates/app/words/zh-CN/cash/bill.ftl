@@ -117,7 +117,7 @@ bill-whole-hint = 每一部分写一张单子，都填上这个总数。
 
 bill-waits-for = 等“{ $role }”签字
 bill-paid-unchecked = 付了，等监督委员会事后看
-bill-on-paper = 签在票上
+bill-on-paper = 签在票上（经手人代记）
 bill-your-turn = 等您
 bill-not-yet = 未签
 bill-photo-n = 票据{ $n }（照片）
@@ -332,3 +332,4 @@ bill-slips-how = 请先沿虚线剪开。每人只看自己的一张，不得张
 bill-slip-sign = 领款人签字：＿＿＿＿＿＿　日期：＿＿＿＿＿＿
 bill-slip-object = 领到钱再签字。数不对或没收到，可以扫码告诉乡镇。
 way-back-refund = 退款还没有付的，打开那张报账单，撤回以后重新写。
+refusal-bill-noted-witness = 经手人填的证明人是您，所以您不能再签这一栏。您没有在票上签过字，或者单子不对的，请退回。

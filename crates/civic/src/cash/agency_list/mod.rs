@@ -3,6 +3,7 @@
 //! It is booked once the township has confirmed it and the clerk has tied its lines to jobs.
 
 mod booking;
+mod presets;
 mod stored;
 #[cfg(test)]
 mod tests;
@@ -10,7 +11,6 @@ mod tests;
 pub use booking::{Entry, EntryKind, rank_purse};
 
 use super::Month;
-use super::bill::BILL_LINE_CHARS_MAX;
 use super::movement::{CashCategory, CategoryGroup};
 use crate::id::{DoorstepId, ProjectId};
 use crate::money::{Fen, sum_amounts};
@@ -34,6 +34,8 @@ pub struct AgencyLine {
     pub day: Day,
     /// Negative if the money went out.
     pub amount: Fen,
+    /// It takes back an earlier line, in red ink (红字冲销). So it lowers that line's total, and raises no other.
+    pub is_reversal: bool,
     /// The agency's own words. They may name a person, so only staff read them.
     pub words: String,
     pub payee: String,
@@ -98,63 +100,24 @@ impl CashCategory {
     }
 }
 
-/// Only presets the clerk's choice. Words that concern a person come first, so that a doubtful line stays private.
-const CATEGORY_WORDS: [(&str, CashCategory); 18] = [
-    ("筹资 一事一议", CashCategory::Levy),
-    ("捐", CashCategory::Gift),
-    ("奖补", CashCategory::Award),
-    ("分红 收益分配", CashCategory::Dividend),
-    ("误工", CashCategory::LostTime),
-    ("救助 慰问 低保 五保 困难 抚恤 助学 高龄 医疗 丧葬 福利", CashCategory::Welfare),
-    ("工资 报酬 补贴 津贴 工钱 劳务 奖金", CashCategory::Pay),
-    ("征地", CashCategory::LandCompensation),
-    ("利息 结息", CashCategory::Interest),
-    ("手续费", CashCategory::BankFee),
-    ("租 承包", CashCategory::Rent),
-    ("补助 拨款 拨入 转移支付", CashCategory::Subsidy),
-    ("电费 水费", CashCategory::Utilities),
-    ("接待 招待 餐", CashCategory::Receptions),
-    ("会议", CashCategory::Meetings),
-    ("办公 打印 电话 宽带 报刊 邮", CashCategory::Office),
-    ("维修 管护 保洁 清运", CashCategory::Upkeep),
-    ("工程 施工 硬化", CashCategory::Works),
-];
-
 /// A line as the agency's table has it.
 #[derive(Clone, Debug)]
 pub struct ListedLine {
     pub day: Day,
     pub amount: Fen,
+    pub is_reversal: bool,
     pub words: String,
     pub payee: String,
     pub voucher: String,
     pub item: Option<CashCategory>,
 }
 
-impl From<ListedLine> for AgencyLine {
-    fn from(listed: ListedLine) -> Self {
-        let ListedLine { day, amount, words, payee, voucher, item } = listed;
-        let stated = item.filter(|item| item.fits_amount(amount));
-
-        let mentions = |known: &str| known.split(' ').any(|word| words.contains(word));
-        let guessed = CATEGORY_WORDS.iter().find(|(known, item)| item.fits_amount(amount) && mentions(known));
-        let other = if amount.as_i64() > 0 { CashCategory::OtherIncome } else { CashCategory::OtherSpending };
-
-        Self {
-            is_item_stated: stated.is_some(),
-            item: stated.or(guessed.map(|(_, item)| *item)).unwrap_or(other),
-            public_words: words.chars().take(BILL_LINE_CHARS_MAX).collect(),
-            tie: None,
-            day,
-            amount,
-            words,
-            payee,
-            voucher,
-        }
-    }
-}
-
 impl AgencyLine {
+    /// Positive if the line counts in the income, and negative if in the spending.
+    pub const fn side(&self) -> Fen {
+        if self.is_reversal { Fen::new(-self.amount.as_i64()) } else { self.amount }
+    }
+
     /// A line that the agency filed vaguely can still be kept private.
     pub fn list_categories(&self) -> Vec<CashCategory> {
         let may_become = |item: &CashCategory| match self.item {
@@ -162,11 +125,11 @@ impl AgencyLine {
             CashCategory::OtherSpending => matches!(item, CashCategory::OtherSpending | CashCategory::Welfare),
             stated => *item == stated,
         };
-        CashCategory::ALL.iter().copied().filter(|item| item.fits_amount(self.amount) && may_become(item)).collect()
+        CashCategory::ALL.iter().copied().filter(|item| item.fits_amount(self.side()) && may_become(item)).collect()
     }
 
     pub const fn can_be_tied(&self) -> bool {
-        self.amount.as_i64() < 0 && !(self.is_item_stated && self.item.has_own_list())
+        self.amount.as_i64() < 0 && !self.is_reversal && !(self.is_item_stated && self.item.has_own_list())
     }
 }
 
@@ -193,11 +156,12 @@ impl AgencyList {
     }
 
     pub fn sum_came(&self) -> Fen {
-        sum_amounts(self.lines.iter().map(|line| line.amount.max(Fen::default())))
+        sum_amounts(self.lines.iter().filter(|line| line.side() > Fen::default()).map(|line| line.amount))
     }
 
     pub fn sum_went(&self) -> Fen {
-        sum_amounts(self.lines.iter().map(|line| Fen::new(-line.amount.as_i64()).max(Fen::default())))
+        let spending = self.lines.iter().filter(|line| line.side() < Fen::default());
+        sum_amounts(spending.map(|line| Fen::new(-line.amount.as_i64())))
     }
 
     pub fn closing(&self) -> Fen {

@@ -1,4 +1,4 @@
-//! The stored form of a list's lines: tab-separated fields on each line.
+//! The stored form of a list: one line of text for each of its lines.
 
 use super::{AgencyLine, AgencyList, Tie};
 use crate::cash::movement::CashCategory;
@@ -7,6 +7,9 @@ use crate::money::Fen;
 use crate::time::Day;
 use crate::token::StrEnum;
 use sha2::{Digest, Sha256};
+
+/// ASCII's unit separator, which no cell of a table keeps.
+const SEPARATOR: char = '\u{1f}';
 
 impl Tie {
     pub fn to_token(self) -> String {
@@ -28,9 +31,10 @@ impl Tie {
 }
 
 fn format_line(line: &AgencyLine) -> String {
-    let fields: [&str; 9] = [
+    let fields: [&str; 10] = [
         &line.day.to_string(),
         &line.amount.as_i64().to_string(),
+        if line.is_reversal { "red" } else { "black" },
         line.item.as_str(),
         if line.is_item_stated { "stated" } else { "chosen" },
         &line.tie.map(Tie::to_token).unwrap_or_default(),
@@ -39,16 +43,17 @@ fn format_line(line: &AgencyLine) -> String {
         &line.words,
         &line.public_words,
     ];
-    fields.map(|field| field.replace(['\t', '\n', '\r'], " ")).join("\t")
+    fields.map(|field| field.replace([SEPARATOR, '\n', '\r'], " ")).join(&SEPARATOR.to_string())
 }
 
 fn parse_line(text: &str) -> Option<AgencyLine> {
-    let fields: Vec<&str> = text.split('\t').collect();
-    let [day, amount, item, source, tie, voucher, payee, words, public_words] = fields.try_into().ok()?;
+    let fields: Vec<&str> = text.split(SEPARATOR).collect();
+    let [day, amount, ink, item, source, tie, voucher, payee, words, public_words] = fields.try_into().ok()?;
 
     Some(AgencyLine {
         day: Day::parse(day)?,
         amount: Fen::new(amount.parse().ok()?),
+        is_reversal: ink == "red",
         item: CashCategory::parse(item)?,
         is_item_stated: source == "stated",
         tie: Tie::parse(tie),

@@ -14,6 +14,7 @@ fn listed(day: Day, fen: i64, words: &str, item: Option<CashCategory>) -> Listed
     ListedLine {
         day,
         amount: Fen::new(fen),
+        is_reversal: false,
         words: words.to_owned(),
         payee: String::new(),
         voucher: String::new(),
@@ -77,6 +78,41 @@ fn a_levy_that_was_banked_in_one_sum_makes_no_difference() {
     let own = [300, 600].map(|fen| booked(CashCategory::Levy, fen));
 
     assert_eq!(list.unwrap().plan_entries(Month::from_day(april(1)), Fen::new(0), &own), []);
+}
+
+#[test]
+fn no_preset_shows_words_whose_subject_is_unknown_or_a_person() {
+    let preset = |fen, words| AgencyLine::from(listed(april(9), fen, words, None)).public_words;
+
+    for words in ["看望周德发（肺癌）", "付熊三爹扫路钱", "周德发的钱", "给周德发住院费"] {
+        assert_eq!(preset(-100, words), "", "{words}");
+    }
+    assert_eq!(
+        [preset(-100, "付周德发维修费"), preset(-100, "村部电费"), preset(100, "收杜小毛租金")],
+        ["维修费", "村部电费", "租金"]
+    );
+}
+
+#[test]
+fn a_line_that_was_hidden_or_given_other_words_is_marked() {
+    let dinner = AgencyLine::from(listed(april(9), -100, "招待镇干部餐费", None));
+    let worded = |words: &str| AgencyLine { public_words: words.to_owned(), ..dinner.clone() };
+
+    assert!(!dinner.is_refiled() && !worded("招待餐费").is_reworded());
+    assert!(worded("抗旱电费").is_reworded());
+    assert!(AgencyLine { item: CashCategory::Welfare, ..dinner }.is_refiled());
+}
+
+#[test]
+fn red_ink_lowers_its_own_total() {
+    let red = ListedLine { is_reversal: true, ..listed(april(9), 860, "冲销电费", None) };
+    let journal = vec![listed(april(8), -860, "电费", None), red, listed(april(9), -680, "电费", None)];
+    let list = AgencyList::cut_from_journal(Fen::new(1000), journal, april(1)).unwrap();
+
+    assert_eq!(
+        (list.sum_came(), list.sum_went(), list.lines[1].item),
+        (Fen::new(0), Fen::new(680), CashCategory::Utilities)
+    );
 }
 
 #[test]

@@ -264,6 +264,7 @@ refusals! {
         Changed => Conflict("refusal-bill-changed"),
         /// The signer has signed in another role.
         Twice { role: SignerRole } => Forbidden("refusal-bill-twice").values(role),
+        NotedWitness => Forbidden("refusal-bill-noted-witness"),
         /// The payee is the signer, or a member of the signer's household.
         Own => Forbidden("refusal-bill-own"),
         /// The witness who signed the invoice is also the handler or the payee.

@@ -263,8 +263,15 @@ fn cash_ends_at_the_limit_and_nobody_pays_more_than_was_approved() {
 }
 
 #[test]
-fn on_the_short_way_supervision_checks_between_the_payment_and_the_agency() {
-    let paid = pay(&steps(Bill { way: ApprovalPath::Short, ..bill(1, "800") }, 2), "800", false).unwrap();
+fn on_the_short_way_supervision_checks_before_the_payment_or_else_before_the_agency() {
+    let unchecked = steps(Bill { way: ApprovalPath::Short, ..bill(1, "800") }, 2);
+    for state in [BillState::Signing, BillState::Approved] {
+        let refusal = BillRefusal::State { state: BillState::Signing };
+        assert_eq!(pay(&Bill { state, ..unchecked.clone() }, "800", false), Err(vec![refusal]));
+    }
+
+    // Earlier releases paid first.
+    let paid = Bill { checker: None, ..pay(&next(&unchecked).unwrap(), "800", false).unwrap() };
     assert_eq!(paid.waits(&())[0].kind, PendingTaskKind::BillCheck);
     assert_eq!(paid.submit_to_accounting_agency(1, today()), Err(BillRefusal::Unchecked { number: 1 }));
     let bounced = Bill { bundle: Some(1), ..paid.clone() }.reverse_payment("退票", by()).unwrap();

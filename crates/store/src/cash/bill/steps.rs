@@ -104,7 +104,7 @@ pub fn insert_new_bill(
     form: &BillForm,
     papers: &[FileId],
 ) -> BillStepResult<Bill> {
-    allowed!(uow.get(book)?.check_takes_typed_bills(uow.today));
+    allowed!(uow.get(book)?.check_takes_bill_of(form.day.unwrap_or(uow.today), uow.today));
 
     let (ground, papers) = (load_new_bill_context(uow.tx, book, about)?, merge_attachments(uow.tx, &[], papers)?);
     let last = get_last_number(uow.tx, book)?;

@@ -9,7 +9,7 @@ use super::{MonthEndData, load_authorised_month, month_end_href};
 use accounting::month_end::MonthEnd;
 use app::cash::month_end::agency::{TieChoice, save_list};
 use app::cash::names::month_name;
-use app::{Error, Lang, Locale, OrRefuse, Result};
+use app::{Lang, Locale, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::agency_list::{AgencyLine, AgencyList, Tie};
@@ -27,10 +27,8 @@ use web::parts::import_upload::{ImportPageConfig, parse_upload};
 use web::{FormState, RequestContext, idempotent_write, read_table_upload, redirect_see_other};
 
 impl<T> MonthEndData<T> {
-    /// Somebody who also keeps the book is no second party for it.
     fn is_read_by_office(&self, ctx: &RequestContext) -> bool {
-        let path = self.loaded.place_and_ancestor_ids();
-        ctx.is_allowed(Action::OverseeCash, &path) && !ctx.is_allowed(Action::KeepCash, &path)
+        ctx.is_allowed(Action::OverseeCash, &self.loaded.place_and_ancestor_ids())
     }
 
     fn build_upload_pages(&self, w: &Locale) -> ImportPageConfig<'_> {
@@ -104,9 +102,6 @@ async fn change_list(
 
 pub(super) async fn confirm_totals(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (found, role) = load_workings(&ctx, &id).await?;
-    if !found.is_read_by_office(&ctx) {
-        return Err(Error::Forbidden);
-    }
 
     let [went, closing] = ["went", "closing"].map(|name| Fen::parse_yuan(form.value(name)));
     let confirm = move |list: AgencyList, today| Ok(list.confirm(went, closing, today)?);

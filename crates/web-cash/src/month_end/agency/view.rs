@@ -8,15 +8,21 @@ use civic::cash::agency_list::{AgencyLine, AgencyList, EntryKind, Tie};
 use civic::cash::cashbook::Cashbook;
 use civic::cash::movement::{CashCategory, Movement};
 use civic::money::Fen;
+use civic::people::standing::StaffRole;
 use civic::token::StrEnum;
 use store::cash::month_end;
+use store::people::{place, standing};
 use web::{FormState, RequestContext};
+
+const POSTS_MAX: u32 = 200;
 
 pub(in crate::month_end) struct AgencyData {
     opening: Fen,
     /// What the book has of the month by its own lists. Empty once the list is booked.
     booked: Vec<Movement>,
     pub(super) choices: Vec<TieChoice>,
+    /// The names of those who sat on the committee in that month, or have since.
+    members: Vec<String>,
 }
 
 impl AgencyData {
@@ -26,7 +32,13 @@ impl AgencyData {
         let w = ctx.locale();
 
         ctx.read_transaction(move |tx| {
+            let village = place::get_answering(tx, book.village)?;
+            let holders = standing::list_with_holders(tx, village, end.month.first_day(), POSTS_MAX)?.into_iter();
+            let members =
+                holders.filter(|held| held.standing.role == StaffRole::Committee).filter_map(|held| held.name);
+
             Ok(Self {
+                members: members.collect(),
                 opening: month_end::load_opening(tx, &end)?,
                 booked: if end.closing.is_none() { month_end::list_movements(tx, &end)? } else { Vec::new() },
                 choices: if end.agency.is_some() { list_tie_choices(tx, &book, &w)? } else { Vec::new() },
@@ -82,11 +94,16 @@ fn build_line_view(
         _ if is_known => w.t("agency-line-known"),
         item if item.is_public_as_sum() => w.t("agency-line-summed"),
         _ if line.public_words == line.words => String::new(),
+        _ if line.public_words.is_empty() => w.t("agency-line-wordless"),
         _ => w.t1("agency-line-reworded", "words", &line.public_words),
     };
 
     let items = line.list_categories();
-    let key = if line.amount > Fen::default() { "cash-amount-in" } else { "cash-amount-out" };
+    let key = match line.amount > Fen::default() {
+        _ if line.is_reversal => "cash-amount-reversed",
+        true => "cash-amount-in",
+        false => "cash-amount-out",
+    };
     LineView {
         title: w.join_list(&[&w.format_day(&line.day, &ctx.today), &line.words, &line.payee]),
         amount: w.t1(key, "money", w.format_money(&Fen::new(line.amount.as_i64().abs()))),
@@ -98,6 +115,23 @@ fn build_line_view(
         tie_field: format!("tie-{n}"),
         words_field: format!("words-{n}"),
     }
+}
+
+/// What the township and supervision must not overlook among the lines.
+fn describe_doubtful_lines(list: &AgencyList, members: &[String], w: &Locale) -> Vec<String> {
+    let describe = |line: &AgencyLine| {
+        let member = members.iter().find(|name| line.words.contains(*name) || line.payee.contains(*name));
+        let doubts = [
+            member.map(|name| w.t1("agency-doubt-member", "name", name)),
+            line.is_refiled().then(|| w.t1("agency-doubt-refiled", "item", w.enum_label(line.item))),
+            line.is_reworded().then(|| w.t1("agency-doubt-reworded", "words", &line.public_words)),
+        ];
+
+        let doubts = w.join_list(&doubts.iter().flatten().map(String::as_str).collect::<Vec<_>>());
+        let money = w.format_money(&Fen::new(line.amount.as_i64().abs()));
+        (!doubts.is_empty()).then(|| w.t3("agency-doubt", "words", &line.words, "money", money, "doubts", doubts))
+    };
+    list.lines.iter().filter_map(describe).collect()
 }
 
 fn describe_differences(end: &MonthEnd, list: &AgencyList, data: &AgencyData, w: &Locale) -> Vec<String> {
@@ -132,6 +166,9 @@ impl AgencyView {
             let tie = if list.tied_on.is_some() { line.tie } else { guess_tie(line, &data.choices) };
             // A private line's words are never offered for the public.
             let words = if line.item.is_public_as_sum() { "" } else { &line.public_words };
+
+            let job = data.choices.iter().find(|choice| Some(choice.tie) == tie && line.words.contains(&choice.clue));
+            let words = job.filter(|_| words.is_empty() && list.tied_on.is_none()).map_or(words, |job| &job.clue);
             [
                 (view.item_field.clone(), line.item.as_str().to_owned()),
                 (view.tie_field.clone(), tie.map(Tie::to_token).unwrap_or_default()),
@@ -158,7 +195,13 @@ impl AgencyView {
                 confirmed.unwrap_or_else(|| w.t("agency-unconfirmed")),
                 w.t(if list.tied_on.is_some() { "agency-tied" } else { "agency-untied" }),
             ],
-            warnings: if end.agency.is_some() { describe_differences(end, &list, data, &w) } else { Vec::new() },
+            warnings: match &end.agency {
+                Some(list) => {
+                    [describe_differences(end, list, data, &w), describe_doubtful_lines(list, &data.members, &w)]
+                        .concat()
+                }
+                None => Vec::new(),
+            },
             ties: [(String::new(), w.t("agency-tie-none"))].into_iter().chain(choices).collect(),
             can_upload: (is_office || found.can_edit(ctx))
                 && end.check_may_upload(&found.loaded.book, is_office, ctx.today).is_ok(),
