@@ -179,7 +179,7 @@ pub fn at_every_step(town: &Town) -> Vec<Page> {
 }
 
 /// A member of staff with a name.
-fn named(town: &Town, post: StaffRole, name: &'static str) -> Visitor {
+pub fn named(town: &Town, post: StaffRole, name: &'static str) -> Visitor {
     let id = town.staff_account(post, town.village);
     town.deed(move |deed| {
         let account = civic::people::account::Account { name: Some(name.to_owned()), ..deed.get(id)? };

@@ -6,8 +6,10 @@ use crate::page::Visitor;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
 use crate::wind_up::{Works, list_tasks, take_task};
-use crate::{doorstep, promise};
+use crate::{doorstep, promise, survey};
+use civic::people::resident::Resident;
 use civic::people::standing::StaffRole;
+use civic::record::AuditVerb;
 
 fn township(town: &Town) -> Visitor {
     town.staff(StaffRole::Township, town.township)
@@ -220,7 +222,11 @@ fn a_known_name_is_asked_about_and_nobody_supervises_her_own_committee() {
         let asked = form.send().is(422).says("是不是同一个人").form("/standings");
         asked.clone().set("same_person", "yes").send().is(422).says("不能兼任");
         assert!(asked.set("same_person", "no").send().status.as_u16() < 400);
-        take_task(&town.staff(StaffRole::County, town.root), "post_namesake").says("不是同一个人");
+
+        let county = town.staff(StaffRole::County, town.root);
+        take_task(&county, "post_namesake").says("不是同一个人");
+        let above = county.get("/standings?at=429990101000").ok().form("/standings").set("name", "孔正华");
+        above.set("post", "township").set("document", "任职通知").send().is(422).says("是不是同一个人");
     });
 }
 
@@ -234,5 +240,133 @@ fn a_supervisor_whom_the_handler_notes_as_witness_can_still_return_the_bill() {
         let form = supervisor.get(&bill).says("经手人代记").says("请退回").form_ending("/check");
         assert!(!form.has_plain_button());
         form.set("reason", "我没有签过").press("step", "back").is(303);
+    });
+}
+
+#[test]
+fn a_consent_that_the_approver_types_for_supervision_counts_for_nothing() {
+    on_both(|town| {
+        let cash = cash::opened(town, "20000");
+        town.activate("qunfeng-2024", 1, town.village, "2026-01-01");
+        let clerk = committee(town);
+        let bill = bill::written(town, cash, "", "石矶砂石场", "6000");
+
+        let form = step(&clerk, &bill, "agreed");
+        assert!(!form.values("body").contains(&"supervision"));
+        form.forge("body", "supervision").set("minutes", "记录本第12页").send().is(303);
+
+        clerk.get(&bill).says("监督委员会还没").offers_no("/pay");
+        supervision(town).get(&bill).form_ending("/check").set("reason", "不同意").press("step", "back").is(303);
+        clerk.get(&bill).offers_no("/approve").offers_no("/pay");
+    });
+}
+
+#[test]
+fn a_job_that_is_dropped_after_its_payment_goes_to_the_township() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        crate::procedure::adopt(town, &[("doorstep", "3000")]);
+        let clerk = committee(town);
+        let talk = doorstep::held(&clerk);
+        doorstep::agree(&clerk, &talk);
+
+        let opening = doorstep::opening(&clerk, &talk, "补台阶", "3000");
+        let job = bill::sent(&opening.upload("before", "a.jpg", "image/jpeg", &bill::photo(town)));
+        bill::paid(town, cash.id, &format!("job={}", &job["/doorstep/".len()..]), bill::own(town, cash), "3000");
+
+        let form = clerk.get(&job).form_ending("/drop");
+        let reason = form.typed()[0].to_owned();
+        form.set(&reason, "不办了").send().is(303);
+        take_task(&township(town), "bill_doubt").says("钱付了，事情没办下去");
+    });
+}
+
+#[test]
+fn a_new_name_on_the_roll_takes_no_bill_back_from_the_township() {
+    on_both(|town| {
+        let cash = cash::opened(town, "5000");
+        let home = town.household(town.hamlet, "南巷9号");
+        town.villager(town.hamlet, home, "孔正华");
+        let wife = town.villager(town.hamlet, home, "孟春霞");
+        let chair = bill::named(town, StaffRole::Committee, "孔正华");
+
+        let form = bill::form(town, &committee(town), cash.id, "", "600").set("witness", "任师傅");
+        let bill = bill::sent(&form.set("payee", "").set("person", "孟春霞"));
+        step(&supervision(town), &bill, "check").send().is(303);
+        step(&chair, &bill, "approve").press("step", "refer").is(303);
+
+        town.deed(move |deed| {
+            let renamed = Resident { name: "孟春夏".to_owned(), ..deed.get(wife)? };
+            deed.update(&renamed, AuditVerb::Change).map(drop)
+        });
+        step(&chair, &bill, "approve").send().is(422).says("村里不能再批");
+        take_task(&township(town), "bill_approve");
+    });
+}
+
+#[test]
+fn answers_by_card_to_the_committees_own_survey_count_as_its_entries() {
+    on_both(|town| {
+        let clerk = committee(town);
+        let people: Vec<_> = (1..=11)
+            .map(|n| {
+                town.villager(town.hamlet, town.household(town.hamlet, &format!("南巷{n}号")), &format!("柳春{n}"))
+            })
+            .collect();
+        let path = survey::made(town, &clerk, &town.public_matter(town.hamlet, "修沟"));
+
+        for resident in people {
+            survey::answer(&crate::harm_do::sign_in_by_card(town, &town.card(resident)), &path, [5; 4]).is(303);
+        }
+
+        town.at("2026-04-23 9:00");
+        let result = clerk.get(&format!("{path}/keep")).form_ending("/close").send().follow();
+        result.says("其中11份由村委会代录");
+        take_task(&supervision(town), "survey_check");
+    });
+}
+
+#[test]
+fn small_works_outside_projects_add_up_whoever_is_paid() {
+    on_both(|town| {
+        let cash = cash::opened(town, "20000");
+        town.activate("demo-thresholds-low", 1, town.village, "2026-01-01");
+        let township = township(town);
+        let approve = |n: u8| {
+            let form = bill::form(town, &committee(town), cash.id, "", "900").set("item", "works");
+            let form = form.set("payee", &format!("第{n}砂石场")).set("purpose", &format!("第{n}段路基"));
+            let bill = bill::sent(&form.set("witness", "任师傅"));
+
+            step(&supervision(town), &bill, "check").send().is(303);
+            step(&committee(town), &bill, "approve").send()
+        };
+
+        for n in 1..=5 {
+            approve(n).is(303);
+        }
+        approve(6).is(422).says("一共5,400元");
+        take_task(&township, "bill_approve");
+    });
+}
+
+#[test]
+fn a_monthly_wage_sheet_is_no_split_purchase() {
+    on_both(|town| {
+        let cash = cash::opened(town, "90000");
+        town.activate("qunfeng-2024", 1, town.village, "2026-01-01");
+        let write = |day: &str| {
+            town.at(&format!("{day} 9:00"));
+            let form = bill::form(town, &committee(town), cash.id, "", "17000").set("item", "pay").set("payee", "");
+            bill::sent(&form.set("payees", "葛长山 9000\n葛小军 8000").set("witness", "任师傅"))
+        };
+
+        for day in ["2026-04-25", "2026-05-25", "2026-06-25"] {
+            let wages = write(day);
+            bill::sign(town, &wages);
+            committee(town).get(&wages).says("按17,000元算").form_ending("/pay");
+        }
+
+        let twice = write("2026-06-26");
+        committee(town).get(&twice).says("按34,000元算");
     });
 }
