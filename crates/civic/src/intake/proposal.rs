@@ -97,7 +97,7 @@ crate::steps! {
         if proposal.state != StatementState::Declined || proposal.desk != GovernmentLevel::Township => NoAppeal,
         if proposal.words.is_empty() => NoAppeal;
     Support(SayWeToo): if !proposal.is_shown() || proposal.checked.is_some() || today > proposal.last_support_day() => Closed;
-    CheckNames(StepIn): if !proposal.awaits_name_check() => Reviewed;
+    CheckNames(HandleComplaints): if !proposal.awaits_name_check() => Reviewed;
 }
 
 /// A text about staff goes without a name, and only after its author was offered the township instead.

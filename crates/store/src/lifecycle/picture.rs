@@ -48,15 +48,15 @@ pub fn find_matter_with_picture(tx: &mut Tx<'_>, within: PlaceListScope) -> Resu
         PlaceListScope::County => tx.fetch_optional(sql!(Matter,
             "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), &[]),
+                 AND m.number IS NOT NULL ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), &[]),
         PlaceListScope::Township(id) => tx.fetch_optional(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
                  JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 AND m.township_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
+                 AND m.number IS NOT NULL AND m.township_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
         PlaceListScope::Village(id) | PlaceListScope::Near(_, id) => tx.fetch_optional(sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m
                  JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND COALESCE(m.before_photo_id, m.after_photo_id) IS NOT NULL AND m.merged_into IS NULL
-                 AND m.village_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
+                 AND m.number IS NOT NULL AND m.village_id = $2 ORDER BY m.moved_at DESC, m.id DESC LIMIT 1"), args![id]),
     }
 }
 
