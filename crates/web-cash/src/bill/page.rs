@@ -80,6 +80,7 @@ struct BillPage {
     /// Select options for the paying account; empty unless the current user can pay.
     tills: Vec<(String, String)>,
     cash_limit: String,
+    pay_amount_hint: String,
     /// The other steps that the current user can take.
     steps: Vec<BillStep>,
     hand: String,
@@ -283,6 +284,7 @@ pub(super) async fn render_bill_page(
             })
             .collect(),
         tills: tills.iter().map(|till| (till.id.to_string(), account_display_name(&w, till))).collect(),
+        pay_amount_hint: if one.is_refund() { String::new() } else { w.t("bill-pay-amount-hint") },
         cash_limit: facing
             .spending
             .transfer_from

@@ -276,7 +276,7 @@ levy-own-how-is = { $labourers ->
     }
 levy-own-paid = Given
 levy-own-open = Still open
-levy-own-back = Comes back
+levy-own-back = Paid back, as the committee has noted
 levy-own-exemption = Your own exemption: { $code }
 levy-own-signature = My household's signature
 levy-own-private = Only your household and the committee see what you owe and have paid. The supervision committee sees receipts.

@@ -276,7 +276,7 @@ levy-own-how-is = { $labourers ->
     }
 levy-own-paid = 已出
 levy-own-open = 还差
-levy-own-back = 已退还
+levy-own-back = 村委会登记已退还
 levy-own-exemption = 您本人的减免：{ $code }
 levy-own-signature = 我家的签字
 levy-own-private = 您家该出多少、交了多少，只有您家和村委会看得到，监委会只看收据。
