@@ -92,6 +92,7 @@ fn a_broken_limit_and_a_missing_gift_are_booked_and_go_to_the_township() {
         tie(town).send().is(303);
 
         assert_eq!(works.cash.balances(town).total(), yuan("140100"));
+        town.staff(StaffRole::Supervision, town.village).get(&month).says("超限或缺手续，已交乡镇核查");
         check(town).says("村部围墙施工（超限");
         take_task(&township(town), "month_gap").says("差了200元");
 
@@ -108,13 +109,14 @@ fn the_checkers_are_warned_of_what_the_clerk_has_refiled_or_reworded() {
         let (_, month) = open_on_paper(town);
         town.at("2026-05-04 9:00");
         let rows = "4月20日,记1,招待餐费,,800,99200\n4月21日,记2,付柳村官借款,,500,98700\n\
-                    4月22日,记3,电费,,860,97840\n4月23日,记4,冲销电费,,-860,98700\n";
+                    4月22日,记3,电费,,860,97840\n4月23日,记4,冲销电费,,-860,98700\n4月24日,记5,付劳务费,,45000,53700\n";
         upload(&committee(town), &month, rows).is(303);
         tie(town).set("item-1", "welfare").set("words-2", "抗旱抽水").send().is(303);
 
         township(town).get(&month).says("记成了“公益和福利”").says("涉及村委会成员柳村官").says("改写为“抗旱抽水”");
-        fill_totals(town, "1300", "98700").send().is(303);
-        check(town).says("抗旱抽水（摘要由村里另写）").says("1,300元").hides("2,160");
+        township(town).get(&month).says("“付劳务费”45,000元：数目较大");
+        fill_totals(town, "46300", "53700").send().is(303);
+        check(town).says("抗旱抽水（摘要由村里另写）").says("46,300元").hides("47,160");
     });
 }
 

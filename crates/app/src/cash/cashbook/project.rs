@@ -3,6 +3,7 @@
 use crate::Locale;
 use crate::cash::names::cashbook_href;
 use civic::build::project::Project;
+use civic::cash::cashbook::SigningWay;
 use civic::cash::movement::CategoryGroup;
 use civic::id::{CashbookId, ProjectId};
 use civic::money::Fen;
@@ -20,6 +21,8 @@ pub struct ProjectFinances {
     pub left: Fen,
     /// The date of the project's last cash book entry.
     pub moved_on: Option<Day>,
+    /// Whether the book's oldest open month is signed on paper, so that no bill is typed.
+    pub is_on_paper: bool,
 }
 
 impl ProjectFinances {
@@ -37,16 +40,20 @@ impl ProjectFinances {
     /// States the available, spent and remaining money in one sentence.
     pub fn summary_sentence(&self, w: &Locale) -> String {
         let [came, spent, left] = [self.total_available(), self.spent, self.left].map(|sum| w.format_money(&sum));
-        w.t3("cash-project-say", "came", came, "spent", spent, "left", left)
+        let totals = w.t3("cash-project-say", "came", came, "spent", spent, "left", left);
+
+        if self.is_on_paper { w.join_list(&[&totals, &w.t("cash-on-paper")]) } else { totals }
     }
 }
 
 /// The money of a project; `None` if it is in no cash book.
 pub fn load_project_finances(tx: &mut Tx<'_>, project: &Project) -> store::Result<Option<ProjectFinances>> {
-    let Some(book) = cashbook::find_serving(tx, project)?.map(|book| book.id) else { return Ok(None) };
-    let (left, moved_on) = balance::load_by_project(tx, book, project.id)?;
+    let Some(book) = cashbook::find_serving(tx, project)? else { return Ok(None) };
+    let (left, moved_on) = balance::load_by_project(tx, book.id, project.id)?;
+
     Ok(Some(ProjectFinances {
-        book,
+        book: book.id,
+        is_on_paper: book.signing_in(book.first_open_month()) == SigningWay::Paper,
         project: project.id,
         spent: sums::sum_by_project(tx, project.id)?.category_group_total(CategoryGroup::Spending),
         left,

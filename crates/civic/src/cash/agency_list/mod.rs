@@ -20,6 +20,9 @@ use crate::token::StrEnum;
 
 pub const LINES_MAX: usize = 300;
 
+/// This program's proposal. No law sets it.
+const LARGE_PRIVATE_PAYMENT: Fen = Fen::new(500_000);
+
 /// What a line paid for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tie {
@@ -126,6 +129,12 @@ impl AgencyLine {
             stated => *item == stated,
         };
         CashCategory::ALL.iter().copied().filter(|item| item.fits_amount(self.side()) && may_become(item)).collect()
+    }
+
+    /// No resident can question a line that is public only inside a sum, so its checkers must.
+    pub const fn is_large_and_private(&self) -> bool {
+        let is_private = self.item.is_public_as_sum() && !self.item.has_own_list();
+        is_private && -self.side().as_i64() >= LARGE_PRIVATE_PAYMENT.as_i64()
     }
 
     pub const fn can_be_tied(&self) -> bool {

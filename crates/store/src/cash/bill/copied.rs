@@ -2,8 +2,10 @@
 
 use super::steps::{BillStepResult, allowed, get_last_number};
 use super::{BillChargeTarget, load_new_bill_context, load_requirements};
-use crate::{Error, Result, UnitOfWork, cash};
+use crate::{Error, Result, Tx, UnitOfWork, args, cash, sql};
+use civic::cash::Month;
 use civic::cash::bill::{Bill, BillInvoiceDetails, BillPayment, BillRefusal};
+use civic::cash::cashbook::Cashbook;
 use civic::cash::movement::{AccountFundPair, MovementCause, MovementCauseKind, MovementDraft, Voucher};
 use civic::id::{CashbookId, TillId};
 use civic::people::standing::StaffRole;
@@ -64,4 +66,16 @@ pub fn book_copied_bill(uow: &mut UnitOfWork<'_, '_>, bill: Bill, payment: Copie
     // The last payment completes a small project's final account.
     uow.stale_stages.extend(bill.matter.filter(|_| bill.project.is_some()));
     Ok(Ok(()))
+}
+
+pub fn list_breaches_in_month(tx: &mut Tx<'_>, book: &Cashbook, month: Month) -> Result<Vec<Bill>> {
+    tx.fetch_whole(
+        sql!(
+            Bill,
+            "SELECT {} FROM bill WHERE county_id = $1 AND place_id = $2 AND approved_on BETWEEN $3 AND $4
+             AND cashbook_id = $5 AND EXISTS (SELECT 1 FROM bill_note n
+                 WHERE n.county_id = $1 AND n.bill_id = bill.id AND n.kind = 'over_limit') LIMIT 10000"
+        ),
+        args![book.village, month.first_day(), month.last_day(), book.id],
+    )
 }

@@ -10,7 +10,7 @@ mod steps;
 mod subject;
 mod tell;
 
-pub use copied::{CopiedPayment, book_copied_bill, draft_copied_bill};
+pub use copied::{CopiedPayment, book_copied_bill, draft_copied_bill, list_breaches_in_month};
 pub use ground::{
     BillChargeTarget, BillReviewRequirements, judge_cover, list_citable_resolutions, load_bill_form_choices,
     load_new_bill_context, load_requirements, load_signer,

@@ -5,6 +5,7 @@ use accounting::month_end::MonthEnd;
 use app::cash::month_end::agency::{TieChoice, list_tie_choices};
 use app::{Locale, Result};
 use civic::cash::agency_list::{AgencyLine, AgencyList, EntryKind, Tie};
+use civic::cash::bill::Bill;
 use civic::cash::cashbook::Cashbook;
 use civic::cash::movement::{CashCategory, Movement};
 use civic::money::Fen;
@@ -23,6 +24,8 @@ pub(in crate::month_end) struct AgencyData {
     pub(super) choices: Vec<TieChoice>,
     /// The names of those who sat on the committee in that month, or have since.
     members: Vec<String>,
+    /// The month's payments that broke a spending limit.
+    breaches: Vec<Bill>,
 }
 
 impl AgencyData {
@@ -39,6 +42,7 @@ impl AgencyData {
 
             Ok(Self {
                 members: members.collect(),
+                breaches: store::cash::bill::list_breaches_in_month(tx, &book, end.month)?,
                 opening: month_end::load_opening(tx, &end)?,
                 booked: if end.closing.is_none() { month_end::list_movements(tx, &end)? } else { Vec::new() },
                 choices: if end.agency.is_some() { list_tie_choices(tx, &book, &w)? } else { Vec::new() },
@@ -123,6 +127,7 @@ fn describe_doubtful_lines(list: &AgencyList, members: &[String], w: &Locale) ->
         let member = members.iter().find(|name| line.words.contains(*name) || line.payee.contains(*name));
         let doubts = [
             member.map(|name| w.t1("agency-doubt-member", "name", name)),
+            line.is_large_and_private().then(|| w.t("agency-doubt-hidden")),
             line.is_refiled().then(|| w.t1("agency-doubt-refiled", "item", w.enum_label(line.item))),
             line.is_reworded().then(|| w.t1("agency-doubt-reworded", "words", &line.public_words)),
         ];
@@ -132,6 +137,11 @@ fn describe_doubtful_lines(list: &AgencyList, members: &[String], w: &Locale) ->
         (!doubts.is_empty()).then(|| w.t3("agency-doubt", "words", &line.words, "money", money, "doubts", doubts))
     };
     list.lines.iter().filter_map(describe).collect()
+}
+
+fn describe_breach(bill: &Bill, w: &Locale) -> String {
+    let money = w.format_money(&bill.says.amount);
+    w.t3("agency-doubt", "words", &bill.says.purpose, "money", money, "doubts", w.t("agency-doubt-over-limit"))
 }
 
 fn describe_differences(end: &MonthEnd, list: &AgencyList, data: &AgencyData, w: &Locale) -> Vec<String> {
@@ -196,10 +206,12 @@ impl AgencyView {
                 w.t(if list.tied_on.is_some() { "agency-tied" } else { "agency-untied" }),
             ],
             warnings: match &end.agency {
-                Some(list) => {
-                    [describe_differences(end, list, data, &w), describe_doubtful_lines(list, &data.members, &w)]
-                        .concat()
-                }
+                Some(list) => [
+                    describe_differences(end, list, data, &w),
+                    data.breaches.iter().map(|bill| describe_breach(bill, &w)).collect(),
+                    describe_doubtful_lines(list, &data.members, &w),
+                ]
+                .concat(),
                 None => Vec::new(),
             },
             ties: [(String::new(), w.t("agency-tie-none"))].into_iter().chain(choices).collect(),

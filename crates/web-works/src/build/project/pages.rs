@@ -421,7 +421,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         ]
         .into_iter()
         .chain(money.map(|money| (money.bills_url(), w.t("bill-list"))))
-        .chain(money.filter(|_| ctx.is_allowed(Action::WriteBill, &path)).map(|money| {
+        .chain(money.filter(|money| !money.is_on_paper && ctx.is_allowed(Action::WriteBill, &path)).map(|money| {
             (
                 web::parts::bill::new_bill_url(money.book, store::cash::bill::BillChargeTarget::Project(money.project)),
                 w.t("bill-new"),
