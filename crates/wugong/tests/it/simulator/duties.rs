@@ -194,7 +194,9 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::PostConflict => by(&["/standings/{standing}/end"]).or_says(&["standing-conflict"]),
         K::HandOverSign => by(&["/hand-overs"]),
         K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
-        K::ContractPay | K::RetentionPay => by(&["/cashbooks/{id}/bills/new"]).or_follows(BILL_DUTIES),
+        K::ContractPay | K::RetentionPay => {
+            by(&["/cashbooks/{id}/bills/new"]).or_follows(BILL_DUTIES).or_says(&["cash-on-paper"])
+        }
         K::DoorstepBill => by(&["/cashbooks/{id}/bills/new"]),
         K::ContractEnd => by(&["/projects/{id}/tender/end"]),
         K::PaymentsRule => by(&["/r/{id}/payments"]).or_says(&["ruling-hold"]),

@@ -172,6 +172,7 @@ const FORBIDDEN: [(&str, &str); 10] = [
                  AND b.checker_id NOT IN insider)
              AND NOT EXISTS (SELECT 1 FROM month_end e WHERE (e.cashbook_id, e.month) = (m.cashbook_id, m.month)
                  AND e.agency_confirmed_on IS NOT NULL)
+             AND NOT EXISTS (SELECT 1 FROM movement back WHERE back.reverses_id = m.id)
              AND m.cause <> 'opening'",
     ),
     ("the committee vouches for an outsider", "SELECT id, 'list' FROM month_end WHERE agency_confirmed_on IS NOT NULL"),
@@ -203,7 +204,7 @@ const FORBIDDEN: [(&str, &str); 10] = [
     ),
     (
         "a hamlet with households ends",
-        "SELECT place_id, '' FROM hand_over WHERE kind = 'merger'",
+        "SELECT place_id, '' FROM hand_over WHERE kind = 'merger' AND place_id IN (SELECT place_id FROM membership)",
     ),
     (
         "nobody may sign a bill next",
