@@ -204,7 +204,7 @@ const FORBIDDEN: [(&str, &str); 10] = [
     ),
     (
         "a hamlet with households ends",
-        "SELECT place_id, '' FROM hand_over WHERE kind = 'merger' AND place_id IN (SELECT place_id FROM membership)",
+        "SELECT noun_id, '' FROM entry WHERE noun = 'membership' AND verb = 'merge'",
     ),
     (
         "nobody may sign a bill next",
