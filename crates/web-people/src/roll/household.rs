@@ -137,7 +137,7 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
         .collect();
 
     let staying = home.members.iter().filter(|member| member.membership.until.is_none()).count();
-    let ended = home.household.end(ctx.today.max(home.household.from), staying.try_into().unwrap_or_default());
+    let ended = home.household.end(ctx.today.max(home.household.from), staying);
 
     HouseholdPage {
         end_obstacle: ended.err().filter(|_| staying > 0).map(|refusal| w.refusal_message(&refusal, &ctx.today)),

@@ -118,8 +118,9 @@ fn choose_deciding_office(
     };
     let officers = list_role_holders(tx, &ancestors, &[StaffRole::Township, StaffRole::County], today)?;
     let local = [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator, StaffRole::Township];
-    let concerned = ancestors.iter().take_while(|place| place.kind.level() == own.kind.level()).count();
-    let mut recused: BTreeSet<_> = list_role_holders(tx, &ancestors[..concerned], &local, today)?.into_iter().collect();
+    let concerned = ancestors.chunk_by(|lower, upper| lower.kind.level() == upper.kind.level()).next();
+    let mut recused: BTreeSet<_> =
+        list_role_holders(tx, concerned.unwrap_or_default(), &local, today)?.into_iter().collect();
     recused.retain(|account| officers.contains(account));
     let mut to_county = to_county;
     for text in &texts {
