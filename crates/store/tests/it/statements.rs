@@ -10,6 +10,8 @@ const SHARED: &[(&str, &str)] = &[
     ("INSERT INTO county ", "the county itself; its id is the county"),
     ("UPDATE county SET host ", "the county itself; its id is the county"),
     ("UPDATE county SET phone ", "the county itself; its id is the county"),
+    ("UPDATE county SET signing_way ", "the county itself; its id is the county"),
+    ("SELECT signing_way FROM county WHERE id = $1", "the county itself"),
     ("SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county ORDER", "the list of counties"),
     (
         "SELECT id, name, division_code, zone, host, phone, demo, created_at FROM county WHERE id = $1",
