@@ -386,7 +386,8 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             let ended = Levy { state: LevyState::Ended, project: None, started_on: None, ..deed.get(wider)? };
             deed.update(&ended, AuditVerb::End).map(drop)
         });
-        rest().is(303).follow().says("剩下的11元").says("依据的决议：");
+        crate::bill::pay_refund(town, &rest().is(303));
+        committee(town).get(&format!("/levies/{own}")).says("剩下的11元").says("依据的决议：");
         assert_eq!((gaps(), book.free(town, earmark)), (Vec::new(), yuan("0")));
         first.get(&mine).ok().says("已退还 9元").hides("还差");
         assert_eq!(town.read(move |tx| levy::sum_by_project(tx, works)).paid, yuan("44"), "a rest earns no award");
