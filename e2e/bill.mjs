@@ -22,10 +22,8 @@ const submitStep = async (on, step) => {
   await form.waitFor({ state: "detached" });
 };
 
-/** Supervision checks. The committee notes the bodies of the band, names the first resolution if one is needed, and approves. */
+/** The committee notes the bodies of the band, and supervision checks. The committee names the first resolution if one is needed, and approves. */
 export async function signBill({ supervision, committee }, bill) {
-  await supervision.goto(bill);
-  await submitStep(supervision, "check");
   await committee.goto(bill);
   const bodies = await committee.locator("label.pick:has([name=body])").all();
   for (const body of bodies) await body.click();
@@ -33,6 +31,11 @@ export async function signBill({ supervision, committee }, bill) {
     await committee.locator("[name=minutes]").fill("会议记录本第12页");
     await submitStep(committee, "agreed");
   }
+
+  await supervision.goto(bill);
+  await submitStep(supervision, "check");
+
+  await committee.goto(bill);
   const resolution = committee.locator("label.pick:has([name=resolution])").first();
   if ((await resolution.count()) > 0) {
     await resolution.click();

@@ -11,7 +11,7 @@ const pictures = process.env.WUGONG_MANUAL_PICTURES ? new URL("../../docs/pictur
 /** Each step, and the ends of the actions of the forms that it sends. */
 const STEPS = [
   ["raise", "/need"], ["answer", "/sort"], ["talk", "/talks/new"], ["job", "/job"], ["done", "/done"],
-  ["approve", "/approve"], ["pay", "/pay"], ["check", "/look", "/check"], ["verdict", "/promises/"],
+  ["approve", "/approve"], ["check", "/look", "/check"], ["pay", "/pay"], ["verdict", "/promises/"],
 ];
 
 export async function run({ open, step, shot, axe, noSideways, bigEnough }) {

@@ -15,8 +15,8 @@ civic::str_enum! {
         Job = "job",
         Done = "done",
         Approve = "approve",
-        Pay = "pay",
         Check = "check",
+        Pay = "pay",
         Verdict = "verdict",
         End = "end",
     }
