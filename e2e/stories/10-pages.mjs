@@ -17,6 +17,8 @@ const UNSEEN = {
   "/dossiers/{id}": "there once somebody took a dossier",
   "/projects/{id}/rest": "while ended works hold money, which none of the demo's do",
   "/r/{id}/payments": "while an overturned resolution has unpaid bills",
+  "/bills/{id}/slips": "once a bill with many payees is signed; the stories over HTTP print them",
+  "/month-ends/{id}/list": "in a book that is signed on paper, which none of the demo's is",
   "/bills/{id}/correct": "only from a bill that is not yet approved, which the crawl misses on some days; the stories over HTTP open it",
   "/m/{number}/resolve": "between a count and its resolution, which the crawl can miss; the story of one matter opens it",
   "/meetings/{id}/resolve": "as above; the stories over HTTP open it",
