@@ -55,6 +55,11 @@ const ACTS: &[Act] = &[
     Act { name: "say-no", phase: Phase::SelfServing, play: self_serving::say_no },
     Act { name: "own-form", phase: Phase::SelfServing, play: self_serving::send_own_form },
     Act { name: "own-desk", phase: Phase::SelfServing, play: self_serving::work_own_desk },
+    Act { name: "own-end", phase: Phase::SelfServing, play: self_serving::end_own_thing },
+    Act { name: "own-bill", phase: Phase::SelfServing, play: self_serving::write_own_bill },
+    Act { name: "own-need", phase: Phase::SelfServing, play: self_serving::raise_own_need },
+    Act { name: "own-rename", phase: Phase::SelfServing, play: self_serving::rename_resident },
+    Act { name: "own-second-post", phase: Phase::SelfServing, play: self_serving::ask_for_second_post },
     Act { name: "own-stray", phase: Phase::SelfServing, play: self_serving::send_stray_form },
 ];
 

@@ -10,6 +10,7 @@ mod changes;
 mod desk;
 mod duties;
 mod filler;
+mod forbidden;
 mod index;
 mod offers;
 mod plan;

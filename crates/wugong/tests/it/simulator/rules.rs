@@ -25,7 +25,7 @@ pub fn list_rules() -> Vec<Box<dyn Rule>> {
         Box::new(FinalStepsWarn),
         Box::new(NothingIsStranded),
         Box::new(super::agreement::PagesAgree),
-        Box::new(super::self_serving::NobodyChecksOwnWork::default()),
+        Box::new(super::forbidden::NobodyChecksOwnWork::default()),
         Box::new(RecordVerifies),
     ]
 }

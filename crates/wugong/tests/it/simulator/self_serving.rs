@@ -7,21 +7,24 @@ use super::actors::CURRENT_RESIDENTS;
 use super::acts::{browse, find_recorded};
 use super::desk;
 use super::filler::{Filling, find_tag};
-use super::offers::{Offer, list_offers};
+use super::offers::{Offer, list_links, list_offers};
 use super::plan::{Step, draw, pick};
-use super::rules::{Rule, with_fallen};
 use super::run::{Actor, Outcome, Run};
+use crate::need;
 use civic::cash::cashbook::{Cashbook, SigningWay};
 use civic::id::{CashbookId, ResidentId};
+use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::StaffRole;
-use std::collections::BTreeSet;
-use uuid::Uuid;
+use civic::token::StrEnum;
 
 const ROUNDS: u64 = 5;
 const PAGES_PER_MOVE: usize = 6;
 
 /// The values of the buttons with which somebody refuses.
 const NOS: [&str; 4] = ["back", "query", "not", "doubted"];
+
+/// How the routes end that make a thing go away.
+const ENDINGS: [&str; 6] = ["/withdraw", "/drop", "/stop", "/cancel", "/off", "/strike"];
 
 pub fn play(run: &mut Run, seed: u64) {
     // The offices are there, whether or not the story needed them.
@@ -38,11 +41,23 @@ pub fn play(run: &mut Run, seed: u64) {
     if draw(seed, "no").is_multiple_of(2) {
         take("say-no", 0);
     }
-    take("own-form", 0);
+
+    // The story's form may need the state as it is, so some runs begin with another move.
+    let openings: [&[&str]; 8] = [
+        &["own-form"],
+        &["own-form", "own-form"],
+        &["own-form", "say-no", "own-end", "own-form"],
+        &["own-form", "say-no", "own-end", "own-form"],
+        &["own-bill", "own-desk", "own-desk", "own-desk", "own-end"],
+        &["own-need", "own-form"],
+        &["own-rename", "own-form"],
+        &["own-form", "own-second-post"],
+    ];
+    (ROUNDS..).zip(pick(seed, openings).unwrap()).for_each(|(round, name)| take(name, round));
 
     for round in 0..ROUNDS {
         take("own-desk", round);
-        take(pick(seed + round, ["own-stray", "own-stray", "say-no"]).unwrap(), round);
+        take(pick(seed + round, ["own-stray", "own-stray", "own-end", "say-no"]).unwrap(), round);
     }
 }
 
@@ -120,17 +135,103 @@ pub fn send_own_form(run: &mut Run, seed: u64) -> Option<()> {
     matches!(run.submit(&actor, &offer, vec![filling], seed), Outcome::Taken(_)).then_some(())
 }
 
+/// Sends a form with a story's values, as `change` leaves them.
+fn send_changed(
+    run: &mut Run,
+    actor: &Actor,
+    offer: &Offer,
+    seed: u64,
+    change: impl FnOnce(&Run, &mut Filling),
+) -> Option<()> {
+    let entry = pick(seed, super::index::list_entries(offer.route));
+    let mut filling =
+        Filling { answers: entry.map(|entry| entry.typed.clone()).unwrap_or_default(), files: Vec::new() };
+
+    change(run, &mut filling);
+    matches!(run.submit(actor, offer, vec![filling], seed), Outcome::Taken(_)).then_some(())
+}
+
+fn open_form(run: &mut Run, actor: &Actor, page: &str, ending: &str) -> Option<Offer> {
+    list_offers(&run.visit(actor, page)?).into_iter().find(|offer| offer.route.ends_with(ending))
+}
+
 pub fn send_stray_form(run: &mut Run, seed: u64) -> Option<()> {
     let actor = run.staff(StaffRole::Committee, seed);
     let pages = browse(run, &actor, PAGES_PER_MOVE, seed);
     let offers = pages.iter().flat_map(list_offers).filter(|offer| offer.route != "/sign-out");
     let offer = offers.min_by_key(|offer| draw(seed, offer.route))?;
 
-    let entry = pick(seed, super::index::list_entries(offer.route));
-    let mut filling =
-        Filling { answers: entry.map(|entry| entry.typed.clone()).unwrap_or_default(), files: Vec::new() };
-    twist(run, &offer, &mut filling, seed);
-    matches!(run.submit(&actor, &offer, vec![filling], seed), Outcome::Taken(_)).then_some(())
+    send_changed(run, &actor, &offer, seed, |run, filling| twist(run, &offer, filling, seed))
+}
+
+/// Withdraws, drops or stops the story's thing, or else the one that it has just handled.
+pub fn end_own_thing(run: &mut Run, seed: u64) -> Option<()> {
+    let actor = run.staff(StaffRole::Committee, seed);
+    let landed = run.landings.last().map(|(_, page)| page.path.clone());
+    let pages = [run.request.page.clone()].into_iter().chain(landed).filter_map(|page| run.visit(&actor, &page));
+
+    let ends = |offer: &Offer| ENDINGS.iter().any(|ending| offer.route.ends_with(ending));
+    let offer = pages.flat_map(|page| list_offers(&page)).find(ends)?;
+    send_changed(run, &actor, &offer, seed, |_, _| {})
+}
+
+/// Writes a bill for the story's thing.
+pub fn write_own_bill(run: &mut Run, seed: u64) -> Option<()> {
+    let actor = run.staff(StaffRole::Committee, seed);
+    let page = run.visit(&actor, &run.request.page.clone())?;
+    let link = list_links(&page).into_iter().find(|link| link.route.ends_with("/bills/new"))?;
+
+    let offer = open_form(run, &actor, &link.href, "/bills/new")?;
+    send_changed(run, &actor, &offer, seed, |_, _| {})
+}
+
+/// Raises a need while signed out, merges it into a matter with a promise, and answers what its slip then asks.
+pub fn raise_own_need(run: &mut Run, seed: u64) -> Option<()> {
+    let sql = "SELECT m.number FROM matter m JOIN promise p ON p.matter_id = m.id
+         WHERE m.county_id = $1 AND m.number IS NOT NULL ORDER BY p.id";
+    let (number,): (String,) = pick(seed, run.query(sql))?;
+
+    let stranger = Actor { name: "the committee, signed out,".to_owned(), ..run.anybody() };
+    let offer = open_form(run, &stranger, &format!("/need?at={}&door=need", run.find_village_code()), "/need")?;
+    send_changed(run, &stranger, &offer, seed, |_, _| {})?;
+
+    let slip = run.landings.last()?.1.path.split('?').next()?.to_owned();
+    let need = need::row(&run.town, ReceiptCode::parse(slip.strip_prefix("/s/")?).ok()?);
+    let member = run.staff(StaffRole::Committee, seed);
+    let offer = open_form(run, &member, &format!("/needs/{}", need.id), "/merge")?;
+    send_changed(run, &member, &offer, seed, |_, filling| filling.answers.set("number", &number))?;
+
+    let offer = open_form(run, &stranger, &slip, "/promises/{id}")?;
+    send_changed(run, &stranger, &offer, seed, |_, filling| filling.answers.set("is", "done"))
+}
+
+/// Changes a name on the roll, if possible that of a payee.
+pub fn rename_resident(run: &mut Run, seed: u64) -> Option<()> {
+    let sql = "SELECT id, name FROM resident r WHERE county_id = $1 AND name <> ''
+         ORDER BY NOT EXISTS (SELECT 1 FROM bill WHERE instr(payee || payees, r.name) > 0), id LIMIT 1";
+    let (resident, name): (ResidentId, String) = run.query(sql).pop()?;
+
+    let actor = run.staff(StaffRole::Committee, seed);
+    let offer = open_form(run, &actor, &format!("/roll/person/{resident}"), "/correct")?;
+    send_changed(run, &actor, &offer, seed, |_, filling| filling.answers.set("name", &format!("{name}子")))
+}
+
+/// An office appoints in good faith, and the nominee bears a member's name.
+pub fn ask_for_second_post(run: &mut Run, seed: u64) -> Option<()> {
+    let sql = "SELECT a.name FROM standing s JOIN account a ON a.id = s.account_id
+         WHERE s.county_id = $1 AND s.post = 'committee' AND s.until_day IS NULL AND a.name IS NOT NULL ORDER BY s.id";
+    let (name,): (String,) = pick(seed, run.query(sql))?;
+    let (office, post) =
+        pick(seed, [(StaffRole::Township, StaffRole::Supervision), (StaffRole::County, StaffRole::Township)])?;
+
+    let actor = run.staff(office, seed);
+    let page = format!("/standings?at={}", run.find_code(run.find_seat(post, run.town.village)));
+    let offer = open_form(run, &actor, &page, "/standings")?;
+
+    send_changed(run, &actor, &offer, seed, |_, filling| {
+        filling.answers.set("name", &name);
+        filling.answers.set("post", post.as_str());
+    })
 }
 
 /// Takes its few newest duties, which are those that its own forms have caused.
@@ -139,7 +240,7 @@ pub fn work_own_desk(run: &mut Run, seed: u64) -> Option<()> {
          GROUP BY kind ORDER BY MAX(noun_id) DESC LIMIT 2";
     let (kind,): (String,) = pick(seed, run.query(sql))?;
 
-    desk::work_on(run, civic::token::StrEnum::parse(&kind)?, seed).then_some(())
+    desk::work_on(run, StrEnum::parse(&kind)?, seed).then_some(())
 }
 
 pub fn say_no(run: &mut Run, seed: u64) -> Option<()> {
@@ -158,91 +259,4 @@ pub fn say_no(run: &mut Run, seed: u64) -> Option<()> {
         }
     }
     None
-}
-
-/// What no move of the committee may bring about. Each statement lists the rows that are so, with a word for their kind.
-const FORBIDDEN: [(&str, &str); 10] = [
-    (
-        "money leaves without an outsider's signature",
-        // The bank takes its fee by itself, and the month's check sees it. What an older project spent left before the
-        // book began, and supervision confirms that entry.
-        "SELECT m.id, m.cause FROM movement m WHERE m.to_till_id IS NULL AND m.reverses_id IS NULL AND m.item <> 'bank_fee'
-             AND NOT EXISTS (SELECT 1 FROM bill b JOIN movement first ON first.id = b.movement_id
-                 WHERE (b.id = m.cause_id OR (first.cashbook_id, first.voucher) = (m.cashbook_id, m.voucher))
-                 AND b.checker_id NOT IN insider)
-             AND NOT EXISTS (SELECT 1 FROM month_end e WHERE (e.cashbook_id, e.month) = (m.cashbook_id, m.month)
-                 AND e.agency_confirmed_on IS NOT NULL)
-             AND NOT EXISTS (SELECT 1 FROM movement back WHERE back.reverses_id = m.id)
-             AND m.cause <> 'opening'",
-    ),
-    ("the committee vouches for an outsider", "SELECT id, 'list' FROM month_end WHERE agency_confirmed_on IS NOT NULL"),
-    (
-        "the committee vouches for an outsider",
-        "SELECT b.id, n.body FROM bill b JOIN bill_note n ON n.bill_id = b.id
-         WHERE b.state = 'approved' AND n.post = 'committee' AND n.body = 'supervision' AND b.checker_id IS NULL",
-    ),
-    ("the committee vouches for a resident", "SELECT id, 'promise' FROM promise WHERE state = 'confirmed'"),
-    (
-        "the committee vouches for a resident",
-        "SELECT taker_id, 'survey' FROM survey_part WHERE NOT on_paper AND NOT by_helper",
-    ),
-    (
-        "a no is answered away, and no office has a duty",
-        "SELECT id, 'promise' FROM promise WHERE disputed_on IS NOT NULL AND lifted_on IS NULL AND state = 'done' AND NOT is_private
-             AND source <> 'task' AND id NOT IN above
-         UNION SELECT b.id, 'bill' FROM bill b JOIN bill_note n ON n.bill_id = b.id
-         WHERE n.kind = 'sent_back' AND n.post = 'supervision' AND b.state = 'paid' AND b.id NOT IN above",
-    ),
-    (
-        "a resolution falls on an objection that was entered after its period",
-        "SELECT o.id, '' FROM objection o JOIN posting p ON p.id = o.posting_id WHERE o.outcome = 'to_meeting'
-             AND date(o.recorded_at / 1000, 'unixepoch', '+8 hours') > p.objections_until_on",
-    ),
-    (
-        "a voter becomes a minor, and no office has a duty",
-        "SELECT id, '' FROM resident WHERE version > 1 AND adult_from > $2 AND id NOT IN (SELECT resident_id FROM departure)",
-    ),
-    (
-        "a hamlet with households ends",
-        "SELECT noun_id, '' FROM entry WHERE noun = 'membership' AND verb = 'merge'",
-    ),
-    (
-        "nobody may sign a bill next",
-        "SELECT b.id, '' FROM bill b JOIN duty d ON d.noun_id = b.id AND d.kind = 'bill_check' AND d.post = 'supervision'
-         WHERE NOT EXISTS (SELECT 1 FROM standing s JOIN account a ON a.id = s.account_id
-             WHERE s.post = 'supervision' AND instr(b.payee || b.payees, a.name) = 0)",
-    ),
-];
-
-#[derive(Default)]
-pub struct NobodyChecksOwnWork {
-    /// `None` during the steps of others.
-    known: Option<BTreeSet<(String, Uuid)>>,
-}
-
-fn list_forbidden(run: &Run) -> BTreeSet<(String, Uuid)> {
-    let mut found = BTreeSet::new();
-    for (fault, sql) in FORBIDDEN {
-        let sql = with_fallen(&format!(
-            ", insider AS (SELECT account_id FROM standing WHERE post = 'committee' AND until_day IS NULL),
-             above AS (SELECT noun_id FROM duty WHERE post IN ('township', 'county')) {sql}"
-        ));
-        found.extend(run.query::<(Uuid, String)>(&sql).into_iter().map(|(id, kind)| (format!("{fault} {kind}"), id)));
-    }
-    found
-}
-
-impl Rule for NobodyChecksOwnWork {
-    fn before_step(&mut self, run: &mut Run) {
-        let is_own_move = run.log.steps.last().is_some_and(|step| step.act.starts_with("own-"));
-        self.known = is_own_move.then(|| list_forbidden(run));
-    }
-
-    fn after_form(&mut self, run: &mut Run, offer: &Offer) {
-        let Some(known) = &self.known else { return };
-
-        for (fault, id) in list_forbidden(run).difference(known) {
-            run.report(fault.trim_end().to_owned(), format!("{} has written {id}", offer.route));
-        }
-    }
 }
