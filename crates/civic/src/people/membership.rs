@@ -178,10 +178,10 @@ pub fn find_earliest_membership(all: &[Membership]) -> Option<&Membership> {
 }
 
 impl Membership {
-    /// A second move with the day of the first corrects it.
-    pub fn began_with_move_on(&self, day: Day, all: &[Self]) -> bool {
-        self.from == day
-            && all.iter().any(|earlier| earlier.kind == self.kind && earlier.until == Some(day.plus_days(-1)))
+    /// A move with the day of an earlier move corrects that. So does a move on the day on which she was entered.
+    pub fn is_corrected_by_move_on(&self, day: Day, all: &[Self], today: Day) -> bool {
+        let has_moved = all.iter().any(|earlier| earlier.kind == self.kind && earlier.until == Some(day.plus_days(-1)));
+        self.from == day && (has_moved || day == today)
     }
 
     pub fn is_valid_on(&self, day: Day) -> bool {

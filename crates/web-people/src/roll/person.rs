@@ -376,7 +376,7 @@ pub(super) async fn move_to_household(
         // An owner's membership stays: moving household does not change who owns a home.
         let goes = |m: &&Membership| m.until.is_none() && m.household.is_some() && m.kind != MembershipKind::Owner;
         for before in memberships.iter().filter(goes) {
-            if before.began_with_move_on(day, &memberships) {
+            if before.is_corrected_by_move_on(day, &memberships, uow.today) {
                 uow.update(&Membership { place, household: Some(home), ..before.clone() }, AuditVerb::Correct)?;
                 continue;
             }
