@@ -127,6 +127,8 @@ type AuditFieldMap = Map<String, Json>;
 
 /// The last audit log entry about an entity.
 struct LastAuditEntryOfEntity {
+    /// Only then may the entity be missing.
+    is_struck: bool,
     turn: i64,
     facts: AuditFieldMap,
     holds: bool,
@@ -140,7 +142,7 @@ pub fn verify_dossier(parts: &DossierTextFiles) -> DossierVerificationReport {
     let packs: Vec<Pack> = parts.rules.values().filter_map(|text| Pack::parse(text).ok()).collect();
     let things = verify_entities_against_audit_log(&parts.things, &last, &files, &mut report);
     for ((noun, id), last) in &last {
-        if !things.contains(&(*noun, *id)) {
+        if !things.contains(&(*noun, *id)) && !last.is_struck {
             report.faults.push(DossierProblem::Gone { noun: *noun, id: *id });
         }
         if last.holds {
@@ -222,7 +224,8 @@ fn verify_audit_entry_chain(
             && last.get(&(noun, id)).is_none_or(|known| known.turn < line.turn)
         {
             let facts = line.entry.get("facts").and_then(Json::as_object).cloned().unwrap_or_default();
-            last.insert((noun, id), LastAuditEntryOfEntity { turn: line.turn, facts, holds });
+            let is_struck = word("verb") == Some(civic::record::AuditVerb::Strike.as_str());
+            last.insert((noun, id), LastAuditEntryOfEntity { turn: line.turn, facts, holds, is_struck });
         }
     }
     if let Some(sealed) = sealed.filter(|sealed| *sealed != there) {
@@ -266,7 +269,7 @@ fn verify_entities_against_audit_log(
         {
             continue;
         }
-        let Some(last) = last.get(&(noun, id)) else {
+        let Some(last) = last.get(&(noun, id)).filter(|last| !last.is_struck) else {
             report.faults.push(DossierProblem::Stray { noun, id });
             continue;
         };

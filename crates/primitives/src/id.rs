@@ -214,6 +214,7 @@ ids! {
     HoldTag HoldId "a hold on money";
     BillTag BillId "a bill";
     RevisionTag RevisionId "a correction";
+    StepTag StepId "a step that can be taken back";
     HandOverTag HandOverId "a hand-over to a successor";
     FacilityTag FacilityId "a facility";
     ConventionTag ConventionId "an upkeep convention";

@@ -20,6 +20,8 @@ pub const SKIPPED_TABLES: &[(&str, &str)] = &[
     ("wait", "it is derived again from the nouns"),
     ("pile_photo", "a backup would outlive it; the paper is photographed again"),
     ("pile_cut", "as `pile_photo`"),
+    ("step", "a backup would outlive its copies; a restored step is final"),
+    ("step_name", "as `step`"),
     ("rate_limit", "it counts the last hour"),
     ("listing", "`search::fill` derives it from the nouns"),
     ("look_alike", "as `listing`"),

@@ -65,9 +65,7 @@ impl Db {
         E: From<Error> + Send + 'static,
     {
         let keys = self.1.clone();
-        db::run_unit_of_work(self, Some(county), true, move |tx| {
-            f(&mut Tx::with_county_key(tx, &keys)?).map(|done| done.0)
-        })
+        db::run_unit_of_work(self, Some(county), true, move |tx| run_write(Tx::with_county_key(tx, &keys)?, &f))
     }
 
     /// Blocking version of `read`, for commands, tests and the demo generator.
@@ -90,7 +88,7 @@ impl Db {
     {
         let keys = self.1.clone();
         db::run_unit_of_work_blocking(self, Some(county), true, move |tx| {
-            f(&mut Tx::with_county_key(tx, &keys)?).map(|done| done.0)
+            run_write(Tx::with_county_key(tx, &keys)?, &f)
         })
     }
 
@@ -111,6 +109,15 @@ impl Db {
     {
         db::run_unit_of_work_blocking(self, None, writes, move |tx| f(&mut Tx::new(tx)))
     }
+}
+
+fn run_write<T, E: From<Error>>(
+    mut tx: Tx<'_>,
+    write: impl Fn(&mut Tx<'_>) -> std::result::Result<WriteOutcome<T>, E>,
+) -> std::result::Result<T, E> {
+    let done = write(&mut tx)?;
+    tx.close_steps()?;
+    Ok(done.0)
 }
 
 /// Refreshes the planner's statistics. Call it after inserting many rows, outside any transaction.

@@ -87,6 +87,7 @@ pub fn upsert_response_to_sent_text(
     answer: &str,
     now: Timestamp,
 ) -> Result<()> {
+    tx.note_text_mark(mark);
     tx.execute_deferred(
         sql!(
             "INSERT INTO form_key (county_id, owner, form, digest, answer, at) VALUES ($1, $2, $3, $4, $5, $6)
@@ -95,6 +96,13 @@ pub fn upsert_response_to_sent_text(
         args![DUPLICATE_TEXT_PLACEHOLDER_OWNER, mark, digest, answer, now],
     )?;
     Ok(())
+}
+
+pub(crate) fn delete_sent_text(tx: &mut Tx<'_>, mark: Uuid) -> Result<()> {
+    tx.execute_deferred(
+        sql!("DELETE FROM form_key WHERE county_id = $1 AND owner = $2 AND form = $3"),
+        args![DUPLICATE_TEXT_PLACEHOLDER_OWNER, mark],
+    )
 }
 
 /// Deletes up to `rows_max` sent-text rows older than `before`.

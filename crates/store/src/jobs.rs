@@ -93,6 +93,8 @@ pub fn enqueue(
         ),
         args![id, kind, payload, JobState::Waiting.as_str(), due, now],
     )?;
+
+    tx.note_job(id);
     Ok(id)
 }
 

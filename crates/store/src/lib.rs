@@ -56,6 +56,7 @@ pub mod serial;
 pub mod share;
 mod sizes;
 pub mod stage;
+pub mod step;
 mod tx;
 mod unit_of_work;
 pub mod upload_choice;

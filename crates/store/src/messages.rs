@@ -115,7 +115,13 @@ pub fn enqueue_at(
     now: Timestamp,
     chance: &mut dyn Entropy,
 ) -> Result<JobId> {
-    jobs::enqueue(tx, SEND_JOB_KIND, &build_payload(message), due, now, chance)
+    let job = jobs::enqueue(tx, SEND_JOB_KIND, &build_payload(message), due, now, chance)?;
+
+    // A digest only points at a desk, and a notification's resident is known.
+    if !message.kind.starts_with("digest") && message.kind != "notification" {
+        tx.note_announcement(job);
+    }
+    Ok(job)
 }
 
 /// Rewrites a waiting message, to keep its handover.

@@ -185,7 +185,11 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     489 "0489_announcement_details"
     490 "0490_second_party"
     491 "0491_books_on_paper"
+    492 "0492_steps"
 };
+
+/// The result of all migrations. PostgreSQL has the same tables, columns and keys.
+pub(crate) const SQLITE_SCHEMA: &str = include_str!("../schema.sqlite.snap");
 
 /// The first migration whose release takes a `ServerOrMigrationLock` while serving. Servers of older releases hold no such lock.
 const FIRST_MIGRATION_WITH_PRESENCE_LOCK: i64 = 425;
@@ -382,7 +386,7 @@ pub fn format_sqlite_schema_header() -> String {
 /// Gives a new database the result of all migrations at once, because SQLite parses its whole schema again after each
 /// `ALTER TABLE`. Returns `false` if the snapshot is out of date, or if another process began first.
 fn load_sqlite_schema(db: &Db, now: Timestamp) -> Result<bool> {
-    let Some((_, schema)) = include_str!("../schema.sqlite.snap").split_once(&format_sqlite_schema_header()) else {
+    let Some((_, schema)) = SQLITE_SCHEMA.split_once(&format_sqlite_schema_header()) else {
         return Ok(false);
     };
     db.run_on_shared_tables_blocking(true, move |tx| {

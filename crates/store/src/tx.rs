@@ -20,6 +20,10 @@ pub struct Tx<'c> {
     pub(crate) memos: Memos,
     /// How many revocations this transaction has noted.
     pub(crate) revocations: usize,
+    /// The ids that its writes have named. They end the way back of earlier steps.
+    pub(crate) named_ids: BTreeSet<Uuid>,
+    /// `Some` during a step, until a write makes the step final.
+    pub(crate) journal: Option<crate::step::Journal>,
 }
 
 /// The last answers of frequent lookups. Keep every such cache here, because a dry run's false answers must be forgotten.
@@ -99,7 +103,15 @@ pub enum UnauditedWriteReason {
 
 impl<'c> Tx<'c> {
     pub(crate) fn new(driver: &'c mut dyn Transaction) -> Self {
-        Self { driver, stale_hits: None, key: None, memos: Memos::default(), revocations: 0 }
+        Self {
+            driver,
+            stale_hits: None,
+            key: None,
+            memos: Memos::default(),
+            revocations: 0,
+            named_ids: BTreeSet::new(),
+            journal: None,
+        }
     }
 
     pub(crate) fn with_county_key(driver: &'c mut dyn Transaction, keys: &CountyKeys) -> Result<Self> {
@@ -123,7 +135,11 @@ impl<'c> Tx<'c> {
 
     /// Returns all rows. The statement must bound their number with `LIMIT`.
     pub fn fetch_all<T: FromRow>(&mut self, sql: &'static str, args: &[Value]) -> Result<Vec<T>> {
+        if !sql.starts_with("SELECT") {
+            self.note_write(sql, args)?;
+        }
         self.driver.pending_hints().record_statement(sql, 1, work_flag_for_table_write);
+
         let mut out = Vec::new();
         self.driver.for_each_row(sql, args, &mut |row| {
             out.push(T::from_row(&mut RowReader::new(
@@ -133,6 +149,10 @@ impl<'c> Tx<'c> {
             ))?);
             Ok(())
         })?;
+
+        if !out.is_empty() {
+            self.note_rows_written(sql);
+        }
         Ok(out)
     }
 
@@ -233,13 +253,21 @@ impl<'c> Tx<'c> {
 
     /// Executes a statement and returns the number of affected rows.
     pub fn execute(&mut self, sql: &'static str, args: &[Value]) -> Result<u64> {
+        self.note_write(sql, args)?;
         let rows = self.driver.execute(sql, args)?;
         self.driver.pending_hints().record_statement(sql, rows, work_flag_for_table_write);
+
+        if rows > 0 {
+            self.note_rows_written(sql);
+        }
         Ok(rows)
     }
 
     /// Executes a statement whose count of rows nobody needs. On PostgreSQL it travels with the next one, which may get its error.
     pub(crate) fn execute_deferred(&mut self, sql: &'static str, args: &[Value]) -> Result<()> {
+        self.note_write(sql, args)?;
+        self.note_rows_written(sql);
+
         self.driver.pending_hints().record_statement(sql, 1, work_flag_for_table_write);
         self.driver.execute_deferred(sql, args)
     }

@@ -71,6 +71,7 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
     /// Inserts a new entity; `Error::Clash` if one of its unique keys is taken.
     pub fn insert<K: Entity>(&mut self, one: &K, verb: AuditVerb) -> Result<()> {
         one.put(self.tx, self.now)?;
+        self.tx.note_entry(one, verb)?;
         self.write_derived_rows(one, true)?;
         self.write_audit_entry(one, verb)?;
         one.cascade(self, verb)
@@ -123,6 +124,7 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
 
     /// Writes the audit entry, derived rows and cascades of an entity whose own rows are already written.
     pub(crate) fn audit_and_cascade_update<K: Entity>(&mut self, one: &K, verb: AuditVerb) -> Result<()> {
+        self.tx.note_entry(one, verb)?;
         self.write_derived_rows(one, false)?;
         self.write_audit_entry(one, verb)?;
         one.cascade(self, verb)

@@ -401,6 +401,7 @@ impl Worker {
                     now.plus_millis(-DUPLICATE_SUBMISSION_WINDOW_MS),
                     CLEANUP_ROWS_MAX,
                 )?;
+                gone += store::step::delete_expired(tx, now, CLEANUP_ROWS_MAX)?;
                 gone += store::people::session::delete_expired(tx, now)?;
                 gone += store::people::phone_code::delete_sent_before(
                     tx,

@@ -21,6 +21,8 @@ str_enum! {
         /// A contribution was recorded.
         Contribution = "gift",
         GiftStruck = "gift_struck",
+        /// Staff took back a step of which the resident had been told.
+        TakenBack = "taken_back",
         /// A panel was joined or left.
         Panel = "panel",
         /// Consent to a public honour was recorded.

@@ -194,5 +194,10 @@ pub fn non_entity_personal_data_columns() -> Vec<PersonalDataColumns> {
         technical("job.payload", "a message to send, or the ids of erased rows; it goes when the job ends"),
         technical("rate_limit.subject", "to stop guessing; a keyed digest that goes after a day"),
         technical("form_key.owner", "to accept a form once; a keyed digest of the account"),
+        technical(
+            "step.owner, body_id, summary, copies, input",
+            "to take a step back; encrypted, and gone after 30 days or an erasure",
+        ),
+        technical("step_name.named_id", "to delete a step's copies when somebody in them is erased"),
     ]
 }

@@ -265,6 +265,10 @@ UpkeepAward = "upkeep_award",
         End = "end",
         /// Personal data was erased.
         Erase = "erase",
+        /// The last step was taken back, so the row is as it was before.
+        Undo = "undo",
+        /// The step that made the row was taken back. The row has left its table.
+        Strike = "strike",
     }
 }
 

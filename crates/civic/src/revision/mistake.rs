@@ -141,7 +141,7 @@ impl Revision {
     }
 
     pub fn awaited_post(&self) -> Option<StaffRole> {
-        self.mistake()?.second_post().filter(|_| self.kind == RevisionKind::Asked)
+        self.second_post().filter(|_| self.kind == RevisionKind::Asked)
     }
 
     /// The second post's word. Somebody who holds both posts is still one person.

@@ -3,6 +3,7 @@
 
 pub mod mistake;
 mod parts;
+pub mod step;
 pub mod undo;
 
 use crate::id::{AccountId, MatterId, PlaceId, RevisionId};
@@ -58,7 +59,7 @@ str_enum! {
         Replaced = "replaced",
         /// A photo was withdrawn.
         Withdrawn = "withdrawn",
-        /// A `Mistake` was put right.
+        /// A `Mistake` was put right, or a step was taken back.
         Corrected = "corrected",
         /// Its correction waits for the second post.
         Asked = "asked",
@@ -67,6 +68,27 @@ str_enum! {
 }
 
 impl RevisablePageKind {
+    /// The kind of the things whose addresses begin with this word.
+    pub fn from_address_start(start: &str) -> Option<Self> {
+        Some(match start {
+            "m" => Self::Matter,
+            "needs" => Self::Need,
+            "talks" | "meetings" => Self::Talk,
+            "r" | "postings" | "objections" => Self::Resolution,
+            "promises" => Self::Promise,
+            "projects" => Self::Project,
+            "doorstep" => Self::Doorstep,
+            "gifts" => Self::Gift,
+            "levies" => Self::Levy,
+            "bills" => Self::Bill,
+            "month-ends" => Self::MonthEnd,
+            "f" => Self::Facility,
+            "work-orders" => Self::WorkOrder,
+            "announcements" => Self::Announcement,
+            _ => return None,
+        })
+    }
+
     pub const fn reading_action(self) -> Action {
         match self {
             Self::Need => Action::HandleNeeds,
@@ -184,6 +206,7 @@ impl Waits for Revision {
             .with_addressee(PendingTaskAddressee::Post(post))
             .with_visibility(PendingTaskVisibility::Staff)
             .with_matter(self.matter)
+            .with_title(self.before.as_ref().filter(|_| self.is_about_step()))
             .with_pending_since_day(self.on)
         };
 

@@ -21,6 +21,8 @@ pub(super) struct PublicTextTable {
 }
 
 fn audit_text_erasure<K: Entity>(uow: &mut UnitOfWork<'_, '_>, id: Uuid) -> Result<()> {
+    crate::step::delete_all(uow.tx)?;
+
     let one: K = entity::load_by_id(uow.tx, id.into())?;
     uow.audit_and_cascade_update(&one, AuditVerb::Erase)
 }

@@ -60,6 +60,8 @@ pub fn insert(tx: &mut Tx<'_>, one: &Notification) -> Result<bool> {
         ),
         args![one.id, one.resident, one.deed.as_str(), one.staff, one.done_on, one.print_at],
     )?;
+
+    tx.note_told(one.resident);
     refresh_delivery_pending_tasks(tx, vec![(one.print_at,)])?;
     Ok(rows == 1)
 }

@@ -36,6 +36,11 @@ entity_table! {
 impl Entity for Responsibility {
     type Id = ResponsibilityId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn change(&self, tx: &mut Tx<'_>, _: civic::time::Timestamp) -> Result<()> {
+        crate::entity::update(tx, self)?;
+        self.organisation.map_or(Ok(()), |id| crate::step::delete_by_organisation(tx, id))
+    }
 }
 
 impl LoadWaitContext<Responsibility> for PendingTaskParent {

@@ -10,7 +10,9 @@ use crate::people::county;
 use crate::{Db, Error, FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{CountyId, MatterId};
 use civic::record::anchor::OldAuditLogDigest;
-use civic::record::{AuditEntry, AuditFields, Auditable, DossierTextVisibility, EntityKind, SealHash, entry_digest};
+use civic::record::{
+    AuditEntry, AuditFields, AuditVerb, Auditable, DossierTextVisibility, EntityKind, SealHash, entry_digest,
+};
 use civic::token::StrEnum;
 use serde_json::{Map, Value as Json};
 use std::collections::BTreeMap;
@@ -280,8 +282,11 @@ fn find_row_problem(
     };
     let (id, salts) = (last.noun_id, stored.load_remaining_salts(tx)?);
     let salt = |field: &str| salts.iter().find(|(f, _)| f == field).map(|(_, salt)| *salt);
+    let is_struck = stored.entry.verb == AuditVerb::Strike;
+
     match recompute(tx, id, &salt) {
-        Ok(None) => Ok(Some(VerifyProblem::Gone { noun, id })),
+        Ok(None) => Ok((!is_struck).then_some(VerifyProblem::Gone { noun, id })),
+        Ok(Some(_)) if is_struck => Ok(Some(VerifyProblem::Unrecorded { noun, id })),
         Ok(Some(facts)) => {
             let mut fields = list_differing_audit_fields(&stored.entry.facts, &facts.canonical_json());
             fields.retain(|field| field != civic::record::ACTING_ORGANISATION_FIELD);

@@ -9,7 +9,7 @@ pub use write::{RevisionChange, record_text_revisions, withdraw_photo_after_back
 
 use crate::entity::{Entity, entity_table};
 use crate::{Result, Tx, UnitOfWork, args, sql};
-use civic::id::{MatterId, RevisionId};
+use civic::id::{MatterId, PlaceId, RevisionId, StepId};
 use civic::revision::{RevisablePageKind, Revision};
 use uuid::Uuid;
 
@@ -92,4 +92,21 @@ pub fn list_asked(tx: &mut Tx<'_>, page: Uuid) -> Result<Vec<Revision>> {
         ),
         args![page],
     )
+}
+
+/// Lists the steps that were taken back at a place, the latest first.
+pub fn list_taken_back(tx: &mut Tx<'_>, place: PlaceId, rows_max: u32) -> Result<Vec<Revision>> {
+    tx.fetch_all(
+        sql!(
+            Revision,
+            "SELECT {} FROM revision WHERE county_id = $1 AND place_id = $2 AND field LIKE 'step%' AND asked_by IS NULL
+                 AND post IN ('committee', 'facilitator', 'organisation') ORDER BY id DESC LIMIT $3"
+        ),
+        args![place, rows_max],
+    )
+}
+
+pub fn is_step_taken_back(tx: &mut Tx<'_>, step: StepId) -> Result<bool> {
+    let sql = sql!("SELECT COUNT(*) FROM revision WHERE county_id = $1 AND page_id = $2 AND kind = 'corrected'");
+    Ok(tx.fetch_number(sql, args![step])? > 0)
 }

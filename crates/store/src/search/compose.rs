@@ -8,6 +8,7 @@ use super::{alike, listing};
 use crate::{Entity, Result, Tx, args, sql};
 use civic::id::PlaceId;
 use civic::public::{SearchListing, SearchListingKind};
+use civic::record::EntityKind;
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
@@ -17,12 +18,27 @@ const PARENT_DEPTH_MAX: usize = 8;
 /// Updates the search index for an entity that was just written. An unchanged listing costs one read. A type that is
 /// never indexed costs nothing, and neither does a `new` entity that is not public.
 pub fn sync_entity_to_search_index<K: Entity>(tx: &mut Tx<'_>, one: &K, new: bool) -> Result<()> {
-    let (id, after) = (one.noun_id(), one.searched());
-    let before = if new || !K::LISTED { None } else { listing::find_by_id(tx, id)? };
+    let before = if new || !K::LISTED { None } else { listing::find_by_id(tx, one.noun_id())? };
+    sync_listing(tx, K::NOUN, one.noun_id(), before, one.searched())
+}
+
+pub(crate) fn remove_entity_from_search_index(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<()> {
+    let before = listing::find_by_id(tx, id)?;
+    sync_listing(tx, noun, id, before, None)
+}
+
+fn sync_listing(
+    tx: &mut Tx<'_>,
+    noun: EntityKind,
+    id: Uuid,
+    before: Option<SearchListing>,
+    after: Option<SearchListing>,
+) -> Result<()> {
     if before == after {
         return Ok(());
     }
-    listing::replace_listing(tx, K::NOUN, id, after.as_ref())?;
+
+    listing::replace_listing(tx, noun, id, after.as_ref())?;
     let kind = |listing: &Option<SearchListing>| Some(listing.as_ref()?.heading.as_ref()?.kind);
     if let Some(old) = kind(&before).filter(|old| Some(*old) != kind(&after)) {
         write_document(tx, old, id, None)?;

@@ -19,7 +19,7 @@ mod texts;
 
 pub use alike::{MapPointScope, find_similar_matters, list_candidates};
 pub(crate) use alike::{remove_from_similarity_index, restore_to_similarity_index};
-pub(crate) use compose::refresh_village;
+pub(crate) use compose::{refresh_village, remove_entity_from_search_index};
 pub use compose::{sync_entity_to_search_index, with_deferred_indexing};
 pub use find::{HITS_COUNTED_MAX, SearchCursor, SearchHit, SearchQuery, SearchResults, find_hits};
 pub use latest::list_latest;

@@ -120,7 +120,7 @@ pub(super) fn insert_rows(tx: &mut Tx<'_>, rows: &[Vec<Value>]) -> Result<()> {
     Ok(())
 }
 
-pub(super) fn delete_pending_tasks(tx: &mut Tx<'_>, id: Uuid) -> Result<()> {
+pub(crate) fn delete_pending_tasks(tx: &mut Tx<'_>, id: Uuid) -> Result<()> {
     tx.execute(sql!("DELETE FROM wait WHERE county_id = $1 AND noun_id = $2"), args![id]).map(drop)
 }
 
@@ -128,6 +128,8 @@ pub(crate) fn replace_pending_tasks<K: Entity>(tx: &mut Tx<'_>, one: &K) -> Resu
     if K::NEVER {
         return Ok(());
     }
+
+    tx.note_dependant(one);
     delete_pending_tasks(tx, one.noun_id())?;
     let rows = derive_pending_task_rows(tx, one)?;
     insert_rows(tx, &rows)

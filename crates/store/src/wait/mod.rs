@@ -14,7 +14,8 @@ pub(crate) use check::{list_counties_to_rebuild, list_inconsistent_ids, refresh_
 pub(crate) use delay::count_delays;
 pub use delay::{LateMatter, list_delays, list_late_matters};
 pub(crate) use derive::{
-    insert_pending_tasks, refresh_child_pending_tasks, refresh_pending_tasks, replace_pending_tasks,
+    delete_pending_tasks, insert_pending_tasks, refresh_child_pending_tasks, refresh_pending_tasks,
+    replace_pending_tasks,
 };
 pub use known::LoadWaitContext;
 pub(crate) use read::count_pending_staff_tasks;

@@ -184,6 +184,9 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         // And the results, with `store::lifecycle::result::list_generated_sql`.
         let checked = checked || matches!(literal.file.as_str(), "lifecycle/result.rs" | "lifecycle/outcome.rs");
         let checked = checked || literal.file == "people/deed.rs";
+        // A step's statements follow from the schema, and the stories run them on both engines.
+        let checked =
+            checked || matches!(literal.file.as_str(), "step/table.rs" | "step/statement.rs" | "step/journal.rs");
         // These pieces only join marked statements, and name no table.
         let checked =
             checked || (literal.file == "persons/summaries.rs" && literal.before.trim_end().ends_with("format!("));

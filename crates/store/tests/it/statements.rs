@@ -146,6 +146,23 @@ fn every_table_that_names_an_organisation_counts_among_its_deeds_or_says_why_not
 }
 
 #[test]
+fn a_step_can_tell_the_rows_of_every_write_that_does_not_make_it_final() {
+    use store::step::{TablePolicy, find_table_policy, is_readable_write};
+
+    let is_copied = |text: &str| {
+        let words: Vec<_> = text.split_whitespace().take(3).collect();
+        let (["UPDATE", table, _] | ["INSERT" | "DELETE", _, table]) = words[..] else { return false };
+        !matches!(find_table_policy(table), TablePolicy::Final | TablePolicy::Hidden | TablePolicy::Aside)
+    };
+
+    let writes: Vec<_> = all().into_iter().filter(|statement| is_copied(&statement.text)).collect();
+    let unread: Vec<_> =
+        writes.iter().filter(|write| !is_readable_write(&write.text)).map(|write| &write.place).collect();
+    // A report's figures are copied from other tables, so its text does not show their keys.
+    assert!(writes.len() > 200 && unread.iter().all(|place| place.starts_with("programme/")), "{unread:#?}");
+}
+
+#[test]
 fn every_statement_stands_in_the_macro_that_marks_it() {
     let found = source::outside(&source::literals());
     assert!(found.is_empty(), "outside of sql!:\n{}", found.join("\n"));
@@ -178,6 +195,8 @@ fn both_engines_know_every_statement() {
 
 /// Statements that walk through a whole county on SQLite, each with the reason.
 const WALKS: &[(&str, &str)] = &[
+    ("SELECT named_id FROM step_name ", "a bulk write reads the names of 30 days once"),
+    ("DELETE FROM step WHERE county_id = $1", "a removal is rare, and deletes the steps of 30 days"),
     ("SELECT id, kind, code FROM place ", "it walks the places, at most once a minute"),
     ("SELECT report FROM diagnosis ", "a county has one row"),
     ("SELECT operator_name, ", "the same"),

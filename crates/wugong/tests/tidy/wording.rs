@@ -132,6 +132,7 @@ fn every_text_field_is_declared_public_or_private() {
 /// The columns of free text that a removal does not reach, each list with its reason. A table alone stands for all its columns.
 /// `*on` stands for every column whose name ends in that word.
 const NOT_REMOVED: &[(&str, &str)] = &[
+    ("a removal deletes all steps; an address is an id or a number", "step struck.address"),
     ("the program writes it for the operator", "taken_back.noun revocation.note diagnosis.report security_event.login security_event.address"),
     ("only those who keep or check the book read it", "bill.payees holding.holder holding.ground holding.end_ground"),
     ("the program writes it from ids, amounts and names of places", "month_end.pairs distribution.lines upkeep_award.scheme benefit.places"),

@@ -115,10 +115,12 @@ pub fn insert_new_bill(
 }
 
 pub(super) fn get_last_number(tx: &mut Tx<'_>, book: CashbookId) -> Result<i64> {
-    tx.fetch_number(
+    let last = tx.fetch_number(
         sql!("SELECT number FROM bill WHERE county_id = $1 AND cashbook_id = $2 ORDER BY number DESC LIMIT 1"),
         args![book],
-    )
+    )?;
+
+    Ok(last.max(crate::step::struck::get_last_bill_number(tx, book)?))
 }
 
 /// Writes the one bill of a distribution, with the acting user as its handler.

@@ -1,0 +1,95 @@
+//! What a write to each table means for a step. By default its rows are copied, and can be put back.
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TablePolicy {
+    Copied,
+    /// A new row can be struck. A step that changes an older row is final.
+    OnlyNew,
+    /// A change can be put back. A step that adds a row is final.
+    OnlyOld,
+    Final,
+    /// Like `Final`. Staff may not know of these rows, so writing one leaves every way back open.
+    Hidden,
+    /// Its last column is a sum, to which each write adds.
+    Counter,
+    /// It is derived anew, or stays as it is.
+    Aside,
+}
+
+impl TablePolicy {
+    /// Whether such a write ends the way back of the steps whose rows it names.
+    pub(super) const fn builds_on_named_rows(self) -> bool {
+        !matches!(self, Self::Hidden | Self::Counter | Self::Aside)
+    }
+}
+
+pub fn find_table_policy(table: &str) -> TablePolicy {
+    use TablePolicy::{Aside, Copied, Counter, Final, Hidden, OnlyNew, OnlyOld};
+
+    match table {
+        "heard_count" | "matter_count" | "need_count" => Counter,
+
+        // The record only grows. `entry_matter` is how a matter learns of a later entry.
+        "entry" | "entry_salt" | "entry_head" | "entry_matter" | "log_day" | "log_state" => Aside,
+        "attic_entry" | "attic_matter" | "opening" | "security_event" => Aside,
+        // Derived.
+        "wait" | "wait_unfilled" | "overview" | "stage_households" => Aside,
+        "listing" | "search_text" | "search_word" | "look_alike" | "look_alike_word" => Aside,
+        // A number is not given again, and a second reader's yes is not used again.
+        "number_series" | "clearance" | "held_text" => Aside,
+        // Taking back cancels the jobs and tells the residents.
+        "job" | "notification" => Aside,
+        // A step only notes there that a message was queued.
+        "subscription" | "digest_phone" => Aside,
+        // The machine's own housekeeping.
+        "form_key" | "rate_limit" | "session" | "upload_choice" | "step" | "step_name" | "backup" | "diagnosis" => {
+            Aside
+        }
+        "operating_fault" | "send_failure" | "county_version" | "schema_version" | "key_check" => Aside,
+
+        // Each tells what one resident asked for, or who was visited.
+        "removal" | "removal_recusal" | "matter_follower" | "visit_note" | "promise_reminder" => Hidden,
+
+        // A resident's words count at once, whoever typed them.
+        "need" | "objection" | "question" | "danger" | "idea" => OnlyOld,
+        "due" | "due_head" => OnlyNew,
+        "relief" | "booking" | "sign_up" | "we_too" | "idea_support" | "statement" => Final,
+
+        // No posting gets shorter, no deleted file returns, and no ended access or consent.
+        "posting" | "file" | "responsibility" | "authorisation" | "honour" => OnlyNew,
+        "posting_correction" | "announcement_correction" | "disclosure" | "revision" | "struck" => Final,
+        "consent" | "revocation" | "honour_pause" => Final,
+
+        // Nobody votes, counts or draws again with the result in hand.
+        "poll" | "panel" | "conversation" => OnlyNew,
+        "roll" | "roll_row" | "motion_count" | "second_count" | "caster" | "poll_ballot" | "poll_paper" => Final,
+        "poll_sheet" | "tick_sheet" | "pile_photo" | "pile_cut" | "panel_volunteer" | "conversation_answer" => Final,
+        "survey_choice" | "survey_part" | "survey_remark" | "survey_household" => Final,
+        // The kit's notes have left the phone, and are entered once.
+        "kit" | "kit_file" | "jotting" => Final,
+
+        // Money is reversed in the book, and opening balances rest on a book's first day.
+        "movement" | "cash_cell" | "opening_cause" | "receipt" | "cashbook" => Final,
+
+        // The roll, posts and sign-ins have their own ways back, which tell those concerned.
+        "resident" | "household" | "membership" | "departure" | "holding" | "name_request" | "place" => Final,
+        "roll_import" | "roll_import_row" | "standing" | "term" | "hand_over" | "duty_phone" => Final,
+        "account" | "account_resident" | "card" | "credential" | "credential_key" | "password_link" => Final,
+        "phone_code" | "wechat_link" | "quiet_hours" => Final,
+
+        // Rules and limits hold from their day on, for things that name none of their rows.
+        "rule_activation" | "overlay" | "factor_rule" | "remit" | "retirement" => Final,
+        "county" | "county_setting" | "custody" => Final,
+
+        // Somebody outside has it.
+        "partner" | "inbound_request" | "outbound_request" | "request_note" | "dossier" | "audit_bundle" | "alert" => {
+            Final
+        }
+        // Somebody has checked what a restore left in doubt.
+        "bank_check" | "held_access" | "taken_back" => Final,
+        // The uploaded map is large, and the next upload replaces it.
+        "layer" | "layer_piece" => Final,
+
+        _ => Copied,
+    }
+}
