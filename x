@@ -24,6 +24,8 @@ help() {
                      short runs from the stories' states, on every core, for ten minutes or for N (docs/developing/simulator.md)
 ./x simulate --self-serving
                      the same, but only the committee acts, and in its own interest
+./x simulate --way-back [--routes PART,..]
+                     sends every recorded form and takes it back
 ./x simulate --plan LINE
                      one run, as a failure has printed it
 ./x simulate --index records the stories anew, after a writing route or a story that the index names has changed
@@ -198,6 +200,7 @@ simulate() {
       --routes) [ -n "${2:-}" ] || die "--routes takes parts of routes, such as /bills,/levies"; export WUGONG_SIMULATOR_ROUTES=$2; shift ;;
       --plan) [ -n "${2:-}" ] || die "--plan takes a line of a failure, in quotes"; export WUGONG_SIMULATOR_PLAN=$2; test=one_plan_runs_clean; shift ;;
       --self-serving) export WUGONG_SIMULATOR_SELF_SERVING=1 ;;
+      --way-back) test=every_recorded_form_is_taken_back_or_final ;;
       --index) test=the_index_is_written ;;
       *) [[ $1 =~ ^[0-9]+$ ]] || die "a seed is a whole number, and $1 is no option of ./x simulate"; WUGONG_TEST_SEED=$1 ;;
     esac

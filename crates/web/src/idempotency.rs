@@ -4,11 +4,13 @@
 use super::form_state::FormState;
 use super::request_context::RequestContext;
 use crate::moderation::gate::FormModerationCheck;
+use crate::way_back::{StepDraft, refuse_if_reopened};
 use app::state::DUPLICATE_SUBMISSION_WINDOW_MS;
 use app::{Error, Result};
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use civic::hex::decode_hex;
+use civic::id::StepId;
 use civic::lifecycle::code::PublicNumber;
 use civic::people::sign_in::{CodeHashingKey, hmac_length_prefixed_parts};
 use civic::people::standing::StaffRole;
@@ -243,6 +245,8 @@ async fn run_idempotent(
     quiet: Option<UnauditedWriteReason>,
     f: FormWriteCallback,
 ) -> Result<Response> {
+    refuse_if_reopened(fields)?;
+
     let key = derive_idempotency_key(&ctx.path, fields)?;
     let cover = StoredRedirectCipher::for_form(&ctx.app.code_hashing_secret(ctx.county.id), &ctx.path, fields)?;
     let digest = cover.keyed_digest(form_digest(&ctx.path, fields));
@@ -250,6 +254,8 @@ async fn run_idempotent(
     let (app, now, today) = (ctx.app.clone(), ctx.now, ctx.today);
     let staff = actor.role.map(|_| ctx.clone());
     let gate = FormModerationCheck::for_request(ctx, fields);
+    let draft = StepDraft::for_request(ctx, fields);
+
     let written = ctx
         .app
         .db()
@@ -278,6 +284,10 @@ async fn run_idempotent(
                     }
                     let mut chance = app.entropy();
                     let mut uow = UnitOfWork::new(tx, actor, now, today, &mut chance);
+                    if draft.is_some() {
+                        uow.begin_step();
+                    }
+
                     let to = f(&mut uow)?;
                     if let Some(staff) = &staff {
                         crate::parts::notification::notify_roll_changes(&mut uow, staff)?;
@@ -287,6 +297,7 @@ async fn run_idempotent(
                         gate.check_write(uow.tx, &written)?;
                     }
                     uow.derive_stages()?;
+
                     form_key::insert_response(uow.tx, &owner, key, digest, &cover.encrypt(&to), now)?;
                     if let Some((told, _)) = &told {
                         form_key::upsert_response_to_sent_text(
@@ -298,6 +309,8 @@ async fn run_idempotent(
                         )?;
                     }
 
+                    let step = draft.as_ref().map(|draft| draft.keep(&mut uow, &to)).transpose()?.flatten();
+
                     let has_slip = |noun| {
                         matches!(
                             noun,
@@ -308,7 +321,11 @@ async fn run_idempotent(
                         .written_audit_entries()
                         .iter()
                         .any(|(noun, verb, _)| has_slip(*noun) && *verb == AuditVerb::Create);
-                    let effect = if made_slip { FormEffect::SlipMade } else { FormEffect::Saved };
+                    let effect = if made_slip {
+                        FormEffect::SlipMade
+                    } else {
+                        step.map_or(FormEffect::Saved, FormEffect::StepKept)
+                    };
                     match quiet {
                         Some(why) => Ok(uow.finish_unaudited(why, (to, effect))),
                         None => Ok(uow.finish((to, effect))?),
@@ -327,6 +344,10 @@ async fn run_idempotent(
         return Err(Error::Reused { saved: to });
     }
 
+    if let FormEffect::StepKept(step) = effect {
+        ctx.kept_step.get_or_init(|| step);
+    }
+
     // Supervision signs several things from one page.
     if let Ok(number) = PublicNumber::parse(fields.value("then_check")) {
         return Ok(redirect_see_other(&format!("/m/{number}/check")));
@@ -342,6 +363,7 @@ async fn run_idempotent(
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FormEffect {
     Saved,
+    StepKept(StepId),
     SlipMade,
     KeyReused,
 }

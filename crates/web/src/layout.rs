@@ -68,8 +68,10 @@ pub struct PageLayout {
     pub opinion: String,
     pub menu: Menu,
     pub offers_next_task: bool,
-    /// Where 记错了 leads, for staff who write.
+    /// The history in which staff can correct the thing on this page.
     pub way_back: Option<String>,
+    /// The step that has just led here, if it can be taken back.
+    pub saved_step: Option<civic::id::StepId>,
     /// The history of a page that was corrected.
     pub history: Option<String>,
     pub phone: Option<String>,
@@ -158,6 +160,7 @@ impl PageLayout {
             offers_next_task: super::next_task::should_offer_next_task(ctx),
             history: None,
             way_back: crate::parts::revision::find_way_back_href(ctx),
+            saved_step: crate::way_back::find_just_saved(ctx),
             phone: ctx.county.phone.clone(),
             other_lang: ctx.lang.other_language().tag(),
             again: super::idempotency::has_duplicate_submission_param(&ctx.here),
@@ -457,6 +460,20 @@ pub fn render_pending_form(ctx: &RequestContext, token: &str, sent: &SubmittedFo
     .render_ok()
 }
 
+pub(super) fn render_struck(ctx: &RequestContext, text: String) -> Response {
+    let page = ErrorPage {
+        layout: PageLayout { way_back: None, saved_step: None, phone: None, ..PageLayout::new(ctx) },
+        title: ctx.locale().t("step-struck-title"),
+        text,
+        back: None,
+        saved: None,
+        sent: None,
+        sign_in: false,
+        may_hide_danger: false,
+    };
+    Page(page).render_with_status(StatusCode::NOT_FOUND).unwrap_or_else(|_| StatusCode::NOT_FOUND.into_response())
+}
+
 /// Renders an error as a page or, under `/api/`, as an RFC 9457 problem document.
 pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error) -> Response {
     if matches!(error, Error::Store(store::Error::Full)) {
@@ -517,7 +534,7 @@ pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error)
     let page = ErrorPage {
         may_hide_danger: status.is_server_error() || (takes_dangers && saved.is_none()),
         back: from.filter(|_| matches!(error, Error::TooLarge)),
-        layout: PageLayout::new(ctx),
+        layout: PageLayout { way_back: None, ..PageLayout::new(ctx) },
         title,
         text,
         saved,

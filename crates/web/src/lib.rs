@@ -11,7 +11,7 @@
 //!    compiles only with `.texts(..)` or `.no_public_text()`. Exceptions such as `.retires_with(..)` follow there.
 //! 3. Put a template that extends `frame/layout.html` in that crate's `templates/`. Every text is a key in
 //!    `crates/app/words/zh-CN/` and `crates/app/words/en/`.
-//! 4. Give each new route a row in the stories' `matrix.rs`, and each POST route its way back in `way_back`.
+//! 4. Give each new route a row in the stories' `matrix.rs`. Declare `.way_back(..)` only if staff may not take it back alone.
 
 // Templates name this crate as `web`, whichever crate renders them.
 extern crate self as web;
@@ -67,6 +67,7 @@ mod session;
 pub mod slip_address;
 pub mod small_counts;
 mod stream;
+mod struck;
 mod submitted_form;
 mod table_upload;
 mod transaction;
@@ -110,7 +111,8 @@ pub use route::{Route, add_security_headers, assemble_router, assemble_router_wi
 pub use route_properties::{AccessLog, Mark, RouteProperties, StoredText, Texts, UndeclaredTexts, collect_properties};
 pub use session::{SESSION_COOKIE, SignedInUser, begin_session, begin_timed_session, end_session, with_session_cookie};
 pub use stream::stream_download;
-pub use submitted_form::{PENDING_FORM_FIELD_NAME as SENT, SubmittedForm};
+pub use submitted_form::{PENDING_FORM_FIELD_NAME as SENT, SubmittedForm, list_displayable_values};
 pub use table_upload::{
     SelectView, load_choices, read_pasted_people, read_reviewed_table_upload, read_table_upload, save_choices,
 };
+pub use way_back::WayBack;

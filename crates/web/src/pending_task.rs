@@ -351,6 +351,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::PostConflict
         | K::PromiseDispute
         | K::DepartureConfirm
+        | K::CorrectionAgree
         | K::SurveyCheck => "wait-go-check",
         K::LevyReview
         | K::ProjectReview
@@ -375,7 +376,6 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::DoorstepBill
         | K::RestReturn
         | K::PaymentsRule
-        | K::CorrectionAgree
         | K::ContractEnd => "wait-go-settle",
         K::PollCount | K::SurveyCount => "wait-go-count",
         K::PollLot | K::PanelDraw | K::SurveyDraw => "wait-go-draw",

@@ -17,6 +17,7 @@ pub struct RouteProperties {
     pub access_log: Option<AccessLog>,
     pub roles: Option<&'static [ResponsibilityRole]>,
     pub errand: Option<DelegatedTask>,
+    pub way_back: Option<crate::WayBack>,
     marks: Vec<Mark>,
 }
 
@@ -31,6 +32,7 @@ impl RouteProperties {
         self.access_log = self.access_log.or(other.access_log);
         self.roles = self.roles.or(other.roles);
         self.errand = self.errand.or(other.errand);
+        self.way_back = self.way_back.or(other.way_back);
         self.marks.extend(&other.marks);
     }
 }

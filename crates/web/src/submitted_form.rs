@@ -48,6 +48,17 @@ pub(crate) enum ResendOption {
     SignIn,
 }
 
+/// The values to show to the user: text and numbers, without ids and tokens.
+pub fn list_displayable_values(pairs: &[(String, String)]) -> Vec<&str> {
+    let token = |v: &str| v.chars().all(|c| c.is_ascii_lowercase() || c == '_') || v == "1";
+    let machine = |v: &str| Uuid::try_parse(v).is_ok() || PlaceCode::parse(v).is_some() || token(v);
+    let values = pairs
+        .iter()
+        .filter(|(name, _)| !name.ends_with("kept") && !name.starts_with("map_") && !name.starts_with("ask-"))
+        .map(|(_, value)| value.trim());
+    values.filter(|value| !value.is_empty() && !machine(value)).collect()
+}
+
 impl SubmittedForm {
     /// Captures a request's form; `None` if there is nothing to echo, or it holds something that must not be shown.
     pub(super) fn capture_from_request(ctx: &RequestContext, fields: &FormState, whole: bool) -> Option<Self> {
@@ -72,16 +83,8 @@ impl SubmittedForm {
         Some(Self { to: ctx.here.clone(), form, csrf, pairs, files, whole })
     }
 
-    /// The values to show to the user: text and numbers, without ids and tokens.
     pub(crate) fn displayable_values(&self) -> Vec<&str> {
-        let token = |v: &str| v.chars().all(|c| c.is_ascii_lowercase() || c == '_') || v == "1";
-        let machine = |v: &str| Uuid::try_parse(v).is_ok() || PlaceCode::parse(v).is_some() || token(v);
-        let values = self
-            .pairs
-            .iter()
-            .filter(|(name, _)| !name.ends_with("kept") && !name.starts_with("map_") && !name.starts_with("ask-"))
-            .map(|(_, value)| value.trim());
-        values.filter(|value| !value.is_empty() && !machine(value)).collect()
+        list_displayable_values(&self.pairs)
     }
     /// The fields to include when the form is resent.
     pub fn pairs(&self) -> &[(String, String)] {

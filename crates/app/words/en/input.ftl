@@ -29,3 +29,4 @@ survey-paste-empty = Paste the questionnaire here, or choose an XLSForm.
 survey-text-or-file = Use the text or the file. For the file, empty the text and choose it again.
 survey-visit-choose = Tick the households and choose an outcome.
 task-import-too-many = A programme has at most 200 tasks.
+step-reopened = Nothing is saved yet. Below is what you entered last time. Correct it, and send it.

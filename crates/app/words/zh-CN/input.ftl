@@ -29,3 +29,4 @@ survey-paste-empty = 请把问卷贴在这里，或者选一个 XLSForm 文件�
 survey-text-or-file = 文字和文件只能用一样。要用文件，请清空文字再选一次。
 survey-visit-choose = 请勾上人家，再选一种情况。
 task-import-too-many = 一个活动最多200项任务。
+step-reopened = 还没有保存。下面是上次填的内容，改好以后再提交。

@@ -1,4 +1,4 @@
-//! One slip for each payee of a bill with many lines. Whoever signs sees no other person's sum.
+//! One slip for each payee of a bill with many lines. A payee who signs sees no other sum.
 
 use super::detail::load_authorised_bill_without_detail;
 use app::cash::bill::bill_url;

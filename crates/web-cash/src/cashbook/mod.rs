@@ -17,7 +17,7 @@ use civic::retirement::RetirableFeature;
 use older_projects::list_older_projects;
 pub(crate) use older_projects::refuse_project_outside_books;
 pub use open::{BookChoices, BookOpening};
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 const BOOK_TEXTS: Texts =
     Texts::public("name words").private("advanced amount reference").in_templates("cash/cashbook/");
@@ -27,6 +27,7 @@ pub(super) fn routes() -> Vec<Route> {
         Route::get("/cashbooks", Action::ReadPublic, MenuEntry::Cash, list::list_cashbooks).with_page_caching(),
         Route::get("/p/{code}/cashbook", Action::KeepCash, MenuEntry::Cash, open::show_open_cashbook_form),
         Route::post("/p/{code}/cashbook", Action::KeepCash, open::open_cashbook)
+            .way_back(WayBack::FinalForOthers("way-back-book"))
             .texts(BOOK_TEXTS)
             .retires_with(RetirableFeature::Installation),
         Route::get("/cashbooks/{id}", Action::ReadPublic, MenuEntry::Cash, page::show_cashbook)

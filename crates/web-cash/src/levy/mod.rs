@@ -19,7 +19,7 @@ use civic::cash::levy::LevyState;
 use civic::id::LevyId;
 use civic::people::opening::AccessedDataKind;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{MenuEntry, PageLayout, RequestContext, Route, Texts};
+use web::{MenuEntry, PageLayout, RequestContext, Route, Texts, WayBack};
 
 pub use lists::load_scan_target;
 
@@ -38,7 +38,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/levies/{id}/edit", Action::KeepLevy, MenuEntry::Levies, plan::show_edit_plan_form),
         Route::post("/levies/{id}/edit", Action::KeepLevy, plan::update_plan).texts(LEVY_TEXTS),
         Route::get("/levies/{id}/keep", Action::KeepLevy, MenuEntry::Levies, manage::show_manage_page),
-        Route::post("/levies/{id}/keep", Action::KeepLevy, manage::advance_levy).texts(LEVY_TEXTS),
+        Route::post("/levies/{id}/keep", Action::KeepLevy, manage::advance_levy)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .texts(LEVY_TEXTS),
         Route::get("/levies/{id}/review", Action::ReviewLevy, MenuEntry::Levies, |ctx, id| {
             manage::show_office_form(ctx, id, LevyState::Adopted)
         }),

@@ -20,7 +20,7 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::steps::Steps;
 use civic::time::Day;
 use store::cash::month_end;
-use web::{MenuEntry, RequestContext, Route, Texts};
+use web::{MenuEntry, RequestContext, Route, Texts, WayBack};
 
 const MONTH_END_TEXTS: Texts = Texts::public("remark finding name words")
     .private("amount")
@@ -31,14 +31,19 @@ pub(super) fn routes() -> Vec<Route> {
         Route::get("/cashbooks/{id}/months", Action::ReadPublic, MenuEntry::Months, list::list_months)
             .with_page_caching(),
         Route::get("/month-ends/{id}", Action::ReadCash, MenuEntry::Months, page::show_month),
-        Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month).no_public_text(),
+        Route::post("/month-ends/{id}/close", Action::KeepCash, page::close_month)
+            .way_back(WayBack::FinalForOthers("way-back-month"))
+            .no_public_text(),
         Route::post("/month-ends/{id}/check", Action::CheckAccount, page::record_verdict).texts(MONTH_END_TEXTS),
         Route::get("/month-ends/{id}/list", Action::UploadAgencyList, MenuEntry::Months, agency::show_upload_form),
         Route::post("/month-ends/{id}/list", Action::UploadAgencyList, agency::upload_list)
             .no_public_text()
             .with_table_upload(),
-        Route::post("/month-ends/{id}/totals", Action::OverseeCash, agency::confirm_totals).no_public_text(),
+        Route::post("/month-ends/{id}/totals", Action::OverseeCash, agency::confirm_totals)
+            .way_back(WayBack::FinalForOthers("way-back-agency"))
+            .no_public_text(),
         Route::post("/month-ends/{id}/ties", Action::KeepCash, agency::tie_lines)
+            .way_back(WayBack::FinalForOthers("way-back-agency"))
             .texts(Texts::public("words-#").in_templates("cash/month_end/agency")),
         Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
             .with_page_caching(),

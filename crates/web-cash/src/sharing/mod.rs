@@ -9,7 +9,7 @@ use civic::cash::bill::{Bill, BillState};
 use civic::decide::resolution::PaymentVerdict;
 use civic::id::DistributionId;
 use civic::people::standing::{Action, StaffRole, Visibility};
-use web::{MenuEntry, RequestContext, Route, Texts};
+use web::{MenuEntry, RequestContext, Route, Texts, WayBack};
 mod bank_answer;
 mod list;
 mod manage;
@@ -38,12 +38,15 @@ pub(super) fn routes() -> Vec<Route> {
             .with_table_upload(),
         Route::get("/distributions/{id}", Action::ReadPublic, entry, page::show_distribution),
         Route::get("/distributions/{id}/keep", Action::ReadCash, entry, manage::show_manage_page),
-        Route::post("/distributions/{id}/keep", Action::KeepCash, steps::take_board_step).texts(DISTRIBUTION_TEXTS),
+        Route::post("/distributions/{id}/keep", Action::KeepCash, steps::take_board_step)
+            .way_back(WayBack::Final("way-back-own"))
+            .texts(DISTRIBUTION_TEXTS),
         Route::post("/distributions/{id}/check", Action::CheckAccount, steps::check_plan).texts(DISTRIBUTION_TEXTS),
         Route::post("/distributions/{id}/review", Action::TakeBill, steps::take_township_step)
             .texts(DISTRIBUTION_TEXTS)
             .with_file_uploads(),
         Route::post("/distributions/{id}/answer", Action::KeepCash, bank_answer::record_answer)
+            .way_back(WayBack::Final("way-back-own"))
             .no_public_text()
             .with_table_upload(),
         Route::get("/distributions/{id}/paper", Action::ReadCash, entry, manage::download_statement),

@@ -15,14 +15,16 @@ use civic::people::standing::Action;
 use civic::record::AuditVerb;
 use store::decide::annex;
 use store::files::{self, FileKind};
-use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, save_photos, serve_private_photo};
+use web::{FormState, MenuEntry, RequestContext, Route, WayBack, idempotent_write, save_photos, serve_private_photo};
 
 const PHOTOS_PER_FORM_MAX: usize = 6;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
         Route::post("/meetings/{id}/observer", Action::KeepMeeting, add_observer).no_public_text(),
-        Route::post("/meetings/{id}/dissenter", Action::KeepMeeting, add_dissenter).no_public_text(),
+        Route::post("/meetings/{id}/dissenter", Action::KeepMeeting, add_dissenter)
+            .way_back(WayBack::Final("way-back-own"))
+            .no_public_text(),
         Route::post("/meetings/{id}/signed-paper", Action::KeepMeeting, upload_signed_paper)
             .no_public_text()
             .with_file_uploads(),

@@ -28,7 +28,7 @@ use store::decide::attendance;
 use store::decide::roll::{self, NamedVoterRow, PossibleAttendee};
 use uuid::Uuid;
 use web::parts::meeting::sort_register_entries_by_name;
-use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route, WayBack, idempotent_write};
 
 /// The value of the `resident` field for an unnamed adult of the household.
 const UNNAMED_ADULT_FORM_VALUE: &str = "somebody";
@@ -41,7 +41,9 @@ pub(super) fn routes() -> Vec<Route> {
         Route::post("/meetings/{id}/open", Action::KeepMeeting, open_meeting).texts(super::MEETING_TEXTS),
         Route::post("/meetings/{id}/attend", Action::KeepMeeting, record_attendance).no_public_text(),
         Route::post("/meetings/{id}/attendance/{attendance}", Action::KeepMeeting, update_attendance).no_public_text(),
-        Route::post("/meetings/{id}/close", Action::KeepMeeting, close_meeting).no_public_text(),
+        Route::post("/meetings/{id}/close", Action::KeepMeeting, close_meeting)
+            .way_back(WayBack::FinalForOthers("way-back-meeting"))
+            .no_public_text(),
     ]
 }
 

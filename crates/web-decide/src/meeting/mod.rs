@@ -22,7 +22,7 @@ pub mod tick_sheets;
 
 use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 pub use load::{find_head_of_household, format_meeting_time};
 
@@ -37,11 +37,13 @@ pub fn routes() -> Vec<Route> {
         Route::get("/meetings", Action::ReadPublic, MenuEntry::Meetings, list::list_meetings).with_page_caching(),
         Route::get("/meetings/new", Action::Convene, MenuEntry::Meetings, call::show_new_meeting_form),
         Route::post("/meetings/new", Action::Convene, call::new)
+            .way_back(WayBack::Final("way-back-call"))
             .texts(MEETING_TEXTS)
             .retires_with(RetirableFeature::Installation),
         Route::get("/meetings/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_meeting).with_page_caching(),
         Route::get("/meetings/{id}/call", Action::Convene, MenuEntry::Meetings, call::show_call_again_form),
         Route::post("/meetings/{id}/call", Action::Convene, call::call_meeting_again)
+            .way_back(WayBack::Final("way-back-call"))
             .texts(MEETING_TEXTS)
             .marked(Mark::CallsMeeting),
         Route::get("/meetings/{id}/agenda", Action::Convene, MenuEntry::Meetings, agenda::show_agenda_form),

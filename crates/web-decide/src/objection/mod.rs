@@ -7,10 +7,10 @@ mod views;
 
 use civic::id::{FinalAccountId, LevyId, PostingId, SurveyId};
 use civic::people::opening::AccessedDataKind;
-use civic::people::standing::Action;
+use civic::people::standing::{Action, StaffRole};
 use forms::{record_objection, show_objection_form, show_record_objection_form, submit_objection};
 use views::print_answers;
-use web::{MenuEntry, Route, Texts};
+use web::{MenuEntry, Route, Texts, WayBack};
 
 pub use target::ObjectionTargetId;
 
@@ -90,6 +90,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/objections/{id}", Action::AnswerObjection, MenuEntry::Postings, forms::show_answer_form)
             .always_logged(AccessedDataKind::Objection),
         Route::post("/objections/{id}", Action::AnswerObjection, forms::submit_answer)
+            .way_back(WayBack::SecondPost(StaffRole::Township))
             .texts(Texts::public("answer").in_templates("decide/objection/answer")),
         Route::get("/objections/{id}/voice", Action::AnswerObjection, MenuEntry::Postings, forms::download_voice_note)
             .always_logged(AccessedDataKind::Objection),

@@ -19,7 +19,7 @@ use civic::retirement::RetirableFeature;
 use store::Tx;
 use store::lifecycle::matter;
 use store::people::place;
-use web::{MenuEntry, RequestContext, Route, Texts};
+use web::{MenuEntry, RequestContext, Route, Texts, WayBack};
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -42,7 +42,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/polls/{id}/keep", Action::KeepPoll, MenuEntry::Consultations, manage::show_manage_page),
         Route::post("/polls/{id}/paper", Action::KeepPoll, manage::hand_out_paper_ballot).no_public_text(),
         Route::post("/polls/{id}/sheets", Action::KeepPoll, manage::enter_paper_ballots).no_public_text(),
-        Route::post("/polls/{id}/close", Action::KeepPoll, manage::close_poll).no_public_text(),
+        Route::post("/polls/{id}/close", Action::KeepPoll, manage::close_poll)
+            .way_back(WayBack::FinalForOthers("way-back-count"))
+            .no_public_text(),
         Route::post("/polls/{id}/lot", Action::KeepPoll, manage::break_tie).no_public_text(),
     ]
 }

@@ -8,7 +8,7 @@ mod report;
 mod verdict;
 
 use civic::people::standing::Action;
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 const ENDS_NEED: &str = "she reports that she did what her answer to an ordinary need promised";
 
@@ -31,7 +31,9 @@ pub fn routes() -> Vec<Route> {
         Route::post("/promises/{id}/later", Action::KeepPromise, report::postpone_promise).texts(PROMISE_TEXTS),
         Route::post("/promises/{id}/give-up", Action::KeepPromise, report::give_up_promise).texts(PROMISE_TEXTS),
         Route::post("/promises/{id}/remind", Action::Remind, remind::send_reminder).no_public_text(),
-        Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in).no_public_text(),
+        Route::post("/promises/{id}/verdict", Action::OwnThings, verdict::submit_verdict_signed_in)
+            .way_back(WayBack::Final("way-back-own"))
+            .no_public_text(),
         Route::post("/promises/{id}/ruling", Action::SettleDispute, verdict::rule_on_no).no_public_text(),
         Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code)
             .no_public_text(),

@@ -7,8 +7,8 @@ mod pages;
 mod ruling;
 
 use civic::people::opening::AccessedDataKind;
-use civic::people::standing::Action;
-use web::{Mark, MenuEntry, Route, Texts};
+use civic::people::standing::{Action, StaffRole};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 pub(crate) const RESOLUTION_TEXTS: Texts =
     Texts::public("text who_acts hangs_at reason").in_templates("decide/resolution/ decide/posting/");
@@ -21,10 +21,13 @@ pub fn routes() -> Vec<Route> {
             .always_logged(AccessedDataKind::Papers),
         Route::get("/m/{number}/resolve", Action::Post, MenuEntry::Matters, forms::show_new_resolution_form)
             .marked(Mark::AsksForDoer),
-        Route::post("/m/{number}/resolve", Action::Post, forms::create_resolution).texts(RESOLUTION_TEXTS),
+        Route::post("/m/{number}/resolve", Action::Post, forms::create_resolution)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .texts(RESOLUTION_TEXTS),
         Route::get("/meetings/{id}/resolve", Action::Post, MenuEntry::Meetings, batch::show_form)
             .marked(Mark::AsksForDoer),
         Route::post("/meetings/{id}/resolve", Action::Post, batch::resolve_and_post_motions)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
             .texts(RESOLUTION_TEXTS)
             .with_file_uploads(),
         Route::get("/r/{id}/certify", Action::KeepMeeting, MenuEntry::Meetings, forms::show_certify_form)

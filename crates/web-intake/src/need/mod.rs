@@ -29,7 +29,7 @@ use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use civic::stage::MatterKind;
 use civic::token::StrEnum;
-use web::{Mark, MenuEntry, Route, StoredText, Texts};
+use web::{Mark, MenuEntry, Route, StoredText, Texts, WayBack};
 
 pub(crate) use handle::save_manual_answer_delivery;
 pub use privacy::explain_private_number;
@@ -82,7 +82,9 @@ pub fn routes() -> Vec<Route> {
             .open_on_own_phone(ENTERS),
         Route::get("/needs/private", Action::OverseeAnswers, MenuEntry::Needs, comeback::show_private_answers),
         Route::post("/needs/private", Action::OverseeAnswers, comeback::find_private_answers).no_public_text(),
-        Route::post("/needs/{id}/back", Action::OverseeAnswers, comeback::relay_comeback).no_public_text(),
+        Route::post("/needs/{id}/back", Action::OverseeAnswers, comeback::relay_comeback)
+            .way_back(WayBack::Final("way-back-own"))
+            .no_public_text(),
         Route::post("/needs/{id}/pass-on", Action::HandleNeeds, handle::pass_on_to_named_body)
             .no_public_text()
             .open_on_own_phone(HANDLES),
@@ -130,6 +132,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/s/{code}/private", Action::RaiseNeed, privacy::make_own_matter_private).no_public_text(),
         Route::get("/m/{number}/private", Action::DecideRemoval, MenuEntry::Matters, privacy::show_privacy_form),
         Route::post("/m/{number}/private", Action::DecideRemoval, privacy::make_matter_private_on_request)
+            .way_back(WayBack::Final("way-back-private"))
             .no_public_text(),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::mark_need_as_same_matter).no_public_text(),
         Route::post("/s/{code}/withdraw", Action::RaiseNeed, slip::withdraw_need).no_public_text(),

@@ -16,7 +16,7 @@ use civic::people::standing::{Action, StaffRole};
 use civic::record::EntityKind;
 use store::Tx;
 use web::parts::place::{EntityWithPlace, load_authorised_entity};
-use web::{MenuEntry, RequestContext, Route, StoredText, Texts};
+use web::{MenuEntry, RequestContext, Route, StoredText, Texts, WayBack};
 
 pub(crate) use slip::render_proposal_state;
 
@@ -32,6 +32,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/ideas/{id}/signatures", Action::HandleComplaints, MenuEntry::Needs, signatures::list_signers)
             .always_logged(AccessedDataKind::Roll),
         Route::post("/ideas/{id}/signatures", Action::HandleComplaints, signatures::confirm_signatures)
+            .way_back(WayBack::Final("way-back-own"))
             .no_public_text(),
         Route::get("/ideas/{id}/option", Action::PrepareTopic, MenuEntry::Needs, take_up::show_form),
         Route::post("/ideas/{id}/option", Action::PrepareTopic, take_up::take_up_proposal)

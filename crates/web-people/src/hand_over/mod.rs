@@ -15,14 +15,16 @@ use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::people::{hand_over as rows, place, standing};
 use web::parts::place::{EntityWithPlace, requested_or_own_place_code};
-use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_write};
+use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, WayBack, idempotent_write};
 
 pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/hand-overs", Action::ReadWork, MenuEntry::Places, show_hand_overs),
         Route::post("/hand-overs", Action::ArrangePlaces, sign_list).no_public_text(),
         Route::get("/places/{place}/end", Action::ArrangePlaces, MenuEntry::Places, form::show_for_place),
-        Route::post("/places/{place}/end", Action::ArrangePlaces, form::submit_for_place).no_public_text(),
+        Route::post("/places/{place}/end", Action::ArrangePlaces, form::submit_for_place)
+            .way_back(WayBack::FinalForOthers("way-back-place"))
+            .no_public_text(),
         Route::get(
             "/organisations/{id}/hand-over",
             Action::KeepOrganisation,
@@ -30,6 +32,7 @@ pub fn routes() -> Vec<Route> {
             form::show_for_organisation,
         ),
         Route::post("/organisations/{id}/hand-over", Action::KeepOrganisation, form::submit_for_organisation)
+            .way_back(WayBack::FinalForOthers("way-back-organisation"))
             .no_public_text(),
     ]
 }

@@ -16,7 +16,7 @@ pub mod work;
 
 use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
-use web::{MenuEntry, Route, Texts};
+use web::{MenuEntry, Route, Texts, WayBack};
 
 pub(crate) use forms::{
     PlaceChoices, authorise_chosen_place, authorise_keeper, load_kept_organisation, load_place_choices,
@@ -44,6 +44,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/organisations/{id}/change", Action::KeepOrganisation, forms::update_organisation)
             .texts(ORGANISATION_TEXTS),
         Route::post("/organisations/{id}/move", Action::KeepOrganisation, forms::change_organisation_state)
+            .way_back(WayBack::FinalForOthers("way-back-organisation"))
             .no_public_text(),
         Route::get(
             "/organisations/{id}/activity",

@@ -27,7 +27,8 @@ use store::people::household::{self as rows, HOUSEHOLDS_PER_PAGE, HouseholdCurso
 use store::people::{account, name_request, place};
 use web::parts::place::build_place_header;
 use web::{
-    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_whole_table, redirect_see_other,
+    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, WayBack, export_whole_table,
+    redirect_see_other,
 };
 
 /// Maximum number of hamlets loaded per village.
@@ -51,7 +52,9 @@ pub fn routes() -> Vec<Route> {
         Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::record_departure).no_public_text(),
         Route::post("/roll/person/{resident}/move", Action::KeepRoll, person::move_to_household).no_public_text(),
         Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone).no_public_text(),
-        Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person).no_public_text(),
+        Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person)
+            .way_back(WayBack::FinalForOthers("way-back-erasure"))
+            .no_public_text(),
         Route::post("/roll/person/{resident}/card", Action::KeepRoll, card::issue_card).no_public_text(),
         Route::post("/roll/person/{resident}/stay", Action::KeepRoll, person::cancel_departure).no_public_text(),
         Route::get("/departures", Action::ConfirmDeparture, MenuEntry::Departures, departures::list_departures)

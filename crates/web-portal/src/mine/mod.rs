@@ -14,7 +14,9 @@ use civic::people::departure::Departure;
 use civic::people::standing::{Action, Visibility};
 use store::decide::poll_paper;
 use store::people::{account, notification, place};
-use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, SignedInUser, staff_role_label};
+use web::{
+    FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, SignedInUser, WayBack, staff_role_label,
+};
 
 /// Maximum number of notifications on the page. "My data" lists them all.
 const LISTED_NOTIFICATIONS_MAX: u32 = 20;
@@ -32,7 +34,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/mine/export", Action::OwnThings, MenuEntry::Mine, data::download_own_data),
         Route::post("/mine/consent", Action::OwnThings, data::withdraw_consent).no_public_text(),
         Route::get("/mine/erase", Action::OwnThings, MenuEntry::Mine, data::show_erase_form),
-        Route::post("/mine/erase", Action::OwnThings, data::erase_own_data).no_public_text(),
+        Route::post("/mine/erase", Action::OwnThings, data::erase_own_data)
+            .way_back(WayBack::FinalForOthers("way-back-erasure"))
+            .no_public_text(),
     ]
 }
 

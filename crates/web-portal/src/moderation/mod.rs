@@ -10,7 +10,7 @@ mod mine;
 mod request;
 
 use civic::people::standing::Action;
-use web::{Mark, MenuEntry, Route};
+use web::{Mark, MenuEntry, Route, WayBack};
 
 pub(crate) use mine::{MentionView, count_pending_consents, list_mentions};
 
@@ -20,7 +20,9 @@ pub fn routes() -> Vec<Route> {
         Route::post("/mine/texts/answer", Action::OwnThings, mine::answer_mention_consent_request).no_public_text(),
         Route::post("/mine/texts/drop", Action::OwnThings, mine::discard_held_text).no_public_text(),
         Route::get("/clearances/{id}", Action::ClearText, MenuEntry::Work, clearance::show_moderation_review),
-        Route::post("/clearances/{id}", Action::ClearText, clearance::decide_moderation_review).no_public_text(),
+        Route::post("/clearances/{id}", Action::ClearText, clearance::decide_moderation_review)
+            .way_back(WayBack::Final("way-back-published"))
+            .no_public_text(),
         Route::get("/removal", Action::ReadPublic, MenuEntry::Needs, request::show_removal_request_form)
             .with_browser_history_restore(),
         Route::post("/removal", Action::ReadPublic, request::create_removal_request).no_public_text(),

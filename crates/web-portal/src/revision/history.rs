@@ -10,7 +10,6 @@ use axum::response::Response;
 use civic::id::RevisionId;
 use civic::people::standing::StaffRole;
 use civic::record::EntityKind;
-use civic::revision::mistake::Mistake;
 use civic::revision::{Revision, RevisionKind};
 use civic::time::Day;
 use store::record::author;
@@ -48,10 +47,11 @@ struct HistoryPage {
 
 fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today: Day) -> RevisionView {
     let erased = one.field.is_some() && one.before.is_none();
-    let reason = one.reason.as_ref().map(|reason| w.t1("posting-corrected-because", "reason", reason));
+    let because = if one.is_about_step() { "step-because" } else { "posting-corrected-because" };
+    let reason = one.reason.as_ref().map(|reason| w.t1(because, "reason", reason));
     let before = one.before.clone().unwrap_or_default();
     let after = one.after.clone().unwrap_or_default();
-    let second = one.mistake().and_then(Mistake::second_post).map(|post| w.enum_label(post));
+    let second = one.second_post().map(|post| w.enum_label(post));
     let agreement = match (one.kind, second) {
         (RevisionKind::Corrected, Some(post)) => w.t1("revision-agreed-by", "post", post),
         (RevisionKind::Asked, Some(post)) => w.t1("revision-needs-post", "post", post),
@@ -59,16 +59,20 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
     };
 
     RevisionView {
-        label: one
-            .mistake()
-            .map_or_else(|| format_field_label(w, one.noun, one.field.as_deref()), |mistake| w.enum_label(mistake)),
+        label: match one.mistake() {
+            Some(mistake) => w.enum_label(mistake),
+            None if one.is_about_step() => w.t("step-taken-back"),
+            None => format_field_label(w, one.noun, one.field.as_deref()),
+        },
         meta: w.join_list(&[
             &w.format_day(&one.on, &today),
             &author.unwrap_or_else(|| staff_role_label(w, one.role)),
             &w.enum_label(one.kind),
             &agreement,
         ]),
-        pieces: if one.mistake().is_some() && !erased {
+        pieces: if one.is_about_step() {
+            vec![DiffSegment::Same(before)]
+        } else if one.mistake().is_some() && !erased {
             vec![DiffSegment::Same(format!("{before} → {after}"))]
         } else {
             diff_texts(&before, &after)
@@ -112,6 +116,18 @@ pub(super) async fn render_history(
     } else {
         Vec::new()
     };
+
+    let bodies = ctx.list_bodies();
+    let now = ctx.now;
+    let mut steps = if bodies.is_empty() {
+        Vec::new()
+    } else {
+        ctx.read_transaction(move |tx| Ok(store::step::list_by_thing(tx, id, now)?)).await?
+    };
+    steps.retain(|kept| kept.step.is_open_to(&bodies, &ctx.idempotency_key_owner()));
+
+    // The page's head names the thing.
+    let step_links = steps.iter().map(|kept| super::step_list::build_step_link(kept, "", ctx));
 
     let (mut rows, authors, items) = ctx
         .read_transaction(move |tx| {
@@ -160,7 +176,7 @@ pub(super) async fn render_history(
         revisions: rows.iter().zip(authors).map(|(one, by)| build_revision_view(one, by, &w, ctx.today)).collect(),
         first: before.map(|_| source.here.clone()),
         next: rows.last().filter(|_| more).map(|last| format!("{}?before={}", source.here, last.id)),
-        choices: requests.chain(mistake_links).chain(text_links).collect(),
+        choices: requests.chain(mistake_links).chain(text_links).chain(step_links).collect(),
         voted: items.iter().any(|item| item.fixed),
     };
     Page(page).render_ok()

@@ -4,13 +4,15 @@ mod form;
 mod history;
 mod load;
 mod mistake;
+mod step;
+mod step_list;
 mod way_back;
 
 use app::Locale;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
 use civic::token::StrEnum;
-use web::{MenuEntry, Route, Texts};
+use web::{MenuEntry, Route, Texts, WayBack};
 
 /// The routes of revisions. `{key}` is the public number of a matter or facility, else the id.
 pub fn routes() -> Vec<Route> {
@@ -22,6 +24,11 @@ pub fn routes() -> Vec<Route> {
         Route::post("/history/{kind}/{key}/correct", Action::Revise, form::submit_correction)
             .texts(Texts::public("text reason").in_templates("revision/"))
             .with_file_uploads(),
+        Route::get("/steps", Action::Revise, MenuEntry::Work, step_list::show_steps),
+        Route::get("/steps/{id}", Action::Revise, MenuEntry::Work, step::show_step),
+        Route::post("/steps/{id}", Action::Revise, step::submit_step)
+            .way_back(WayBack::Final("way-back-undo"))
+            .texts(Texts::public("reason")),
     ]
 }
 

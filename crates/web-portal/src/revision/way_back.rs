@@ -1,25 +1,21 @@
-//! Where 记错了 leads from any page: to the history of the thing on it, and to the declared ways back of its forms.
+//! Where 记错了 leads from any page: to the history of the thing on it, or else to the reader's last steps.
 
 use super::history::render_history;
 use super::load::load_authorised_revisable_page;
 use app::{Error, Result};
-use askama::Template;
 use axum::response::Response;
 use civic::decide::objection::ObjectionTarget;
 use civic::id::{ObjectionId, PostingId, RevisionId};
 use civic::revision::{RevisablePageKind, Revision};
 use civic::token::StrEnum;
 use store::Tx;
-use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
-
-#[derive(Template)]
-#[template(path = "revision/way_back.html")]
-struct WaysBackPage {
-    layout: PageLayout,
-    ways: Vec<String>,
-}
+use web::{FormState, RequestContext, redirect_see_other};
 
 pub(super) fn format_request_href(asked: &Revision) -> Option<String> {
+    if asked.is_about_step() {
+        return Some(format!("/steps/{}", asked.page));
+    }
+
     Some(format!("/history/{}/{}/correct?request={}", asked.mistake()?.page().as_str(), asked.page, asked.id))
 }
 
@@ -27,35 +23,17 @@ fn get_page(tx: &mut Tx<'_>, path: &str) -> Result<(RevisablePageKind, String)> 
     let mut parts = path.split('/').skip(1);
     let (noun, key) = parts.next().zip(parts.next()).ok_or(Error::NotFound)?;
 
-    let kind = match noun {
-        "m" => RevisablePageKind::Matter,
-        "needs" => RevisablePageKind::Need,
-        "talks" | "meetings" => RevisablePageKind::Talk,
-        "r" => RevisablePageKind::Resolution,
-        "promises" => RevisablePageKind::Promise,
-        "projects" => RevisablePageKind::Project,
-        "doorstep" => RevisablePageKind::Doorstep,
-        "gifts" => RevisablePageKind::Gift,
-        "levies" => RevisablePageKind::Levy,
-        "bills" => RevisablePageKind::Bill,
-        "month-ends" => RevisablePageKind::MonthEnd,
-        "f" => RevisablePageKind::Facility,
-        "work-orders" => RevisablePageKind::WorkOrder,
-        "announcements" => RevisablePageKind::Announcement,
-
-        "objections" => {
-            return match tx.get(ObjectionId::parse(key).ok_or(Error::NotFound)?)?.against {
-                ObjectionTarget::Posting(id) => get_page(tx, &format!("/postings/{id}")),
-                _ => Err(Error::NotFound),
-            };
-        }
+    match noun {
+        "objections" => match tx.get(ObjectionId::parse(key).ok_or(Error::NotFound)?)?.against {
+            ObjectionTarget::Posting(id) => get_page(tx, &format!("/postings/{id}")),
+            _ => Err(Error::NotFound),
+        },
         "postings" => {
             let sheet = tx.get(PostingId::parse(key).ok_or(Error::NotFound)?)?;
-            return Ok((RevisablePageKind::Resolution, sheet.resolution.to_string()));
+            Ok((RevisablePageKind::Resolution, sheet.resolution.to_string()))
         }
-        _ => return Err(Error::NotFound),
-    };
-    Ok((kind, key.to_owned()))
+        _ => Ok((RevisablePageKind::from_address_start(noun).ok_or(Error::NotFound)?, key.to_owned())),
+    }
 }
 
 pub(super) async fn show_ways_back(ctx: RequestContext, asked: FormState) -> Result<Response> {
@@ -69,16 +47,14 @@ pub(super) async fn show_ways_back(ctx: RequestContext, asked: FormState) -> Res
     }
 
     let path = asked.value("from").to_owned();
-    let ways = web::way_back::describe_ways_near(&path, &ctx.locale());
+    let ways = web::way_back::describe_final_steps_near(&ctx, &path);
     let source = match ctx.read_transaction(move |tx| get_page(tx, &path)).await {
         Ok((kind, key)) => load_authorised_revisable_page(&ctx, kind.as_str(), key).await,
         Err(error) => Err(error),
     };
 
     match source {
-        Err(error) if error.status().is_client_error() => {
-            Page(WaysBackPage { layout: PageLayout::new(&ctx), ways }).render_ok()
-        }
+        Err(error) if error.status().is_client_error() => super::step_list::render_steps(&ctx, &asked, ways).await,
         source => render_history(&ctx, &source?, &asked, ways).await,
     }
 }

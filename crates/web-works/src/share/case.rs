@@ -15,7 +15,9 @@ use civic::steps::Steps;
 use store::share::case;
 use web::parts::matrix_permissions::LEAD_ROLES;
 use web::parts::matter::load_authorised_matter;
-use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, StoredText, Texts, idempotent_write};
+use web::{
+    FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, StoredText, Texts, WayBack, idempotent_write,
+};
 
 pub(super) fn routes() -> Vec<Route> {
     vec![
@@ -23,6 +25,7 @@ pub(super) fn routes() -> Vec<Route> {
             .open_to_roles(LEAD_ROLES),
         Route::post("/m/{number}/case", Action::WriteCase, save_case_study).texts(super::benefit::SHARING_TEXTS),
         Route::post("/m/{number}/case/publish", Action::WriteCase, publish_case_study)
+            .way_back(WayBack::Final("way-back-published"))
             .texts(Texts::stored(StoredText::Draft(EntityKind::Case))),
         Route::get("/cases", Action::ReadPublic, MenuEntry::Cases, case_library::list_case_studies)
             .marked(Mark::FirstPage),

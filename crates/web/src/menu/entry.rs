@@ -98,6 +98,7 @@ impl MenuEntry {
     /// At most three further pages for each reader, that the entry's first page links to.
     pub(super) const fn related_links(self) -> &'static [RelatedLink] {
         match self {
+            Self::Work => &[("/steps", "steps-title", Action::Revise)],
             Self::Matters => &[
                 ("/p/{code}/map", "map-link", Action::ReadPublic),
                 ("/ideas?at={code}", "idea-of-matter", Action::ReadPublic),

@@ -27,12 +27,18 @@ pub fn build_history_link(
     Some((format!("/history/{}/{key}", kind.as_str()), ctx.locale().t(words)))
 }
 
+/// `None` unless the page shows one thing with a history, which a post of the reader corrects.
 pub(crate) fn find_way_back_href(ctx: &RequestContext) -> Option<String> {
-    let writes =
-        ctx.signed.as_ref()?.standings.iter().any(|one| roles_permitted_for_action(Action::Revise).contains(&one.role));
-    let from: String = form_urlencoded::byte_serialize(ctx.path.as_bytes()).collect();
+    let mut segments = ctx.route.split('/').skip(1);
+    let kind = RevisablePageKind::from_address_start(segments.next()?)?;
+    let shows_thing = segments.next()?.starts_with('{');
 
-    (writes && !ctx.path.starts_with("/history")).then(|| format!("/history?from={from}"))
+    let may = |action, role| roles_permitted_for_action(action).contains(&role);
+    let mut roles = ctx.signed.as_ref()?.standings.iter().map(|post| post.role);
+    let corrects = roles.any(|role| may(Action::Revise, role) && may(kind.required_action(), role));
+
+    let from: String = form_urlencoded::byte_serialize(ctx.path.as_bytes()).collect();
+    (shows_thing && corrects).then(|| format!("/history?from={from}"))
 }
 
 impl crate::PageLayout {

@@ -215,6 +215,7 @@ async fn handle_request(
         action: None,
         asked: Arc::new(AtomicBool::new(false)),
         let_in: Arc::default(),
+        kept_step: Arc::default(),
         app: app.clone(),
     };
     let loaded = match loaded {
@@ -279,7 +280,10 @@ async fn handle_request(
         response.extensions_mut().remove::<Error>();
     }
     if let Some(error) = refused {
-        response = render_error(&ctx, &method, &error);
+        response = match Box::pin(crate::struck::describe_if_struck(&ctx, &error)).await {
+            Some(text) => crate::layout::render_struck(&ctx, text),
+            None => render_error(&ctx, &method, &error),
+        };
         add_error_headers(&mut response);
         if ctx.inlines_style() {
             crate::route::allow_inline_style(&mut response);
@@ -299,6 +303,8 @@ async fn handle_request(
     } else if !reads {
         crate::next_task::remember_saved_form(&ctx, &mut response);
     }
+
+    crate::way_back::pass_step_on(&ctx, !reads, &mut response);
     if ctx.signed.is_none() && reads && response.extensions().get::<HistoryRestorableMarker>().is_some() {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
     }

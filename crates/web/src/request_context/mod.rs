@@ -126,6 +126,8 @@ pub struct RequestContext {
     action: Option<Action>,
     asked: Arc<AtomicBool>,
     pub(super) let_in: Arc<Mutex<AuthorisedAccess>>,
+    /// Set once this request has saved a step that can be taken back.
+    pub(super) kept_step: Arc<std::sync::OnceLock<civic::id::StepId>>,
 }
 
 impl RequestContext {

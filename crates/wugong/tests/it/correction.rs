@@ -10,11 +10,10 @@ use civic::people::membership::{Membership, MembershipBasis, MembershipKind};
 use civic::people::standing::StaffRole::{self, Supervision, Township};
 use civic::record::AuditVerb;
 use std::collections::BTreeSet;
-use web::way_back::{WAYS_BACK, WayBack};
 
 #[track_caller]
 fn ways(who: &Visitor, page: &str) -> Page {
-    who.get(page).ok().click("记错了？").ok()
+    who.get(page).ok().click("记错了？去更正").ok()
 }
 
 #[track_caller]
@@ -312,13 +311,13 @@ fn a_voucher_number_and_a_hasty_agreement_are_put_right_by_their_own_posts() {
         bill::handed(&committee(town), cash);
         bill::step(&township, &page, "take").set("voucher", "记字第12号").send().is(303);
 
-        ways(&committee(town), &page).hides(".voucher_number");
+        committee(town).get(&page).hides("记错了？");
         slip(&township, &page, "凭证号").set("text", "记字第21号").send().is(303);
         township.get(&page).says("记字第21号");
 
         town.at("2026-05-02 9:00");
         let month = format!("/month-ends/{}", crate::month_end::closed(town, cash, true));
-        ways(&committee(town), &month).hides(".month_verdict");
+        committee(town).get(&month).hides("记错了？");
         slip(&town.staff(Supervision, town.village), &month, "核对无误").set("reason", "有一笔没见到票").send().is(303);
         township.get(&month).says("有一笔没见到票");
         assert_eq!(town.verify().problems, []);
@@ -342,22 +341,6 @@ fn a_second_move_on_the_same_day_corrects_the_first() {
         let all = town.read(move |tx| store::people::membership::list_by_resident(tx, person));
         assert_eq!(homes.map(|home| all.iter().any(|one| one.household == Some(home))), [true, false, true]);
     });
-}
-
-#[test]
-fn every_writing_route_declares_its_way_back_once() {
-    let mut routes: Vec<_> =
-        site::routes().iter().filter(|route| route.method == "POST").map(|route| route.path).collect();
-    for one in WAYS_BACK {
-        if let WayBack::UndoneBy(route) = one.way {
-            assert!(routes.contains(&route), "{route}");
-        }
-    }
-
-    for declared in WAYS_BACK.iter().flat_map(|one| one.routes.split_whitespace()) {
-        routes.remove(routes.iter().position(|route| *route == declared).expect(declared));
-    }
-    assert!(routes.is_empty(), "{routes:?}");
 }
 
 #[test]

@@ -45,6 +45,9 @@ enum Who {
     AtHome(&'static [StaffRole]),
 }
 
+const WRITERS: [StaffRole; 5] =
+    [StaffRole::Facilitator, StaffRole::Committee, StaffRole::Supervision, StaffRole::Township, StaffRole::County];
+
 struct Row {
     method: &'static str,
     path: &'static str,
@@ -519,6 +522,10 @@ const TABLE: &[Row] = &[
             StaffRole::County,
         ]),
     ),
+    // A step that is not the reader's own looks like one that is closed; step.rs tries who may take one back.
+    get("/steps", Who::Anywhere(&WRITERS)),
+    get("/steps/{id}", Who::Anywhere(&WRITERS)),
+    post("/steps/{id}", Who::Anywhere(&WRITERS)),
     get("/history/{kind}/{key}/correct", Who::Here(&OFFICES)),
     post("/history/{kind}/{key}/correct", Who::Here(&OFFICES)),
     // Facilities and what is kept of them
@@ -1890,6 +1897,7 @@ impl Scene {
                 path.replace("/final-accounts/{id}", &self.account)
             }
             (path, false) if path.starts_with("/defects/{id}") => path.replace("/defects/{id}", &self.defect),
+            ("/steps/{id}", false) => format!("/steps/{}", uuid::Uuid::nil()),
             (path, false) if path.starts_with("/history/") => {
                 path.replace("/{kind}/{key}", &self.announcement.replace("announcements", "announcement"))
             }
@@ -2032,6 +2040,8 @@ struct Asking {
 
 /// What every organisation opens during its term. A route without a method stands for both.
 const IN_TERM: &[&str] = &[
+    "/steps",
+    "/steps/{id}",
     "/work",
     "/work/organisation",
     "/mine/contact",

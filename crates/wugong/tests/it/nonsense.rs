@@ -53,7 +53,8 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 75] = [
+const LATER: [(&str, &str); 76] = [
+    ("/steps/{id}", "until the next entry of its thing: sent in the stories of steps"),
     ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
     ("/own-phone", "while a phone stays signed in: pressed in its story"),

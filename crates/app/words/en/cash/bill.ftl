@@ -331,5 +331,4 @@ bill-slips-print = Print a slip for each payee
 bill-slips-how = Cut along the dashed lines first. Each person sees only her own slip. Not for the wall.
 bill-slip-sign = Signature and date: ______________
 bill-slip-object = Sign once you have the money. If it is wrong or missing, scan the code and tell the township.
-way-back-refund = While the refund is unpaid, open its bill, withdraw it, and write it anew.
 refusal-bill-noted-witness = The handler has noted you as the witness, so you cannot sign again. Return the bill if you did not sign its paper, or if it is wrong.

@@ -331,5 +331,4 @@ bill-slips-print = 打印领款条（一人一张）
 bill-slips-how = 请先沿虚线剪开。每人只看自己的一张，不得张贴。
 bill-slip-sign = 领款人签字、日期：＿＿＿＿＿＿
 bill-slip-object = 领到钱再签字。数不对或没收到，可以扫码告诉乡镇。
-way-back-refund = 退款还没有付的，打开那张报账单，撤回以后重新写。
 refusal-bill-noted-witness = 经手人填的证明人是您，所以您不能再签这一栏。您没有在票上签过字，或者单子不对的，请退回。

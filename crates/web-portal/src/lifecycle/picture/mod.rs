@@ -5,7 +5,7 @@ mod upload;
 
 use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
-use web::{MenuEntry, Route};
+use web::{MenuEntry, Route, WayBack};
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -17,6 +17,7 @@ pub fn routes() -> Vec<Route> {
         Route::get("/needs/{id}/publish", Action::HandleNeeds, MenuEntry::Needs, publish::show_publish_form)
             .always_logged(AccessedDataKind::Need),
         Route::post("/needs/{id}/publish", Action::HandleNeeds, publish::publish_need_photo_and_location)
+            .way_back(WayBack::Final("way-back-published"))
             .no_public_text()
             .with_file_uploads(),
     ]

@@ -11,7 +11,7 @@ mod start;
 use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
-use web::{MenuEntry, Route, Texts};
+use web::{MenuEntry, Route, Texts, WayBack};
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -23,6 +23,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/work/digest", Action::ReadWork, digest::save_digest_settings).no_public_text(),
         Route::get("/p/{code}/start", Action::KeepCash, MenuEntry::Places, start::show_start_form),
         Route::post("/p/{code}/start", Action::KeepCash, start::start_village)
+            .way_back(WayBack::FinalForOthers("way-back-start"))
             .texts(Texts::public("hamlets office name").private("phone amount").in_templates("lifecycle/work/start"))
             .retires_with(RetirableFeature::Installation),
     ]

@@ -13,9 +13,9 @@ mod pledge;
 mod statement;
 
 use civic::people::opening::AccessedDataKind;
-use civic::people::standing::Action;
+use civic::people::standing::{Action, StaffRole};
 use civic::record::EntityKind;
-use web::{MenuEntry, Route, StoredText, Texts};
+use web::{MenuEntry, Route, StoredText, Texts, WayBack};
 
 pub use import::list_all_entries;
 pub use labels::describe_contribution;
@@ -42,24 +42,32 @@ pub fn routes() -> Vec<Route> {
             .always_logged(AccessedDataKind::Contribution),
         Route::get("/projects/{id}/gifts/new", Action::KeepBook, MenuEntry::Works, manage::show_entry_form),
         Route::post("/projects/{id}/gifts/new", Action::KeepBook, manage::create_contribution)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
             .texts(CONTRIBUTION_TEXTS),
         Route::get("/projects/{id}/gifts/import", Action::KeepBook, MenuEntry::Works, import::show_import_form)
             .always_logged(AccessedDataKind::Contribution),
         Route::post("/projects/{id}/gifts/import", Action::KeepBook, import::submit_import)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
             .texts(IMPORT_TEXTS)
             .with_table_upload(),
         Route::get("/projects/{id}/statement", Action::KeepBook, MenuEntry::Works, statement::show_bank_statement_form),
         Route::post("/projects/{id}/statement", Action::KeepBook, statement::reconcile_bank_statement)
+            .way_back(WayBack::Final("way-back-own"))
             .no_public_text()
             .with_table_upload(),
         Route::get("/gifts/{id}", Action::KeepBook, MenuEntry::Works, manage::show_contribution)
             .always_logged(AccessedDataKind::Contribution),
-        Route::post("/gifts/{id}/receive", Action::KeepBook, manage::record_pledge_delivery).no_public_text(),
+        Route::post("/gifts/{id}/receive", Action::KeepBook, manage::record_pledge_delivery)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .no_public_text(),
         Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, manage::confirm_contribution)
+            .way_back(WayBack::SecondPost(StaffRole::Township))
             .texts(Texts::stored(StoredText::Draft(EntityKind::Contribution)).signed("giver_name")),
         Route::post("/gifts/{id}/strike", Action::KeepBook, manage::cancel_contribution).no_public_text(),
         Route::post("/gifts/{id}/return", Action::KeepBook, give_back::return_contribution).no_public_text(),
-        Route::post("/gifts/{id}/unname", Action::KeepBook, manage::hide_giver_name).no_public_text(),
+        Route::post("/gifts/{id}/unname", Action::KeepBook, manage::hide_giver_name)
+            .way_back(WayBack::Final("way-back-unname"))
+            .no_public_text(),
         Route::get("/mine/gifts", Action::OwnThings, MenuEntry::Mine, mine::list_own_contributions),
         Route::post("/mine/gifts/{id}/take-back", Action::OwnThings, mine::withdraw_own_pledge).no_public_text(),
         Route::post("/mine/gifts/{id}/name", Action::OwnThings, mine::set_name_visibility).no_public_text(),

@@ -7,8 +7,8 @@ mod load;
 mod outlook;
 mod page;
 
-use civic::people::standing::Action;
-use web::{MenuEntry, Route, Texts};
+use civic::people::standing::{Action, StaffRole};
+use web::{MenuEntry, Route, Texts, WayBack};
 
 pub(super) use labels::{describe_step_states, format_project_splitting_warning};
 pub(crate) use load::load_procurement_thresholds;
@@ -28,13 +28,17 @@ pub fn routes() -> Vec<Route> {
         Route::post("/projects/{id}/approve", Action::ApproveProject, forms::answer_appraisal_request)
             .texts(PROCEDURE_TEXTS),
         Route::post("/projects/{id}/tender/offer", Action::PlanProject, forms::add_tender_bid).texts(PROCEDURE_TEXTS),
-        Route::post("/projects/{id}/tender/end", Action::PlanProject, forms::end_contract).texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/end", Action::PlanProject, forms::end_contract)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .texts(PROCEDURE_TEXTS),
         Route::post("/projects/{id}/tender/strike", Action::PlanProject, forms::cancel_tender_bid)
             .texts(PROCEDURE_TEXTS),
         Route::post("/projects/{id}/tender/fewer", Action::ReviewProject, forms::allow_fewer_bids)
             .texts(PROCEDURE_TEXTS),
         Route::post("/projects/{id}/tender/choose", Action::PlanProject, forms::choose_winning_bid)
             .texts(PROCEDURE_TEXTS),
-        Route::post("/projects/{id}/tender/sign", Action::PlanProject, forms::record_contract).texts(PROCEDURE_TEXTS),
+        Route::post("/projects/{id}/tender/sign", Action::PlanProject, forms::record_contract)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .texts(PROCEDURE_TEXTS),
     ]
 }

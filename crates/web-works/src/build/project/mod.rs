@@ -8,10 +8,10 @@ mod pages;
 mod rows;
 mod transitions;
 
-use civic::people::standing::Action;
+use civic::people::standing::{Action, StaffRole};
 use civic::record::EntityKind;
 use civic::retirement::RetirableFeature;
-use web::{Mark, MenuEntry, Route, StoredText, Texts};
+use web::{Mark, MenuEntry, Route, StoredText, Texts, WayBack};
 
 pub use load::load_authorised_project;
 pub use pages::{LedgerRow, amount_to_bar_length, source_label};
@@ -63,8 +63,12 @@ pub fn routes() -> Vec<Route> {
             .with_table_upload(),
         Route::get("/projects/{id}/state", Action::PlanProject, MenuEntry::Works, transitions::show_state_form),
         Route::post("/projects/{id}/begin", Action::PlanProject, transitions::begin_works).no_public_text(),
-        Route::post("/projects/{id}/built", Action::PlanProject, transitions::finish_works).no_public_text(),
-        Route::post("/projects/{id}/stop", Action::PlanProject, transitions::stop_project).texts(PROJECT_TEXTS),
+        Route::post("/projects/{id}/built", Action::PlanProject, transitions::finish_works)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .no_public_text(),
+        Route::post("/projects/{id}/stop", Action::PlanProject, transitions::stop_project)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
+            .texts(PROJECT_TEXTS),
         Route::post("/projects/{id}/resolution", Action::PlanProject, transitions::replace_resolution).no_public_text(),
     ]
 }

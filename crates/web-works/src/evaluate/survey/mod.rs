@@ -31,7 +31,7 @@ pub(crate) use results::list_counted_opinions;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
 use civic::retirement::RetirableFeature;
-use web::{Mark, MenuEntry, Route, StoredText, Texts};
+use web::{Mark, MenuEntry, Route, StoredText, Texts, WayBack};
 
 const SURVEY_TEXTS: Texts = Texts::public(
     "title criteria lot_method lot_text summary summary-# reason reason-# name description visit finding reply basis",
@@ -64,12 +64,17 @@ pub(super) fn routes() -> Vec<Route> {
             .with_file_uploads(),
         Route::post("/surveys/{id}/open", Action::HostSurvey, draft::open_survey)
             .texts(Texts::stored(StoredText::Draft(EntityKind::Survey))),
-        Route::post("/surveys/{id}/draw", Action::HostSurvey, manage::draw_sample).texts(SURVEY_TEXTS),
+        Route::post("/surveys/{id}/draw", Action::HostSurvey, manage::draw_sample)
+            .way_back(WayBack::Final("way-back-vote"))
+            .texts(SURVEY_TEXTS),
         Route::get("/surveys/{id}/paper", Action::HostSurvey, MenuEntry::Consultations, answer::show_paper_form),
-        Route::post("/surveys/{id}/paper", Action::HostSurvey, manage::enter_paper_questionnaires).no_public_text(),
+        Route::post("/surveys/{id}/paper", Action::HostSurvey, manage::enter_paper_questionnaires)
+            .way_back(WayBack::Final("way-back-vote"))
+            .no_public_text(),
         Route::post("/surveys/{id}/dispute", Action::AnswerSurvey, staff_entries::dispute_entry).no_public_text(),
         Route::post("/surveys/{id}/retype", Action::HostSurvey, staff_entries::strike_paper).no_public_text(),
         Route::post("/surveys/{id}/hand-out", Action::HostSurvey, manage::record_questionnaire_handout)
+            .way_back(WayBack::Final("way-back-vote"))
             .no_public_text(),
         Route::get("/surveys/{id}/visit", Action::HostSurvey, MenuEntry::Consultations, visit::show_households),
         Route::post("/surveys/{id}/visit", Action::HostSurvey, visit::record_visits).no_public_text(),
@@ -80,15 +85,24 @@ pub(super) fn routes() -> Vec<Route> {
             collectors::show_form,
         ),
         Route::post("/surveys/{id}/collectors", Action::KeepOrganisation, collectors::appoint_or_dismiss)
+            .way_back(WayBack::Final("way-back-access"))
             .texts(SURVEY_TEXTS),
-        Route::post("/surveys/{id}/close", Action::HostSurvey, manage::close_survey).texts(SURVEY_TEXTS),
+        Route::post("/surveys/{id}/close", Action::HostSurvey, manage::close_survey)
+            .way_back(WayBack::FinalForOthers("way-back-count"))
+            .texts(SURVEY_TEXTS),
         Route::get("/surveys/{id}/words", Action::HostSurvey, MenuEntry::Consultations, words::show_remarks),
-        Route::post("/surveys/{id}/words", Action::HostSurvey, words::record_groups).texts(SURVEY_TEXTS),
+        Route::post("/surveys/{id}/words", Action::HostSurvey, words::record_groups)
+            .way_back(WayBack::Final("way-back-published"))
+            .texts(SURVEY_TEXTS),
         Route::get("/surveys/{id}/entry", Action::HostSurvey, MenuEntry::Consultations, entry::show_entry),
         Route::post("/surveys/{id}/entry", Action::HostSurvey, entry::save_entry).texts(SURVEY_TEXTS),
         Route::get("/surveys/{id}/score", Action::HostSurvey, MenuEntry::Consultations, score::show_sheet),
-        Route::post("/surveys/{id}/score", Action::HostSurvey, score::save_sheet).texts(SURVEY_TEXTS),
-        Route::post("/surveys/{id}/post", Action::HostSurvey, selection::post_chosen).texts(SURVEY_TEXTS),
+        Route::post("/surveys/{id}/score", Action::HostSurvey, score::save_sheet)
+            .way_back(WayBack::Final("way-back-vote"))
+            .texts(SURVEY_TEXTS),
+        Route::post("/surveys/{id}/post", Action::HostSurvey, selection::post_chosen)
+            .way_back(WayBack::Final("way-back-published"))
+            .texts(SURVEY_TEXTS),
         Route::post("/surveys/{id}/confirm", Action::HostSurvey, selection::confirm_brands).no_public_text(),
         Route::post("/surveys/{id}/reply", Action::HostSurvey, verdicts::save_reply).texts(SURVEY_TEXTS),
     ]

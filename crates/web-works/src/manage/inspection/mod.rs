@@ -6,7 +6,7 @@ mod report;
 
 use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 const FAULT_TEXTS: Texts = Texts::public("answer").in_templates("manage/inspection/handle");
 
@@ -16,6 +16,7 @@ pub fn routes() -> Vec<Route> {
             .marked(Mark::TakesDangers)
             .with_browser_history_restore(),
         Route::post("/f/{number}/report", Action::ReportFault, report::submit_report)
+            .way_back(WayBack::Final("way-back-own"))
             .no_public_text()
             .with_optional_files(),
         Route::get("/reports/{code}", Action::ReadPublic, MenuEntry::Needs, report::show_fault_report_receipt)

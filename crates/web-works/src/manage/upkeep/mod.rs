@@ -5,9 +5,9 @@ mod order;
 mod page;
 mod plan;
 
-use civic::people::standing::Action;
+use civic::people::standing::{Action, StaffRole};
 use web::parts::matrix_permissions::MAINTENANCE_RESPONSIBILITY_ROLES;
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 const UPKEEP_TEXTS: Texts =
     Texts::public("what result reason").signed("doer").private("cost words amount").in_templates("manage/upkeep/");
@@ -36,6 +36,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/f/{number}/work-order", Action::KeepFacility, order::create_work_order).texts(UPKEEP_TEXTS),
         Route::get("/work-orders/{id}", Action::ReadPublic, MenuEntry::Facilities, order::show_work_order),
         Route::post("/work-orders/{id}/done", Action::KeepFacility, order::finish_work_order)
+            .way_back(WayBack::SecondPost(StaffRole::Supervision))
             .texts(UPKEEP_TEXTS)
             .open_to_roles(MAINTENANCE_RESPONSIBILITY_ROLES),
         Route::post("/work-orders/{id}/cancel", Action::KeepFacility, order::cancel_work_order)

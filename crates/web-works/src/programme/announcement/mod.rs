@@ -12,7 +12,7 @@ mod subject;
 use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
 use subject::AskedAbout;
-use web::{Mark, MenuEntry, Route, Texts};
+use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 pub use list::{AnnouncementItemView, list_home_announcements};
 
@@ -30,7 +30,9 @@ pub fn routes() -> Vec<Route> {
             .retires_with(RetirableFeature::Installation)
             .with_file_uploads(),
         Route::get("/announcements/{id}/files", Action::Announce, MenuEntry::Notices, files::show_form),
-        Route::post("/announcements/{id}/files", Action::Announce, files::publish_or_take_down).no_public_text(),
+        Route::post("/announcements/{id}/files", Action::Announce, files::publish_or_take_down)
+            .way_back(WayBack::Final("way-back-published"))
+            .no_public_text(),
         Route::get("/announcements/{id}/files/{file}", Action::ReadPublic, MenuEntry::Notices, files::download_file),
         Route::get("/announcements/{id}", Action::ReadPublic, MenuEntry::Notices, pages::show_announcement)
             .with_page_caching(),

@@ -17,7 +17,7 @@ use civic::record::EntityKind;
 use std::collections::BTreeSet;
 use store::people::responsibility;
 use web::parts::place::{EntityWithPlace, list_own_appointment_places};
-use web::{MenuEntry, RequestContext, Route, StoredText, Texts};
+use web::{MenuEntry, RequestContext, Route, StoredText, Texts, WayBack};
 
 const ANNUAL_REPORT_TEXTS: Texts = Texts::public(
     "opening problems next_steps reason organisation_text decide_text build_text manage_text evaluate_text share_text",
@@ -28,9 +28,12 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/annual-reports", Action::ReadPublic, MenuEntry::AnnualReports, pages::list_reports),
         Route::get("/annual-reports/new", Action::KeepOrganisation, MenuEntry::AnnualReports, forms::show_form),
-        Route::post("/annual-reports/new", Action::KeepOrganisation, forms::save_draft).texts(ANNUAL_REPORT_TEXTS),
+        Route::post("/annual-reports/new", Action::KeepOrganisation, forms::save_draft)
+            .way_back(WayBack::Final("way-back-draft"))
+            .texts(ANNUAL_REPORT_TEXTS),
         Route::get("/annual-reports/{id}", Action::ReadPublic, MenuEntry::AnnualReports, pages::show_report),
         Route::post("/annual-reports/{id}", Action::KeepOrganisation, forms::publish_report)
+            .way_back(WayBack::Final("way-back-published"))
             .texts(Texts::stored(StoredText::Draft(EntityKind::AnnualReport)).private("quote")),
         Route::get(
             "/annual-reports/{id}/{figure}",

@@ -193,7 +193,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::PostFill => by(&["/standings"]).choosing("post", &["committee", "township"]),
         K::PostConflict => by(&["/standings/{standing}/end"]).or_says(&["standing-conflict"]),
         K::HandOverSign => by(&["/hand-overs"]),
-        K::CorrectionAgree => by(&["/history/{kind}/{key}/correct"]),
+        K::CorrectionAgree => by(&["/history/{kind}/{key}/correct", "/steps/{id}"]),
         K::ContractPay | K::RetentionPay => {
             by(&["/cashbooks/{id}/bills/new"]).or_follows(BILL_DUTIES).or_says(&["cash-on-paper"])
         }

@@ -7,7 +7,7 @@ use super::run::{Actor, Run};
 use crate::page::Page;
 use std::collections::BTreeMap;
 use uuid::Uuid;
-use web::way_back::{WAYS_BACK, WayBack};
+use web::WayBack;
 
 pub trait Rule {
     fn before_step(&mut self, _: &mut Run) {}
@@ -108,7 +108,11 @@ impl Rule for NothingIsCommittedOnFallenGround {
     fn after_form(&mut self, run: &mut Run, offer: &Offer) {
         for (row, sum) in self.read_sums(run) {
             let is_new = self.sums.get(&row).is_none_or(|before| sum > *before);
-            if is_new && !WINDING_UP.iter().any(|(allowed, _)| row.0.starts_with(allowed)) {
+            // Taking back only brings back what was there before.
+            if is_new
+                && offer.route != "/steps/{id}"
+                && !WINDING_UP.iter().any(|(allowed, _)| row.0.starts_with(allowed))
+            {
                 run.report(
                     format!("a fallen ground gets a row \"{}\"", row.0),
                     format!("{} has written {sum} fen", offer.route),
@@ -129,6 +133,7 @@ struct TitlesCarryTheirGround {
 const WITHOUT_GROUND: &[(&str, &str)] = &[
     ("/annual-reports/{id}", "a report gives each project's state on the day on which it was counted"),
     ("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true"),
+    ("/steps", "a fall closes all earlier steps of its matter, so only the step that made it fall is left"),
     ("/talks/{id}", "a talk shows the points that were raised, which a motion may have repeated"),
 ];
 
@@ -194,8 +199,8 @@ struct FinalStepsWarn;
 
 impl Rule for FinalStepsWarn {
     fn after_form(&mut self, run: &mut Run, offer: &Offer) {
-        let mut finals = WAYS_BACK.iter().filter(|declared| declared.way == WayBack::FinalForOthers);
-        let is_final = finals.any(|declared| declared.routes.split_whitespace().any(|route| route == offer.route));
+        let mut routes = crate::crawl::ROUTES.iter().filter(|route| route.path == offer.route);
+        let is_final = routes.any(|route| matches!(route.find_way_back(), Some(WayBack::FinalForOthers(_))));
 
         if is_final && !offer.form.page.html().contains("class=\"final\"") {
             run.report(format!("{} is final without a warning", offer.route), offer.form.page.path.clone());
