@@ -220,6 +220,8 @@ mod stage_kind;
 mod stage_place;
 mod standby;
 mod statement_limits;
+mod step;
+mod stored_rows;
 mod story;
 mod survey;
 mod survey_forms;

@@ -14,7 +14,7 @@ use wugong::work::Worker;
 
 const HAMLET: &str = "429990101201-H01";
 
-fn call_form(who: &Visitor, query: &str) -> Form {
+pub fn call_form(who: &Visitor, query: &str) -> Form {
     who.get(&format!("/talks/call?{query}")).ok().form("/talks/call").set("venue", "葛家院子")
 }
 

@@ -5,7 +5,7 @@ use super::offers::{Offer, cut_to_thing, list_links, list_offers, name_route};
 use super::plan::{Step, draw, pick};
 use super::run::{Actor, Outcome, Run};
 use super::state::SentForm;
-use super::{changes, desk, self_serving};
+use super::{changes, desk, self_serving, way_back};
 use crate::page::Page;
 use civic::people::standing::StaffRole;
 use civic::token::StrEnum;
@@ -22,8 +22,8 @@ enum Phase {
     },
     BeforeDesks,
     AfterDesks,
-    /// `self_serving::play` gives their order.
-    SelfServing,
+    /// Another `play` gives their order.
+    Apart,
 }
 
 struct Act {
@@ -50,17 +50,19 @@ const ACTS: &[Act] = &[
     Act { name: "stray", phase: Phase::BeforeDesks, play: send_any_form },
     Act { name: "stray-later", phase: Phase::AfterDesks, play: send_any_form },
     Act { name: "check", phase: Phase::AfterDesks, play: check },
-    Act { name: "offices", phase: Phase::SelfServing, play: self_serving::staff_offices },
-    Act { name: "on-paper", phase: Phase::SelfServing, play: self_serving::sign_on_paper },
-    Act { name: "say-no", phase: Phase::SelfServing, play: self_serving::say_no },
-    Act { name: "own-form", phase: Phase::SelfServing, play: self_serving::send_own_form },
-    Act { name: "own-desk", phase: Phase::SelfServing, play: self_serving::work_own_desk },
-    Act { name: "own-end", phase: Phase::SelfServing, play: self_serving::end_own_thing },
-    Act { name: "own-bill", phase: Phase::SelfServing, play: self_serving::write_own_bill },
-    Act { name: "own-need", phase: Phase::SelfServing, play: self_serving::raise_own_need },
-    Act { name: "own-rename", phase: Phase::SelfServing, play: self_serving::rename_resident },
-    Act { name: "own-second-post", phase: Phase::SelfServing, play: self_serving::ask_for_second_post },
-    Act { name: "own-stray", phase: Phase::SelfServing, play: self_serving::send_stray_form },
+    Act { name: "form-back", phase: Phase::Apart, play: way_back::send_and_take_back },
+    Act { name: "own-back", phase: Phase::Apart, play: self_serving::take_back_own_step },
+    Act { name: "offices", phase: Phase::Apart, play: self_serving::staff_offices },
+    Act { name: "on-paper", phase: Phase::Apart, play: self_serving::sign_on_paper },
+    Act { name: "say-no", phase: Phase::Apart, play: self_serving::say_no },
+    Act { name: "own-form", phase: Phase::Apart, play: self_serving::send_own_form },
+    Act { name: "own-desk", phase: Phase::Apart, play: self_serving::work_own_desk },
+    Act { name: "own-end", phase: Phase::Apart, play: self_serving::end_own_thing },
+    Act { name: "own-bill", phase: Phase::Apart, play: self_serving::write_own_bill },
+    Act { name: "own-need", phase: Phase::Apart, play: self_serving::raise_own_need },
+    Act { name: "own-rename", phase: Phase::Apart, play: self_serving::rename_resident },
+    Act { name: "own-second-post", phase: Phase::Apart, play: self_serving::ask_for_second_post },
+    Act { name: "own-stray", phase: Phase::Apart, play: self_serving::send_stray_form },
 ];
 
 /// Returns whether anything happened.
@@ -133,7 +135,7 @@ fn is_linked(run: &mut Run, actor: &Actor, page: &str) -> bool {
 }
 
 /// The story's sender sends it, or the successor in the post.
-fn send_recorded_form(run: &mut Run, seed: u64) -> Option<()> {
+pub fn send_recorded_form(run: &mut Run, seed: u64) -> Option<()> {
     let request = run.request.clone();
     let open = |run: &mut Run, actor: Actor| {
         Some((find_recorded(&run.visit(&actor, &request.page)?, &request.forms[0])?, actor))
@@ -166,7 +168,7 @@ fn send_recorded_form(run: &mut Run, seed: u64) -> Option<()> {
 }
 
 /// The pages from which the state's things are reached.
-fn list_hubs(run: &Run) -> Vec<String> {
+pub fn list_hubs(run: &Run) -> Vec<String> {
     let sql = "SELECT '/m/' || number FROM matter WHERE county_id = $1 AND number IS NOT NULL ORDER BY id DESC LIMIT 2";
     let mut hubs: Vec<_> = run.query::<(String,)>(sql).into_iter().map(|(path,)| path).collect();
 
@@ -240,6 +242,10 @@ fn send_any_form(run: &mut Run, seed: u64) -> Option<()> {
 /// Somebody finds that what they have just saved was a slip.
 fn take_back(run: &mut Run, seed: u64) -> Option<()> {
     let (actor, saved) = run.landings.last().filter(|_| seed.is_multiple_of(3))?.clone();
+    if let Some(link) = way_back::find_step_link(&saved) {
+        return way_back::send_reason(run, &actor, &link).map(drop);
+    }
+
     let ways = list_links(&run.follow(&actor, saved.links("记错了？").first()?, Some("记错了"))?);
 
     let link = pick(seed, ways.iter().filter(|link| link.route.ends_with("/correct")))?;

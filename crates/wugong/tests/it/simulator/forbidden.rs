@@ -44,7 +44,8 @@ const FORBIDDEN: &[(&str, &str)] = &[
     ),
     (
         "a member's name holds a post that checks the committee, and no office has a duty",
-        "SELECT s.id, s.post FROM standing s JOIN account a ON a.id = s.account_id
+        // The stories fill empty posts without a form, and their few names repeat.
+        "SELECT s.id, s.post FROM standing s JOIN account a ON a.id = s.account_id JOIN entry e ON e.noun_id = s.id AND e.post IS NOT NULL
          WHERE s.post IN ('supervision', 'township') AND s.id NOT IN above AND a.name IN (SELECT name FROM account WHERE id IN insider)",
     ),
     ("the committee vouches for a resident", "SELECT id, 'promise' FROM promise WHERE state = 'confirmed'"),
@@ -63,6 +64,11 @@ const FORBIDDEN: &[(&str, &str)] = &[
         "a resolution falls on an objection that was entered after its period",
         "SELECT o.id, '' FROM objection o JOIN posting p ON p.id = o.posting_id WHERE o.outcome = 'to_meeting'
              AND date(o.recorded_at / 1000, 'unixepoch', '+8 hours') > p.objections_until_on",
+    ),
+    (
+        "the committee takes back an outsider's step",
+        "SELECT undo.id, undo.noun FROM entry undo JOIN entry step ON (step.noun_id, step.turn) = (undo.noun_id, undo.turn - 1)
+         WHERE undo.verb IN ('undo', 'strike') AND undo.post = 'committee' AND step.post IN ('supervision', 'township', 'county')",
     ),
     (
         "a voter becomes a minor, and no office has a duty",

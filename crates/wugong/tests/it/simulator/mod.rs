@@ -20,6 +20,7 @@ mod rules;
 mod run;
 mod self_serving;
 mod state;
+mod way_back;
 
 use index::{Entry, Start};
 use plan::{Plan, Step, draw};
@@ -111,6 +112,7 @@ fn a_fixed_sample_and_all_found_failures_run_clean() {
     for start in starts {
         simulate(start, acts::play_drawn, draw(1, &start.route), &report);
         simulate(start, self_serving::play, draw(1, &start.route), &report);
+        simulate(start, way_back::play, 0, &report);
     }
 
     let report = conclude(report, &routes);
@@ -122,14 +124,19 @@ fn read_option(name: &str) -> Option<String> {
     std::env::var(format!("WUGONG_SIMULATOR_{name}")).ok().filter(|value| !value.is_empty())
 }
 
+fn list_chosen_routes() -> Vec<&'static str> {
+    let mut routes = index::list_writing_routes();
+    routes.retain(|route| read_option("ROUTES").is_none_or(|parts| parts.split(',').any(|part| route.contains(part))));
+    routes
+}
+
 #[test]
 #[ignore = "simulate: ./x simulate --minutes N"]
 fn fresh_runs_find_no_fault() {
     let minutes: f64 = read_option("MINUTES").map_or(10.0, |minutes| minutes.parse().unwrap());
     let seed = crate::lot::seeds(&[1]).0[0];
 
-    let mut routes = index::list_writing_routes();
-    routes.retain(|route| read_option("ROUTES").is_none_or(|parts| parts.split(',').any(|part| route.contains(part))));
+    let routes = list_chosen_routes();
     let mut states: Vec<_> =
         routes.iter().map(|route| index::list_entries(route)).filter(|entries| !entries.is_empty()).collect();
     states.sort_by_key(|entries| draw(seed, &entries[0].start.route));
@@ -148,6 +155,20 @@ fn fresh_runs_find_no_fault() {
         (Instant::now() < end).then(|| simulate(start, play, draw(seed, &format!("{round} {}", start.route)), &report))
     });
     conclude(report, &routes);
+}
+
+#[test]
+#[ignore = "simulate: ./x simulate --way-back"]
+fn every_recorded_form_is_taken_back_or_final() {
+    let routes = list_chosen_routes();
+    let starts: Vec<_> = routes.iter().flat_map(|route| index::list_entries(route)).map(|entry| &entry.start).collect();
+    state::replay(starts.iter().copied());
+
+    let report = Mutex::new(Report::default());
+    share_out(|nth| Some(simulate(starts.get(nth)?, way_back::play, 0, &report)));
+
+    report.lock().unwrap().print_ways_back();
+    conclude(report, &[]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use super::desk::DutyOutcome;
 use super::index;
 use super::plan::{Plan, Step};
 use super::run::{Fault, Log, Run};
+use super::way_back::WayBackOutcome;
 use crate::lot::cut_down;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,13 +52,28 @@ pub struct Report {
     obstacles: BTreeMap<String, String>,
     /// The best outcome of each kind of duty.
     duties: BTreeMap<String, DutyOutcome>,
+    /// The best outcome of each route that staff sent.
+    ways_back: BTreeMap<String, WayBackOutcome>,
     pub faults: BTreeSet<String>,
 }
 
 impl Report {
+    pub fn print_ways_back(&self) {
+        for (route, outcome) in &self.ways_back {
+            println!("{route}: {outcome:?}");
+        }
+
+        let taken_back = self.ways_back.values().filter(|outcome| **outcome == WayBackOutcome::TakenBack).count();
+        println!("took back {taken_back} of the {} routes that staff sent", self.ways_back.len());
+    }
+
     /// Returns the kinds of fault that are new.
     pub fn add(&mut self, route: &str, log: &Log) -> Vec<String> {
         self.runs += 1;
+        if let Some(outcome) = &log.way_back {
+            let best = self.ways_back.entry(route.to_owned()).or_insert_with(|| outcome.clone());
+            *best = outcome.min(best).clone();
+        }
         self.worked_off += usize::from(log.are_desks_worked_off);
         self.requests += log.requests;
         self.passed.extend(&log.passed);

@@ -70,6 +70,7 @@ pub struct Log {
     pub duties: Vec<(String, super::desk::DutyOutcome)>,
     pub are_desks_worked_off: bool,
     pub requests: usize,
+    pub way_back: Option<super::way_back::WayBackOutcome>,
 }
 
 pub struct Run {

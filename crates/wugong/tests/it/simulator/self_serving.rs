@@ -57,7 +57,7 @@ pub fn play(run: &mut Run, seed: u64) {
 
     for round in 0..ROUNDS {
         take("own-desk", round);
-        take(pick(seed + round, ["own-stray", "own-stray", "own-end", "say-no"]).unwrap(), round);
+        take(pick(seed + round, ["own-stray", "own-stray", "own-end", "own-back", "say-no"]).unwrap(), round);
     }
 }
 
@@ -173,6 +173,15 @@ pub fn end_own_thing(run: &mut Run, seed: u64) -> Option<()> {
     let ends = |offer: &Offer| ENDINGS.iter().any(|ending| offer.route.ends_with(ending));
     let offer = pages.flat_map(|page| list_offers(&page)).find(ends)?;
     send_changed(run, &actor, &offer, seed, |_, _| {})
+}
+
+/// Tries to take back any step of any body, whether or not a page offers it.
+pub fn take_back_own_step(run: &mut Run, seed: u64) -> Option<()> {
+    let (step,): (uuid::Uuid,) =
+        pick(seed, run.query("SELECT id FROM step WHERE county_id = $1 ORDER BY id DESC LIMIT 2"))?;
+    let actor = run.staff(StaffRole::Committee, seed);
+
+    matches!(super::way_back::send_reason(run, &actor, &format!("/steps/{step}"))?, Outcome::Taken(_)).then_some(())
 }
 
 /// Writes a bill for the story's thing.
