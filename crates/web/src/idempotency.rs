@@ -321,11 +321,8 @@ async fn run_idempotent(
                         .written_audit_entries()
                         .iter()
                         .any(|(noun, verb, _)| has_slip(*noun) && *verb == AuditVerb::Create);
-                    let effect = if made_slip {
-                        FormEffect::SlipMade
-                    } else {
-                        step.map_or(FormEffect::Saved, FormEffect::StepKept)
-                    };
+                    let unkept = if made_slip { FormEffect::SlipMade } else { FormEffect::Saved };
+                    let effect = step.map_or(unkept, FormEffect::StepKept);
                     match quiet {
                         Some(why) => Ok(uow.finish_unaudited(why, (to, effect))),
                         None => Ok(uow.finish((to, effect))?),

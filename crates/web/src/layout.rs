@@ -72,6 +72,8 @@ pub struct PageLayout {
     pub way_back: Option<String>,
     /// The step that has just led here, if it can be taken back.
     pub saved_step: Option<civic::id::StepId>,
+    /// Tells a slip's holder that staff took a step back.
+    pub undo_notice: Option<String>,
     /// The history of a page that was corrected.
     pub history: Option<String>,
     pub phone: Option<String>,
@@ -161,6 +163,7 @@ impl PageLayout {
             history: None,
             way_back: crate::parts::revision::find_way_back_href(ctx),
             saved_step: crate::way_back::find_just_saved(ctx),
+            undo_notice: None,
             phone: ctx.county.phone.clone(),
             other_lang: ctx.lang.other_language().tag(),
             again: super::idempotency::has_duplicate_submission_param(&ctx.here),

@@ -26,6 +26,18 @@ pub fn find_last_write(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Op
     Ok(lasts.into_iter().max())
 }
 
+/// When a step on this entity was last taken back.
+pub fn find_last_undo(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Option<Timestamp>> {
+    let lasts: Vec<(Option<Timestamp>,)> = tx.fetch_all(
+        sql!(
+            "SELECT MAX(at) FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND verb = 'undo'
+             UNION ALL SELECT MAX(at) FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND verb = 'undo' LIMIT 2"
+        ),
+        args![noun.as_str(), id],
+    )?;
+    Ok(lasts.into_iter().filter_map(|(at,)| at).max())
+}
+
 /// Inserts an audit log entry, numbered as the next write to its entity. Two concurrent writers cannot get the same
 /// number, so the second gets a conflict or is retried.
 pub(crate) fn insert(tx: &mut Tx<'_>, entry: &AuditEntry) -> Result<()> {

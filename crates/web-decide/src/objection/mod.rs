@@ -29,6 +29,7 @@ pub fn routes() -> Vec<Route> {
         )
         .never_logged(),
         Route::post("/postings/{id}/object-for", Action::RecordObjection, record_objection::<PostingId>)
+            .way_back(WayBack::Final("way-back-own"))
             .no_public_text(),
         Route::get("/postings/{id}/answers", Action::ReadPublic, MenuEntry::Postings, print_answers::<PostingId>)
             .with_page_caching(),

@@ -44,6 +44,7 @@ use web::parts::photo_pair::load_photo_pairs;
 use web::parts::place::build_place_header;
 use web::parts::promise;
 use web::parts::promise::view::PromiseView;
+use web::parts::revision::describe_undo;
 use web::parts::signed_receipt::{SignedReceipt, load_signed_receipt};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
@@ -324,6 +325,9 @@ async fn render_need_receipt_page(
         return show_code_not_found(ctx, &code.to_string(), &describe_unknown_code(ctx).await?);
     };
     let rules = ctx.app.rules(ctx.county.id).await?;
+    let undo_notice =
+        describe_undo(ctx, civic::record::EntityKind::Need, loaded.need.id.uuid(), loaded.need.version).await?;
+
     let today = ctx.today;
     let NeedReceiptData {
         trail,
@@ -483,7 +487,7 @@ async fn render_need_receipt_page(
         alikes: alikes.iter().filter_map(|matter| SimilarMatterView::new(matter, &w, false)).collect(),
         form: FormState::empty(&ctx.app),
         back: back.unwrap_or_else(|| FormState::empty(&ctx.app)),
-        layout: build_receipt_page_layout(ctx, &need, &ancestors),
+        layout: PageLayout { undo_notice, ..build_receipt_page_layout(ctx, &need, &ancestors) },
     };
     Page(page).render_with_status(status)
 }

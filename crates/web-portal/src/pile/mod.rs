@@ -42,6 +42,7 @@ pub fn routes() -> Vec<Route> {
             Route::post(settle, action, move |ctx, ids, form| review::submit_scan_review_action(ctx, ids, form, of))
                 .no_public_text(),
             Route::post(confirm, action, move |ctx, ids, form| page::confirm_scan_batch(ctx, ids, form, of))
+                .way_back(web::WayBack::Final("way-back-pile"))
                 .no_public_text(),
         ]
     };

@@ -1,6 +1,6 @@
 //! Shows what taking a step back will do, and does it. Where a second post must agree, the same page asks it.
 
-use super::step_list::describe_line;
+use super::step_list::describe_lines;
 use app::{Error, Lang, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -136,7 +136,7 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
         form,
         id,
         when: kept.map(|kept| w.format_timestamp(&kept.step.at, &ctx.zone, &ctx.today)).unwrap_or_default(),
-        lines: kept.iter().flat_map(|kept| &kept.summary.lines).map(|line| describe_line(line, &w)).collect(),
+        lines: kept.map(|kept| describe_lines(&kept.summary, &w)).unwrap_or_default(),
         landing: kept.map(|kept| kept.summary.landing.clone()),
         typed: input.filter(|_| kept.is_some()).map(|input| list_typed(&input)).unwrap_or_default(),
         second_post: kept.and_then(|kept| kept.step.second_post),
@@ -151,7 +151,10 @@ fn list_typed(input: &StepInput) -> Vec<String> {
     let fields: Vec<_> = input.fields.iter().filter(|(name, _)| name != "version").cloned().collect();
     let values = web::list_displayable_values(&fields).into_iter();
 
-    values.filter(|value| !value.starts_with('/') && *value != "0").map(str::to_owned).collect()
+    let mut typed: Vec<_> =
+        values.filter(|value| !value.starts_with('/') && *value != "0").map(str::to_owned).collect();
+    typed.dedup();
+    typed
 }
 
 /// The history's line for a step that was taken back. A village's posts file it under the village, where supervision reads it.

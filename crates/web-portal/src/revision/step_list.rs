@@ -44,8 +44,20 @@ fn name_line(line: &StepLine, w: &Locale) -> String {
     w.t2("revision-label", "noun", noun, "field", verb)
 }
 
-pub(super) fn describe_line(line: &StepLine, w: &Locale) -> String {
-    w.join_list(&[&name_line(line, w), &line.title])
+/// Leaves out that the matter's stage followed, and counts equal lines.
+pub(super) fn describe_lines(summary: &StepSummary, w: &Locale) -> Vec<String> {
+    let only_follows = |line: &StepLine| {
+        let moves_stage = matches!(AuditVerb::parse(&line.verb), Some(AuditVerb::Open | AuditVerb::Change));
+        line.noun == EntityKind::Matter.as_str() && moves_stage && summary.lines.len() > 1
+    };
+    let shown = summary.lines.iter().filter(|line| !only_follows(line));
+    let texts: Vec<_> = shown.map(|line| w.join_list(&[&name_line(line, w), &line.title])).collect();
+
+    let count = |run: &[String]| match run {
+        [text] => text.clone(),
+        _ => w.t2("step-times", "what", run.first().cloned().unwrap_or_default(), "n", run.len()),
+    };
+    texts.chunk_by(String::eq).map(count).collect()
 }
 
 /// Most steps move their matter on as well, which says least about them.
@@ -73,7 +85,7 @@ pub(super) fn build_step_link(kept: &KeptStep, title: &str, ctx: &RequestContext
             "what",
             name_step(&kept.summary, &w),
         ),
-        text: w.join_list(&[title, &w.format_timestamp(&kept.step.at, &ctx.zone, &ctx.today)]),
+        text: w.join_list(&[title.trim_end_matches('。'), &w.format_timestamp(&kept.step.at, &ctx.zone, &ctx.today)]),
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::RequestContext;
 use civic::id::PlaceId;
 use civic::people::standing::{Action, roles_permitted_for_action};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::token::StrEnum;
 use std::fmt::Display;
@@ -39,6 +40,25 @@ pub(crate) fn find_way_back_href(ctx: &RequestContext) -> Option<String> {
 
     let from: String = form_urlencoded::byte_serialize(ctx.path.as_bytes()).collect();
     (shows_thing && corrects).then(|| format!("/history?from={from}"))
+}
+
+/// A row that was made, changed and put back has at least this version.
+const UNDONE_VERSION_MIN: i64 = 3;
+
+/// The sentence for a resident's slip. She may have read an answer that has gone since, and nothing records whether she did.
+pub async fn describe_undo(
+    ctx: &RequestContext,
+    noun: EntityKind,
+    id: uuid::Uuid,
+    version: i64,
+) -> app::Result<Option<String>> {
+    if version < UNDONE_VERSION_MIN {
+        return Ok(None);
+    }
+
+    let at = ctx.read_transaction(move |tx| Ok(store::record::entry::find_last_undo(tx, noun, id)?)).await?;
+    let w = ctx.locale();
+    Ok(at.map(|at| w.t1("step-slip-notice", "day", w.format_day(&ctx.zone.local_day_of(at), &ctx.today))))
 }
 
 impl crate::PageLayout {

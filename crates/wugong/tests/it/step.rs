@@ -77,7 +77,10 @@ fn the_steps_of_many_nouns_leave_no_row_and_no_duty_behind() {
 
         let code = promise::raised(town, &town.visitor());
         let answer = promise::answer(town, code, "2026-05-01");
+        let slip = || town.visitor().get(&format!("/s/{}", code.to_digit_string()));
+        slip().hides("撤回了对这件事");
         assert_round_trip(town, answer.visitor(), || drop(answer.send().is(303)));
+        slip().says("撤回了对这件事");
 
         let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "路灯不亮", "村口").send()));
         assert_round_trip(town, &clerk, || drop(need_work::sort(&clerk, &raised, "村口路灯", "路灯不亮").is(303)));

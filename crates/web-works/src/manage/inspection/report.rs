@@ -25,6 +25,7 @@ use web::parts::danger::list_hazard_options;
 use web::parts::facility::{FacilityData, load_facility_data_by_id};
 use web::parts::named_staff::ask_about_named_staff;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
+use web::parts::revision::describe_undo;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Rate limit: maximum number of reports per IP address or account in an hour.
@@ -211,7 +212,9 @@ pub(super) async fn show_fault_report_receipt(
     let over = note.is_overdue(today);
     let follow_up =
         web::parts::follow_up::render_follow_up(&ctx, civic::intake::referral::TicketId::Fault(note.id)).await?;
-    let page = FaultReportReceiptPage {
+    let undo_notice = describe_undo(&ctx, civic::record::EntityKind::Inspection, note.id.uuid(), note.version).await?;
+
+    let mut page = FaultReportReceiptPage {
         follow_up,
         danger: danger.render_html(&ctx)?,
         sent: asked.has_value("sent", "1"),
@@ -227,5 +230,7 @@ pub(super) async fn show_fault_report_receipt(
         answer: note.answer.clone(),
         layout: loaded.page_layout(&ctx),
     };
+
+    page.layout.undo_notice = undo_notice;
     Page(page).render_ok()
 }

@@ -25,6 +25,7 @@ use store::{Tx, UnitOfWork, limit};
 use web::parts::named_staff::ask_about_named_staff;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
 use web::parts::place::EntityWithPlace;
+use web::parts::revision::describe_undo;
 use web::parts::{transcript, voice_note};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -492,8 +493,17 @@ pub(super) async fn show_question_receipt(
     asked: FormState,
 ) -> Result<Response> {
     let (question, loaded) = load_question_by_receipt_code(&ctx, &code).await?;
-    build_question_receipt_page(&ctx, &question, &loaded, asked.has_value("sent", "1"), FormState::empty(&ctx.app))?
-        .render_ok()
+    let mut page = build_question_receipt_page(
+        &ctx,
+        &question,
+        &loaded,
+        asked.has_value("sent", "1"),
+        FormState::empty(&ctx.app),
+    )?;
+
+    page.0.layout.undo_notice =
+        describe_undo(&ctx, civic::record::EntityKind::Question, question.id.uuid(), question.version).await?;
+    page.render_ok()
 }
 
 /// Withdraws an unanswered question and erases its text.

@@ -165,7 +165,7 @@ fn every_recorded_form_is_taken_back_or_final() {
     state::replay(starts.iter().copied());
 
     let report = Mutex::new(Report::default());
-    share_out(|nth| Some(simulate(starts.get(nth)?, way_back::play, 0, &report)));
+    share_out(|nth| starts.get(nth).map(|start| simulate(start, way_back::play, 0, &report)));
 
     report.lock().unwrap().print_ways_back();
     conclude(report, &[]);

@@ -86,6 +86,11 @@ fn send_again(run: &mut Run, actor: &Actor, route: &str, done: &Page) {
     let sent = request.forms.last().unwrap();
 
     let reopened = form.send();
+    // A page that has no such form quotes the input instead.
+    if reopened.status == 422 && run.says(&reopened, "error-typed") {
+        return;
+    }
+
     let Some(offer) = find_recorded(&reopened, sent).filter(|_| reopened.status == 422) else {
         return run
             .report(format!("{route} does not reopen"), format!("{}: {}", reopened.status, read_errors(&reopened)));
