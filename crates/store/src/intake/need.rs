@@ -506,10 +506,11 @@ pub fn is_slip_first_hand(tx: &mut Tx<'_>, need: &Need, today: Day) -> Result<bo
         return Ok(false);
     }
 
-    // Staff can raise a nameless need and merge it into another, so its slip speaks for no older one.
+    // Staff can raise a nameless need and merge it into another, so its slip speaks for no older need or matter.
     if need.resident.is_none() {
         let living = crate::lifecycle::matter::get_following_merge(tx, need.matter)?;
-        if list_by_matter(tx, living.id)?.first().is_some_and(|oldest| oldest.id != need.id) {
+        let has_older_need = list_by_matter(tx, living.id)?.first().is_some_and(|oldest| oldest.id != need.id);
+        if has_older_need || living.id < need.matter {
             return Ok(false);
         }
     }
