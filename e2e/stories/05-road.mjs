@@ -566,7 +566,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await look(p);
     await field(p, "case-failed").fill("头一批沟盖板太薄，换过一回");
     await button(p, "case-keep").click();
-    await button(p, "case-publish").click();
+    await finish(p, "case-publish");
     await anybody.goto("/cases?q=沟盖板");
     await anybody.locator("main").getByRole("link", { name: texts.title }).first().click();
     await says(anybody, "头一批沟盖板太薄");

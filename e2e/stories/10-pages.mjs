@@ -10,6 +10,7 @@ export const name = "every page";
 
 /** Routes that no link of an untouched demo leads to, and why. Whoever adds a page makes the demo show it, or writes the reason here. */
 const UNSEEN = {
+  "/steps/{id}": "only a form that staff have sent leaves a step, and the crawl sends none",
   "/needs/{id}/voice": "a recording, which its page plays",
   "/complaints/{id}/voice": "the demo has no spoken complaint",
   "/needs/{id}/note": "only a few of the needs are private; the same sheet is seen at a complaint",

@@ -187,7 +187,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     p = await as("committee");
     await p.goto(`${panel}/keep`);
     await look(p);
-    await button(p, "panel-lists-go").click();
+    await finish(p, "panel-lists-go");
     await says(p, t("panel-say-booked"));
     resident = await as("resident");
     await resident.goto(panel);

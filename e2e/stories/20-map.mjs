@@ -6,7 +6,7 @@ export const name = "a point on the county's own map";
 export const modes = ["nojs", "elder-en"];
 
 export async function run({ page: anybody, browser, base, mode, open, step, shot, pdf, axe, noSideways, bigEnough }) {
-  const { t, button, link, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, finish, button, link, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const script = mode !== "nojs";
   const seen = async (on, what) => {
     await shot(what, on);
@@ -98,7 +98,7 @@ export async function run({ page: anybody, browser, base, mode, open, step, shot
     await button(county, "layer-publish").click();
     await says(county, t("layer-done-added"));
     await seen(county, "layer");
-    await button(county, "layer-remove").click();
+    await finish(county, "layer-remove");
     await says(county, t("layer-done-removed"));
     if (!script) return;
     // The browser answers for the tile server, so no request leaves the machine.

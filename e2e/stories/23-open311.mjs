@@ -11,7 +11,7 @@ export const modes = ["nojs", "elder-en"];
 const script = fileURLToPath(new URL("../formats/open311_client.py", import.meta.url));
 
 export async function run({ page: anybody, base, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, link, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, finish, button, link, says, look, as } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = async (on, what) => {
     await shot(what, on);
     await look(on);
@@ -26,7 +26,7 @@ export async function run({ page: anybody, base, mode, open, step, shot, axe, no
     await link(county, "partners-title").click();
     await seen(county, "partners");
     await county.getByRole("link", { name: "青渡县12345热线" }).click();
-    await button(county, "partner-key-replace").click();
+    await finish(county, "partner-key-replace");
     key = await county.locator("#key").innerText();
     await seen(county, "key");
     await link(county, "partners-title").click();
@@ -52,7 +52,7 @@ export async function run({ page: anybody, base, mode, open, step, shot, axe, no
   await step("the hotline reads the answer until its key is revoked", async () => {
     const [one] = await (await ticket()).json();
     assert.deepEqual([one.status, one.status_notes], ["closed", "涵管疏通了。"]);
-    await button(county, "partner-key-revoke").click();
+    await finish(county, "partner-key-revoke");
     await says(county, t("partner-done-revoked"));
     assert.equal((await ticket()).status, 403);
   });

@@ -12,7 +12,7 @@ export const modes = ["plain"];
 const PROPOSAL = "周末给娃们放电影";
 
 export async function run({ page: anybody, mode, open, step, shot, axe, noSideways, bigEnough }) {
-  const { t, button, link, pick, says, look, as, day, pass, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
+  const { t, finish, button, link, pick, says, look, as, day, pass, menu } = walk({ anybody, mode, open, axe, noSideways, bigEnough });
   const seen = async (on, what) => {
     await shot(what, on);
     await look(on);
@@ -105,7 +105,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await pass(1, 1);
     committee = await as("committee");
     await committee.goto(`${panel}/keep`);
-    await button(committee, "panel-lists-go").click();
+    await finish(committee, "panel-lists-go");
     await pass(1);
     committee = await as("committee");
     await committee.goto(`${panel}/keep`);
@@ -136,7 +136,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     // In January the form offers last year.
     await committee.locator("[name=month]").selectOption({ index: 0 });
     await button(committee, "annual-save").click();
-    await button(committee, "annual-publish").click();
+    await finish(committee, "annual-publish");
     await seen(committee, "report");
     const report = path(committee);
     const [file] = await Promise.all([committee.waitForEvent("download"), link(committee, "annual-docx").click()]);
