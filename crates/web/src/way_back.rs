@@ -141,7 +141,7 @@ pub(crate) fn refuse_if_reopened(fields: &FormState) -> Result<()> {
 /// The step that led to this very page.
 pub(crate) fn find_just_saved(ctx: &RequestContext) -> Option<StepId> {
     let (step, path) = ctx.cookie(COOKIE_NAME)?.split_once(':')?;
-    StepId::parse(step).filter(|_| path == ctx.path && ctx.signed.is_some())
+    StepId::parse(step).filter(|_| path == ctx.path && !ctx.list_bodies().is_empty())
 }
 
 /// A cookie carries the step to the next page, so that the released redirect targets stay as they are.

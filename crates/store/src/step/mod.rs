@@ -205,7 +205,7 @@ impl Tx<'_> {
             self.execute_deferred(
                 sql!(
                     "DELETE FROM step WHERE county_id = $1 AND id IN (SELECT step_id FROM step_name WHERE county_id = $1 AND is_watched
-                         AND named_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13))"
+                         AND named_id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13) LIMIT 1000000)"
                 ),
                 &ids,
             )?;
@@ -217,7 +217,7 @@ impl Tx<'_> {
 /// Deletes every step whose copies name the erased row.
 fn delete_naming(tx: &mut Tx<'_>, erased: Uuid) -> Result<()> {
     tx.execute_deferred(
-        sql!("DELETE FROM step WHERE county_id = $1 AND id IN (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2)"),
+        sql!("DELETE FROM step WHERE county_id = $1 AND id IN (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2 LIMIT 1000000)"),
         args![erased],
     )?;
     tx.execute_deferred(sql!("DELETE FROM step_name WHERE county_id = $1 AND named_id = $2"), args![erased])
