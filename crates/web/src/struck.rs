@@ -18,8 +18,8 @@ pub(crate) async fn describe_if_struck(ctx: &RequestContext, error: &Error) -> O
     let found: Result<_> = ctx
         .read_transaction(move |tx| {
             let Some(revision) = store::step::struck::find_revision(tx, &address)? else { return Ok(None) };
-            let places = store::people::place::ancestors(tx, revision.place)?;
-            Ok(Some((revision, Vec::from_iter(places.iter().map(|place| place.id)))))
+            let path = store::people::place::ancestor_ids(tx, revision.place)?;
+            Ok(Some((revision, path)))
         })
         .await;
     let (revision, path) = found.ok()??;

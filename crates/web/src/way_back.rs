@@ -86,6 +86,9 @@ impl StepDraft {
     /// `None` for a resident, for a helper who acts in her name, and for a final route.
     pub(crate) fn for_request(ctx: &RequestContext, fields: &FormState) -> Option<Self> {
         let access = ctx.let_in.lock().ok()?.clone();
+        let place = access.place?;
+        let action = access.action?;
+
         let is_final = ctx.properties().way_back.and_then(WayBack::find_reason).is_some();
         if is_final || ctx.signed.as_ref()?.helped.is_some() {
             return None;
@@ -96,7 +99,7 @@ impl StepDraft {
         let fields = echoed.map(|form| form.pairs().to_vec()).unwrap_or_default();
 
         let input = StepInput { address: ctx.here.clone(), fields };
-        Some(Self { ctx: ctx.clone(), place: access.place?, action: access.action?, input })
+        Some(Self { ctx: ctx.clone(), place, action, input })
     }
 
     /// Call it after the form's last write. Returns the step if it can be taken back.
@@ -104,9 +107,8 @@ impl StepDraft {
         // Some handlers learn their post only from the thing.
         let Some(role) = uow.actor.role else { return Ok(None) };
 
-        let places = store::people::place::ancestors(uow.tx, self.place)?;
-        let reaches =
-            |body: &Body| body.role == StaffRole::Organisation || places.iter().any(|place| place.id.uuid() == body.id);
+        let path = store::people::place::ancestor_ids(uow.tx, self.place)?;
+        let reaches = |body: &Body| body.role == StaffRole::Organisation || path.contains(&body.id.into());
         let mut bodies = self.ctx.list_bodies().into_iter();
         let Some(body) = bodies.find(|body| body.role == role && reaches(body)) else { return Ok(None) };
 

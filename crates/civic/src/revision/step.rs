@@ -1,4 +1,4 @@
-//! Who may take back the last step of staff, and until when (docs/reference/corrections.md).
+//! The rules for taking back a step: the permitted posts and the time limit (docs/reference/corrections.md).
 
 use super::Revision;
 use crate::id::{OrganisationId, PlaceId, StepId};
