@@ -98,8 +98,14 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         let shown =
             anybody.get(&page).ok().says("118,000.50元").says("148,000.50元").says("14.5").says("46人里40人满意");
         let shown = shown.says("盖板缺两块").says("7月10日以前").hides("查看签过字的验收单");
-        shown.click("打印验收单").ok().says("项目验收单").says("村民监督小组").says("钱（元）").says("118,000.50");
-        supervision.get(&page).ok().click("查看签过字的验收单").ok();
+        shown
+            .open("/acceptances/{id}/print")
+            .ok()
+            .says("项目验收单")
+            .says("村民监督小组")
+            .says("钱（元）")
+            .says("118,000.50");
+        supervision.get(&page).ok().open("/acceptances/{id}/paper/{n}").ok();
 
         // Late on the day after its last, which is the owner's shame and nobody else's.
         town.at("2026-07-11 9:00");

@@ -38,7 +38,7 @@ fn what_the_county_announces_is_seen_at_every_place_below_and_nowhere_counted() 
         let visitor = town.visitor();
         for place in ["429990000000", "429990101000", "429990101201", "429990101201-H01", "429990101202"] {
             let home = visitor.get(&format!("/p/{place}")).ok().says("周三停水一天").says("嘉禾县");
-            home.click("周三停水一天").ok().says("请先接好水");
+            home.open("/announcements/{id}").ok().says("请先接好水");
             visitor.get(&format!("/announcements?at={place}")).ok().says("有效的通知").says("周三停水一天");
         }
         // What the village says is not for the one beside it.
@@ -106,7 +106,7 @@ fn anybody_asks_and_everybody_reads_the_answer_without_a_name() {
         town.visitor().get(&page).ok().says("已超2天");
         town.visitor().get("/p/429990101201").ok().says("1个问题超期没答");
         officer.get("/work?tab=over").ok().says("答复关于通知的问题").click("周三停水一天").ok().says("我是柳桂香");
-        let case = officer.get(&page).ok().click("去办").ok().hides("13900000001");
+        let case = officer.get(&page).ok().open("/questions/{id}").ok().hides("13900000001");
         let form = case.form_ending(case.path.trim_start_matches("/questions"));
         assert_eq!(form.value("public_text"), Some("我是柳桂香，我家几时来水"));
         form.clone().set("answer", "").send().is(422).says("请填写这一项");
@@ -132,7 +132,7 @@ fn a_question_comes_through_a_helper_on_paper_and_is_taken_back_by_its_slip() {
     on_both(|town| {
         let (_, page) = county(town);
         let facilitator = town.staff(StaffRole::Facilitator, town.village);
-        let form = facilitator.get(&page).ok().click("代人登记问题").ok().form_ending("/ask-for");
+        let form = facilitator.get(&page).ok().open("/announcements/{id}/ask-for").ok().form_ending("/ask-for");
         let form = form.set("text", "老人打不到水怎么办").set("channel", "paper");
         form.clone().set("received", "2026-04-01").send().is(422).says("不能比这天早");
         form.clone().set("received", "2026-05-01").send().is(422).says("还没到");
@@ -160,7 +160,7 @@ fn a_question_comes_through_a_helper_on_paper_and_is_taken_back_by_its_slip() {
 fn what_was_announced_is_corrected_with_its_history_and_ends_on_its_day() {
     on_both(|town| {
         let (officer, page) = county(town);
-        let form = officer.get(&page).ok().click("更正这条通知").ok().form_ending("/correct");
+        let form = officer.get(&page).ok().open("/announcements/{id}/correct").ok().form_ending("/correct");
         form.clone().set("reason", "x").send().is(422).says("没有改动");
         let form = form.set("plain", "周四早上8点到下午5点停水。请先接好水。\n修好就来水。");
         form.clone().send().is(422).says("请填写这一项");
@@ -180,7 +180,7 @@ fn what_was_announced_is_corrected_with_its_history_and_ends_on_its_day() {
         }
 
         let other = announce_until(&officer, "2026-05-01");
-        let end = officer.get(&other).ok().click("提前撤销").ok().form_ending("/end");
+        let end = officer.get(&other).ok().open("/announcements/{id}/end").ok().form_ending("/end");
         end.clone().send().is(422).says("请填写这一项");
         end.set("reason", "提前修好了").send().is(303).follow().ok().says("提前修好了");
         village.get("/p/429990101201").ok().hides("修水厂");

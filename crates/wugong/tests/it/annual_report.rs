@@ -174,7 +174,7 @@ fn one_sum_of_money_stands_in_report_overview_and_the_citys_file() {
         town.visitor().get("/p/429990000000/overview?view=places").click("500.25").says("合计500.25元");
 
         let get = |path: String| town.visitor().get(&path).ok();
-        let workbook = page.click("下载数据表").ok().bytes;
+        let workbook = page.open("/annual-reports/{id}?as=xlsx").ok().bytes;
         let json = get(format!("/api/v1{}", page.path)).html().replace("429990", "429991").replace("嘉禾", "邻近");
         let csv = get(format!("{}?as=csv", page.path)).html().replace("429990", "429992");
         let out = town.data.join("city.docx");

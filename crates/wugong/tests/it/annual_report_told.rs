@@ -85,7 +85,10 @@ fn a_tick_gives_a_paragraph_and_no_tick_removes_a_problem() {
 
         // A draft of other months gets its own preset.
         report_form(&county(town)).set("month", "2026-04").send().is(303).follow().says("碎石路");
-        untick_all(&bare.click("改草稿").form("/annual-reports/new")).set("month", "2026-05").send().is(303);
+        untick_all(&bare.open("/annual-reports/new").form("/annual-reports/new"))
+            .set("month", "2026-05")
+            .send()
+            .is(303);
 
         // Another village's officer cannot tick this village's results.
         let neighbour = town.staff(StaffRole::Committee, town.village_2);
@@ -98,7 +101,7 @@ fn a_tick_gives_a_paragraph_and_no_tick_removes_a_problem() {
             .follow()
             .hides("碎石路");
 
-        let form = bare.click("改草稿").form("/annual-reports/new");
+        let form = bare.open("/annual-reports/new").form("/annual-reports/new");
         let report = publish(&form.clone().tick("told", form.boxes()[1].1)).says("三块水泥盖板").hides("碎石路");
         assert!(read_everywhere(town, &report.path).iter().all(|text| text.contains("盖板换好了")));
         assert_eq!(town.verify().problems, []);

@@ -78,7 +78,7 @@ pub fn accepted(who: &Visitor, supervision: &Visitor, project: &str, yuan: &str)
 
 /// Claims by the demo's scheme; the path of the claim.
 pub fn claimed(who: &Visitor, project: &str) -> String {
-    let form = who.get(&format!("{project}/award")).ok().click("按这个办法申报").ok().form_ending("/claim");
+    let form = who.get(&format!("{project}/award")).ok().open("/projects/{id}/award/claim").ok().form_ending("/claim");
     let form = form.set("account", "collective").set("account_name", "竹溪村集体经济组织");
     form.send().is(303).location().to_owned()
 }
@@ -156,7 +156,8 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         let (officer, anybody) = (town.staff(StaffRole::Township, town.township), town.visitor());
         accepted(&who, &supervision, &project, "60000");
         town.at("2026-07-01 9:00");
-        let new = who.get(&format!("{project}/award")).ok().click("按这个办法申报").ok().says("60,000元，全算");
+        let new =
+            who.get(&format!("{project}/award")).ok().open("/projects/{id}/award/claim").ok().says("60,000元，全算");
         let new = new.form_ending("/claim");
         new.clone().forge("account", "").send().is(422).says("请选择一项");
         let person = new.set("account", "collective").set("account_name", "6222021234567890");
@@ -273,7 +274,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         anybody.get(&project).ok().says("还要自己筹20,000元").says("奖补估计有75,000元");
 
         // Bills of 75,000 are due before the award, and the village has 60,000.
-        let bridge = who.get(&page).ok().click("用村里自有资金垫付").ok().form_ending("/bridge");
+        let bridge = who.get(&page).ok().open("/projects/{id}/bridge").ok().form_ending("/bridge");
         bridge.clone().set("amount", "6万").forge("resolution", "").send().is(422).says("要选一个现在作数的决议");
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
         bridge.clone().set("amount", "75000").send().is(422).says("最多能垫60,000元").says("差的15,000元不能借");

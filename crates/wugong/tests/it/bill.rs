@@ -402,7 +402,7 @@ fn an_approver_notes_the_agreement_and_signs_with_one_form() {
         assert_ne!(form.clone().forge("edition", "9").press("step", "approve").status, 303);
         form.press("step", "approve").is(303);
         let paid = step(&clerk, &bill, "pay").set("reference", "ZZ1").send().is(303).follow();
-        let next = paid.click("复制为新报账单").ok().forms().remove(0);
+        let next = paid.open("/cashbooks/{id}/bills/new").ok().forms().remove(0);
         assert_eq!((next.value("payee"), next.value("amount")), (Some("桥头五金店"), Some("")));
         assert_eq!(town.verify().problems, []);
     });

@@ -43,7 +43,7 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
         people(town, town.hamlet, MembershipKind::Villager, 12);
         people(town, town.hamlet_2, MembershipKind::Villager, 1);
         let who = town.staff(StaffRole::Committee, town.village);
-        let page = who.get(&format!("/roll?village={VILLAGE}")).ok().click("代表、集体成员、业主").ok();
+        let page = who.get(&format!("/roll?village={VILLAGE}")).ok().open("/roll/members").ok();
         let form = page.says("还没有人").form("/roll/members").set("from", "2026-01-01");
         let wrong = |lines: &str, words: &str| {
             let back = form.clone().set("people", lines).send().is(422).says(words);
@@ -321,7 +321,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         who.get(&format!("/m/{number}/prepare")).ok().says("要是交给代表会议定，先要：村民会议授权代表会议");
         authorise(&who, &["construction"], "2026-01-10", "2026-12-31").is(303);
         let empty = form.send().is(303).follow().ok().says("名册是空的");
-        let list = empty.click("去补").ok();
+        let list = empty.open("/roll/members").ok();
         let lines: Vec<String> = (1..=8).map(|n| format!("葛长{n}，西巷{n}号，西巷{n}号")).collect();
         list.form("/roll/members").set("people", &lines.join("\n")).set("from", "2026-01-01").send().is(303);
         let office = members(&who, VILLAGE, "representative").form("/roll/members").set("basis", "office");

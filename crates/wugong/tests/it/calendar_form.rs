@@ -60,7 +60,7 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         town.at("2027-12-28 9:00");
         assert_eq!(raise_need_and_read_deadline(town), "2028-01-02", "every day counts");
         let officer = town.staff(StaffRole::County, town.root);
-        let blank = officer.get("/work").ok().click("的放假安排").ok().form(CALENDAR);
+        let blank = officer.get("/work").ok().open("/overlays/calendar").ok().form(CALENDAR);
         assert_eq!((blank.value("year"), blank.value("evidence")), (Some("2028"), None));
 
         let form = fill_form(town);
@@ -73,7 +73,7 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         officer.get("/work").ok().hides("2028年的放假安排");
         town.visitor().get("/rules").ok().says("国办发明电〔2027〕9号");
 
-        let correction = page.click("修改").ok().form(CALENDAR);
+        let correction = page.open("/overlays/calendar").ok().form(CALENDAR);
         assert_eq!(correction.value("days_off"), Some("1月1日至1月3日\r\n10月1日至10月8日"));
         assert_eq!(correction.value("evidence"), None);
         adopt_form(&correction.set("days_off", "1月1日至4日").set("evidence", "V1")).says("第2版");

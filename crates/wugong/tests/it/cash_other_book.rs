@@ -55,7 +55,8 @@ fn a_table_a_pledge_and_a_claim_are_refused_on_the_other_books_account_and_taken
         assert_eq!([own.free(town, FundPurpose::Gifts(id)), other.balances(town).total()], [yuan("300"), yuan("0")]);
 
         let claiming = |account: &str| {
-            let form = who.get(&format!("{project}/award")).ok().click("按这个办法申报").ok().form_ending("/claim");
+            let form =
+                who.get(&format!("{project}/award")).ok().open("/projects/{id}/award/claim").ok().form_ending("/claim");
             form.set("account", account).set("account_name", "竹溪村").send()
         };
         claiming("collective").is(422).says(TRANSFER_FIRST);

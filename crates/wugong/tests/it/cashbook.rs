@@ -33,7 +33,8 @@ fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
     on_both(|town| {
         let (who, anybody) = (town.staff(StaffRole::Committee, town.village), town.visitor());
         anybody.get("/p/429990101201").ok().menu(&["公开", "村里的钱"]).ok().says("还没有在这里建账").hides(">建账");
-        let open = who.get("/cashbooks?at=429990101201-H01").ok().click("建账").ok().form_ending("/cashbook");
+        let open =
+            who.get("/cashbooks?at=429990101201-H01").ok().open("/p/{code}/cashbook").ok().form_ending("/cashbook");
         let open =
             open.set("body", "committee").set("name", "农商银行").set("digits", "６６８８").set("amount", "4.4万");
         open.clone().set("digits", "6222021234567890").send().is(422).says("最后4位");
@@ -149,7 +150,12 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
         let who = town.staff(StaffRole::Committee, town.village);
         let april = || anybody.get(&format!("{book}?month=2026-04")).ok().says("19,480").says("18,000").hides("17,480");
         let old = who.get(&format!("/movements/{}", wrong.id)).ok();
-        let form = old.click("记错科目").ok().form_ending("/enter").set("amount", "520").set("words", "应该用筹资付");
+        let form = old
+            .open("/cashbooks/{id}/enter")
+            .ok()
+            .form_ending("/enter")
+            .set("amount", "520")
+            .set("words", "应该用筹资付");
         let form = form.set("purse", &format!("levy.{id}")).set("to", &format!("gifts.{id}"));
         form.clone().set("day", "2026-04-30").send().is(422).says("2026-04和以前的账已经结了");
         let correction = booked(&form);

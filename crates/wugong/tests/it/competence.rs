@@ -90,7 +90,7 @@ fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body()
     on_both(|town| {
         let who = town.staff(StaffRole::Committee, town.village);
         let number = topic(town, &who, town.village, "全村的路灯");
-        let page = town.visitor().get(&format!("/m/{number}")).ok().click("这事由谁定").ok();
+        let page = town.visitor().get(&format!("/m/{number}")).ok().open("/m/{number}/body").ok();
         page.says("还没有人回答过").says("竹溪村的村民会议").says("还没有：党支部提议").hides("几个问题");
         let form = who.get(&format!("/meetings/new?matter={number}")).ok().says("可以定：规划和建设").says(ART_28);
         assert_eq!(form.form("/meetings/new").value("mode"), Some(ASSEMBLY));
@@ -158,7 +158,7 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
 
         let page = pond().set("owner", "village").send().is(303).follow();
         let page = page.says("没有哪个会能定").says("没有人能参加成员大会").hides("要由成员大会定");
-        page.click("登记成员").ok();
+        page.open("/roll/members").ok();
         let call = who.get(&format!("/meetings/new?matter={number}")).ok().says("没有别的会能定");
         assert!(call.forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
 

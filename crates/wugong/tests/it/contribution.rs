@@ -84,7 +84,13 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
         let household = town.household(town.hamlet, "东巷3号");
         let resident = town.villager(town.hamlet, household, "陈秀英");
         let own = town.resident(resident);
-        let form = || own.get(&format!("{project}/pledge")).ok().click("出钱").ok().form_ending("/pledge");
+        let form = || {
+            own.get(&format!("{project}/pledge"))
+                .ok()
+                .open("/projects/{id}/pledge?kind=cash")
+                .ok()
+                .form_ending("/pledge")
+        };
         form().set("amount", "-1").send().is(422).says("请写一个金额");
         let sent = form().set("amount", "300").set("conditions", "给孩子上学走");
         let to = sent.send().is(303);

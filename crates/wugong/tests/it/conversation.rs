@@ -84,7 +84,7 @@ fn people_say_what_they_think_and_only_sums_stay() {
         let unread = town
             .staff(civic::people::standing::StaffRole::Supervision, town.village)
             .get("/work")
-            .click("审核")
+            .open("/conversations/{id}/refusals")
             .form_ending("/refusals");
         unread.clone().set("find", "person").send().is(422);
         unread.set("find", "show").send().is(303);

@@ -100,7 +100,7 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
             || drop(works.form("state", "/built").send().is(303)),
             || undo(&works.path, "完工”", Supervision),
         );
-        town.visitor().get(&format!("/m/{}", works.number)).click("前后对照").says("手滑了").says("停建");
+        town.visitor().get(&format!("/m/{}", works.number)).open("/history/{kind}/{key}").says("手滑了").says("停建");
     });
 }
 
@@ -241,7 +241,7 @@ fn a_corrected_day_neither_shortens_a_posting_nor_hides_lateness() {
             agree(town, Supervision);
         }
         assert_eq!(last_day(), second.plus_days(2));
-        town.visitor().get(&posting).click("前后对照").says(&day(3));
+        town.visitor().get(&posting).open("/history/{kind}/{key}").says(&day(3));
         assert!(read_states(town).contains(&(format!("promise open{}", day(3)),)));
 
         town.wait_minutes(2 * 24 * 60);

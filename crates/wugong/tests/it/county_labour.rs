@@ -37,7 +37,7 @@ fn six_organisations_get_their_accounts_on_one_sheet_of_slips() {
         let county = town.staff(County, town.root);
         let count_terms = || town.read(|tx| tx.fetch_number("SELECT COUNT(*) FROM term WHERE county_id = $1", &[]));
 
-        let blank = county.get("/organisations").click("批量开通单位账号").form(SHEET);
+        let blank = county.get("/organisations").open("/organisations/accounts").form(SHEET);
         assert_eq!(blank.typed(), [name_field(office).as_str(), "until"], "an association names no person");
         let form = all.iter().fold(blank, |form, id| form.tick("organisation", &id.to_string()));
         form.send().is(422);
@@ -88,7 +88,7 @@ fn the_sheet_offers_only_the_organisations_that_its_user_keeps() {
 fn one_form_says_where_which_associations_are_needed() {
     on_both(|town| {
         let county = town.staff(County, town.root);
-        let open = || county.get("/coverage").click("认定应建范围");
+        let open = || county.get("/coverage").open("/coverage/judge");
         let blank = open().form("/coverage/judge");
         let places = blank.values("at");
         assert!(places.len() > 1);
@@ -289,8 +289,8 @@ fn an_office_announces_surveys_and_selects_while_it_owns_a_task() {
         notice.send().is(303).follow().says("县文明办：大调研开始了");
 
         let selection = desk
-            .click("发起调研")
-            .click("综合评选")
+            .open("/surveys/new")
+            .open("/surveys/new?template=selection")
             .form("/surveys/new")
             .set("title", "一村一特色")
             .set("level", "village");
@@ -329,7 +329,7 @@ fn the_leading_group_continues_its_programme_once_and_its_draft_report_reaches_t
         assign(&county, &plan, "lead", id).is(303);
         let group = town.signed_in(town.term_account(id));
 
-        let next = group.get(&plan).click("接着办下一期").ok();
+        let next = group.get(&plan).open("/programmes/new").ok();
         town.signed_in(town.term_account(other)).get(&next.path).is(403);
         group.get("/programmes/new").is(403);
         let form = next.form("/programmes/new");
@@ -339,7 +339,7 @@ fn the_leading_group_continues_its_programme_once_and_its_draft_report_reaches_t
 
         let continued = form.send().is(303).follow().says("领导小组");
         group.get(&next.path).form("/programmes/new").send().is(422).says("已经有下一期了");
-        continued.click("接着办下一期").form("/programmes/new").send().is(422).says("还没开始");
+        continued.open("/programmes/new").form("/programmes/new").send().is(422).says("还没开始");
 
         let report =
             group.get("/annual-reports/new").form("/annual-reports/new").set("subject", &town.root.to_string());

@@ -63,7 +63,7 @@ fn visit_all(page: &Page, remark: &str) -> Form {
 }
 
 fn take_in_the_citys_plan(town: &Town, association: OrganisationId, group: OrganisationId) {
-    let upload = || programmes(town).click("新建活动").click("从文件导入").form("/programmes/import");
+    let upload = || programmes(town).open("/programmes/new").click("从文件导入").form("/programmes/import");
     upload().upload("file", "a.pdf", "application/pdf", b"%PDF-1.4\n%%EOF").send().is(422).says("PDF");
 
     let asked = upload()
@@ -95,8 +95,11 @@ fn found_and_train(town: &Town, association: OrganisationId, group: Organisation
     show(&desk(town, association).click("建好18个分会"), "/organisations/", "whole");
 
     let hold = |host, kind, purpose| {
-        let form =
-            desk(town, host).click("登记活动").form_ending("/activity").set("kind", kind).set("purpose", purpose);
+        let form = desk(town, host)
+            .open("/organisations/{id}/activity")
+            .form_ending("/activity")
+            .set("kind", kind)
+            .set("purpose", purpose);
         form.set("open_to", "invited").set("people", "80").set("organisations", "19").send().is(303).follow()
     };
     hold(group, "training", "骨干培训班");
@@ -112,7 +115,7 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
     for (at, lane, n) in [(town.hamlet, "南巷", 12), (town.village_2, "北巷", 11), (third, "东巷", 4)] {
         settle(town, at, lane, n);
     }
-    opened(town, desk(town, group).click("发起调研").click("大调研").form("/surveys/new"));
+    opened(town, desk(town, group).open("/surveys/new").click("大调研").form("/surveys/new"));
 
     let own = take_task(&town.staff(Committee, town.village), "survey_collect").says("南巷").hides("北巷");
     let next_door = take_task(&town.staff(Facilitator, town.village_2), "survey_collect").hides("南巷");
@@ -124,7 +127,7 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
 
     let form = own.form_ending("/visit");
     let rest = form.clone().tick("household", form.boxes()[0].1).set("outcome", "handed_out").send().is(303).follow();
-    let paper = |page: &Page| page.click("逐份录入").form_ending("/paper").set("pick-3", "1").send();
+    let paper = |page: &Page| page.open("/surveys/{id}/paper").form_ending("/paper").set("pick-3", "1").send();
     paper(&next_door).is(422).says("多了1份");
     paper(&own).is(303);
     visit_all(&rest, "桥头的路灯不亮").send().is(303);
@@ -136,7 +139,7 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
         .click("陆水村")
         .says("东巷")
         .click("赶集")
-        .click("请分会帮着入户")
+        .open("/surveys/{id}/collectors")
         .form_ending("/collectors");
     let form = form.tick("organisations", &branch.to_string()).set("place", &third.to_string());
     form.send().is(422);
@@ -165,8 +168,8 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
 
 fn select_a_feature(town: &Town, group: OrganisationId, matter: &str) {
     let form = desk(town, group)
-        .click("发起调研")
-        .click("综合评选")
+        .open("/surveys/new")
+        .open("/surveys/new?template=selection")
         .form("/surveys/new")
         .set("title", "一村一特色评选")
         .set("level", "village");
@@ -192,11 +195,11 @@ fn select_a_feature(town: &Town, group: OrganisationId, matter: &str) {
     }
 
     town.at("2026-05-01 9:00");
-    let counted = desk(town, group).click("一村一特色").form_ending("/close").send().is(303).follow();
+    let counted = desk(town, group).open("/surveys/{id}/keep").form_ending("/close").send().is(303).follow();
     counted.form_ending("/post").set("reason-0", "人人说得上话").send().is(303);
 
     town.at("2026-05-20 9:00");
-    desk(town, group).click("一村一特色").form_ending("/confirm").send().is(303);
+    desk(town, group).open("/surveys/{id}/keep").form_ending("/confirm").send().is(303);
     show(&desk(town, group).click("开展综合评选"), "/surveys/", "whole");
 }
 
@@ -211,7 +214,12 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         let number = town.public_matter(town.hamlet, "西巷的排水沟堵了");
         crate::topic::hold_talk(&town.staff(Committee, town.village), &number);
         show(&take_task(&town.staff(Township, town.township), "task_do"), "/meetings/", "part");
-        programmes(town).click("纳入的事项").form_ending("/matters").tick("ticked", &number).send().is(303);
+        programmes(town)
+            .open("/programmes/{id}/matters")
+            .form_ending("/matters")
+            .tick("ticked", &number)
+            .send()
+            .is(303);
 
         survey_three_villages(town, group, branch);
         select_a_feature(town, group, &number);
@@ -219,7 +227,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
 
         town.at("2027-01-10 9:00");
         let old = programmes(town).says("同心行动");
-        let close = || old.click("添加参加单位、结束活动").form_ending("/close").set("outcome", "基地没建成").send();
+        let close = || old.open("/programmes/{id}/keep").form_ending("/close").set("outcome", "基地没建成").send();
         close().is(422).says("接着办下一期");
 
         // The file and the button give the same draft.
@@ -227,7 +235,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         let upload = programmes(town).click("新建活动").click("从文件导入").form("/programmes/import");
         let read_back =
             upload.upload("file", "tasks.xlsx", "application/zip", &export).send().ok().form("/programmes/new");
-        let draft = old.click("接着办下一期").form("/programmes/new");
+        let draft = old.open("/programmes/new?follows").form("/programmes/new");
         for name in ["name", "goals", "from", "tasks", "follows", "skip"] {
             assert_eq!(read_back.value(name), draft.value(name), "{name}");
         }
@@ -247,7 +255,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
 
         let form = programmes(town).menu(&["概况", "年度总结"]).click("写年度总结").form("/annual-reports/new");
         let report = crate::annual_report::publish(&form);
-        let text = crate::annual_report::read_word(&report.click("下载 Word").bytes);
+        let text = crate::annual_report::read_word(&report.open("/annual-reports/{id}?as=docx").bytes);
         for told in [
             "任务已办结5项",
             "已建立分会18个，其中1个开展了活动",
@@ -274,7 +282,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
             files: vec![town.data.join("county.xlsx")],
             lang: "zh-CN".to_owned(),
         };
-        std::fs::write(&sum.files[0], report.click("下载数据表").ok().bytes).unwrap();
+        std::fs::write(&sum.files[0], report.open("/annual-reports/{id}?as=xlsx").ok().bytes).unwrap();
         write_city_report(&sum, town.today()).unwrap();
         assert!(crate::annual_report::read_word(&std::fs::read(&sum.out).unwrap()).contains("竹溪村“井台夜话”"));
         assert_eq!(town.verify().problems, []);

@@ -9,7 +9,7 @@ use civic::people::standing::StaffRole;
 use wugong::work::Worker;
 
 fn open_settings(who: &Visitor) -> Form {
-    who.get("/mine").ok().click("待办短信提醒").ok().form("/work/digest")
+    who.get("/mine").ok().open("/work/digest").ok().form("/work/digest")
 }
 
 fn queue_digests(town: &Town) {

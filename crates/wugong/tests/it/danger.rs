@@ -92,8 +92,7 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         let (_, office) = power(town);
         duty(&office, "139 0000 0001").tick("public", "1").send().is(303);
         desks(town);
-        let page =
-            town.visitor().get("/p/429990101201-H01").click("有危险，马上报").ok().says("2小时内").hides(VILLAGE);
+        let page = town.visitor().get("/p/429990101201-H01").open("/danger").ok().says("2小时内").hides(VILLAGE);
         for number in ["110", "119", "120", POWER] {
             assert!(page.html().contains(&format!("href=\"tel:{number}\"")), "{number}");
         }
@@ -163,7 +162,7 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
                 "{list}"
             );
         }
-        township.get("/work").hides(WORDS).click("电线").ok().says(WORDS).hides("葛长山");
+        township.get("/work").hides(WORDS).open("/referrals/{id}").ok().says(WORDS).hides("葛长山");
         town.staff(StaffRole::Committee, town.village_2).get("/work").ok().hides("有危险，先办");
         let mine = resident.get("/mine").ok().says("还有2小时").text();
         assert!(mine.find("电线掉在").unwrap() < mine.find("村规字太密").unwrap());
@@ -347,8 +346,8 @@ fn a_fault_can_be_a_danger_with_the_hours_of_a_rule() {
         let report = form.set("hazard", "collapse").set("words", "路塌了半边").send().is(303);
         assert_eq!(alerted(town), [VILLAGE]);
         report.follow().ok().says("险情：要塌、塌了").says("还有1小时");
-        town.staff(StaffRole::Township, town.township).get("/dangers").click("要塌").ok().says("路塌了半边");
-        keeper.get("/work").click("要塌").ok().form_ending("/mend").set("answer", "填好了。").send().is(303);
+        town.staff(StaffRole::Township, town.township).get("/dangers").open("/referrals/{id}").ok().says("路塌了半边");
+        keeper.get("/work").open("/faults/{id}").ok().form_ending("/mend").set("answer", "填好了。").send().is(303);
         report.follow().ok().says("办结时间");
         assert_eq!(town.verify().problems, []);
     });
@@ -361,7 +360,7 @@ fn a_duty_phone_is_set_by_its_body_and_by_those_above() {
         let own = format!("/duty-phones?at=429990101000&office={id}");
         let township = town.staff(StaffRole::Township, town.township);
         let list = township.get("/work").menu(&["设置", "联系方式", "值班电话"]).ok();
-        list.click("供电所").ok().form("/duty-phones").set("phone", POWER).send().is(303);
+        list.open("/duty-phones?office").ok().form("/duty-phones").set("phone", POWER).send().is(303);
         list.click("竹溪村").ok().form("/duty-phones").set("phone", VILLAGE).tick("public", "1").send().is(303);
         town.visitor().get(PAGE).ok().says(VILLAGE).hides(POWER);
         committee(town).get(&own).is(403);

@@ -52,7 +52,7 @@ fn check_figures(town: &Town, board: &str) -> Vec<usize> {
         let mut page = town.visitor().get(before.rsplit('"').next().unwrap()).ok();
         let mut rows = page.html().matches(" data-row").count();
         while page.html().contains("rel=\"next\"") {
-            page = page.click("下一页").ok();
+            page = page.open("/organisations/{id}?page=2").ok();
             rows += page.html().matches(" data-row").count();
         }
 
@@ -90,7 +90,7 @@ fn a_published_report_and_a_match_finish_their_tasks() {
         finish(&county, &matching, &wanted).is(303).follow().hides("进行中");
 
         assert_eq!(check_figures(town, &page), [0, 0, 1, 0, 2]);
-        town.visitor().get(&format!("{page}?list=match")).click("收购商").ok();
+        town.visitor().get(&format!("{page}?list=match")).open("/offers/{id}").ok();
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -111,7 +111,7 @@ fn work_in_a_joined_village_counts_without_a_form() {
         show(&outside).is(422).says("都没有参加");
         county.get(&task).says("清塘").hides("修桥");
         show(&inside).is(303);
-        town.visitor().get(&page).click("纳入的事项").says("清塘").hides("修桥");
+        town.visitor().get(&page).open("/programmes/{id}/matters").says("清塘").hides("修桥");
     });
 }
 
@@ -188,7 +188,7 @@ fn a_branch_with_a_base_is_dissolved_only_by_handing_over_and_its_parent_is_the_
         assert!(!keep.form_ending("/move").values("state").contains(&"dissolved"));
         move_on(&staff, &branch, "dissolved", "2026-04-12").is(422).says("不能直接解散");
 
-        keep.click("解散并移交")
+        keep.open("/organisations/{id}/hand-over")
             .form_ending("/hand-over")
             .set("day", "2026-04-12")
             .set("document", "理事会决议")

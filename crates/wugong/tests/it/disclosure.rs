@@ -47,7 +47,7 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
 
         let committee = committee(town);
         let work = committee.get("/work?tab=all").ok().says("公开村务");
-        let form = work.click("村务公开").ok().says("最迟9月30日公开").form_ending("/hang-out");
+        let form = work.open("/disclosures/{id}/hang-out").ok().says("最迟9月30日公开").form_ending("/hang-out");
         assert!(form.value("plain").unwrap().contains("没有新定下的事"), "{:?}", form.value("plain"));
         assert_eq!(form.value("until"), Some("2026-07-16"), "fifteen full days");
         let form = form.set("original", "上面拨的防汛款3,000元，买了水泵。");
@@ -136,8 +136,13 @@ fn corrected_details_keep_the_old_figure_and_are_posted_for_a_new_period() {
         let form = committee(town).get(&draft).ok().form_ending("/hang-out");
         let sheet = form.set("original", "修水沟花了47000元。").send().is(303).location().to_owned();
         let correct = |details: &str| {
-            let form =
-                committee(town).get(&sheet).ok().click("更正这条通知").ok().says("重新计算").form_ending("/correct");
+            let form = committee(town)
+                .get(&sheet)
+                .ok()
+                .open("/announcements/{id}/correct")
+                .ok()
+                .says("重新计算")
+                .form_ending("/correct");
             form.set("original", details).set("reason", "金额写错了").send()
         };
 

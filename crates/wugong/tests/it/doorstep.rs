@@ -98,7 +98,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         adopt(town, &[("doorstep", "3000")]);
         who.get(&format!("{talk}/doorstep")).ok().says("还没有念给大家听");
         agree(&who, &talk);
-        who.get(&talk).ok().click("办一件门口小事").ok().says("塘边的台阶松了");
+        who.get(&talk).ok().open("/talks/{id}/doorstep").ok().says("塘边的台阶松了");
 
         let dear = opening(&who, &talk, "补台阶", "3000.01").upload("before", "a.jpg", "image/jpeg", &photo(3));
         let again = dear.send().is(422).says("门口小事最多3,000元").form_ending("/doorstep").set("estimate", "一千二");
@@ -137,7 +137,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let bill = who
             .get(&third)
             .ok()
-            .click("填写报账单")
+            .open("/cashbooks/{id}/bills/new")
             .ok()
             .forms()
             .into_iter()

@@ -30,7 +30,7 @@ pub fn laid(town: &Town, number: &str) -> String {
 /// Takes the dossier of a matter and saves it beside the town's data, where no database is opened.
 pub fn taken(town: &Town, who: &Visitor, number: &str) -> PathBuf {
     let page = who.get(&format!("/m/{number}/dossier")).ok();
-    let saved = page.form_ending("/dossier").send().is(303).follow().ok().click("保存文件").ok();
+    let saved = page.form_ending("/dossier").send().is(303).follow().ok().open("/dossiers/{id}").ok();
     assert_eq!(saved.header("content-type"), Some("application/zip"));
     // Its entry was sealed at the latest when it was saved.
     who.get(&format!("/m/{number}/dossier")).ok().says("封条第");
@@ -102,7 +102,7 @@ fn a_dossier_verifies_without_a_database_and_holds_nothing_of_persons() {
         let (number, committee) = eventful(town);
         let auditor = town.staff(StaffRole::Auditor, town.root);
         committee.get(&format!("/m/{number}")).ok().hides("下载案卷");
-        auditor.get(&format!("/m/{number}")).ok().click("下载案卷").ok().hides("签字单子也放进去");
+        auditor.get(&format!("/m/{number}")).ok().open("/m/{number}/dossier").ok().hides("签字单子也放进去");
         let path = taken(town, &auditor, &number);
         let found = check(&path);
         assert_eq!(found.report.faults, [], "{}", town.engine);
@@ -255,7 +255,7 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
         let auditor = town.staff(StaffRole::Auditor, town.root);
         let own = auditor.get(&format!("/m/{number}/dossier")).ok().hides("签字单子也放进去").hides("保存文件");
         own.form_ending("/dossier").forge("papers", "yes").send().is(303);
-        let path = auditor.get(&format!("/m/{number}/dossier")).ok().click("保存文件").ok().bytes;
+        let path = auditor.get(&format!("/m/{number}/dossier")).ok().open("/dossiers/{id}").ok().bytes;
         let path = keep(town, &path);
         assert_eq!(check(&path).report.faults, []);
         assert!(parts(&path).keys().all(|name| !name.starts_with("files/")), "asked for by hand and still not there");

@@ -11,7 +11,7 @@ use serde_json::json;
 const TEXT: &str = "赶集\n1. 常去吗？\n○常去 ○不去（跳至第3题）\n2. 一月几回？[数字题]\n3. 路面满意吗？\n○满意 ○不满意\n4. 还想说什么？";
 
 pub fn paste_form(host: &Visitor) -> Form {
-    host.get("/surveys/new").ok().click("大调研").ok().form("/surveys/new")
+    host.get("/surveys/new").ok().open("/surveys/new?template=field").ok().form("/surveys/new")
 }
 
 pub fn drafted(form: Form) -> String {

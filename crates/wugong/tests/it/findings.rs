@@ -104,7 +104,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         let form = with(sitting(&people[0], &panel), 2);
         form.clone().set("villagers", "2").send().is(422).says("要比组织的代表多");
         form.clone().untick("agreed", "1").send().is(422).says("先念给大家听");
-        let talk = form.send().is(303).follow().click("小组都同意").says("抽中的村民到了3人").path;
+        let talk = form.send().is(303).follow().open("/talks/{id}").says("抽中的村民到了3人").path;
         staff.get(&format!("{talk}/note")).is(403);
         people[0].get("/").hides("小组抽出来了");
         let object =

@@ -259,7 +259,7 @@ fn an_organisation_hands_over_its_base_and_its_task() {
         {
             let new = organisation::enter(who, at, "intellectuals", name);
             organisation::move_on(who, &new, "established", "2026-04-12").is(303);
-            let form = who.get(&format!("{old}/keep")).click("解散并移交").form_ending("/hand-over");
+            let form = who.get(&format!("{old}/keep")).open("/organisations/{id}/hand-over").form_ending("/hand-over");
             form.set("became", new.rsplit('/').next().unwrap())
                 .set("day", "2026-04-12")
                 .set("document", "会员大会决议")

@@ -58,7 +58,7 @@ fn paper_replaces_my_phone_ballot_only_if_i_was_asked_and_did_not_object() {
         assert_eq!(told(town, "换成纸票"), 2);
         deliver(town);
         paper("柳春3").says("先不要发");
-        people[0].get("/mine").click("要不要换成纸票").form_ending("/object").send().is(303).follow().says("照样算");
+        people[0].get("/mine").open("/polls/{id}/ballot").form_ending("/object").send().is(303).follow().says("照样算");
         days_later(town, 2);
         paper("柳春2").says("先不要发");
         days_later(town, 1);
@@ -71,7 +71,7 @@ fn paper_replaces_my_phone_ballot_only_if_i_was_asked_and_did_not_object() {
         people[1].get(&format!("{poll}/ballot")).form_ending("/object").send().is(303);
         town.staff(StaffRole::Supervision, town.village)
             .get(&poll)
-            .click("核对纸票")
+            .open("/polls/{id}/check")
             .says("本人说没领到")
             .hides("柳春");
         assert_eq!(town.verify().problems, []);

@@ -138,16 +138,16 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
         village.iter().for_each(|who| shut_out(town, who, &need));
 
         let township = town.signed_in(officer());
-        let page = township.get("/work").ok().click("不公开的一件").ok().says(WORDS).hides(PHONE);
+        let page = township.get("/work").ok().open("/complaints/{id}").ok().says(WORDS).hides(PHONE);
         township.get(&format!("{}/voice", case(&need))).ok();
         let form = page.form_ending("/hand-over").forge("sorting", "legal_channel");
         form.clone().set("handed", "2026-04-13").send().is(422).says("请填写这一项").says("移交日期，请写");
         let page = form.forge("referred_to", "镇纪委").send().is(303).follow().ok();
-        page.click("打印移交单").ok().says("镇纪委").says(WORDS).hides(PHONE).hides(&need.code.to_string());
+        page.open("/complaints/{id}/note").ok().says("镇纪委").says(WORDS).hides(PHONE).hides(&need.code.to_string());
         assert_eq!(seen(), before);
         page.form_ending("/answer").set("reply", "纪委在查。").send().is(303);
         assert_eq!(seen(), before);
-        let page = township.get("/work").ok().click("不公开的一件").ok().says(PHONE);
+        let page = township.get("/work").ok().open("/complaints/{id}").ok().says(PHONE);
         page.form_ending("/arrived").send().is(303).follow().ok().hides(PHONE);
         township.get("/work?tab=all").ok().hides("不公开的一件");
         town.visitor().get(&slip(&need)).ok().says("纪委在查").says("4月12日移交给镇纪委");
@@ -205,7 +205,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
             let fields = [("form", &*town.id::<()>().to_string()), ("sure", "1"), ("desk", "county")];
             town.visitor().post(&format!("{}/{end}", slip(&need)), &fields).is(403);
         }
-        let page = town.staff(StaffRole::Township, town.township).get(&slip(&need)).ok().click("查看详情").ok();
+        let page = town.staff(StaffRole::Township, town.township).get(&slip(&need)).ok().open("/complaints/{id}").ok();
         page.form_ending("/answer").set("reply", "纪委在查。").send().is(303);
         assert_eq!(town.visitor().get(&slip(&need)).ok().text(), receipt);
 
@@ -273,7 +273,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
 
         // The chair sorts and answers it herself. The author passes it up and gets a new answer.
         let need = at_village(town, "mediation");
-        page_of(&chair, &need).ok().click("打印移交单").ok().says("镇司法所").says("钱多多").hides(PHONE);
+        page_of(&chair, &need).ok().open("/needs/{id}/note").ok().says("镇司法所").says("钱多多").hides(PHONE);
         page_of(&chair, &need).form_ending("/answer").set("reply", "没有这回事。").send().is(303);
         let register = township.get("/complaints").ok().says("村委会，柳村官，4月12日起").says("4月12日移交给镇司法所");
         register.hides(WORDS).hides("钱多多").hides("柳塆").hides("提级办理");
@@ -295,7 +295,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         let take = township.get("/complaints").ok().says("没有记移交给了谁").form_ending("/take");
         let form = page_of(&chair, &need).ok().form_ending("/hand-over").forge("sorting", "legal_channel");
         let page = form.forge("referred_to", "派出所").send().is(303).follow();
-        page.click("打印移交单").ok().says("派出所").hides("钱多多");
+        page.open("/needs/{id}/note").ok().says("派出所").hides("钱多多");
         take.send().is(303);
         shut_out(town, &chair, &need);
         township.get(&case(&need)).ok().says(WORDS);

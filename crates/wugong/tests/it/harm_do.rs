@@ -325,11 +325,11 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         };
         let plain = announce("周六早上清沟。").is(303).follow();
         crate::announcement::ask(&town.visitor(), plain.path.split('?').next().unwrap(), "几点开始");
-        let question = committee(town).get("/work?kind=question_answer").ok().click("去答复").ok();
+        let question = committee(town).get("/work?kind=question_answer").ok().open("/questions/{id}").ok();
         let answer = question.form(&question.path).set("public_text", "几点开始");
         answer.set("answer", "八点。请各户顺便来签字交钱。").send().is(422).says("先看一遍");
         let title = plain
-            .click("去更正")
+            .open("/history")
             .ok()
             .links("")
             .into_iter()
@@ -359,7 +359,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             work.html().split("href=\"/clearances/").skip(1).map(|rest| rest[..36].to_owned()).collect();
         assert_eq!(tasks.len(), 1);
         let review = work
-            .click("待确认的内容")
+            .open("/clearances/{id}")
             .ok()
             .says("已审读，可以发布")
             .forms()
@@ -497,12 +497,12 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "喻红霞"));
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").forge("asked", "staff").send().is(303);
-        let fault = chair.get("/work?kind=fault_mend").ok().click("记结果").ok().hides("喻红霞");
+        let fault = chair.get("/work?kind=fault_mend").ok().open("/faults/{id}").ok().hides("喻红霞");
         let fault = fault.says("写到了您本人").hides("派工").offers_no("/mend").offers_no("/dismiss");
         dismiss_unoffered(town, &chair, &fault.path).says("写到了您本人");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
         objection.set("text", "柳主任把活给了弟弟").set("who", "named").forge("asked", "staff").send().is(303);
-        let page = chair.get(&posting).ok().click("去答复").ok().hides("喻红霞");
+        let page = chair.get(&posting).ok().open("/objections/{id}").ok().hides("喻红霞");
         let answer = page.form(&page.path).set("answer", "再议一次。");
         for outcome in ["stays", "changed"] {
             answer.clone().set("outcome", outcome).send().says("写到了您本人");
@@ -547,7 +547,7 @@ fn the_committee_neither_answers_a_question_about_its_chair_nor_sees_the_askers_
             .send()
             .is(422);
         stopped.form(&ask).send().is(303);
-        let path = chair.get("/work?kind=question_answer").ok().click("去答复").says("写到了您本人").path;
+        let path = chair.get("/work?kind=question_answer").ok().open("/questions/{id}").says("写到了您本人").path;
         let answer = |who: &Visitor| {
             who.get(&path).form(&path).set("public_text", "水泵的钱").set("answer", "账贴出来了。").send()
         };
@@ -562,7 +562,7 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
     on_both(|town| {
         let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
-        let page = committee(town).get("/work?kind=fault_mend").ok().click("记结果").ok();
+        let page = committee(town).get("/work?kind=fault_mend").ok().open("/faults/{id}").ok();
         let page = page.says("不能答复或驳回").offers_no("/answer").offers_no("/dismiss");
         let mend = page.form_ending("/mend");
         dismiss_unoffered(town, mend.visitor(), &page.path).says("不能答复或驳回");

@@ -40,14 +40,14 @@ fn no_form_presets_a_reader_a_name_or_a_consent() {
     on_both(|town| {
         committee(town);
         let first = resident(town).get("/need").ok();
-        for page in [first.clone(), first.click("我有个主意").ok()] {
+        for page in [first.clone(), first.open("/need?door=idea").ok()] {
             let form = page.form("/need").set("what", "路灯不亮");
             assert_eq!(["concern", "who", "show_media"].map(|name| form.value(name)), [None; 3]);
             let form = form.set("concern", "ordinary");
             form.send().is(422).says("请选择一项");
             assert_eq!(row(town, code_of(&form.set("who", "anonymous").send().is(303))).resident, None);
         }
-        assert_eq!(first.click("有危险，马上报").ok().form("/danger").value("who"), None);
+        assert_eq!(first.open("/danger").ok().form("/danger").value("who"), None);
     });
 }
 

@@ -239,7 +239,7 @@ fn a_small_hamlet_learns_it_before_it_asks_and_can_ask_the_village() {
         for (kind, answering, fields) in forms {
             who.get(&format!("/m/{large}/{kind}")).ok().hides("不会有结果");
             let page = who.get(&format!("/m/{small}/{kind}")).ok().says("不会有结果");
-            page.click("坐下来当面聊").ok().says("西巷水泥路").form("/talks/new");
+            page.open("/talks/new").ok().says("西巷水泥路").form("/talks/new");
             let wider = page.click("改问整个竹溪村").ok().hides("不会有结果").form_ending(kind);
             let wider = wider.send().is(422).says("这次问整个竹溪村").form_ending(kind);
             let filled = fields.iter().fold(wider, |form, (name, value)| form.set(name, value));

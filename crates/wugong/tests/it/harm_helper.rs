@@ -223,7 +223,7 @@ fn without_a_phone_i_get_a_note_and_nothing_leads_from_my_unnamed_words_to_me() 
         raise("named");
         helper.get("/notifications").is(403);
         let second = town.staff(StaffRole::Supervision, town.village);
-        let list = second.get("/work").ok().click("给本人的告知条").ok();
+        let list = second.get("/work").ok().open("/notifications").ok();
         second.get("/notifications/print").ok().says("陈秀英").says("柳村官替您说了一件事").hides("路灯");
         let form = list.form("/notifications");
         let note = form.values("note")[0].to_owned();

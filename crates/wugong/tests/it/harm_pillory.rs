@@ -65,7 +65,7 @@ fn pillory(town: &Town, page: &str) {
 
 /// Asks from a page for words to come down; the slip.
 pub fn request(who: &Visitor, from: &str, words: &str) -> Page {
-    who.get(from).ok().click("请撤下").ok().form("/removal").set("words", words).send().follow().ok()
+    who.get(from).ok().open("/removal").ok().form("/removal").set("words", words).send().follow().ok()
 }
 
 pub fn grant(who: &Visitor) {
@@ -206,7 +206,7 @@ fn a_name_needs_the_persons_own_yes_for_that_very_text() {
         assert_eq!(work(&second, ALARMS).len(), 2, "one for each person, however often the author asks");
         let asked = she
             .get("/mine")
-            .click("想写上您的名字")
+            .open("/mine/texts")
             .says("多谢清沟的人")
             .says("葛某")
             .hides("葛听松")

@@ -99,7 +99,7 @@ fn a_second_try_waits_for_the_morning_and_no_message_expires_by_waiting() {
 fn a_night_worker_sets_his_own_hours_and_they_go_with_his_account() {
     on_both(|town| {
         let own = resident(town);
-        let form = || own.get("/mine").click("短信免打扰").ok().form("/mine/quiet");
+        let form = || own.get("/mine").open("/mine/quiet").ok().form("/mine/quiet");
         own.get("/mine/quiet").says("晚上9点到上午7点");
         let refused = form().set("from", "8").set("until", "1").send().is(422).says("最长16个小时");
         assert_eq!(refused.form("/mine/quiet").value("from"), Some("8"));

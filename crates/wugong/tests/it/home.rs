@@ -49,7 +49,7 @@ fn every_way_to_take_part_reaches_home_the_matter_and_my_things() {
                 assert!(all.iter().all(|one| shown.contains(one.as_str())), "{path} with {manner}: {shown}");
             }
         }
-        town.visitor().get(HOME).ok().says(VOTE).click("登录查看我家的事").ok();
+        town.visitor().get(HOME).ok().says(VOTE).open("/sign-in").ok();
         town.visitor().get("/p/429990101202").ok().hides(VOTE);
     });
 }
@@ -178,8 +178,8 @@ fn a_slip_repeats_the_first_words_but_none_of_a_complaint() {
     on_both(|town| {
         let form = || need::filled(&town.visitor(), "西巷一下雨就淹，老人小孩都过不去，我家在第三户", "巷口");
         let slip = form().send().is(303).follow().ok().says("“西巷一下雨就淹").hides("第三户");
-        slip.click("打印查询条").ok().says("西巷一下雨就淹").hides("第三户");
+        slip.open("/s/{code}/slip").ok().says("西巷一下雨就淹").hides("第三户");
         let slip = form().at_desk("township").send().is(303).follow().ok().hides("西巷");
-        slip.click("打印查询条").ok().hides("西巷");
+        slip.open("/s/{code}/slip").ok().hides("西巷");
     });
 }

@@ -32,7 +32,7 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
         // Before the stage is open, with nonsense, for nobody on the roll.
         for page in ["case", "benefit", "honour", "rectify"] {
             let shut = who.get(&format!("{matter}/{page}")).ok().says("还缺").offers_no(page);
-            shut.click("查看还缺哪些条件").ok().says("未满足");
+            shut.open("/m/{number}/stages/{stage}").ok().says("未满足");
         }
         let early = [("whom", "resident"), ("name", "柳春生"), ("words", "抬石头")];
         crate::stage::by_hand(town, &who, &form_at, &early).is(422).says("还缺2个条件");

@@ -27,7 +27,7 @@ pub fn option_page(town: &Town) -> Page {
 }
 
 fn option(town: &Town, idea: &Need, title: &str) -> Form {
-    let form = page_of(&committee(town), idea).click("列为方案").ok().form_ending("/option");
+    let form = page_of(&committee(town), idea).open("/needs/{id}/option").ok().form_ending("/option");
     let form = form.set("option_title", title).set("cost", "900").set("benefits", "西巷").set("pays", "村集体");
     form.set("upkeep", "各家门前").set("feasibility", "行")
 }
@@ -48,7 +48,7 @@ fn an_idea_is_sorted_answered_and_stands_in_the_pool_in_the_committees_words() {
         answer(&committee(town), &idea, "好。").is(303);
         town.visitor().get("/p/429990101000").menu(&["事情", "大家的主意"]).ok().says("办图书角").says("采纳");
         town.visitor().get("/ideas?at=429990101202").ok().hides("办图书角");
-        page_of(&committee(town), &idea).click("列为方案").ok().click("开一个议题").ok();
+        page_of(&committee(town), &idea).open("/needs/{id}/option").ok().click("开一个议题").ok();
     });
 }
 
@@ -58,7 +58,7 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         let (keeper, meeting, number) = crate::room::opened(town, 6);
         let matter = format!("/m/{number}");
         let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "葛春兰"));
-        let form = |who: &Visitor| who.get(&matter).click("给这件事出个主意").ok().says("出的主意");
+        let form = |who: &Visitor| who.get(&matter).open("/need?door").ok().says("出的主意");
         let (first, second) =
             (give(town, &form(&author), "我看挖条明沟"), give(town, &form(&town.visitor()), "垫高路面"));
         sort(&keeper, &first, "挖明沟", "沿墙挖一条明沟。").is(303);
@@ -125,6 +125,6 @@ fn public_matters_are_counted_by_subject_from_five_on() {
             town.public_matter(town.hamlet, title);
         }
 
-        committee(town).get("/heard").click("按话题看").says("路灯：5件").hides("排水沟");
+        committee(town).get("/heard").open("/heard?by").says("路灯：5件").hides("排水沟");
     });
 }

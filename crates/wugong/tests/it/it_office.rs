@@ -97,7 +97,7 @@ fn staff_sign_in_again_after_the_idle_time() {
 #[test]
 fn the_privacy_rules_name_the_operator() {
     on_both(|town| {
-        town.visitor().get("/").click("隐私").ok().says("还没有登记名称");
+        town.visitor().get("/").open("/privacy").ok().says("还没有登记名称");
 
         let form = town
             .staff(StaffRole::County, town.root)

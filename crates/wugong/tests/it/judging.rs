@@ -90,7 +90,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         let offices = ["水管站", "供电所", "小学"].map(|name| town.office(name, town.township));
         let form = host
             .get("/surveys/new")
-            .click("综合评选")
+            .open("/surveys/new?template=selection")
             .form("/surveys/new")
             .set("title", "评特色")
             .set("level", "village")
@@ -111,7 +111,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
             let who = town.staff(StaffRole::Committee, place);
             let form = who
                 .get(&survey)
-                .click("我们的申报")
+                .open("/surveys/{id}/entry")
                 .form_ending("/entry")
                 .set("name", name)
                 .set("description", "大家商量着办");
@@ -167,7 +167,13 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         }
         entrants[0].get(&format!("{survey}/entry")).says("得85.0分");
         entrants[1].get(&format!("{survey}/entry")).says("得65.0分").hides("85.0");
-        anybody.get(&survey).click("提异议").form_ending("/object").set("text", "夜话只开过一回").send().is(303);
+        anybody
+            .get(&survey)
+            .open("/surveys/{id}/object")
+            .form_ending("/object")
+            .set("text", "夜话只开过一回")
+            .send()
+            .is(303);
         let slip = host.get(&format!("{survey}/object-for")).ok().form_ending("/object-for");
         slip.set("channel", "paper").set("text", "没见过夜话").send().is(303);
 
@@ -263,10 +269,12 @@ fn a_second_incompetent_in_a_row_gives_the_township_a_duty_and_ends_no_office() 
                 .send()
                 .is(303);
             call.follow().form_ending("/freeze").send().is(303);
-            let (meeting, form) =
-                (crate::meeting::address(&call), host.get("/surveys/new").click("民主评议").form("/surveys/new"));
+            let (meeting, form) = (
+                crate::meeting::address(&call),
+                host.get("/surveys/new").open("/surveys/new?template=appraisal").form("/surveys/new"),
+            );
             let keep = form.clone().set("meeting", &form.first("meeting")).send().is(303).follow().says("散会以后");
-            keep.click("打印").says("基本称职").hides("葛长");
+            keep.open("/surveys/{id}/sheet").says("基本称职").hides("葛长");
             town.at(&format!("{day} 19:30"));
             let room = |end| staff.get(&format!("{meeting}/roll")).form_ending(end);
             room("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);

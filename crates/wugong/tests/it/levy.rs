@@ -506,7 +506,7 @@ fn a_backdated_departure_erases_nobody_for_thirty_days_and_the_levys_pages_open_
 fn an_objection_on_paper_to_a_levy_reaches_the_desk() {
     on_both(|town| {
         let levy = laid(town).path;
-        let form = committee(town).get(&levy).ok().click("补记异议").form_ending("/object-for");
+        let form = committee(town).get(&levy).ok().open("/levies/{id}/object-for").form_ending("/object-for");
 
         form.set("channel", "paper").set("text", "十五块太多").send().is(303);
         let desk = committee(town).get("/work?tab=all&kind=objection_answer").ok();

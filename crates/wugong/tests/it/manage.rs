@@ -286,7 +286,7 @@ fn a_correction_comes_into_force_although_its_predecessor_has_ended() {
         let first = draft(&who, &facility).trim_end_matches("/edit").to_owned();
         adopt(&first);
         let [second, third] = ["夏天长草快", "冬天要扫雪"].map(|reason| {
-            let form = who.get(&first).ok().click("修订公约").ok().form_ending("/convention");
+            let form = who.get(&first).ok().open("/f/{number}/convention").ok().form_ending("/convention");
             form.set("reason", reason).send().is(303).location().split("/edit").next().unwrap().to_owned()
         });
         who.get(&format!("{first}/end")).ok().form_ending("/end").set("reason", "路改道了").send().is(303);

@@ -139,7 +139,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         let publish = who.get(&format!("/needs/{}/publish", need.id)).form_ending("/publish");
         publish.tick("show_point", "1").send().is(303);
         let (rounded, matter) = (point.rounded_for_public().to_string(), anybody.get(MAP).ok().click("塘边护栏").ok());
-        let matter = matter.click("在地图上看位置").ok();
+        let matter = matter.open("/m/{number}").ok();
         crate::resolution::committee(town).get(&matter.hides(&rounded).path).ok().says(&rounded);
         anybody
             .get("/p/429990101201/matters.geojson")
@@ -168,7 +168,7 @@ fn without_map_files_handlers_type_a_point_and_residents_pick_beside_it() {
         tap(point(&matter), "40", "60").form_ending("/point").send().is(303);
         anybody.get(MAP).ok().says("只画方位和远近").says("巷口的灯不亮");
         let short = anybody.get(&matter).ok();
-        assert!(!short.html().contains("map-small") && short.click("在地图上看位置").ok().html().contains("map-small"));
+        assert!(!short.html().contains("map-small") && short.open("/m/{number}").ok().html().contains("map-small"));
 
         let report = anybody.get(&format!("{facility}/report")).form_ending("/report").set("words", "塌了一块");
         let form = tap(opened(report), "200", "160").form_ending("/report");

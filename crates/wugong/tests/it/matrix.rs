@@ -1620,7 +1620,8 @@ impl Scene {
         let (keeper, base) = crate::practice_base::base(town);
         let organisation = keeper.get(&base).ok().links("竹溪村知联会分会").remove(0);
         crate::organisation::activity(&keeper, &organisation, "service", "").is(303);
-        let activity = keeper.get(&organisation).click("活动记录").links("补记、作废").remove(0);
+        let activity =
+            keeper.get(&organisation).open("/organisations/{id}?list=activities").links("补记、作废").remove(0);
         let (county, programme) = crate::programme::programme(town);
         let task = crate::programme::task(&county, &programme);
         let term = committee.get(&format!("{organisation}/terms")).ok().form_ending("/terms").send().is(303);

@@ -176,7 +176,7 @@ fn a_meeting_whose_notice_failed_is_taken_up_once_and_its_draft_is_seen_by_its_p
         committee.get("/meetings?at=429990101201").ok().says("正在准备");
         let form = committee.get(&format!("{draft}/call")).ok().form_ending("/call");
         form.set("held_on", "2026-04-20").set("venue", "祠堂").set("convener", "group_head").send().is(303);
-        town.visitor().get(&id).ok().click("后来重新开的那次").ok().says("祠堂").click("上一次没开成的那次").ok();
+        town.visitor().get(&id).ok().open("/meetings/{id}").ok().says("祠堂").click("上一次没开成的那次").ok();
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -299,12 +299,12 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
 
         town.at("2026-04-16 19:20");
         let page = committee.get(&id).ok().says("就在今天");
-        let room = page.click("签到，开会").ok();
+        let room = page.open("/meetings/{id}/roll").ok();
         room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
         visitor.get(&id).ok().says("进行中").says("到了0户").says("还差32户");
         come(&committee, &id, 39);
         visitor.get(&id).ok().says("到了39户").says("够了").hides("西巷7号").hides("葛长");
-        committee.get(&id).ok().click("表决，记票数").ok();
+        committee.get(&id).ok().open("/meetings/{id}/motions").ok();
         motion(&committee, &id);
         visitor.get(&id).ok().says("换大管，每户自愿出一半").says("待表决").says("举手表决");
         count_form(&committee, &id, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);

@@ -367,7 +367,8 @@ fn the_door_guesses_nobody_refuses_online_with_the_clause_and_takes_a_signed_pag
         let name = town.read(move |tx| tx.get(id)).name;
         doors[1].clone().set("resident", named).send().is(303).follow().ok().says(&format!("{name}到了"));
 
-        let first = keeper.get(&format!("{meeting}/roll")).ok().click("按签到表登记").ok().says("第1页，共2页");
+        let first =
+            keeper.get(&format!("{meeting}/roll")).ok().open("/meetings/{id}/signed-page").ok().says("第1页，共2页");
         let form = first.says("30 西巷28号").hides("西巷29号").hides("东巷1号").form_ending("/signed-page");
         let absent = form.values("unit")[0].to_owned();
         form.send().is(422).says("数一数");

@@ -90,11 +90,15 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         ];
         let early: Vec<(&str, &str)> = early.iter().map(|(name, value)| (*name, value.as_str())).collect();
         reporter.post(&format!("{month}/close"), &early).is(422).says("和账上差100元");
-        let name = page.click("写明差额的原因").says("账上多100元").form_ending("/name").set("name", "支票还没进账");
+        let name = page
+            .open("/month-ends/{id}/tills/{till}/name")
+            .says("账上多100元")
+            .form_ending("/name")
+            .set("name", "支票还没进账");
         name.clone().send().is(422);
         let page = name.set("kind", "not_paid_out").send().follow().says("+200");
         let page = page.form_ending("/drop").press("at", "0").follow().hides("支票还没进账");
-        let name = page.click("写明差额的原因").form_ending("/name").set("name", "支票还没进账");
+        let name = page.open("/month-ends/{id}/tills/{till}/name").form_ending("/name").set("name", "支票还没进账");
         name.set("kind", "not_paid_in").send().is(303);
         let stale = reporter.get(&till).form_ending("/balance");
         let close = reporter.get(&month).ok().says("可以结账").form_ending("/close");
@@ -115,10 +119,15 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         check.clone().send().is(422);
         assert_eq!(check.set("remark", "电费比上月多").send().is(303).location(), sheet);
         crate::wind_up::take_task(&reporter, "disclose_finance").form_ending("/hang-out");
-        let page =
-            anybody.get(&cash.path()).click("月结").click("2026年5月").ok().says("12,345.67元").says("17,135.17元");
+        let page = anybody
+            .get(&cash.path())
+            .open("/cashbooks/{id}/months")
+            .click("2026年5月")
+            .ok()
+            .says("12,345.67元")
+            .says("17,135.17元");
         let page = page.says("收入7,000元").says("支出3,210.50元").says("支票还没进账").says("电费比上月多");
-        page.click("打印").ok().says("支出3,210.50元").leads(&sheet);
+        page.open("/month-ends/{id}/print").ok().says("支出3,210.50元").leads(&sheet);
         let hung = owed().says("路灯的电费").form_ending("/hang-out").set("original", "另有一袋水泥。").send().follow();
         // A correction changes the typed lines, and never those of the book.
         let correct = crate::resolution::committee(town).get(&format!("{}/correct", hung.path)).form_ending("/correct");
@@ -127,12 +136,15 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         hung.says("支出3,210.50元").says("收了8,000元").says("另有一袋水泥").click("村委会收支").ok().says("月末余额");
 
         // A question stands at its line, and only its answer makes its words public.
-        let ask =
-            anybody.get(&format!("/movements/{}", wrong.id)).click("问这一笔").says("路灯的电费").form_ending("/ask");
+        let ask = anybody
+            .get(&format!("/movements/{}", wrong.id))
+            .open("/movements/{id}/ask")
+            .says("路灯的电费")
+            .form_ending("/ask");
         let slip = ask.set("text", "我家门口的灯不亮，怎么还这么贵").send().follow();
         anybody.get(&sheet).says("有人问").hides("我家门口");
         reporter.get("/work?tab=all").says("账上的一笔");
-        let answer = reporter.get(&sheet).click("去办").says("我家门口").forms();
+        let answer = reporter.get(&sheet).open("/questions/{id}").says("我家门口").forms();
         let answer = answer.into_iter().find(|form| form.action.starts_with("/questions/")).unwrap();
         let answer = answer.set("public_text", "电费怎么这么贵？").set("answer", "是三个月的。");
         answer.send().follow().says("路灯的电费").says("是三个月的");
@@ -146,9 +158,10 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         assert_eq!(before["month_end"]["totals"]["closing_fen"], 1_713_517);
         let asked = json(anybody.get(before["lines"][1]["questions"].as_str().unwrap()));
         assert_eq!(asked["items"][0]["answer"], "是三个月的。");
-        let on_paper = reporter.get(&format!("/movements/{}", wrong.id)).click("代人登记问题").form_ending("/ask-for");
+        let on_paper =
+            reporter.get(&format!("/movements/{}", wrong.id)).open("/movements/{id}/ask-for").form_ending("/ask-for");
         on_paper.set("channel", "paper").set("text", "灯是谁管的").send().is(303);
-        reporter.get(&sheet).click("去办").says("灯是谁管的");
+        reporter.get(&sheet).open("/questions/{id}").says("灯是谁管的");
         town.deed(move |deed| {
             let public = AccountFundPair {
                 till: cash.bank,
@@ -269,10 +282,10 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
             Ok(cash_box.id)
         });
         close.send().is(422).says("和账上差340元").says("钱箱：还没有填");
-        reporter.get(&till).click("写明原因").form_ending("/name").send().is(303);
+        reporter.get(&till).open("/month-ends/{id}/tills/{till}/name?line").form_ending("/name").send().is(303);
         let count =
             reporter.get(&format!("{month}/tills/{cash_box}")).form_ending("/balance").set("balance", "三百三十");
-        let name = count.send().follow().click("写明差额的原因").form_ending("/name");
+        let name = count.send().follow().open("/month-ends/{id}/tills/{till}/name").form_ending("/name");
         name.set("kind", "short").set("name", "找零找错了").send().is(303);
         reporter.get(&month).form_ending("/close").send().follow().says("已结账，待监委会核对").says("14,708.25");
         reporter.get(&format!("{month}/tills/{}", cash.id)).is(404);

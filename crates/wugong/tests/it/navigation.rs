@@ -107,14 +107,14 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
         let desk = clerk.get("/work").ok().says("还有1步").hides("办下一件");
         assert_eq!(desk.html().matches("<b>西巷水泥路</b>").count(), 1);
         assert_eq!(clerk.get("/work?next=1").location(), format!("/needs/{}", need.id));
-        let form = desk.click("受理").ok().form_ending("/sort");
+        let form = desk.open("/needs/{id}").ok().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
         let form = form.set("public_text", "村口的路灯坏了。").set("reply", "周五换灯泡。");
         let refused = form.send().is(422).form_ending("/sort");
         assert_eq!(row(town, need.code), need);
         let saved = refused.set("outcome", "do").send().is(303).follow().ok().says("已答复");
         assert_eq!(row(town, need.code).reply.as_deref(), Some("周五换灯泡。"));
-        assert!(!saved.click("办下一件").location().contains(&need.id.to_string()));
+        assert!(!saved.open("/work").location().contains(&need.id.to_string()));
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -123,24 +123,40 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
 fn an_empty_desk_names_the_next_step_of_setting_up() {
     on_both(|town| {
         let township = town.staff(StaffRole::Township, town.township);
-        township.get("/work").ok().click("值班").ok().form("/duty-phones").set("phone", "13900000003").send().is(303);
+        township
+            .get("/work")
+            .ok()
+            .open("/duty-phones")
+            .ok()
+            .form("/duty-phones")
+            .set("phone", "13900000003")
+            .send()
+            .is(303);
         township.get("/work").ok().says("竹溪村还没有人任职").click("给干部开账号").ok();
         let clerk = committee(town);
         township.get("/work").ok().hides("竹溪村还没有人任职");
-        clerk.get("/work").ok().click("导入户册").ok();
+        clerk.get("/work").ok().open("/roll/import").ok();
         town.household(town.hamlet, "南巷1号");
-        clerk.get("/work").ok().click("开通本村").ok().form_ending("/start").tick("no_book", "1").send().is(303);
+        clerk.get("/work").ok().open("/p/{code}/start").ok().form_ending("/start").tick("no_book", "1").send().is(303);
         clerk
             .get("/work")
             .ok()
-            .click("村里的电话")
+            .open("/places/phone")
             .ok()
             .form("/places/phone")
             .set("office", "0715-6300000")
             .send()
             .is(303);
-        clerk.get("/work").ok().click("值班电话").ok().form("/duty-phones").set("phone", "13900001234").send().is(303);
-        clerk.get("/work").ok().click("村民使用指南").ok().says("0715-6300000").leads("/p/429990101201");
+        clerk
+            .get("/work")
+            .ok()
+            .open("/duty-phones")
+            .ok()
+            .form("/duty-phones")
+            .set("phone", "13900001234")
+            .send()
+            .is(303);
+        clerk.get("/work").ok().open("/p/{code}/leaflet").ok().says("0715-6300000").leads("/p/429990101201");
     });
 }
 

@@ -114,7 +114,7 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
         assert_eq!(need.what.as_deref(), Some("一下雨巷子就淹，过不了人😟"));
         assert_eq!(need.due.unwrap().day.to_string(), "2026-04-17");
 
-        let paper = slip.click("打印查询条").ok();
+        let paper = slip.open("/s/{code}/slip").ok();
         paper
             .clone()
             .says(&code.to_string())
@@ -410,9 +410,9 @@ fn a_place_is_chosen_on_the_way_down() {
     on_both(|town| {
         crate::resolution::committee(town);
         let page = town.visitor().get("/need?door=need").ok().says("是哪里的事");
-        let page = page.click("官桥镇").ok().click("竹溪村").ok();
+        let page = page.open("/need?under").ok().click("竹溪村").ok();
         page.need_form();
-        let page = page.click("更换地点").ok();
+        let page = page.open("/need?under").ok();
         page.click("竹溪村全村的事").ok().need_form();
         page.click("石埠").ok().says("地点：石埠").need_form();
         // The next time it is known from the page of the place.

@@ -62,7 +62,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
             (Some("audio/wav"), Some("no-store"))
         );
         assert_eq!(heard.header("content-disposition"), Some("inline; filename=\"voice.wav\""));
-        assert_eq!(page.click("下载录音").ok().bytes, heard.bytes);
+        assert_eq!(page.open("/needs/{id}/voice").ok().bytes, heard.bytes);
         assert!(heard.bytes.starts_with(b"RIFF"));
 
         // Sorted: the number is there, the words are the committee's.
@@ -382,7 +382,7 @@ fn lists_show_what_is_late_first_page_after_page_and_as_a_table() {
         assert_eq!(rows(&first), 50);
         let text = first.text();
         assert!(text.find("第1天").unwrap() < text.find("第2天").unwrap(), "the one that is due first stands first");
-        let second = first.click("下一页").ok();
+        let second = first.open("/needs?after").ok();
         assert_eq!(rows(&second), 10);
         second.says("第3天").hides("第1天");
         let (_, few) = town.statements(|| committee.get("/needs?v=429990101201-H02").ok());

@@ -525,7 +525,7 @@ fn feeds_calendars_and_maps_say_what_the_pages_say() {
 
         // One meeting is the same event in a file of its own, to be put into one's own calendar.
         let meeting = called.location().split('/').take(3).collect::<Vec<_>>().join("/");
-        let own = ask(town, &meeting, &[]).is(200).click("添加到手机日历").ok().html();
+        let own = ask(town, &meeting, &[]).is(200).open("/meetings/{id}/calendar.ics").ok().html();
         assert_eq!(own.matches("BEGIN:VEVENT").count(), 1);
         let event = |text: &str| text.lines().find(|line| line.starts_with("UID:")).map(str::to_owned).unwrap();
         assert!(calendar.contains(&event(&own)), "{own}");

@@ -14,7 +14,7 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let visitor = town.visitor();
         let page = visitor.get(&format!("/m/{number}")).ok();
-        let form = page.click("提意见").ok().says("答复会公开").says("村里看不到").need_form();
+        let form = page.open("/need?as").ok().says("答复会公开").says("村里看不到").need_form();
         assert_eq!(
             form.value("where"),
             Some(format!("事项 {number}").as_str()),
@@ -36,7 +36,7 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
         let matter = need.matter;
         let matter = town.read(move |tx| tx.get(matter));
         assert_eq!(matter.categories, [Category::Affairs]);
-        let list = visitor.get("/need?as=opinion&at=429990101201-H01").ok().click("看大家提过的意见和答复").ok();
+        let list = visitor.get("/need?as=opinion&at=429990101201-H01").ok().open("/p/{code}/matters").ok();
         list.clone().says("办事进度没人说").hides("柳塆巷子排水");
         list.click("办事进度没人说").ok().says("以后每周五贴出来。");
         assert_eq!(town.verify().problems, []);
@@ -47,8 +47,8 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
 fn an_opinion_finds_its_village_and_its_helper_and_never_names_the_slip_that_it_came_from() {
     on_both(|town| {
         let visitor = town.visitor();
-        let choose = visitor.get("/look-up").ok().click("提意见").ok().says("是哪里的事");
-        let form = choose.click("官桥镇").ok().click("竹溪村").ok().says("提意见、投诉").need_form();
+        let choose = visitor.get("/look-up").ok().open("/need").ok().says("是哪里的事");
+        let form = choose.open("/need?under").ok().click("竹溪村").ok().says("提意见、投诉").need_form();
         assert_eq!(form.value("as"), Some("opinion"));
 
         let sent = filled(&visitor, "沟堵了", "巷口").send().is(303);

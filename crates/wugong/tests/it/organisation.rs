@@ -109,13 +109,13 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
             .visitor()
             .get(&branch)
             .says("学看图纸")
-            .click("活动记录")
+            .open("/organisations/{id}?list=activities")
             .says("未开始")
             .says("学看图纸")
             .says("来了14人，2个组织");
         page.click("柳塆巷子排水").ok().says(&number);
         page.hides("补记");
-        let keep = committee.get(&branch).click("活动记录").click("补记、作废").ok();
+        let keep = committee.get(&branch).open("/organisations/{id}?list=activities").click("补记、作废").ok();
         keep.form_ending("/strike").send().is(422);
         town.at("2026-04-20 20:00");
         let path = keep.path.clone();

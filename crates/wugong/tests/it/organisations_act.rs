@@ -122,7 +122,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
         let back = chamber.get("/work/organisation").ok().click("捐十盏灯").ok().form_ending("/hand-back");
         let done = back.action.replace("hand-back", "done");
         staff.get(&done).form(&done).set("note", "装好了").send().is(303).follow().says("承办：官桥镇商会");
-        let back = chamber.get(done.trim_end_matches("/done")).click("退回").form_ending("/hand-back");
+        let back = chamber.get(done.trim_end_matches("/done")).open("/promises/{id}/done").form_ending("/hand-back");
         back.send().is(422);
         back.set("reason", "没有商量过").send().is(303).follow().says("官桥镇商会退回：没有商量过");
         chamber.get("/work/organisation").ok().hides("捐十盏灯");
@@ -151,7 +151,7 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
         assign(&staff, &page, "lead", lead_id)
             .is(303)
             .follow()
-            .click("交接或撤下")
+            .open("/responsibilities/{id}")
             .form_ending("/end")
             .set("day", "2026-07-01")
             .send()
@@ -164,7 +164,7 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
         let note = || {
             adviser
                 .get(&page)
-                .click("方案和提议")
+                .open("/m/{number}/options")
                 .form_ending("/note")
                 .set("verdict", "conditional")
                 .set("text", "要避开汛期")
@@ -261,7 +261,7 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         show.clone().tick("ticked_links", &record(&show)).forge("warns", "").send().is(303);
         group
             .get(&programme)
-            .click("纳入的事项")
+            .open("/programmes/{id}/matters")
             .form_ending("/matters")
             .set("number", &number)
             .send()

@@ -43,7 +43,7 @@ fn a_county_without_clocks_gets_a_proposal_that_counts_once_adopted() {
         town.at("2027-02-03 9:00");
         town.staff(StaffRole::Committee, town.village).get("/work").ok().hides("建议的时限");
         let officer = town.staff(StaffRole::County, town.root);
-        let form = officer.get("/work").ok().click("查看建议的时限").ok().form(CLOCKS);
+        let form = officer.get("/work").ok().open("/overlays/clocks").ok().form(CLOCKS);
         form.send().ok().says("5个工作日").says("还没有保存");
         assert_eq!(due(town), None);
         adopt(&form).says("本县试行");
@@ -108,7 +108,7 @@ fn typed_text_stays_text_in_the_file_on_sqlite() {
     let town = Town::on_sqlite();
     for text in [r#"a" } [[rule]] id = "x" # b"#, r"C:\new\u0041\", "''' \"\"\" <b>𠮷"] {
         let page = adopt(&form(&town, AWARD, &[("scheme", text), ("source", text), ("rate", "50")]));
-        let pack = Pack::parse(&page.click("下载规则文件").ok().html()).unwrap();
+        let pack = Pack::parse(&page.open("/rules/{pack}").ok().html()).unwrap();
         assert_eq!((pack.rules.len(), pack.title.zh.as_str(), pack.rules[0].source.en.as_str()), (1, text, text));
         page.says(&SealHash(pack.digest).to_hex());
     }
@@ -138,7 +138,7 @@ fn a_changed_scheme_replaces_its_earlier_version_from_its_day() {
         ];
         let first = form(town, AWARD, &fields).tick("needs-diary", "1");
         assert_eq!(first.send().ok().form(AWARD).press("step", "back").ok().form(AWARD).content(), first.content());
-        let second = adopt(&first).click("修改").ok().form(AWARD);
+        let second = adopt(&first).open("/overlays/award").ok().form(AWARD);
         for (name, value) in fields.into_iter().chain([("needs-diary", "1")]) {
             assert_eq!(second.value(name), Some(value), "{name}");
         }
@@ -147,7 +147,7 @@ fn a_changed_scheme_replaces_its_earlier_version_from_its_day() {
         second.send().ok().says("不再用的").says("90,000元");
         let page = adopt(&second);
         page.form("/rules/form-award-1").send().is(422).says("5月1日起才算数");
-        adopt(&page.click("修改").ok().form(AWARD).set("place", &town.township.to_string()));
+        adopt(&page.open("/overlays/award").ok().form(AWARD).set("place", &town.township.to_string()));
         page.form_ending("/end").set("until", "2026-05-31").set("reason", "钱用完了").send().is(303);
         let versions = |path: &[_], day| -> Vec<u32> {
             let schemes = rules(town).rules_in_force_at(path, Day::parse(day).unwrap()).award_schemes();
@@ -171,7 +171,7 @@ fn the_text_reaches_another_server_a_restart_and_a_backup() {
         let preview = form(town, CLOCKS, &[("reply", "9")]).send().ok().form(CLOCKS).pressed("step", "adopt");
         let page = preview.send().is(303);
         assert_eq!(preview.send().is(303).location(), page.location(), "a second press writes no second version");
-        let text = other.get(page.location()).ok().click("下载规则文件").ok().html();
+        let text = other.get(page.location()).ok().open("/rules/{pack}").ok().html();
         other.get("/rules").ok().says("嘉办发");
         // The operator also put the downloaded file into the folder of packs.
         server(town.app_with(|setup| setup.packs.push(Pack::parse(&text).unwrap()))).get("/rules").ok().says("嘉办发");
@@ -201,7 +201,7 @@ fn the_text_reaches_another_server_a_restart_and_a_backup() {
 #[test]
 fn a_dossier_holds_the_text_and_verify_finds_an_altered_one() {
     on_both(|town| {
-        let text = adopt(&form(town, CLOCKS, &[("posting", "20")])).click("下载规则文件").ok().bytes;
+        let text = adopt(&form(town, CLOCKS, &[("posting", "20")])).open("/rules/{pack}").ok().bytes;
         let (who, passed) = (
             crate::resolution::committee(town),
             town.passed(civic::rules::DecisionBody::GroupMeeting, "2026-04-12", 35),

@@ -55,10 +55,10 @@ fn a_figure_equals_its_list_before_and_after_the_worker_has_counted() {
         let table = anybody.get(COUNTY).ok().hides("竹溪村").click("官桥镇").ok().click("明细").ok().text();
         assert!(table.find("竹溪村").unwrap() < table.find("梨园村").unwrap(), "by code, though 梨园村 has more");
         anybody.get("/p/429990101201-H01/overview").is(303).follow().ok().says("竹溪村共同缔造概况");
-        anybody.get("/p/429990000000").ok().click("共同缔造概况").ok().says("在办3件");
+        anybody.get("/p/429990000000").ok().open("/p/{code}/overview").ok().says("在办3件");
         anybody.get("/p/429990101999/overview").is(404);
 
-        let wall = anybody.get(COUNTY).click("投屏").ok().says("在办3件");
+        let wall = anybody.get(COUNTY).open("/p/{code}/overview?view=wall").ok().says("在办3件");
         assert!(wall.html().contains("projected") && wall.header("refresh").is_some());
         assert_eq!(town.verify().problems, []);
     });

@@ -67,7 +67,7 @@ fn fifteen_working_days_of_needs_take_one_sign_in() {
             }
 
             let what = format!("第{day}根杆上的灯不亮");
-            phone.get("/work").ok().click("代人反映").ok();
+            phone.get("/work").ok().open("/need/help").ok();
             let form = phone.get(HELPER_FORM).ok();
             let form = form.need_form().set("what", &what).set("where", "村口").tick("helped", "1");
             let form = form.upload("say", "v.wav", "audio/wav", &sound());
@@ -165,7 +165,7 @@ fn whoever_finds_the_phone_reads_no_complaint_private_case_or_money() {
         let desk = phone.get("/work").ok().says("路灯不亮").hides("317元").hides("争宅基地");
         assert_eq!(desk.links("我的全部待办").len(), 1, "her township post adds nothing");
         assert!(!desk.html().contains(&case.id.to_string()));
-        assert!(asks_for_password(&desk.click("报账单待监督委员会审核")));
+        assert!(asks_for_password(&desk.open("/work?kind=bill_check")));
         assert!(asks_for_password(&phone.get("/needs?as=csv")));
         assert!(asks_for_password(&phone.get(&format!("/complaints/{}", complaint.id))));
 
@@ -271,7 +271,7 @@ fn she_the_township_a_new_password_an_ended_post_and_thirty_days_each_end_it() {
         expect_end(&|_, phone| drop(phone.get("/work").form("/sign-out").send().is(303)));
         expect_end(&|clerk, _| {
             clerk.password_in(&clerk.browser).is(303);
-            let page = clerk.browser.get("/mine").ok().click("手机保持登录").ok().says("手机：1部");
+            let page = clerk.browser.get("/mine").ok().open("/own-phone").ok().says("手机：1部");
             page.form("/own-phone").send().follow().ok().says("手机：0部");
         });
         expect_end(&|clerk, _| {

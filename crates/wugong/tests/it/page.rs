@@ -233,11 +233,33 @@ impl Page {
     pub fn links(&self, words: &str) -> Vec<String> {
         html::find_links(&self.html(), words)
     }
-    /// Follows the first link with these words.
+    /// Follows the first link with these words. For a title that the story typed; a button is pressed with `open`.
     #[track_caller]
     pub fn click(&self, words: &str) -> Self {
         let links = self.links(words);
         let to = links.first().unwrap_or_else(|| panic!("{} has no link {words}:\n{}", self.shown(), self.text()));
+        self.visitor.get(to)
+    }
+    /// The addresses of the links in the page's content that lead to this route. The route is spelt as the router has
+    /// it, and may name one query field: `/needs?as=csv`, `/needs?after`.
+    pub fn links_to(&self, route: &str) -> Vec<String> {
+        let (pattern, field) = route.split_once('?').unwrap_or((route, ""));
+        let html = self.html();
+        let content = html.split_once("<main").map_or(html.as_str(), |(_, content)| content);
+
+        let leads_there = |link: &String| {
+            let address = link.split('#').next().unwrap();
+            let mut fields = address.split(['?', '&']).skip(1);
+            crate::crawl::route_of("GET", address).is_some_and(|found| found.path == pattern)
+                && (field.is_empty() || fields.any(|pair| pair == field || pair.split('=').next() == Some(field)))
+        };
+        html::find_links(content, "").into_iter().filter(|link| link.starts_with('/')).filter(leads_there).collect()
+    }
+    /// Follows the first link to this route, whatever its words are.
+    #[track_caller]
+    pub fn open(&self, route: &str) -> Self {
+        let links = self.links_to(route);
+        let to = links.first().unwrap_or_else(|| panic!("{} has no link to {route}:\n{}", self.shown(), self.text()));
         self.visitor.get(to)
     }
     /// Follows the menu's links with these words, one after the other, and any redirect.

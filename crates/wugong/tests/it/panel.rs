@@ -100,8 +100,15 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
         assert!(table.lines().count() == 8 && !table.contains("柳春"), "{table}");
         people[0].get(&panel).ok().says("您是").says("一共1000张名单");
         // The same lists hang out on paper.
-        let paper =
-            town.visitor().get(&panel).ok().click("打印全部名单").ok().says("找一找自己的编号").hides("柳春").html();
+        let paper = town
+            .visitor()
+            .get(&panel)
+            .ok()
+            .open("/panels/{id}/print")
+            .ok()
+            .says("找一找自己的编号")
+            .hides("柳春")
+            .html();
         let (list, book) =
             (paper.split("<dt>417</dt><dd>").nth(1), town.visitor().get(&format!("{panel}/book.json")).ok());
         let book: serde_json::Value = serde_json::from_str(&book.html()).unwrap();

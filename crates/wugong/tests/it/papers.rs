@@ -124,7 +124,7 @@ fn a_list_is_a_file_for_spreadsheets_with_the_same_lines_in_both_kinds() {
             let rows = crate::workbook::rows(&anybody.get(&format!("{path}&as=xlsx")).ok().bytes);
             assert_eq!(rows.len(), 1, "{path}: a head alone");
         }
-        let rules = crate::workbook::rows(&anybody.get("/rules").ok().click("下载 Excel").ok().bytes);
+        let rules = crate::workbook::rows(&anybody.get("/rules").ok().open("/rules?as=xlsx").ok().bytes);
         assert!(rules.iter().flatten().any(|cell| cell.contains("村民委员会组织法")), "{rules:?}");
     });
 }

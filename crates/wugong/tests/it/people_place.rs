@@ -16,7 +16,7 @@ fn form_of(page: &Page, name: &str, ending: &str) -> Form {
 fn a_forgotten_hamlet_is_added_by_the_village_and_its_people_are_taken_in() {
     on_both(|town| {
         let committee = town.staff(StaffRole::Committee, town.village);
-        let page = committee.get("/roll?village=429990101201").ok().click("村民小组、塆").ok();
+        let page = committee.get("/roll?village=429990101201").ok().open("/places?at").ok();
         let page = page.says("竹溪村的下级区划").says("柳塆").says("石埠");
         let add = page.form("/places");
         add.clone().set("name", " ").send().is(422).says("请填写这一项");

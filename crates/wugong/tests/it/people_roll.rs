@@ -98,8 +98,8 @@ fn the_list_is_searched_filtered_and_paged() {
         town.villager(town.hamlet_2, last, "葛长山");
         let visitor = committee(town);
         let page = list(&visitor).ok().says("西巷00号").says("西巷29号").hides("西巷30号");
-        let next = page.click("下一页").ok().says("西巷30号").says("东头1号").hides("西巷00号");
-        next.click("第一页").ok().says("西巷00号");
+        let next = page.open("/roll?hamlet").ok().says("西巷30号").says("东头1号").hides("西巷00号");
+        next.open("/roll?hamlet").ok().says("西巷00号");
         let search = |q: &str| list(&visitor).form("/roll").set("q", q).send();
         search("长山").ok().says("东头1号").hides("西巷0");
         search("巷07").ok().says("西巷07号").hides("西巷08号");

@@ -29,7 +29,10 @@ fn sent(town: &Town, form: &Form) -> Need {
 
 /// The committee adds its own photo to the matter at `page`.
 pub fn add(who: &Visitor, page: &str, side: &str, jpeg: &[u8]) {
-    with(who.get(page).ok().click("添加照片").ok().form_ending("/pictures"), jpeg).set("side", side).send().is(303);
+    with(who.get(page).ok().open("/m/{number}/pictures").ok().form_ending("/pictures"), jpeg)
+        .set("side", side)
+        .send()
+        .is(303);
 }
 
 /// Sends a form with a photo, gives the need a point and sorts it. Returns the need and the page of its matter.
@@ -52,7 +55,7 @@ pub fn to_publish(town: &Town) -> crate::page::Page {
 }
 
 fn publishing(who: &Visitor, need: &Need) -> Form {
-    page_of(who, need).ok().click("公开照片和位置").ok().form_ending("/publish")
+    page_of(who, need).ok().open("/needs/{id}/publish").ok().form_ending("/publish")
 }
 
 fn files(town: &Town) -> i64 {

@@ -83,7 +83,7 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         assert_eq!(pages.iter().map(|page| page.0.rows.len()).collect::<Vec<_>>(), [30, 4]);
         // 西巷1号 and 西巷2号 were marked on the phone. Only the first signed.
         come(&keeper, &meeting, 2);
-        keeper.get(&roll).ok().click("拍签到表").ok().says("还缺第1，2页");
+        keeper.get(&roll).ok().open("/meetings/{id}/photos").ok().says("还缺第1，2页");
         let filled = signed(&[0, 2, 9])
             .sign_row(4)
             .mark_row(6, ScannablePageLayout::CORRECTION_BOX_INDEX, PenMarkKind::Tick)

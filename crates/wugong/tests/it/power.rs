@@ -88,7 +88,7 @@ fn the_township_checks_an_allowance_that_pays_every_supervisor_and_each_payee_ha
         take_task(&township, "bill_check").form_ending("/check").send().is(303);
         step(&committee(town), &bill, "approve").send().is(303);
 
-        let html = committee(town).get(&bill).click("打印领款条").ok().html();
+        let html = committee(town).get(&bill).open("/bills/{id}/slips").ok().html();
         let slips: Vec<_> = html.split("class=\"coupon\"").skip(1).collect();
         assert_eq!(
             slips.iter().map(|slip| [slip.contains("柳监委"), slip.contains("葛长山")]).collect::<Vec<_>>(),
@@ -106,7 +106,7 @@ fn the_township_takes_in_a_bundle_with_one_form() {
         }
         bill::handed(&committee(town), cash);
 
-        let form = take_task(&township(town), "bill_take").click("整批接收").form_ending("/take");
+        let form = take_task(&township(town), "bill_take").open("/cashbooks/{id}/bundles").form_ending("/take");
         form.set("voucher", "记字第1号").send().is(303);
         assert!(list_tasks(&township(town), "bill_take").is_empty());
     });

@@ -272,7 +272,7 @@ fn a_request_that_concerns_the_neighbours_ends_only_in_public() {
 #[test]
 fn what_is_settled_on_the_spot_is_one_form_and_supervision_hears_its_raiser_without_a_slip() {
     on_both(|town| {
-        let form = committee(town).get("/work").ok().click("当场办结").ok().form("/needs/spot");
+        let form = committee(town).get("/work").ok().open("/needs/spot").ok().form("/needs/spot");
         let form = form.set("name", "葛婆婆").set("what", "高龄津贴没到").set("outcome", "answered");
         form.clone().tick("helped", "1").send().is(422).says("高龄津贴没到");
         form.set("reply", "月底到账").tick("helped", "1").send().is(303).follow().ok().says("查询号");
@@ -313,7 +313,7 @@ fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_par
         form.send().is(303);
         let township = town.staff(StaffRole::Township, town.township);
 
-        let form = township.get(FIRST_MATTER).ok().click("改为不公开").ok().form_ending("/private");
+        let form = township.get(FIRST_MATTER).ok().open("/m/{number}/private").ok().form_ending("/private");
         form.send().is(422);
         form.tick("own_affair", "1").send().is(303);
 
@@ -321,7 +321,7 @@ fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_par
         slip(town, &need).says("ZX-2026-001").says("4月30日");
         let desk = committee(town).get("/work").ok().says("ZX-2026-001");
         let report = desk.links("").into_iter().find(|link| link.ends_with("/done")).unwrap();
-        committee(town).get(&report).ok().click("查看反映的原话").ok().says("想申请低保");
+        committee(town).get(&report).ok().open("/needs/{id}").ok().says("想申请低保");
         committee(town).get(&report).ok().form_ending("/done").set("note", "材料交上去了").send().is(303);
         slip(town, &need).says("材料交上去了");
 

@@ -44,7 +44,11 @@ fn a_programme_has_days_and_places_with_a_text_of_their_own() {
         join().tick("at", "429990101201").send().is(422).says("已经参加了");
         join().tick("at", "429990101000").send().is(303);
         let shown = town.visitor().get("/programmes?skip=1").follow().ok().says("同心聚力，共同缔造");
-        shown.click("工作方案").says("参加的地方，2处").says("旧井边上说事").says("嘉共缔〔方案〕1号");
+        shown
+            .open("/programmes/{id}?list=tasks")
+            .says("参加的地方，2处")
+            .says("旧井边上说事")
+            .says("嘉共缔〔方案〕1号");
         for post in [StaffRole::Committee, StaffRole::Facilitator, StaffRole::Auditor] {
             town.staff(post, town.village).get("/programmes/new").is(403);
         }

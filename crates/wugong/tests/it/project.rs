@@ -112,7 +112,7 @@ fn a_project_grows_out_of_a_resolution_and_shows_three_ledgers_that_are_never_ad
         // Both ways along the chain: back to what was decided, and from the matter here.
         assert!(shown.html().contains("/r/"));
         let matter = anybody.get(&format!("/m/{}", passed.number)).ok().says("方案和预算公布了");
-        matter.click("查看方案和预算").ok().says("西巷口到祠堂");
+        matter.open("/projects/{id}").ok().says("西巷口到祠堂");
         // What was published is no draft any more.
         assert_eq!(who.get(&edit).is(303).location(), page);
         assert!(town.verify().problems.is_empty());

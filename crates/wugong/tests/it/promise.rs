@@ -300,7 +300,7 @@ fn a_resolution_that_does_not_hold_is_not_owed() {
                 town.recounted(&passed, 19, "有几只手数了两遍");
             } else {
                 object(&town.visitor(), &posting, "没有通知东头的人").is(303);
-                let page = who.get(&posting).ok().click("去答复").ok();
+                let page = who.get(&posting).ok().open("/objections/{id}").ok();
                 page.form(&page.path).set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
             }
             who.get(&resolution).ok().says("无需办理").hides("报告进展");
@@ -363,7 +363,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         let promise = newest(town);
         county.get(&format!("{promise}/done")).is(403);
         who.get(&format!("{promise}/done")).ok().says("要有依据").hides("或者文字说明");
-        let show = who.get(&format!("{promise}/done")).click("添加佐证记录").ok().form_ending("/show");
+        let show = who.get(&format!("{promise}/done")).open("/tasks/{id}").ok().form_ending("/show");
         show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
         done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
         county
@@ -371,7 +371,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
             .ok()
             .says("已完成")
             .click("工作方案")
-            .click("查看这项承诺")
+            .open("/promises/{id}")
             .ok()
             .form_ending("/verdict")
             .press("is", "not")

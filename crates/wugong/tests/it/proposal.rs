@@ -12,7 +12,7 @@ pub fn proposal_form(who: &Visitor, query: &str, title: &str) -> Form {
 }
 
 fn review_form(who: &Visitor) -> Form {
-    who.get("/work?kind=proposal_review").ok().click("村民的提议").ok().form_ending("/review")
+    who.get("/work?kind=proposal_review").ok().open("/ideas/{id}/review").ok().form_ending("/review")
 }
 
 /// Sends a proposal and lets the supervision committee show it. Returns its slip and its page.
@@ -151,7 +151,7 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         assert!(!township.get("/work").html().contains(&review.action));
         town.at("2026-04-18 9:00");
         anybody.get("/ideas?at=429990101201").says("1条等着公开").hides("承包款");
-        let decline = township.get("/work").click("村民的提议").form_ending("/review");
+        let decline = township.get("/work").open("/ideas/{id}/review").form_ending("/review");
         decline.clone().set("find", "twice").send().is(422).says("就不算重复");
         decline.set("find", "person").send().is(303);
         anybody.get(&slip).says("点了人名").form_ending("/appeal").send().is(303);

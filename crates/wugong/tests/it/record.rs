@@ -33,7 +33,7 @@ fn the_exported_record_is_checked_without_the_database() {
         let auditor = town.staff(StaffRole::Auditor, town.root);
         town.seal();
         let page = auditor.get("/record").ok();
-        let file = page.click("下载整份记录").ok();
+        let file = page.open("/record/export").ok();
         assert!(file.header("content-disposition").unwrap().starts_with("attachment"));
         let report = verify::verify_audit_log_export(file.bytes.as_slice()).unwrap();
         let inside = town.verify();

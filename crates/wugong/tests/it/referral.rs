@@ -169,7 +169,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
         town.visitor()
             .get(&format!("/m/{number}"))
             .says("办好了")
-            .click("查看全过程")
+            .open("/m/{number}")
             .ok()
             .says("水管站答复2户")
             .hides("村委会答复");

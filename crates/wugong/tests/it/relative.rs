@@ -13,7 +13,7 @@ fn a_son_speaks_for_his_mother_and_nothing_else_until_she_ends_it() {
         let id = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "喻红霞");
         let mother = town.session(town.phone(MOTHER, &[id]), Some(id));
         filled(&mother, "屋后的沟堵了", "").send().is(303);
-        let form = mother.get("/mine").click("亲属代办").ok().form(PAGE).set("phone", SON);
+        let form = mother.get("/mine").open("/mine/relatives").ok().form(PAGE).set("phone", SON);
         form.send().is(422);
         form.clone().forge("errand", "ballot").send().is(422);
         form.tick("errand", "speak").send().is(303).follow().says("139 **** 5678");

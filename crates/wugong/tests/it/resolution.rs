@@ -105,7 +105,7 @@ fn a_passed_motion_becomes_a_resolution_that_says_why_and_leads_back_to_the_firs
         // From the slip itself it is two steps as well.
         let slip = anybody.get(&format!("/s/{}", passed.code)).ok();
         let matter = slip.links("西巷水泥路");
-        anybody.get(&matter[0]).ok().click("查看决议和票数").ok().says(MOTION);
+        anybody.get(&matter[0]).ok().open("/r/{id}").ok().says(MOTION);
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -309,7 +309,7 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         town.at("2026-04-22 9:00");
         anybody.get(&posting).ok().says("已超2天");
         anybody.get(&format!("/m/{}", passed.number)).ok().says("（已超2天）");
-        let page = who.get(&posting).ok().click("去答复").ok().says("水往我家后墙排，墙要垮");
+        let page = who.get(&posting).ok().open("/objections/{id}").ok().says("水往我家后墙排，墙要垮");
         let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
         form.clone().set("outcome", "stays").send().is(422).says("请填写这一项");
         let answer = "有人担心水排到后墙。沟底加深到四十公分，水往东塘走。";
@@ -333,7 +333,7 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         anybody.get(&format!("{posting}/object")).ok().says("4月28日24点已经过了");
 
         // A slip that lay in the box in time counts when the box is emptied.
-        let form = supervision.get(&posting).ok().click("补记异议").ok().form_ending("/object-for");
+        let form = supervision.get(&posting).ok().open("/postings/{id}/object-for").ok().form_ending("/object-for");
         let form = form.set("channel", "paper").set("text", "箱子里的纸条");
         form.clone().set("received_on", "2026-04-29").send().is(422).says("这条是4月29日收到的，已过期限");
         form.clone().set("received_on", "2026-04-12").send().is(422).says("4月13日才张贴");
@@ -380,7 +380,7 @@ fn an_objection_that_is_upheld_sends_the_matter_to_a_meeting_again() {
         let (who, passed, _, posting) = resolved_and_posted(town);
         town.at("2026-04-15 20:00");
         object(&town.visitor(), &posting, "没有通知东头的人").is(303);
-        let page = who.get(&posting).ok().click("去答复").ok();
+        let page = who.get(&posting).ok().open("/objections/{id}").ok();
         let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
         form.set("outcome", "to_meeting").set("answer", "通知确实漏了，再开一次会。").send().is(303);
         town.visitor().get(&posting).ok().says("4月15日当天就答复了");
@@ -709,7 +709,7 @@ fn nonsense_in_an_objection_or_its_answer_is_said_beside_its_field_and_nothing_t
             assert_eq!(wrong.form_ending("/object-for").value("text"), Some("纸条"));
         }
         let answer = || {
-            let page = who.get(&posting).ok().click("去答复").ok();
+            let page = who.get(&posting).ok().open("/objections/{id}").ok();
             page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap()
         };
         let answer = || answer().set("outcome", "stays").set("answer", "沟加深。");

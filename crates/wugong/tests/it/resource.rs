@@ -50,7 +50,8 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         offer(&chamber, "excavator", "0").send().is(422).says("1到");
         offer(&chamber, "excavator", "4").set("until", "2026-01-01").send().is(422).says("今天到");
         offer(&chamber, "excavator", "4").send().is(303);
-        let lines = terms(staff.get(&project).click("登记需求").hides("混凝土").form("/offers/want"), "excavator", "1");
+        let lines =
+            terms(staff.get(&project).open("/offers/want").hides("混凝土").form("/offers/want"), "excavator", "1");
         lines.clone().set("target", lines.values("target")[2]).send().is(422).says("不是这一类");
         let (road, pond) = (want(&staff, "project", "excavator", "6"), want(&staff, "matter", "excavator", "2"));
         town.visitor().get(&project).click("挖掘机6天").says("官桥镇商会出3天").says("还差3天：再多，就要从“清塘”");
@@ -68,7 +69,7 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         chamber.get("/offers/own").hides("行，我答应");
         chamber.get("/work/organisation").hides("想请您帮忙");
         staff.get("/work").says("有人答应帮忙了");
-        let pledge = staff.get(&format!("{project}/book")).click("登记和核对").click("挖掘机");
+        let pledge = staff.get(&format!("{project}/book")).open("/projects/{id}/gifts").click("挖掘机");
         let gift = pledge.form_ending("/receive").send().is(303);
         crate::contribution::confirm(&town.staff(StaffRole::Supervision, town.village), gift.location());
         staff.get("/work").hides("有人答应帮忙了");

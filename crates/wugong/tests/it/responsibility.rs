@@ -72,7 +72,7 @@ fn a_matrix_is_edited_handed_over_and_read_by_everybody() {
         let reader = town.visitor();
         let matrix = reader.get(&page).ok().says("顺达工程队").hides("柳塆理事会").click("查看分工和交接").ok();
         let matrix = matrix.says("接替柳塆理事会").says("以前的分工").hides("添加分工").hides(CLERK);
-        matrix.click("打印").ok().says("顺达工程队").says("2026年4月12日到2026年4月30日");
+        matrix.open("/matrix/{kind}/{key}/print").ok().says("顺达工程队").says("2026年4月12日到2026年4月30日");
         reader.get(&format!("/organisations/{council}")).ok().hides("村口修桥");
         let now = states(town, &page);
         assert!(has(&now, "-", "holds") && has(&now, "顺达工程队", "holds") && has(&now, "柳塆理事会", "over"));
@@ -122,7 +122,7 @@ fn a_keeper_plans_the_upkeep_and_reads_no_name() {
         let draft = crate::manage::draft(&keeper, &facility);
         keeper.get(&draft).ok().says("村委会确认以后才生效");
         staff.get(&draft).ok().form_ending("/force").send().is(303);
-        let upkeep = keeper.get(&facility).ok().click("暂停使用").ok();
+        let upkeep = keeper.get(&facility).ok().open("/f/{number}/edit").ok();
         assert_eq!(upkeep.forms().iter().filter(|form| form.action.starts_with("/f/")).count(), 2);
         upkeep.form_ending("/close").set("reason", "换盖板").send().is(303);
         town.visitor().get(&facility.replace("/f/", "/history/facility/")).ok().hides(CLERK);
@@ -142,7 +142,7 @@ fn a_builder_writes_the_diary_and_mends_defects_in_its_own_name() {
         let diary = town.visitor().get(&format!("{project}/works")).ok().hides(CLERK).text();
         assert_eq!(diary.matches("顺达工程队写的").count(), 1);
         crate::acceptance::laid(town, &project);
-        list(&builder).click("盖板").ok().form_ending("/mended").send().is(303);
+        list(&builder).open("/projects/{id}/acceptance").ok().form_ending("/mended").send().is(303);
         list(&builder).hides("盖板");
 
         let dossier = crate::dossier::taken(town, &town.staff(StaffRole::Auditor, town.root), &passed.number);
@@ -181,7 +181,7 @@ fn a_dissolved_organisation_leaves_a_vacancy_that_the_committee_must_fill() {
         town.visitor().get(&facility).ok().says("空缺（柳塆理事会撤销了）");
         assert!(has(&states(town, &facility), "柳塆理事会", "vacant"));
         let work = staff.get("/work").ok();
-        work.click("柳塆理事会").ok().form_ending("/hand-over").set("office", "committee").send().is(303);
+        work.open("/responsibilities/{id}").ok().form_ending("/hand-over").set("office", "committee").send().is(303);
         staff.get("/work").ok().hides("柳塆理事会");
         town.visitor().get(&facility).ok().hides("空缺");
     });

@@ -43,7 +43,7 @@ fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
         let read = town.visitor().get(page).ok();
         // Only the dossier says whom a topic affects.
         assert!(read.text().contains(&mark) || form.page.text().contains("关系到谁"), "{page} lacks {mark}");
-        let shown = read.click("前后对照").ok().says("抄错了").hides("要改哪一处");
+        let shown = read.open("/history/{kind}/{key}").ok().says("抄错了").hides("要改哪一处");
         assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
     }
     assert_eq!(town.verify().problems, []);
@@ -62,7 +62,7 @@ fn every_text_of_a_matter_and_a_talk_is_corrected() {
         }
         history(&town.staff(StaffRole::Committee, town.village), &page)
             .hides("石桥清淤")
-            .click("更早记录")
+            .open("/history/{kind}/{key}")
             .says("石桥清淤");
     });
 }
@@ -141,7 +141,7 @@ fn the_forms_of_topics_and_facilities_write_history_too() {
         town.visitor().get(&format!("/history/matter/{number}")).says("西巷两边的人家");
         let (who, facility) = manage::old(town);
         who.get(&format!("{facility}/edit")).form_ending("/edit").set("spot", "Q").send().is(303);
-        town.visitor().get(&facility).click("前后对照").says("设施：地点");
+        town.visitor().get(&facility).open("/history/{kind}/{key}").says("设施：地点");
     });
 }
 

@@ -255,7 +255,7 @@ fn the_keeper_sees_who_is_still_missing_and_stays_on_the_page_where_a_household_
         let missing = missing.says("西巷3号").hides("西巷1号<");
         keeper.get(&format!("{room}?show=came")).ok().says("西巷1号").hides("西巷3号");
         // The sixty-third household of the missing stands on the second page, and marking it leads back there.
-        let second = missing.click("下一页").ok().says("西巷65号");
+        let second = missing.open("/meetings/{id}/roll?after").ok().says("西巷65号");
         let door = second.forms().into_iter().find(|form| form.action.ends_with("/attend")).unwrap();
         let back = door.send().is(303).location().to_owned();
         assert!(back.contains("show=missing") && back.contains("after="), "{back}");

@@ -154,7 +154,7 @@ fn pages_of_hits_go_on_to_the_last() {
         let first = look(&visitor, &[("q", "路灯"), ("at", "429990101201-H01")]).ok().says("找到25条");
         let lines = |page: &crate::page::Page| page.html().matches("<a href=\"/m/").count();
         assert_eq!(lines(&first), 20);
-        let second = first.click("下一页").ok().says("找到25条");
+        let second = first.open("/search").ok().says("找到25条");
         assert_eq!(lines(&second), 5);
         assert!(second.links("下一页").is_empty());
     });

@@ -219,7 +219,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     file.send().is(422).says("春节前发完");
     file.tick("others", "1").send().is(303);
     let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").says("还没有机会提异议");
-    signing.click("报账单和签字").says("还没有机会提异议").says("春节前发完");
+    signing.open("/bills/{id}").says("还没有机会提异议").says("春节前发完");
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
 
@@ -244,7 +244,7 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
             .get("/mine/shares")
             .says("29,037.04")
             .hides("14,518")
-            .click("提异议")
+            .open("/need?at")
             .ok()
             .says("我对收益分配有异议");
 
@@ -386,7 +386,7 @@ fn a_scheme_pays_for_last_years_upkeep_into_the_facilitys_purse() {
         town.at("2027-01-05 9:00");
         let who = committee(town);
         let award = bill::sent(
-            &who.get(&format!("{facility}/upkeep")).click("管护奖补").says("奖补400元").form_ending("/award"),
+            &who.get(&format!("{facility}/upkeep")).open("/f/{number}/award").says("奖补400元").form_ending("/award"),
         );
         town.staff(StaffRole::Township, town.township)
             .get(&award)
@@ -482,7 +482,7 @@ fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
         who.get(&keep).says("还没有答复");
         let answer = who
             .get(&posting)
-            .click("去答复")
+            .open("/objections/{id}")
             .forms()
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"))

@@ -154,7 +154,7 @@ fn an_app_is_enrolled_after_a_confirmation_and_each_code_works_once() {
 fn only_a_role_of_the_demo_confirms_without_a_secret_on_sqlite() {
     let town = Town::on_sqlite();
     let played = town.staff(StaffRole::Committee, town.village);
-    played.get("/factors").form("/factors/confirm").send().follow().click("添加验证器").ok();
+    played.get("/factors").form("/factors/confirm").send().follow().open("/factors/app").ok();
     let real = Visitor::new(site::build_router(town.app_with(|setup| setup.demo = false)), town.runtime.clone(), HOST);
     real.set_cookie(SESSION_COOKIE, &played.cookie(SESSION_COOKIE).unwrap());
     let she = Member::new(&town, StaffRole::Committee, town.village);

@@ -96,11 +96,11 @@ impl<'t> Road<'t> {
     }
 
     fn job_page(&self) -> Page {
-        self.clerk.get(MATTER).ok().click("安排去办").ok()
+        self.clerk.get(MATTER).ok().open("/m/{number}/job").ok()
     }
 
     fn talk(&self, point: &str) {
-        let page = take_task(&self.clerk, "/done").click("安排去办").ok();
+        let page = take_task(&self.clerk, "/done").open("/m/{number}/job").ok();
         self.send(
             follow(&self.clerk, &page, "/talks/new").form("/talks/new").tick("agreed", "1"),
             &[("point_0", point)],
@@ -239,7 +239,7 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
         chosen(road.job_page()).send().is(422).says("公示期满以后");
         town.at("2026-05-14 9:00");
         sweep(town);
-        let form = chosen(take_task(&road.clerk, "/stages/build").click("安排去办").ok());
+        let form = chosen(take_task(&road.clerk, "/stages/build").open("/m/{number}/job").ok());
         for (sum, cause) in [("0", "请写预算"), ("5001", "5,000元")] {
             form.clone().set("estimate", sum).send().is(422).says(cause);
         }

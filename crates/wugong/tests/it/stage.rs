@@ -100,7 +100,7 @@ fn the_register_of_waivers_is_filtered_paged_and_taken_as_a_file() {
 
         let anybody = town.visitor();
         let first = anybody.get("/waivers").ok().says("井塌了").says("第30次").hides("第0次");
-        first.click("下一页").ok().says("第0次").says("第1次").hides("井塌了");
+        first.open("/waivers?before").ok().says("第0次").says("第1次").hides("井塌了");
         let village = anybody.get("/waivers?at=429990101202").ok().says("井塌了").hides("汛期到了");
         village.click("梨园水井").ok().says("梨园水井");
         anybody.get("/waivers?until=2026-04-30").ok().hides("井塌了").says("汛期到了");

@@ -58,7 +58,7 @@ impl<'t> Walk<'t> {
         let walk = Self::disclosed(town, "service");
         walk.open("build");
         walk.page("/stages/build")
-            .click("报告决议已落实")
+            .open("/promises/{id}/done")
             .ok()
             .form_ending("/give-up")
             .set("reason", "请不到人")
@@ -187,7 +187,7 @@ impl<'t> Walk<'t> {
 fn a_service_that_was_given_up_is_carried_out_after_all() {
     on_both(|town| {
         let walk = Walk::given_up(town);
-        walk.page("/stages/build").click("报告决议已落实").ok().hides("记为未完成").hides("预计完成日期");
+        walk.page("/stages/build").open("/promises/{id}/done").ok().hides("记为未完成").hides("预计完成日期");
         walk.keep_promise();
         assert_eq!(walk.matter().stages.build, StageState::Done);
         walk.open("manage");
@@ -223,8 +223,13 @@ fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
         let walk = Walk::managed(town, "service");
         walk.shut("evaluate", "已登记管护方");
         assert_eq!(walk.next(), ["matter_manage"]);
-        let form =
-            walk.page("/stages/manage").click("登记管护方").ok().hides("项目").hides("保修").form_ending("/facility");
+        let form = walk
+            .page("/stages/manage")
+            .open("/m/{number}/facility")
+            .ok()
+            .hides("项目")
+            .hides("保修")
+            .form_ending("/facility");
         let form = form
             .set("name", "课后照看")
             .set("kind", "venue")
@@ -362,7 +367,7 @@ fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
         assert_eq!(shown(walk.page("")), [true, true], "the need has no answer");
         walk.answer_need();
         assert_eq!(shown(walk.page("").says("会上定的").says("前面还有：共谋")), [false, true]);
-        assert_eq!(shown(walk.page("").click("查看全过程").ok().hides("查看全过程")), [true, true]);
+        assert_eq!(shown(walk.page("").open("/m/{number}").ok().hides("查看全过程")), [true, true]);
         assert_eq!(shown(walk.page("/stages/decide").says("会上定的")), [true, false]);
         crate::poll::made(&committee(town), &walk.passed.number);
         assert_eq!(shown(walk.page("")), [true, true], "a poll runs");

@@ -32,7 +32,7 @@ fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
         stage(&town.visitor(), "build").click("说一件事").ok().need_form();
         let (_, _, project) = crate::project::building(town);
         let kinds = stage(&neighbour(town), "build").click("给“西巷水泥路”出一份").ok();
-        kinds.click("出钱").ok().form_ending("/pledge").set("amount", "300").send().is(303);
+        kinds.open("/projects/{id}/pledge?kind=cash").ok().form_ending("/pledge").set("amount", "300").send().is(303);
         town.visitor().get(&format!("{project}/book")).ok().says("已认捐未到位的有1笔（300元）");
     });
 }
@@ -58,14 +58,14 @@ fn in_the_third_anybody_says_what_is_broken_and_a_neighbour_takes_a_turn() {
 #[test]
 fn in_the_fourth_a_neighbour_answers_what_is_asked_and_an_opinion_waits_for_no_question() {
     on_both(|town| {
-        stage(&town.visitor(), "evaluate").click("提意见、投诉").ok().need_form();
+        stage(&town.visitor(), "evaluate").open("/need").ok().need_form();
         let passed = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         let own = neighbour(town);
         crate::survey::made(town, &committee(town), &passed.number);
         let mut form = stage(&own, "evaluate")
             .click("说说满意不满意：西巷水泥路")
             .ok()
-            .click("填写问卷")
+            .open("/surveys/{id}/answer")
             .ok()
             .form_ending("/answer");
         for n in 1..=4 {
@@ -78,7 +78,7 @@ fn in_the_fourth_a_neighbour_answers_what_is_asked_and_an_opinion_waits_for_no_q
 #[test]
 fn in_the_fifth_anybody_says_whom_it_helped_and_who_is_thanked_says_yes() {
     on_both(|town| {
-        let form = stage(&town.visitor(), "share").click("说说帮上了谁").ok().need_form();
+        let form = stage(&town.visitor(), "share").open("/need").ok().need_form();
         assert_eq!(form.value("as"), Some("opinion"));
         form.at_desk("village").set("what", "东头三户也用上了，没有写").set("where", "西巷水泥路").send().is(303);
 
@@ -88,6 +88,6 @@ fn in_the_fifth_anybody_says_whom_it_helped_and_who_is_thanked_says_yes() {
         let at = format!("/m/{}/honour", passed.number);
         let thanks = who.get(&at).ok().form(&at).set("whom", "resident").set("name", "柳春生");
         thanks.set("words", "连着三天帮着抬石头").send().is(303);
-        stage(&own, "share").click("给我的感谢").ok().form_ending("/agree").send().is(303);
+        stage(&own, "share").open("/mine/honours").ok().form_ending("/agree").send().is(303);
     });
 }

@@ -194,7 +194,7 @@ fn stopped_works_go_on_only_when_supervision_agrees() {
 
         clerk.get(&stop).says("已经撤回");
         clerk.get("/steps").hides("重新填写");
-        works.clerk.get("/steps").click("重新填写").form_ending("/stop").send().is(422).says("还没有保存");
+        works.clerk.get("/steps").open("/steps/{id}").form_ending("/stop").send().is(422).says("还没有保存");
         assert_eq!(town.verify().problems, []);
     });
 }

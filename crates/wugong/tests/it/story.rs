@@ -215,7 +215,7 @@ fn somebody_objects_and_is_answered(here: &Village<'_>, posting: &str) {
     here.town.at("2026-05-06 20:00");
     object(&here.anybody, posting, "水往我家后墙排，墙要垮").is(303);
     here.town.at("2026-05-07 9:00");
-    let asked = here.committee.get(posting).ok().click("去答复").ok().says("墙要垮");
+    let asked = here.committee.get(posting).ok().open("/objections/{id}").ok().says("墙要垮");
     let answer = "沟底加深到四十公分，水往东塘走。";
     asked.form(&asked.path).set("outcome", "stays").set("answer", answer).send().is(303);
     here.anybody.get(posting).ok().says(answer).says("维持原决定").hides("墙要垮");
@@ -379,8 +379,8 @@ fn everybody_reads_what_came_of_it(here: &Village<'_>, number: &str) {
 }
 
 fn from_the_plate_one_walks_back_to_the_first_slip(here: &Village<'_>, facility: &str) {
-    let project = here.anybody.get(facility).ok().click("建设项目").ok().says("要150,000元");
-    let resolution = project.click("依据的决议").ok().says(MOTION);
+    let project = here.anybody.get(facility).ok().open("/projects/{id}").ok().says("要150,000元");
+    let resolution = project.open("/r/{id}").ok().says(MOTION);
     let first = resolution.links("最早是这样提出来的").remove(0);
     let (_, place) = first.split_once('#').unwrap();
     let matter = here.anybody.get(&first).ok().says(TITLE).says(&format!("葛家说：{PUBLIC_TEXT}"));
@@ -390,6 +390,6 @@ fn from_the_plate_one_walks_back_to_the_first_slip(here: &Village<'_>, facility:
 fn from_each_slip_one_walks_forward_to_the_case(here: &Village<'_>, slips: [ReceiptCode; 2]) {
     for code in slips {
         let matter = here.anybody.get(&slip(code)).ok().click(TITLE).ok();
-        matter.click("查看这个案例").ok().says("西巷不淹了").says("头一批沟盖板太薄");
+        matter.open("/cases/{id}").ok().says("西巷不淹了").says("头一批沟盖板太薄");
     }
 }

@@ -188,7 +188,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         let page = shown.says("答的不到10人").hides("一共9人").hides("路灯还暗").html();
         // A band of ten cells, nine of them filled.
         assert!(page.contains("viewBox=\"0 0 100 8\"") && page.contains("h90v8"), "{page}");
-        who.get(&format!("{survey}/keep")).ok().click("留言").says("路灯还暗");
+        who.get(&format!("{survey}/keep")).ok().open("/surveys/{id}/words").says("路灯还暗");
         // Nothing is left to be put right: the stage is done.
         town.visitor().get(&format!("/m/{}/stages/evaluate", passed.number)).ok().says("已完成");
         assert_eq!(town.verify().problems, []);
@@ -329,7 +329,7 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         town.visitor().get(next.location()).ok().says("花费写错了").says("15万2千元").says("第1版");
         town.visitor().get(&case).ok().says("后来更正了");
 
-        let word = town.visitor().get(next.location()).click("下载 Word").ok();
+        let word = town.visitor().get(next.location()).open("/cases/{id}?as=docx").ok();
         assert!(crate::annual_report::read_word(&word.bytes).contains("花了15万2千元"));
         assert_eq!(town.verify().problems, []);
     });

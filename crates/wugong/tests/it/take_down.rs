@@ -10,7 +10,7 @@ const REMOVED: &str = "此句已撤下";
 
 /// A visitor asks to remove the sentences with these words, and the county grants it. No table keeps them afterwards.
 pub fn take_down(town: &Town, page: &str, words: &str) {
-    let form = town.visitor().get(page).ok().click("请撤下").ok().form("/removal");
+    let form = town.visitor().get(page).ok().open("/removal").ok().form("/removal");
     // A page of the whole county does not choose the place.
     let at = form.value("at").filter(|at| !at.is_empty()).unwrap_or("429990000000").to_owned();
     form.set("at", &at).set("words", words).send().is(303);

@@ -319,7 +319,7 @@ fn one_transcript_fills_the_title_the_public_words_and_the_point() {
         let clerk = town.staff(StaffRole::Committee, town.village);
         let (talk, _) = called(town, &clerk);
         note(&clerk, &talk, "").upload("say", "b.wav", "audio/wav", &sound()).set("kind", "need").send().is(303);
-        let form = clerk.get("/work").ok().click("受理").ok().form_ending("/transcript");
+        let form = clerk.get("/work").ok().open("/needs/{id}").ok().form_ending("/transcript");
         let form = form.set("heard", "村口的路灯不亮，晚上看不见。").send().is(303).follow().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
         form.forge("sorting", "at_once").send().is(303);
@@ -341,7 +341,7 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
         );
         keeper.get(&format!("{point}/slip")).is(303).follow().says("查询");
         clerk.get(&format!("{point}/slip")).ok().hides("查询号");
-        let form = clerk.get(&point).click("去办这件事").form_ending("/sort").forge("sorting", "project");
+        let form = clerk.get(&point).open("/needs/{id}").form_ending("/sort").forge("sorting", "project");
         form.forge("adoption", "adopted").set("reply", "周五换灯泡").send().is(303);
         town.visitor().get(&talk).ok().says("周五换灯泡");
         let (csrf, key) = (keeper.csrf(), town.id::<()>().to_string());

@@ -55,7 +55,8 @@ fn first(who: &Visitor, page: &str, link: &str) -> String {
 fn a_day_of_works_is_taken_by_choice_left_without_a_trace_and_becomes_a_gift_once() {
     on_both(|town| {
         let (who, _, project) = building(town);
-        let form = who.get(&format!("{project}/milestones")).ok().click("请大家来出力").ok().form_ending("/roster");
+        let form =
+            who.get(&format!("{project}/milestones")).ok().open("/projects/{id}/roster").ok().form_ending("/roster");
         let form = form.set("task", "抬石头").set("from", "2026-05-09").set("every", "week").set("times", "3");
         let roster = form.send().is(303).location().to_owned();
         let [comes, leaves] = ["葛长山", "陈秀英"].map(|name| town.resident(person(town, name)));
@@ -72,7 +73,7 @@ fn a_day_of_works_is_taken_by_choice_left_without_a_trace_and_becomes_a_gift_onc
 
         town.at("2026-05-10 9:00");
         who.get(&roster).ok().hides("葛长山").hides("5月9日");
-        let form = comes.get("/mine").ok().click("可以记成出工").ok().form_ending("/worked").set("days", "0.5");
+        let form = comes.get("/mine").ok().open("/rosters/{id}/worked").ok().form_ending("/worked").set("days", "0.5");
         // Somebody who did not sign up cannot enter the day.
         let (slot, key) = (form.value("slot").unwrap().to_owned(), town.id::<()>().to_string());
         let fields = [("csrf", leaves.csrf()), ("form", key), ("slot", slot), ("days", "1".to_owned())];

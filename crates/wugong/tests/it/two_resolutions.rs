@@ -142,7 +142,7 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             };
             let tasks = count_tasks();
             award().hides("要有生效的决议");
-            let change = who.get(&project).click("变更预算").ok().form_ending("/change");
+            let change = who.get(&project).open("/projects/{id}/change").ok().form_ending("/change");
             overturn(town, &who, &first);
             who.get(&project).ok().hides("变更预算");
             let cut = change.set("reason", "改短了").set("approved_by", "村委会").set("line-1-amount", "1000");
@@ -159,7 +159,7 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             }
             assert_eq!(town.verify().problems, []);
             who.get(&format!("{project}/pledge")).ok().says("已失效");
-            let state = || who.get(&project).ok().click("项目进度").ok();
+            let state = || who.get(&project).ok().open("/projects/{id}/state").ok();
             state().says("已失效").hides("换成这份决议");
             town.at("2026-04-25 21:00");
             town.passed_again(&first.passed, town.today(), "西巷的路照修。");
@@ -234,7 +234,7 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         let parsed = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
         let matter = town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &parsed)).id;
         let resolutions = || town.read(move |tx| store::decide::resolution::list_by_matter(tx, matter));
-        let form = who.get(&meeting).ok().click("形成决议并公示").ok().form_ending("/resolve");
+        let form = who.get(&meeting).ok().open("/meetings/{id}/resolve").ok().form_ending("/resolve");
         form.send().is(422).says("至少给一条");
         let form = form.set("who_acts0", "村委会").forge("who_acts1", "理事会").set("hangs_at", "村部公开栏");
         let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1));

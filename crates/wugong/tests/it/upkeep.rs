@@ -98,7 +98,7 @@ fn a_facility_has_its_own_money_and_carries_it_into_the_next_year() {
         let ((who, facility), anybody) = (old(town), town.visitor());
         let cash = crate::cash::opened(town, "1000");
         let put = |way: &str, amount: &str| {
-            let form = who.get(&format!("{facility}/upkeep")).ok().click("安排管护资金").ok().form_ending("/money");
+            let form = who.get(&format!("{facility}/upkeep")).ok().open("/f/{number}/money").ok().form_ending("/money");
             form.set("way", way).set("amount", amount).send()
         };
         put("aside", "0").is(422).says("大于0");
@@ -119,7 +119,13 @@ fn a_facility_has_its_own_money_and_carries_it_into_the_next_year() {
         let bill = crate::bill::paid(town, cash.id, &order.replace("/work-orders/", "work_order="), purse, "180");
         who.get(&order).ok().hides("没有报账");
         assert!(
-            anybody.get(&format!("{facility}/upkeep")).ok().click("报账单").ok().html().contains(&bill.to_string())
+            anybody
+                .get(&format!("{facility}/upkeep"))
+                .ok()
+                .open("/work-orders/{id}")
+                .ok()
+                .html()
+                .contains(&bill.to_string())
         );
         let account = |year: i16| {
             let answer = crate::open::json(

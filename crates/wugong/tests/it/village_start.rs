@@ -128,7 +128,7 @@ fn a_township_prints_one_slip_for_each_officer_without_a_password() {
         let form = township
             .get("/standings")
             .ok()
-            .click("打印设密码的纸条")
+            .open("/standings/links")
             .ok()
             .says("还没设密码的3人")
             .form("/standings/links");
@@ -163,7 +163,7 @@ fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_o
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village_2);
         let desk = || clerk.get("/work").ok();
-        let form = desk().click("开通本村").ok().form_ending("/start");
+        let form = desk().open("/p/{code}/start").ok().form_ending("/start");
         form.send().is(422).says("还没有填写");
 
         let faulty = form.clone().set("hamlets", &"长".repeat(99)).set("office", "问村长").set("phone", "6312345");
@@ -225,7 +225,7 @@ fn a_new_county_adopts_its_sums_with_its_deadlines_or_later_on_sqlite() {
     for has_sums in [true, false] {
         let town = Town::with_places_alone("2026-04-01");
         let officer = town.staff(StaffRole::County, town.root);
-        let mut form = officer.get("/work").ok().click("查看建议的时限").ok().form("/overlays/clocks");
+        let mut form = officer.get("/work").ok().open("/overlays/clocks").ok().form("/overlays/clocks");
 
         if has_sums {
             let refused = form.set("doorstep", "3000").set("township", "2000").send().is(422).says("要比门口小事的大");

@@ -76,7 +76,14 @@ fn finished_works_pass_from_list_to_list_until_their_account_is_due() {
         acceptance::laid(town, &project);
         assert!(own(&who, "project_accept").is_empty());
         who.get("/work?kind=defect_mend").ok().says("盖板").click("记结果").ok().form_ending("/mended").send().is(303);
-        second.get("/work?kind=defect_recheck").ok().click("核对").ok().form_ending("/rechecked").send().is(303);
+        second
+            .get("/work?kind=defect_recheck")
+            .ok()
+            .open("/projects/{id}/acceptance")
+            .ok()
+            .form_ending("/rechecked")
+            .send()
+            .is(303);
         assert_eq!(own(&who, "account_write").len(), 1);
         assert_eq!(town.verify().problems, []);
     });
@@ -189,7 +196,7 @@ fn the_digest_goes_once_a_week_by_day_and_only_to_the_post_that_owes() {
         town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         let account = town.staff_account(StaffRole::Committee, town.village);
         let set = |who: Visitor, phone: &str| {
-            who.get("/mine").ok().click("短信提醒").ok().form("/work/digest").set("phone", phone).send()
+            who.get("/mine").ok().open("/work/digest").ok().form("/work/digest").set("phone", phone).send()
         };
         set(town.signed_in(account), "139").is(422).says("11位");
         set(town.signed_in(account), "13900001234").is(303);

@@ -91,7 +91,7 @@ fn a_helper_taps_with_consent_and_a_visitor_gets_a_slip() {
         help(&helper, she, "speak");
         tap(&helper, &page);
         own.get("/mine").says("替您说了一件事").says("塘边护栏断裂");
-        let form = town.visitor().get(&page).click("我家也碰到").ok().click("单独反映这件事").ok().need_form();
+        let form = town.visitor().get(&page).open("/m/{number}/we-too").ok().click("单独反映这件事").ok().need_form();
         form.send().is(303).follow().says("您说和这件是同一回事：塘边护栏断裂");
     });
 }

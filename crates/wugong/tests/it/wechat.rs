@@ -39,13 +39,13 @@ fn a_resident_agrees_signs_in_gets_messages_with_a_fallback_and_unlinks() {
         let (own, person) =
             (town.session(town.phone("13900001234", &[resident]), Some(resident)), || json!({"openid": "oGe-77"}));
         let sign_in = |who: &Visitor, answer| {
-            come_back(script, &open_inside(who, "/sign-in?back=/mine").click("用微信登录"), answer)
+            come_back(script, &open_inside(who, "/sign-in?back=/mine").open("/sign-in/wechat"), answer)
         };
         sign_in(&own, person()).is(403).says("还没有绑定");
         open_inside(&crate::resolution::committee(town), "/mine/wechat").hides("同意，绑定");
-        come_back(script, &open_inside(&own, "/mine/wechat").click("同意，绑定"), person()).is(303);
+        come_back(script, &open_inside(&own, "/mine/wechat").open("/sign-in/wechat"), person()).is(303);
         let wife = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "西巷4号"), "李秀英"));
-        come_back(script, &open_inside(&wife, "/mine/wechat").click("同意，绑定"), person()).says("另一个账号");
+        come_back(script, &open_inside(&wife, "/mine/wechat").open("/sign-in/wechat"), person()).says("另一个账号");
         own.get("/mine/data").says("绑定的微信");
         assert!(town.tables_with("oGe-77").is_empty());
         let phone = town.visitor();

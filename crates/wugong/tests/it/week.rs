@@ -45,7 +45,7 @@ fn households_get_the_same_public_message_once_and_none_in_a_week_without_news()
         need::filled(&town.resident(people[0]), "婆婆的低保没下来", "家里").send().is(303);
         town.resident(people[0])
             .get("/mine")
-            .click("每周一条短信")
+            .open("/messages")
             .form("/messages")
             .set("phone", "139")
             .send()

@@ -25,7 +25,7 @@ pub struct Works<'t> {
 pub fn uphold(town: &Town, posting: &str) {
     crate::resolution::object(&town.visitor(), posting, "没有通知东头的人").is(303);
 
-    let forms = committee(town).get(posting).click("去答复").forms();
+    let forms = committee(town).get(posting).open("/objections/{id}").forms();
     let form = forms.into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
     form.set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
 }

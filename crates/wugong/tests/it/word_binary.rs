@@ -198,7 +198,7 @@ fn a_doc_file_is_refused_with_its_cause_or_loses_its_authors_on_sqlite() {
     }
 
     let file = CLEAN.write();
-    let page = announce(&author, &file).is(303).follow().click("审读或撤下");
+    let page = announce(&author, &file).is(303).follow().open("/announcements/{id}/files");
     let download = author.get(&page.links("下载附件1").remove(0)).ok();
     let names_author = |bytes: &[u8]| bytes.windows(4).any(|window| window == utf16(AUTHOR));
 

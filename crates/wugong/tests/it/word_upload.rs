@@ -69,7 +69,7 @@ fn a_word_file_is_refused_with_each_cause_or_loses_its_authors_on_sqlite() {
 
     let properties = r#"<cp:coreProperties xmlns:cp="c"><creator>杜梅</creator></cp:coreProperties>"#;
     let signed = add_parts(&[("docProps/core.xml", properties.into())]);
-    let page = announce(&author, &signed).is(303).follow().click("审读或撤下");
+    let page = announce(&author, &signed).is(303).follow().open("/announcements/{id}/files");
     let download = author.get(&page.links("下载附件1").remove(0)).ok();
 
     assert_eq!(read_part(&download.bytes, "docProps/core.xml"), r#"<cp:coreProperties xmlns:cp="c"/>"#);

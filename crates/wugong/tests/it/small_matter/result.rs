@@ -120,7 +120,7 @@ fn a_matter_that_leaves_public_view_has_no_result() {
         township
             .get(MATTER)
             .ok()
-            .click("改为不公开")
+            .open("/m/{number}/private")
             .ok()
             .form_ending("/private")
             .tick("own_affair", "1")
