@@ -8,7 +8,7 @@ const RESULTS_MAX: usize = 128;
 pub(crate) const CACHED_ROWS_MAX: usize = 64;
 
 /// A statement with its arguments, the county left out.
-pub(crate) type Query = (&'static str, Vec<Value>);
+pub type Query = (&'static str, Vec<Value>);
 
 pub(crate) enum CachedRow {
     Sqlite(Vec<rusqlite::types::Value>),

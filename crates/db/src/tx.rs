@@ -1,7 +1,7 @@
 //! The driver side of a transaction: binds arguments, runs statements on either engine, and remembers the first error.
 
 use crate::change_tracking::{WrittenRanges, find_table_of_returned_keys};
-use crate::exists_query::build_exists_query;
+use crate::combined_query::build_exists_query;
 use crate::postgres::cluster::Outage;
 use crate::postgres::session::Session;
 use crate::query_cache::{CACHED_ROWS_MAX, CachedRow, Query, QueryCache};

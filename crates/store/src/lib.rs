@@ -30,6 +30,7 @@ pub mod intake;
 pub mod jobs;
 pub mod lifecycle;
 pub mod limit;
+mod list_count;
 pub mod manage;
 pub mod map;
 pub mod messages;

@@ -24,6 +24,8 @@ pub struct Tx<'c> {
     pub(crate) named_ids: BTreeSet<Uuid>,
     /// `Some` during a step, until a write makes the step final.
     pub(crate) journal: Option<crate::step::Journal>,
+    /// `Some` while `count_lists` notes the statements of a list.
+    pub(crate) counted: Option<crate::list_count::CountedList>,
 }
 
 /// The last answers of frequent lookups. Keep every such cache here, because a dry run's false answers must be forgotten.
@@ -111,6 +113,7 @@ impl<'c> Tx<'c> {
             revocations: 0,
             named_ids: BTreeSet::new(),
             journal: None,
+            counted: None,
         }
     }
 
@@ -135,6 +138,10 @@ impl<'c> Tx<'c> {
 
     /// Returns all rows. The statement must bound their number with `LIMIT`.
     pub fn fetch_all<T: FromRow>(&mut self, sql: &'static str, args: &[Value]) -> Result<Vec<T>> {
+        if self.notes_for_count(std::any::type_name::<T>(), sql, args) {
+            return Ok(Vec::new());
+        }
+
         if !sql.starts_with("SELECT") {
             self.note_write(sql, args)?;
         }
