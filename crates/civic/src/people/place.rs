@@ -447,6 +447,10 @@ impl Place {
     }
 }
 
+pub fn list_place_ids(places: &[Place]) -> Vec<PlaceId> {
+    places.iter().map(|place| place.id).collect()
+}
+
 /// Finds the village that answers for a place today. `ancestors` are innermost first, and a merged village is followed by its successor.
 pub fn find_village(ancestors: &[Place]) -> Option<&Place> {
     ancestors.iter().rfind(|place| place.kind.level() == PlaceLevel::Village)

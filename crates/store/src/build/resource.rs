@@ -148,7 +148,7 @@ pub fn list_running_projects(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<(Pr
         sql!(
             "SELECT j.id, j.title, p.name FROM place p CROSS JOIN project j WHERE j.county_id = $1 AND j.place_id = p.id
                AND p.county_id = $1 AND $2 IN (p.id, p.village_id, p.township_id, p.root_id) AND j.state IN ('planned', 'building')
-                 AND j.ground = 'holds' ORDER BY j.id DESC LIMIT 20"
+                 AND j.ground = 'holds' ORDER BY j.id DESC LIMIT 3000"
         ),
         args![within],
     ).map(|rows: Vec<(ProjectId, String, String)>| shorten_names(rows, |row| &mut row.2))

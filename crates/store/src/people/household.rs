@@ -10,7 +10,7 @@ use civic::time::{Day, Timestamp};
 /// Maximum length of the search text, in characters.
 pub const SEARCH_CHARS_MAX: usize = 40;
 /// Number of households per list page.
-pub const HOUSEHOLDS_PER_PAGE: u32 = 30;
+const HOUSEHOLDS_PER_QUERY: usize = 30;
 
 /// Finds rows whose denormalised `village_id` differs from that of their place.
 const SELECT_WRONG_VILLAGE_IDS_SQL: &str = sql!(
@@ -145,13 +145,14 @@ pub fn list_ids_by_label(tx: &mut Tx<'_>, village: PlaceId, day: Day, label: &st
     Ok(rows.into_iter().filter(|(_, own)| fits(own)).map(|(id, _)| id).collect())
 }
 
-/// Lists up to `HOUSEHOLDS_PER_PAGE` households of a village on `day`, with their members, ordered by hamlet and label.
+/// Lists the households of a village on `day`, with their members, ordered by hamlet and label.
 pub fn list_page(
     tx: &mut Tx<'_>,
     village: PlaceId,
     day: Day,
     filter: HouseholdFilter<'_>,
     after: Option<&HouseholdCursor>,
+    rows_max: u32,
 ) -> Result<Vec<ListedHousehold>> {
     let pattern = build_contains_like_pattern(filter.text);
     let (code, label, id) = after.map_or((String::new(), String::new(), uuid::Uuid::nil()), |after| {
@@ -178,20 +179,22 @@ pub fn list_page(
             code,
             label,
             id,
-            HOUSEHOLDS_PER_PAGE,
+            rows_max,
             super::sound::pinyin_like_pattern(filter.text)
         ],
     )?;
     let ids: Vec<HouseholdId> = lines.iter().map(|line| line.household.id).collect();
-    for (household, resident, name) in list_members(tx, &ids, day)? {
-        if let Some(line) = lines.iter_mut().find(|line| line.household.id == household) {
-            line.people.push((resident, name));
+    for (ids, lines) in ids.chunks(HOUSEHOLDS_PER_QUERY).zip(lines.chunks_mut(HOUSEHOLDS_PER_QUERY)) {
+        for (household, resident, name) in list_members(tx, ids, day)? {
+            if let Some(line) = lines.iter_mut().find(|line| line.household.id == household) {
+                line.people.push((resident, name));
+            }
         }
     }
     Ok(lines)
 }
 
-/// Lists the members on `day` of up to `HOUSEHOLDS_PER_PAGE` households, in one statement.
+/// Lists the members on `day` of up to `HOUSEHOLDS_PER_QUERY` households, in one statement.
 fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(HouseholdId, ResidentId, String)>> {
     tx.fetch_all(
         sql!(
@@ -202,7 +205,7 @@ fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(H
                      $23, $24, $25, $26, $27, $28, $29, $30, $31, $32)
              ORDER BY m.household_id, r.id LIMIT 2000"
         ),
-        &[[day.into()].as_slice(), &crate::pad_id_list::<30>(ids)].concat(),
+        &[[day.into()].as_slice(), &crate::pad_id_list::<HOUSEHOLDS_PER_QUERY>(ids)].concat(),
     )
 }
 

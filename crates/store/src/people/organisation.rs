@@ -7,7 +7,6 @@ use crate::{Error, FromRow, Result, RowReader, Tx, args, sql, wait};
 use civic::id::{OrganisationId, PlaceId};
 use civic::people::activity::Activity;
 use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
-use civic::people::place::PlaceLevel;
 use civic::people::place::shorten_place_name;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -162,39 +161,6 @@ pub fn list_associations(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<PlacedA
              ORDER BY p.code, o.name, o.id LIMIT 20000"
         ),
         args![within],
-    )
-}
-
-/// The number of organisations of one kind at a place or one of its children.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OrganisationCount {
-    pub kind: OrganisationKind,
-    /// Whether the counted organisations are branches.
-    pub branch: bool,
-    /// The child place, or the place itself.
-    pub place: Option<PlaceId>,
-    pub n: i64,
-}
-
-impl FromRow for OrganisationCount {
-    const TABLE: &'static str = "organisation";
-    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { kind: row.get_enum()?, branch: row.get()?, place: row.get()?, n: row.get()? })
-    }
-}
-
-/// Counts the undissolved organisations of a place and its descendants, by kind and child place.
-pub fn count_by_kind(tx: &mut Tx<'_>, place: PlaceId, level: PlaceLevel) -> Result<Vec<OrganisationCount>> {
-    tx.fetch_all(
-        sql!(
-            "SELECT o.kind, o.branch,
-                 CASE CAST($3 AS TEXT) WHEN 'county' THEN p.township_id WHEN 'township' THEN p.village_id ELSE p.id END, COUNT(*)
-             FROM organisation o JOIN place p ON p.county_id = o.county_id AND p.id = o.place_id
-             WHERE o.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2)
-                 AND o.state <> 'dissolved'
-             GROUP BY 1, 2, 3 ORDER BY 1, 2, 3 LIMIT 5000"
-        ),
-        args![place, level.as_str()],
     )
 }
 

@@ -26,6 +26,31 @@ pub fn find_last_write(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Op
     Ok(lasts.into_iter().max())
 }
 
+/// A write to an entity, without its author.
+#[derive(Clone, Debug)]
+pub struct EntityWrite {
+    pub at: Timestamp,
+    pub verb: AuditVerb,
+    pub role: Option<StaffRole>,
+    /// Canonical JSON.
+    pub facts: String,
+}
+
+impl FromRow for EntityWrite {
+    const TABLE: &'static str = "entry";
+    fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
+        Ok(Self { at: row.get()?, verb: row.get_enum()?, role: row.get_enum_or_none()?, facts: row.get()? })
+    }
+}
+
+/// The latest writes to an entity that are not archived, newest first.
+pub fn list_latest_writes(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid, rows_max: u32) -> Result<Vec<EntityWrite>> {
+    tx.fetch_all(
+        sql!("SELECT at, verb, post, facts FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4"),
+        args![noun.as_str(), id, rows_max],
+    )
+}
+
 /// When a step on this entity was last taken back.
 pub fn find_last_undo(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Option<Timestamp>> {
     let lasts: Vec<(Option<Timestamp>,)> = tx.fetch_all(

@@ -20,8 +20,8 @@ pub(crate) use derive::{
 pub use known::LoadWaitContext;
 pub(crate) use read::count_pending_staff_tasks;
 pub use read::{
-    ListedPendingTask, list_by_matter, list_by_organisation, list_by_place, list_due_for_background_worker,
-    list_for_home_page,
+    ListedPendingTask, list_by_matter, list_by_organisation, list_by_place, list_by_thing,
+    list_due_for_background_worker, list_for_home_page,
 };
 pub use text::list_all_sql_statements;
 pub use text::tracks_participation;

@@ -110,6 +110,16 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<V
     tx.fetch_all(text::MATTER_TASKS_SQL, args![today, matter])
 }
 
+/// Up to 100 duties about one thing, of every audience, nearest day first.
+pub fn list_by_thing(
+    tx: &mut Tx<'_>,
+    id: Uuid,
+    matter: Option<MatterId>,
+    today: Day,
+) -> Result<Vec<ListedPendingTask>> {
+    tx.fetch_all(text::THING_TASKS_SQL, args![today, id, matter])
+}
+
 /// Lists an organisation's pending tasks, urgent ones first and then by deadline. `account` adds the user's texts that
 /// moderation is holding back. `after` is the cursor: urgency, deadline and id of the previous page's last row.
 pub fn list_by_organisation(

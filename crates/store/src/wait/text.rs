@@ -113,6 +113,19 @@ pub const fn tracks_participation(kind: civic::wait::PendingTaskKind) -> bool {
     )
 }
 
+/// Selects the duties of the thing `$3`, and those of the matter `$4` that are done on the thing's pages.
+pub(super) const THING_TASKS_SQL: &str = listed!(
+    "FALSE",
+    concat!(
+        "SELECT w.* FROM wait w WHERE",
+        current!(),
+        "AND w.post IS NOT NULL AND w.noun_id IN (
+            SELECT o.noun_id FROM wait o WHERE o.county_id = $1 AND o.noun_id = $3
+            UNION ALL SELECT o.noun_id FROM wait o WHERE o.county_id = $1 AND o.matter_id = $4 AND o.page_id = $3)"
+    ),
+    "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100"
+);
+
 /// Selects the public pending tasks of the matter `$3`. A meeting's tasks are filed under its first matter, so its
 /// other matters find them through `meeting_matter`.
 pub(super) const MATTER_TASKS_SQL: &str = concat!(
@@ -386,7 +399,13 @@ pub fn list_all_sql_statements() -> Vec<&'static str> {
         .chain([URGENT_TASK_LIST_SQL, OFFICE_TASK_LIST_SQL])
         .flat_map(|scope| [scope.by_day, scope.by_group, scope.count]);
     lists
-        .chain([HOME_PAGE_TASKS_SQL, MATTER_TASKS_SQL, ORGANISATION_TASKS_SQL, PENDING_TASK_COUNTS_SQL])
+        .chain([
+            HOME_PAGE_TASKS_SQL,
+            MATTER_TASKS_SQL,
+            THING_TASKS_SQL,
+            ORGANISATION_TASKS_SQL,
+            PENDING_TASK_COUNTS_SQL,
+        ])
         .chain([WIDE_DELAY_SQL, VILLAGE_DELAY_SQL].into_iter().flat_map(|sql| [sql.counts, sql.list, sql.late_matters]))
         .collect()
 }

@@ -171,7 +171,14 @@ fn households_are_listed_by_hamlet_in_pages_and_found_by_label_or_name() {
         put_person(&ground, 201, 107, "李_秀英");
         let page = |text: &'static str, after: Option<HouseholdCursor>| {
             read(&ground, move |tx| {
-                household::list_page(tx, id(VILLAGE), today(), HouseholdFilter { hamlet: None, text }, after.as_ref())
+                household::list_page(
+                    tx,
+                    id(VILLAGE),
+                    today(),
+                    HouseholdFilter { hamlet: None, text },
+                    after.as_ref(),
+                    30,
+                )
             })
         };
         let first = page("", None);
@@ -201,7 +208,8 @@ fn households_are_listed_by_hamlet_in_pages_and_found_by_label_or_name() {
             read(&ground, |tx| household::count_village_households_and_people(tx, id(VILLAGE), today())),
             (40, 2)
         );
-        let elsewhere = read(&ground, |tx| household::list_page(tx, id(5), today(), HouseholdFilter::default(), None));
+        let elsewhere =
+            read(&ground, |tx| household::list_page(tx, id(5), today(), HouseholdFilter::default(), None, 30));
         assert!(elsewhere.is_empty());
         let found = read(&ground, |tx| resident::search_in_village(tx, id(VILLAGE), today(), "长", 5));
         assert_eq!((found.len(), found[0].label.as_deref()), (1, Some("西巷00号")));

@@ -26,6 +26,7 @@ pub fn list_latest(
     tx: &mut Tx<'_>,
     book: CashbookId,
     all: bool,
+    state: Option<BillState>,
     before: Option<i64>,
     rows_max: u32,
 ) -> Result<Vec<Bill>> {
@@ -34,9 +35,10 @@ pub fn list_latest(
             Bill,
             "SELECT {} FROM bill WHERE county_id = $1 AND cashbook_id = $2 AND number < $3
                  AND ($4 OR approver IS NOT NULL AND state NOT IN ('signing', 'returned'))
+                 AND (CAST($6 AS TEXT) IS NULL OR state = CAST($6 AS TEXT))
              ORDER BY number DESC LIMIT $5"
         ),
-        args![book, before.unwrap_or(i64::MAX), all, rows_max],
+        args![book, before.unwrap_or(i64::MAX), all, rows_max, state.map(StrEnum::as_str)],
     )
 }
 

@@ -15,7 +15,7 @@ use uuid::Uuid;
 /// The sort day of an open promise without a due day.
 const NO_DUE_DAY_SORT_KEY: &str = "9999-12-31";
 /// `count` stops at this number, so that a county's page is no slower than a township's.
-pub const COUNTED_PROMISES_MAX: i64 = 1000;
+const COUNTED_PROMISES_MAX: i64 = 1001;
 
 str_enum! {
     /// A section of the promise list.
@@ -32,6 +32,16 @@ str_enum! {
 }
 
 impl PromiseListSection {
+    /// The section in which a public promise stands.
+    pub fn of_promise(promise: &Promise, today: Day) -> Self {
+        match section_column_value(promise) {
+            "kept" => Self::Kept,
+            "dropped" => Self::Dropped,
+            _ if sort_day_for_promise(promise) < today.to_string() => Self::Late,
+            _ => Self::Coming,
+        }
+    }
+
     /// The index range of this list section: its value in the `shelf` column, and its first and last sort day.
     fn section_key_and_day_range(self, today: Day) -> (&'static str, String, String) {
         match self {
