@@ -1,7 +1,7 @@
 //! Short rows with a day or a stamp beside them, and the page that shows all rows of a board's part.
 
-use super::gallery::Pager;
 use super::head::{Head, Link};
+use super::pager::Pager;
 use crate::{FormState, ListItemLinkView, PageLayout};
 use app::{Locale, Result};
 use askama::Template;
