@@ -22,10 +22,10 @@ pub fn fingerprint_asset(name: &str, bytes: Option<Vec<u8>>) -> Option<Asset> {
 
 pub fn style_asset() -> Option<&'static Asset> {
     static STYLE: OnceLock<Option<Asset>> = OnceLock::new();
-    STYLE.get_or_init(|| bundle_stylesheets("wugong.css", &["wugong.css", "shell.css"])).as_ref()
+    STYLE.get_or_init(|| bundle_stylesheets("wugong.css", &["wugong.css", "shell.css", "pattern.css"])).as_ref()
 }
 
-/// The style of the pages that are built from patterns.
+/// The style of lists, boards, galleries and the desk.
 pub fn office_style_asset() -> Option<&'static Asset> {
     static STYLE: OnceLock<Option<Asset>> = OnceLock::new();
     STYLE.get_or_init(|| bundle_stylesheets("office.css", &["office.css"])).as_ref()

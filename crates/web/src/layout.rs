@@ -4,6 +4,7 @@ use super::menu::Menu;
 use super::request_context::{DisplayMode, RequestContext, Theme};
 use super::submitted_form::{ResendOption, SubmittedForm};
 use crate::error_labels::name_questions_in_errors;
+use crate::pattern::Head;
 use app::footer::FooterLink;
 use app::{Error, Lang, Locale, Result};
 use askama::Template;
@@ -120,6 +121,13 @@ impl PageLayout {
             Theme::Light => class.push_str(" light"),
             Theme::Dark => class.push_str(" dark"),
         }
+        // A home and a matter look the same for everybody.
+        let menu = Menu::new(ctx);
+        let is_office = menu.is_for_staff() && !ctx.is_marked(crate::Mark::InlinesStyle);
+        if is_office {
+            class.push_str(" office");
+        }
+
         let role = ctx.signed.as_ref().and_then(|s| s.standings.first()).map(|s| s.role);
         let signed = ctx.signed.as_deref();
         let resident = signed.and_then(|s| s.resident.as_ref().or(s.helped.as_ref().map(|helped| &helped.resident)));
@@ -149,7 +157,7 @@ impl PageLayout {
             offers_taken_back: ctx.signed.as_ref().is_some_and(|signed| !signed.standings.is_empty()),
             register_names: ctx.register_names.clone(),
             inlines_style: ctx.inlines_style(),
-            links_office_style: false,
+            links_office_style: is_office,
             tour: crate::demo_tour::TourStrip::for_request(ctx),
             organisation: ctx.acting_organisation().map(|own| own.name.clone()),
             csrf: ctx.csrf_token(),
@@ -158,7 +166,7 @@ impl PageLayout {
             here: ctx.here.clone(),
             back: form_urlencoded::byte_serialize(ctx.here.as_bytes()).collect(),
             opinion: crate::parts::need::build_procedure_feedback_url(&ctx.path),
-            menu: Menu::new(ctx),
+            menu,
             offers_next_task: super::next_task::should_offer_next_task(ctx),
             history: None,
             way_back: crate::parts::revision::find_way_back_href(ctx),
@@ -204,27 +212,23 @@ impl PageLayout {
         self.menu.load_money_entries(book).await?;
         Ok(self)
     }
-    /// Uses the compact style for staff tables, except in elder mode.
+    /// Uses the tighter style of the desk, except in elder mode.
     #[must_use]
     pub fn with_compact_table_style(mut self) -> Self {
-        if !self.elder {
-            self.class = format!("dense {}", self.class).trim().to_owned();
-        }
+        self.class = self.class.replace("office", if self.elder { "" } else { "dense" }).trim().to_owned();
         self
     }
-    /// Links the style of `pattern`, which is compact for staff.
+    /// Links the style of lists, boards and galleries. Staff have it on every page.
     #[must_use]
     pub fn with_office_style(mut self) -> Self {
         self.links_office_style = true;
-        if self.staff {
-            self.class = format!("office {}", self.class).trim().to_owned();
-        }
         self
     }
     /// Uses the print style `class`, ignoring the user's display preference.
     #[must_use]
     pub fn with_print_style(mut self, class: &str) -> Self {
         class.clone_into(&mut self.class);
+        self.links_office_style = false;
         self
     }
     /// The start of the document, up to the text of its title.
@@ -242,6 +246,16 @@ impl PageLayout {
     /// The section's entries and the notes that stand above a page's content.
     pub fn content_start(&self) -> ContentStartTemplate<'_> {
         ContentStartTemplate { layout: self }
+    }
+    /// The link with which staff correct the thing on this page.
+    pub fn put_right(&self) -> PutRightTemplate<'_> {
+        PutRightTemplate { layout: self }
+    }
+    /// The head of a page that has no other pattern.
+    pub fn head(&self, title: impl std::fmt::Display) -> Head {
+        let mut head = Head::new(title.to_string());
+        head.add_menu_links(self);
+        head
     }
     /// The footer of every page.
     pub fn page_footer(&self) -> PageFooterTemplate<'_> {
@@ -286,6 +300,12 @@ pub struct PageHeaderTemplate<'a> {
 #[derive(Template)]
 #[template(path = "frame/around.html", block = "content_start")]
 pub struct ContentStartTemplate<'a> {
+    layout: &'a PageLayout,
+}
+
+#[derive(Template)]
+#[template(path = "frame/around.html", block = "put_right")]
+pub struct PutRightTemplate<'a> {
     layout: &'a PageLayout,
 }
 

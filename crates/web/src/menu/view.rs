@@ -2,6 +2,7 @@
 
 use super::MenuEntry;
 use super::section::{BOARD, MONEY, MenuSection, RESIDENT, Sections, find_staff_sections};
+use crate::pattern::Link;
 use crate::{ListItemLinkView, Mark, NavLink, RequestContext};
 use app::Result;
 use civic::id::CashbookId;
@@ -194,16 +195,19 @@ impl Menu {
         entries.iter().filter_map(link).collect()
     }
 
-    pub(crate) fn list_related_links(&self) -> Vec<NavLink> {
+    /// The first page of this page's entry. A resident's menu has few entries, so only staff are led there.
+    pub(crate) fn find_list_above(&self) -> Option<Link> {
+        let entry = self.ctx.menu_entry;
+        let href = self.build_href(entry, &self.place).filter(|_| self.is_for_staff() && !self.is_on_first_page())?;
+        Some(Link::new(href, self.ctx.locale().enum_label(entry)))
+    }
+
+    pub fn list_related_links(&self) -> Vec<Link> {
         let links = if self.is_on_first_page() { self.ctx.menu_entry.related_links() } else { &[] };
         links
             .iter()
             .filter(|(pattern, _, action)| self.may_open(*action) && *pattern != self.ctx.route)
-            .map(|(pattern, key, _)| NavLink {
-                href: pattern.replace("{code}", &self.place),
-                text: self.ctx.locale().t(key),
-                here: false,
-            })
+            .map(|(pattern, key, _)| Link::new(pattern.replace("{code}", &self.place), self.ctx.locale().t(key)))
             .collect()
     }
 
