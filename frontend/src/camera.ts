@@ -2,7 +2,7 @@
 export function addCameraButton(field: HTMLInputElement): void {
   if (!navigator.maxTouchPoints) return;
   const [button, camera] = [document.createElement("button"), document.createElement("input")];
-  Object.assign(button, { type: "button", className: "btn", textContent: field.dataset.camera, onclick: () => camera.click() });
+  Object.assign(button, { type: "button", className: "tile", textContent: field.dataset.camera, onclick: () => camera.click() });
   Object.assign(camera, { type: "file", accept: "image/*" }).setAttribute("capture", "environment");
   camera.onchange = () => {
     if (!camera.files?.[0]) return;
@@ -13,5 +13,5 @@ export function addCameraButton(field: HTMLInputElement): void {
   };
   // Old iPhones throw here, and their own picker has a camera.
   new DataTransfer();
-  field.after(button);
+  (field.closest(".tile") ?? field).after(button);
 }

@@ -80,7 +80,10 @@ impl<'a> Control<'a> {
     }
     /// The opening markup of a file input, up to its accepted types.
     pub fn file(self) -> FileInput<'a> {
-        FileInput { c: self }
+        FileInput { c: self, is_tile: false }
+    }
+    fn file_tile(self) -> FileInput<'a> {
+        FileInput { c: self, is_tile: true }
     }
     /// A photo input. If `covers` is set, a script shrinks the photo and lets the user mask parts of it.
     pub fn photo(self, layout: &'a PageLayout, many: impl BoolArg, covers: impl BoolArg) -> PhotoInput<'a> {
@@ -154,6 +157,7 @@ pub struct Checkbox<'a> {
 #[template(path = "parts/control.html", block = "file")]
 pub struct FileInput<'a> {
     c: Control<'a>,
+    is_tile: bool,
 }
 
 #[derive(Template)]

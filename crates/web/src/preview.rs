@@ -17,7 +17,8 @@ use tokio::sync::Semaphore;
 
 /// Each size as (value of the `size` parameter, longer side in pixels, maximum bytes). Two thumbnails fit side by side
 /// on a phone.
-const PREVIEW_SIZES: [(&str, u32, usize); 2] = [("small", 560, 28 * 1024), ("thumb", 352, 14 * 1024)];
+const PREVIEW_SIZES: [(&str, u32, usize); 3] =
+    [("small", 560, 28 * 1024), ("thumb", 352, 14 * 1024), ("face", 128, 4 * 1024)];
 /// Maximum number of cached previews, about 25 KB each.
 const CACHED_PREVIEWS_MAX: usize = 500;
 

@@ -5,7 +5,7 @@ import { drawn, read } from "./read";
 
 function improve(input: HTMLInputElement, form: HTMLFormElement): void {
   const shelf = document.createElement("div");
-  input.insertAdjacentElement("afterend", shelf);
+  (input.closest(".tiles") ?? input).insertAdjacentElement("afterend", shelf);
   const source = form.querySelector<HTMLImageElement>("img[data-source]");
   let files: (File | null)[] = [];
   let loading: Promise<void> | null = null;

@@ -1,11 +1,13 @@
 //! This module builds the titles, labels and list items of bills, and the URL of the form for a new bill.
 
+use crate::pattern::TagKind;
 use crate::{FormState, ListItemLinkView, RequestContext};
 use app::cash::bill::{bill_filter_query_string, bill_list_url};
 use app::{App, Lang, Locale, Result};
 use civic::cash::bill::{Bill, BillForm, BillState};
 use civic::cash::movement::CashCategory;
 use civic::id::{CashbookId, Id, PlaceId};
+use civic::money::Fen;
 use civic::people::standing::Action;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -15,10 +17,21 @@ use store::messages::TextMessage;
 
 /// Formats a bill's title from its purpose and amount.
 pub fn format_title(w: &Locale, bill: &Bill) -> String {
-    w.join_list(&[
-        &bill.says.purpose,
-        &w.format_money(&bill.paid.as_ref().filter(|_| !bill.is_payout()).map_or(bill.says.amount, |paid| paid.amount)),
-    ])
+    w.join_list(&[&bill.says.purpose, &w.format_money(&find_shown_amount(bill))])
+}
+
+/// What was paid, or else what the bill asks for.
+pub fn find_shown_amount(bill: &Bill) -> Fen {
+    bill.paid.as_ref().filter(|_| !bill.is_payout()).map_or(bill.says.amount, |paid| paid.amount)
+}
+
+pub fn choose_tag_kind(bill: &Bill) -> TagKind {
+    match bill.state {
+        BillState::Returned | BillState::SentBack => TagKind::Late,
+        BillState::Withdrawn => TagKind::Idle,
+        BillState::Signing | BillState::Approved => TagKind::Open,
+        _ => TagKind::open_if(!bill.is_copied() && bill.next_signer_role().is_some()),
+    }
 }
 
 /// The payee's display name. Only staff see the name of a private payee.

@@ -1,5 +1,6 @@
 //! Chooses a matter's "before" and "after" photos, and renders them side by side.
 
+use crate::pattern::Face;
 use app::{Error, Locale, Result};
 use askama::Template;
 use civic::build::works::WorksDiaryNote;
@@ -7,6 +8,7 @@ use civic::decide::promise::Promise;
 use civic::id::{FileId, MatterId};
 use civic::lifecycle::matter::Matter;
 use civic::lifecycle::picture::{BeforeOrAfter, Picture};
+use civic::stage::Stage;
 use civic::time::Day;
 use store::Tx;
 use store::build::works;
@@ -43,6 +45,12 @@ pub fn load_photo_pairs(tx: &mut Tx<'_>, matters: &[Matter]) -> Result<Vec<Photo
     }
     all.sort_by_key(|pair| std::cmp::Reverse(pair.after.as_ref().or(pair.before.as_ref()).map(|shot| shot.on)));
     Ok(all)
+}
+
+/// The face of a matter's row in a list: its newest public photograph, or else the seal of a stage.
+pub fn choose_face(pairs: &[PhotoPair], matter: MatterId, stage: Stage) -> Face {
+    let src = pairs.iter().find(|pair| pair.matter == matter).and_then(PhotoPair::newest_src);
+    src.map_or(Face::Seal(stage), |src| Face::Photo(src.to_owned()))
 }
 
 struct FigureView {

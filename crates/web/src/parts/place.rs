@@ -1,6 +1,7 @@
 //! This module resolves the place that a request is about and builds its header and letterhead. It also wraps
 //! entities that belong to a place, such as programmes and announcements.
 
+use crate::pattern::Address;
 use crate::{FormState, PageLayout, RequestContext};
 use app::{Error, Result};
 use civic::id::PlaceId;
@@ -147,4 +148,36 @@ pub async fn requested_or_own_place_code(ctx: &RequestContext, action: Action, a
         }
         (code, _) => code.to_owned(),
     })
+}
+
+/// Like `read_at_requested_place`, but without `at` a signed-in reader gets the place where she lives or works.
+pub async fn read_at_requested_or_own_place<T, F>(
+    ctx: &RequestContext,
+    code: Option<PlaceCode>,
+    read: F,
+) -> Result<(Vec<Place>, T)>
+where
+    T: Send + 'static,
+    F: Fn(&mut Tx<'_>, &[Place]) -> Result<T> + Send + 'static,
+{
+    let signed = ctx.signed.as_deref();
+    let home = signed.and_then(|signed| signed.resident.as_ref()?.home.first().copied());
+    let own = home.or_else(|| Some(signed?.standings.first()?.place));
+    let today = ctx.today;
+
+    ctx.read_transaction(move |tx| {
+        let ancestors = match (code, own) {
+            (Some(code), _) => place::get_with_ancestors_by_code(tx, code, today)?,
+            (None, Some(own)) => place::ancestors(tx, own)?,
+            (None, None) => vec![place::get_root(tx)?],
+        };
+        let read = read(tx, &ancestors)?;
+        Ok((ancestors, read))
+    })
+    .await
+}
+
+/// The address of a list whose query field `at` names its place, the first of `ancestors`.
+pub fn build_list_address(path: &str, ancestors: &[Place]) -> Address {
+    Address::new(path).with("at", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default())
 }

@@ -25,10 +25,9 @@ pub fn responsible_body_name(one: &Promise, w: &Locale) -> String {
     one.who.clone().unwrap_or_else(|| w.enum_label(one.role))
 }
 
-/// The responsible body, the due day and the state, in one line. `day` formats a day.
-pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> String) -> String {
+/// What has become of a promise. Empty while there is nothing to tell. `day` formats a day.
+pub fn format_progress(one: &Promise, w: &Locale, day: impl Fn(&Day) -> String) -> String {
     let dated = |key, on: Option<Day>| on.map(|on| w.t1(key, "day", day(&on))).unwrap_or_default();
-    let due = one.due.map_or_else(|| w.t("promise-no-day"), |due| dated("promise-due", Some(due)));
     let over = one.due.zip(one.ended).map(|(due, ended)| due.days_until(ended)).filter(|days| *days > 0);
     let over = over.map(|days| w.t1("promise-came-late", "n", days)).unwrap_or_default();
     let state = match one.state {
@@ -42,8 +41,13 @@ pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> Strin
         PromiseState::GivenUp | PromiseState::Void => w.enum_label(one.state),
     };
     let no = dated("promise-no-stands", one.disputed.filter(|_| one.has_standing_no() && !one.is_open()));
-    let state = w.join_list(&[&state, &no, &dated("promise-no-lifted", one.lifted)]);
+    w.join_list(&[&state, &no, &dated("promise-no-lifted", one.lifted)])
+}
 
+/// The responsible body, the due day and the progress, in one line.
+pub fn format_status_line(one: &Promise, w: &Locale, day: impl Fn(&Day) -> String) -> String {
+    let due = one.due.map_or_else(|| w.t("promise-no-day"), |due| w.t1("promise-due", "day", day(&due)));
+    let state = format_progress(one, w, day);
     let doer = w.t1("promise-doer", "who", responsible_body_name(one, w));
     let progress = if state.is_empty() { state } else { w.t1("promise-progress", "state", state) };
 
