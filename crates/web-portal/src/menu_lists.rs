@@ -1,22 +1,22 @@
 //! Lists that only the menu opens: the notice board, and a place's consultations and levies across matters.
 
 use app::cash::levy::format_levy_state;
-use app::list_limits::truncate_to_page;
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::cash::levy::Levy;
 use civic::id::LevyId;
 use civic::people::place::{Place, PlaceCode, find_village};
 use civic::people::standing::{Action, Visibility};
 use civic::token::StrEnum;
-use store::lifecycle::consultation;
+use store::RowWithExtraColumn;
+use store::lifecycle::consultation::{self, ListedConsultation};
 use store::people::place;
 use uuid::Uuid;
-use web::parts::place::read_at_requested_place;
-use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route};
-
-const ROWS_PER_PAGE: u32 = 20;
+use web::parts::place::{build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, List, ListQuery, ListWords, TagKind, Views, move_to_place};
+use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -27,14 +27,9 @@ pub fn routes() -> Vec<Route> {
 }
 
 #[derive(Template)]
-#[template(path = "menu/list.html")]
-struct LinkListPage {
+#[template(path = "menu/board.html")]
+struct NoticeBoardPage {
     layout: PageLayout,
-    title: String,
-    rows: Vec<ListItemLinkView>,
-    /// The text that stands in place of an empty list.
-    empty: String,
-    next: Option<String>,
 }
 
 /// Loads the place with this code and its ancestors, for a public page.
@@ -46,67 +41,68 @@ pub(crate) async fn load_public_place(ctx: &RequestContext, code: &str) -> Resul
 
 async fn show_board(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     let layout = PageLayout::for_place(&ctx, &load_public_place(&ctx, &code).await?);
-    Page(LinkListPage {
-        title: layout.t("board-title"),
-        rows: layout.menu.list_board_entries(),
-        empty: String::new(),
-        next: None,
-        layout,
-    })
-    .render_ok()
+    Page(NoticeBoardPage { layout }).render_ok()
 }
 
-fn build_next_page_href(ctx: &RequestContext, ancestors: &[Place], last: Uuid) -> Option<String> {
-    Some(format!("{}?at={}&after={last}", ctx.path, ancestors.first()?.code))
-}
-
-async fn list_consultations(ctx: RequestContext, query: FormState) -> Result<Response> {
+async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (before, w) = (Uuid::try_parse(query.value("after")).ok(), ctx.locale());
-    let (ancestors, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, ancestors| {
-        Ok(consultation::list_within_place(tx, find_village(ancestors).unwrap_or(own).id, before, ROWS_PER_PAGE + 1)?)
-    })
-    .await?;
-    let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
-    let rows = found.iter().map(|one| {
-        let until = w.t1("agenda-until", "day", w.format_day(&one.until, &ctx.today));
-        ListItemLinkView {
-            href: format!("/{}s/{}", one.kind.as_str(), one.id),
-            name: one.title.clone(),
-            text: w.join_list(&[&w.enum_label(one.kind), &one.place_name, &until]),
-        }
-    });
-    Page(LinkListPage {
-        rows: rows.collect(),
-        title: w.enum_label(MenuEntry::Consultations),
-        empty: w.t("consultations-none"),
-        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &ancestors, last.id)),
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    })
-    .render_ok()
-}
-
-async fn list_levies(ctx: RequestContext, query: FormState) -> Result<Response> {
-    ctx.authorise(&[], Visibility::Public)?;
-    let (before, w) = (LevyId::parse(query.value("after")), ctx.locale());
-    let (ancestors, mut found) = read_at_requested_place(&ctx, &query, move |tx, own, ancestors| {
+    let before = Uuid::try_parse(asked.value("after")).ok();
+    let query = ListQuery::parse(&asked).without_export();
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
         let within = find_village(ancestors).unwrap_or(own).id;
-        Ok(store::cash::levy::list_public_within_place(tx, within, before, ROWS_PER_PAGE + 1)?)
+        query.load(
+            tx,
+            Views::NONE,
+            before,
+            &|row: &ListedConsultation| row.title.clone(),
+            |tx, (), before, rows_max| consultation::list_within_place(tx, within, before, rows_max),
+        )
     })
     .await?;
-    let layout = PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?;
-    let more = truncate_to_page(&mut found, ROWS_PER_PAGE);
-    let rows = found.iter().map(|store::RowWithExtraColumn(levy, place_name)| ListItemLinkView {
-        href: format!("/levies/{}", levy.id),
-        name: w.format_title(levy),
-        text: w.join_list(&[&format_levy_state(levy, &w), place_name]),
+
+    let w = ctx.locale();
+    let words = ListWords { search_hint: "finder-by-title", empty: "consultations-none" };
+    let head = Head::new(w.enum_label(MenuEntry::Consultations));
+    let mut list = List::new(&ctx, head, &build_list_address("/surveys", &ancestors), words, found);
+    list.set_cursor(|here, last| here.with("after", last.id));
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::title("column-title"), |row| {
+        Cell::new(&row.title).linked(format!("/{}s/{}", row.kind.as_str(), row.id))
     });
-    Page(LinkListPage {
-        rows: rows.collect(),
-        title: w.enum_label(MenuEntry::Levies),
-        empty: w.t("levies-none"),
-        next: found.last().filter(|_| more).and_then(|last| build_next_page_href(&ctx, &ancestors, last.0.id.uuid())),
-        layout,
+    list.add_column(Column::fact("column-kind"), |row| w.enum_label(row.kind));
+    list.add_column(Column::fact("column-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-until"), |row| row.until);
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
+}
+
+async fn list_levies(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let before = LevyId::parse(asked.value("after"));
+    let query = ListQuery::parse(&asked).without_export();
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
+        let within = find_village(ancestors).unwrap_or(own).id;
+        let searched = |RowWithExtraColumn(levy, _): &RowWithExtraColumn<Levy, String>| levy.plan.bare_title.clone();
+        query.load(tx, Views::NONE, before, &searched, |tx, (), before, rows_max| {
+            store::cash::levy::list_public_within_place(tx, within, before, rows_max)
+        })
     })
-    .render_ok()
+    .await?;
+
+    let w = ctx.locale();
+    let words = ListWords { search_hint: "finder-by-title", empty: "levies-none" };
+    let head = Head::new(w.enum_label(MenuEntry::Levies));
+    let mut list = List::new(&ctx, head, &build_list_address("/levies", &ancestors), words, found);
+    list.set_cursor(|here, RowWithExtraColumn(last, _)| here.with("after", last.id));
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::title("column-title"), |RowWithExtraColumn(levy, _)| {
+        Cell::new(w.format_title(levy)).linked(format!("/levies/{}", levy.id))
+    });
+    list.add_column(Column::fact("column-place"), |RowWithExtraColumn(_, place)| place.clone());
+    list.add_column(Column::fact("column-published"), |RowWithExtraColumn(levy, _)| levy.posted.map(|(from, _)| from));
+    list.add_column(Column::state("column-state"), |RowWithExtraColumn(levy, _)| {
+        Cell::new(format_levy_state(levy, &w)).tagged(TagKind::open_if(levy.is_in_progress()))
+    });
+    list.respond(PageLayout::for_place(&ctx, &ancestors).with_money_entries(None).await?).await
 }

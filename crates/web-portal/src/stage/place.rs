@@ -1,28 +1,25 @@
-//! A stage's page for a place: what the stage is, what a resident can do in it now, and the matters in it.
+//! A stage's address opens its view of the list of matters, under what residents can take part in now.
 
-use crate::lifecycle::matter::{MatterRowView, build_matter_rows, export_matter_list};
-use app::list_limits::truncate_to_page;
-use app::{Error, Result};
+use crate::lifecycle::matter::list::{build_matter_list, find_state_filter_of_stage};
+use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::project::{ProjectState, ProjectStep};
-use civic::id::{ConversationId, MatterId, PanelId, PollId, ProjectId, RosterId, SurveyId};
-use civic::people::place::{Place, PlaceCode, PlaceLevel, find_village};
+use civic::id::{ConversationId, PanelId, PollId, ProjectId, RosterId, SurveyId};
+use civic::people::place::{Place, find_village};
 use civic::people::standing::{Action, Visibility};
 use civic::stage::Stage;
 use civic::steps::Steps;
-use civic::time::{Day, Timestamp};
+use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
 use store::build::project;
 use store::decide::{conversation, panel, poll};
 use store::evaluate::survey;
-use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 use store::manage::{facility, roster};
-use store::people::place;
-use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, query_row_limit};
+use web::pattern::Link;
+use web::{FormState, MenuEntry, PageLayout, RequestContext, Route};
 
 /// Maximum number of open surveys, polls, panels or conversations linked.
 const OPEN_ACTIVITY_LINKS_MAX: u32 = 10;
@@ -30,7 +27,6 @@ const OPEN_ACTIVITY_LINKS_MAX: u32 = 10;
 const POLL_RESULTS_MAX: u32 = 3;
 /// Maximum number of linked projects per state, and of rosters and facilities.
 const LINKS_PER_GROUP_MAX: u32 = 5;
-const MATTERS_PER_PAGE: u32 = 20;
 
 pub fn routes() -> Vec<Route> {
     vec![
@@ -39,84 +35,36 @@ pub fn routes() -> Vec<Route> {
     ]
 }
 
-struct ActionLink {
-    href: String,
-    text: String,
-}
-
 #[derive(Template)]
 #[template(path = "stage/place.html")]
-struct StagePage {
-    layout: PageLayout,
-    stage: &'static str,
-    name: String,
-    what: String,
-    /// Navigation links to the stages.
-    others: Vec<(&'static str, String, String)>,
-    ways: Vec<ActionLink>,
-    note: String,
-    lines: Vec<MatterRowView>,
-    here: String,
-    after: Option<String>,
-    first: Option<String>,
+struct StageOffers {
+    heading: String,
+    links: Vec<Link>,
 }
 
 async fn show_place_stage(
     ctx: RequestContext,
     Path((code, stage)): Path<(String, String)>,
-    fields: FormState,
+    asked: FormState,
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let stage = Stage::parse(&stage).ok_or(Error::NotFound)?;
-    let after = fields
-        .value("after")
-        .split_once('.')
-        .and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?)));
-    let (today, file) = (ctx.today, ExportFormat::from_query(&fields));
-    let (ancestors, mut rows, open) = ctx
-        .read_transaction(move |tx| {
-            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
-            let rows = matter::list_public(
-                tx,
-                PlaceListScope::from_ancestors(&ancestors),
-                ProgressFilter::OpenIn(stage),
-                None,
-                after,
-                query_row_limit(file, MATTERS_PER_PAGE),
-            )?;
-            let open = load_open_activities(tx, stage, &ancestors, today)?;
-            Ok((ancestors, rows, open))
-        })
-        .await?;
-    if let Some(file) = file {
-        return export_matter_list(&ctx, file, rows).await;
-    }
-    let w = ctx.locale();
-    let own = ancestors.first().ok_or(Error::NotFound)?;
-    let near = matches!(own.kind.level(), PlaceLevel::Village | PlaceLevel::Hamlet);
-    let brand = build_place_header(&ancestors);
-    let here = format!("{}/stages/{}", brand.href, stage.as_str());
-    let more = truncate_to_page(&mut rows, MATTERS_PER_PAGE);
-    let next = rows.last().filter(|_| more);
-    let layout = PageLayout::new(&ctx).with_place_header_and_phone(&brand);
-    let page = StagePage {
-        stage: stage.as_str(),
-        name: w.enum_label(stage),
-        what: w.t(&format!("stage-what-{}", stage.as_str())),
-        others: Stage::ALL
-            .iter()
-            .map(|one| (one.as_str(), w.enum_label(*one), format!("{}/stages/{}", brand.href, one.as_str())))
-            .collect(),
-        ways: build_action_links(&layout, stage, &own.code.to_string(), near, &open),
-        note: w.t(&format!("stage-note-{}", stage.as_str())),
-        lines: build_matter_rows(&rows, &ctx),
-        after: next.map(|last| format!("{here}?after={}.{}", last.moved_at.millis(), last.matter.id.public_alias())),
-        first: after.map(|_| here.clone()),
-        here,
-        layout,
-    };
-    Page(page).render_ok()
+    let (ancestors, mut list) = build_matter_list(&ctx, &code, find_state_filter_of_stage(stage), &asked).await?;
+
+    let today = ctx.today;
+    let path = ancestors.clone();
+    let open = ctx.read_transaction(move |tx| Ok(load_open_activities(tx, stage, &path, today)?)).await?;
+
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let w = &layout.w;
+    let head = &mut list.page.head;
+    head.title = w.enum_label(stage);
+    head.facts = vec![w.t(&format!("stage-what-{}", stage.as_str()))];
+    head.action = find_village(&ancestors).map(|_| Link::new(format!("/need?at={code}"), w.t("place-raise")));
+    head.add_more(list_further_pages(&layout, stage, &code), w);
+
+    list.page.html_above = StageOffers { heading: w.t("stage-ways"), links: open.list_links(w) }.render()?;
+    list.respond(layout).await
 }
 
 /// The activities of a stage that residents can currently take part in, each with its name.
@@ -180,79 +128,58 @@ fn load_open_activities(
     Ok(open)
 }
 
-/// Links to what a resident can do in a stage, then to related lists. Actions on a single matter are on that matter's
-/// page.
-fn build_action_links(
-    layout: &PageLayout,
-    stage: Stage,
-    code: &str,
-    near: bool,
-    open: &OpenActivities,
-) -> Vec<ActionLink> {
-    let way = |href: String, key: &str| ActionLink { href, text: layout.t(key) };
-    let raise = || near.then(|| way(format!("/need?at={code}"), "place-raise"));
-    let mut ways = Vec::new();
-    match stage {
-        Stage::Decide => {
-            ways.extend(open.polls.iter().map(|(id, title)| ActionLink {
-                href: format!("/polls/{id}"),
-                text: layout.w.t1("poll-vote-about", "title", title),
-            }));
-            ways.extend(open.conversations.iter().map(|(id, title)| ActionLink {
-                href: format!("/conversations/{id}"),
-                text: layout.w.t1("conversation-answer-about", "title", title),
-            }));
-            ways.extend(open.panels.iter().map(|(id, title)| ActionLink {
-                href: format!("/panels/{id}"),
-                text: layout.w.t1("panel-join-about", "title", title),
-            }));
-            ways.extend(raise());
-            ways.extend(open.told.iter().map(|(id, title)| ActionLink {
-                href: format!("/polls/{id}"),
-                text: layout.w.t1("poll-told-about", "title", title),
-            }));
-            ways.push(way(format!("/meetings?at={code}"), "place-meetings-all"));
-            ways.push(way(format!("/resolutions?at={code}"), "resolutions-title"));
-            ways.push(way(format!("/promises?at={code}"), "promises-title"));
-            ways.push(way(format!("/postings?at={code}"), "postings-title"));
-            ways.push(way("/look-up".to_owned(), "nav-look-up"));
-        }
-        Stage::Build => {
-            ways.extend(open.projects.iter().map(|(id, name)| ActionLink {
-                href: format!("/projects/{id}/pledge"),
-                text: layout.w.t1("stage-way-pledge", "name", name),
-            }));
-            // With no projects, offer to raise a need instead.
-            ways.extend(raise().filter(|_| open.projects.is_empty()));
-            ways.push(way(format!("/projects?at={code}"), "projects-title"));
-            ways.push(way(format!("/doorstep?at={code}"), "doorstep-list-title"));
-        }
-        Stage::Manage => {
-            ways.extend(open.rosters.iter().map(|(id, name, n)| ActionLink {
-                href: format!("/rosters/{id}"),
-                text: layout.w.t2("stage-way-turn", "name", name, "n", *n),
-            }));
-            ways.extend(open.facilities.iter().map(|(number, name)| ActionLink {
-                href: format!("/f/{number}/report"),
-                text: layout.w.t1("stage-way-report", "name", name),
-            }));
-            ways.extend(raise().filter(|_| open.facilities.is_empty()));
-            ways.push(way(format!("/facilities?at={code}"), "facility-list-title"));
-        }
-        Stage::Evaluate => {
-            ways.extend(open.surveys.iter().map(|(id, title)| ActionLink {
-                href: format!("/surveys/{id}"),
-                text: layout.w.t1("survey-answer-about", "title", title),
-            }));
-            ways.push(way(layout.opinion.clone(), "need-opinion-title"));
-        }
-        Stage::Share => {
-            ways.push(way(layout.opinion.clone(), "stage-way-say"));
-            ways.push(way("/mine/honours".to_owned(), "mine-honours"));
-            ways.push(way(format!("/p/{code}/results"), "stage-way-results"));
-            ways.push(way(format!("/cases?at={code}"), "cases-title"));
-            ways.push(way(format!("/p/{code}/honours"), "honours-title"));
-        }
+impl OpenActivities {
+    fn list_links(&self, w: &Locale) -> Vec<Link> {
+        let titled = |href: String, key: &str, title: &String| Link::new(href, w.t1(key, "title", title));
+        let named = |href: String, key: &str, name: &String| Link::new(href, w.t1(key, "name", name));
+
+        let mut links = Vec::new();
+        links.extend(self.polls.iter().map(|(id, title)| titled(format!("/polls/{id}"), "poll-vote-about", title)));
+        links.extend(
+            self.conversations
+                .iter()
+                .map(|(id, title)| titled(format!("/conversations/{id}"), "conversation-answer-about", title)),
+        );
+        links.extend(self.panels.iter().map(|(id, title)| titled(format!("/panels/{id}"), "panel-join-about", title)));
+        links.extend(self.told.iter().map(|(id, title)| titled(format!("/polls/{id}"), "poll-told-about", title)));
+        links.extend(
+            self.projects.iter().map(|(id, name)| named(format!("/projects/{id}/pledge"), "stage-way-pledge", name)),
+        );
+        links.extend(
+            self.rosters.iter().map(|(id, name, n)| {
+                Link::new(format!("/rosters/{id}"), w.t2("stage-way-turn", "name", name, "n", *n))
+            }),
+        );
+        links.extend(
+            self.facilities.iter().map(|(number, name)| named(format!("/f/{number}/report"), "stage-way-report", name)),
+        );
+        links.extend(
+            self.surveys.iter().map(|(id, title)| titled(format!("/surveys/{id}"), "survey-answer-about", title)),
+        );
+        links
     }
-    ways
+}
+
+fn list_further_pages(layout: &PageLayout, stage: Stage, code: &str) -> Vec<Link> {
+    let opinion = layout.opinion.as_str();
+    let pages: &[(&str, &str)] = match stage {
+        Stage::Decide => &[
+            ("/meetings?at={code}", "place-meetings-all"),
+            ("/resolutions?at={code}", "resolutions-title"),
+            ("/promises?at={code}", "promises-title"),
+            ("/postings?at={code}", "postings-title"),
+            ("/look-up", "nav-look-up"),
+        ],
+        Stage::Build => &[("/projects?at={code}", "projects-title"), ("/doorstep?at={code}", "doorstep-list-title")],
+        Stage::Manage => &[("/facilities?at={code}", "facility-list-title")],
+        Stage::Evaluate => &[(opinion, "need-opinion-title")],
+        Stage::Share => &[
+            (opinion, "stage-way-say"),
+            ("/mine/honours", "mine-honours"),
+            ("/p/{code}/results", "stage-way-results"),
+            ("/cases?at={code}", "cases-title"),
+            ("/p/{code}/honours", "honours-title"),
+        ],
+    };
+    pages.iter().map(|(pattern, key)| Link::new(pattern.replace("{code}", code), layout.t(key))).collect()
 }

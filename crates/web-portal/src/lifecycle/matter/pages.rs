@@ -1,11 +1,11 @@
-//! The list of matters, and the page of a single matter.
+//! The page of a matter.
 
+use super::list::DECIDED_STATES;
 use super::next_steps::{self, NextStepsView};
 use super::stage_tabs::{StageView, build_stage_views, describe_decision};
 use crate::lifecycle::matter::summary::{StageSummary, load_sums, summarise_stages};
 use app::lifecycle::matter::page_data::{MatterPageData, StageSelection, load_matter_page_data};
-use app::list_limits::truncate_to_page;
-use app::{Error, Result, cells};
+use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -13,35 +13,24 @@ use civic::build::final_account::do_all_projects_have_final_account;
 use civic::build::project::Project;
 use civic::decide::objection::Objection;
 use civic::decide::resolution::Resolution;
-use civic::id::MatterId;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
-use civic::lifecycle::matter::{Category, DISCUSSION_STATES, DecisionStageState, Matter};
-use civic::people::place::{Place, PlaceCode, PlaceLevel, format_full_place_name};
+use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::people::place::format_full_place_name;
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
-use civic::programme::measure::Measure;
 use civic::programme::programme::Programme;
 use civic::revision::RevisablePageKind;
 use civic::stage::{MatterKind, Stage, StageState};
-use civic::time::Timestamp;
 use civic::token::StrEnum;
-use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
-use store::people::place;
 use web::parts::photo_pair::load_photo_pairs;
-use web::parts::place::build_place_header;
 use web::parts::revision::{self, HistoryLink};
-use web::pattern::Link;
-use web::{
-    ExportFormat, FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, query_row_limit,
-    redirect_see_other,
-};
-
-const MATTER_ROWS_PER_PAGE: u32 = 20;
+use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, redirect_see_other};
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/p/{code}/matters", Action::ReadPublic, MenuEntry::Matters, list_matters).with_page_caching(),
+        Route::get("/p/{code}/matters", Action::ReadPublic, MenuEntry::Matters, super::list::list_matters)
+            .with_page_caching(),
         Route::get("/m/{number}", Action::ReadPublic, MenuEntry::Matters, show_matter)
             .marked(Mark::InlinesStyle)
             .marked(Mark::Showcase)
@@ -49,212 +38,6 @@ pub fn routes() -> Vec<Route> {
         Route::get("/m/{number}/follow", Action::OwnThings, MenuEntry::Matters, super::follow::show_follow_form),
         Route::post("/m/{number}/follow", Action::OwnThings, super::follow::update_following).no_public_text(),
     ]
-}
-
-#[derive(Clone, Debug)]
-pub struct MatterRowView {
-    pub href: String,
-    pub title: String,
-    pub number: String,
-    /// The localised state.
-    pub state: String,
-    pub place: String,
-    /// The formatted day of the last activity.
-    pub moved: String,
-}
-
-pub fn build_matter_rows(lines: &[matter::ListedMatter], ctx: &RequestContext) -> Vec<MatterRowView> {
-    let w = ctx.locale();
-    lines
-        .iter()
-        .map(|line| {
-            let number = line.matter.number.as_ref().map(ToString::to_string).unwrap_or_default();
-            MatterRowView {
-                href: format!("/m/{number}"),
-                title: line.matter.title.clone().unwrap_or_default(),
-                number,
-                state: app::lifecycle::matter::format_state_label(
-                    line.matter.plan,
-                    line.matter.stages,
-                    line.matter.ground,
-                    &w,
-                ),
-                place: line.place_name.clone(),
-                moved: w.format_day(&ctx.zone.local_day_of(line.moved_at), &ctx.today),
-            }
-        })
-        .collect()
-}
-
-/// Exports a list of matters as a downloadable file.
-pub async fn export_matter_list(
-    ctx: &RequestContext,
-    file: ExportFormat,
-    lines: Vec<matter::ListedMatter>,
-) -> Result<Response> {
-    let w = ctx.locale();
-    let head = ["list-number", "list-title", "list-state", "list-place", "list-moved"];
-    let rows = lines.into_iter().map(|line| {
-        let state =
-            app::lifecycle::matter::format_state_label(line.matter.plan, line.matter.stages, line.matter.ground, &w);
-        let number = line.matter.number.map(|number| number.to_string());
-        cells![number, line.matter.title, state, line.place_name, ctx.zone.local_day_of(line.moved_at)]
-    });
-    export_list(&w, file, "matters", head, rows).await
-}
-
-#[derive(Template)]
-#[template(path = "lifecycle/matter/list.html")]
-struct MatterListPage {
-    layout: PageLayout,
-    action: String,
-    here: String,
-    state: String,
-    states: Vec<(String, String)>,
-    category: String,
-    categories: Vec<(String, String)>,
-    raise: String,
-    lines: Vec<MatterRowView>,
-    /// The late matters among the open ones, with their number.
-    late: Option<(Link, usize)>,
-    after: Option<String>,
-    first: Option<String>,
-}
-
-/// The open matters, together and by stage. Their tokens are values of the `state` filter.
-const OPEN_MEASURES: [Measure; 6] = [
-    Measure::OpenMatters,
-    Measure::Deciding,
-    Measure::Building,
-    Measure::Managing,
-    Measure::Evaluating,
-    Measure::Sharing,
-];
-
-/// The value of the `state` filter that lists the matters of a measure.
-pub(crate) fn find_state_filter_of_measure(measure: Measure) -> Option<&'static str> {
-    match measure {
-        Measure::PublicMatters => Some(""),
-        Measure::FinishedMatters => Some("finished"),
-        _ => OPEN_MEASURES.contains(&measure).then(|| measure.as_str()),
-    }
-}
-
-fn parse_open_measure(word: &str) -> Option<Measure> {
-    Measure::parse(word).filter(|measure| OPEN_MEASURES.contains(measure))
-}
-
-/// The link to the late matters among those of an open measure. A hamlet has no such count.
-async fn link_late_matters(ctx: &RequestContext, own: &Place, measure: Measure) -> Result<Option<(Link, usize)>> {
-    if own.kind.level() == PlaceLevel::Hamlet {
-        return Ok(None);
-    }
-
-    let within = own.id;
-    let level = own.kind.level();
-    let today = ctx.today;
-    let stage = measure.counted_stage();
-    let late = ctx.read_transaction(move |tx| Ok(store::wait::list_late_matters(tx, within, level, today)?)).await?;
-    let count = late.iter().filter(|matter| stage.is_none() || matter.position.open_stage() == stage).count();
-
-    let href = format!("/p/{}/figures/late_matters?stage={}", own.code, stage.map(StrEnum::as_str).unwrap_or_default());
-    Ok((count > 0).then(|| (Link::new(href, ctx.locale().t1("place-late", "n", count)), count)))
-}
-
-pub(crate) const DECIDED_STATES: [DecisionStageState; 3] =
-    [DecisionStageState::Decided, DecisionStageState::Posted, DecisionStageState::Disclosed];
-
-/// The groups of matters (finished, under discussion, decided) that a place's home page counts, each with its value for
-/// the `state` filter.
-const STATE_FILTER_GROUPS: [(&str, &[DecisionStageState]); 3] =
-    [("finished", &[]), ("talking", &DISCUSSION_STATES), ("settled", &DECIDED_STATES)];
-
-/// Parses the `state` filter into its canonical value and the states that it selects. No states means no filter.
-fn parse_state_filter(word: &str) -> (String, Vec<DecisionStageState>) {
-    if let Some((word, states)) = STATE_FILTER_GROUPS.iter().find(|(half, _)| *half == word) {
-        return ((*word).to_owned(), states.to_vec());
-    }
-    if parse_open_measure(word).is_some() {
-        return (word.to_owned(), Vec::new());
-    }
-    let one = DecisionStageState::parse(word).filter(|state| *state != DecisionStageState::Raised);
-    (one.map(StrEnum::as_str).unwrap_or_default().to_owned(), one.into_iter().collect())
-}
-
-fn build_progress_filter<'a>(word: &str, plans: &'a [DecisionStageState]) -> ProgressFilter<'a> {
-    match word {
-        "talking" => ProgressFilter::Discussed,
-        "finished" => ProgressFilter::Finished,
-        _ if plans.is_empty() => {
-            parse_open_measure(word).and_then(ProgressFilter::of_measure).unwrap_or(ProgressFilter::Anywhere)
-        }
-        _ => ProgressFilter::Plans(plans),
-    }
-}
-
-/// Lists a place's matters, paginated and filtered by state and category.
-async fn list_matters(ctx: RequestContext, Path(code): Path<String>, fields: FormState) -> Result<Response> {
-    ctx.authorise(&[], Visibility::Public)?;
-    let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
-    let (state, plans) = parse_state_filter(fields.value("state"));
-    let word = state.clone();
-    let category = Category::parse(fields.value("category"));
-    let after = fields
-        .value("after")
-        .split_once('.')
-        .and_then(|(at, id)| Some((Timestamp::from_millis(at.parse().ok()?), MatterId::parse(id)?)));
-    let (today, file) = (ctx.today, ExportFormat::from_query(&fields));
-    let rows_max = query_row_limit(file, MATTER_ROWS_PER_PAGE);
-    let (ancestors, mut rows) = ctx
-        .read_transaction(move |tx| {
-            let ancestors = place::get_with_ancestors_by_code(tx, code, today)?;
-            let rows = matter::list_public(
-                tx,
-                PlaceListScope::from_ancestors(&ancestors),
-                build_progress_filter(&word, &plans),
-                category,
-                after,
-                rows_max,
-            )?;
-            Ok((ancestors, rows))
-        })
-        .await?;
-    if let Some(file) = file {
-        return export_matter_list(&ctx, file, rows).await;
-    }
-    let w = ctx.locale();
-    let brand = build_place_header(&ancestors);
-    let action = format!("{}/matters", brand.href);
-    let category = category.map(StrEnum::as_str).unwrap_or_default();
-    let here = format!("{action}?state={state}&category={category}");
-    let more = truncate_to_page(&mut rows, MATTER_ROWS_PER_PAGE);
-    let next = rows
-        .last()
-        .filter(|_| more)
-        .map(|last| format!("{here}&after={}.{}", last.moved_at.millis(), last.matter.id.public_alias()));
-    let halves = STATE_FILTER_GROUPS.iter().map(|(half, _)| ((*half).to_owned(), w.t(&format!("place-{half}"))));
-    let single = DecisionStageState::ALL.iter().filter(|s| **s != DecisionStageState::Raised);
-    let open = w.enum_select_options(&OPEN_MEASURES).into_iter();
-    let states = open.chain(halves).chain(single.map(|s| (s.as_str().to_owned(), w.enum_label(*s)))).collect();
-    let late = match parse_open_measure(&state).filter(|_| category.is_empty()).zip(ancestors.first()) {
-        Some((measure, own)) => link_late_matters(&ctx, own, measure).await?,
-        None => None,
-    };
-    let page = MatterListPage {
-        lines: build_matter_rows(&rows, &ctx),
-        late,
-        first: after.map(|_| here.clone()),
-        here,
-        after: next,
-        raise: format!("/need?at={}", brand.href.trim_start_matches("/p/")),
-        category: category.to_owned(),
-        categories: Category::ALL.iter().map(|c| (c.as_str().to_owned(), w.enum_label(*c))).collect(),
-        states,
-        state,
-        action,
-        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
-    };
-    Page(page).render_ok()
 }
 
 #[derive(Template)]
