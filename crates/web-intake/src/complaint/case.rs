@@ -2,7 +2,7 @@
 
 use super::pass::{self, HandlingLevelOptionView};
 use super::{hand_over, is_officer_of_handling_level};
-use crate::need::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, save_manual_answer_delivery};
+use crate::need::{AnswerView, build_answer_view, build_deadline_view, save_manual_answer_delivery};
 use app::intake::complaint::format_office_name;
 use app::intake::need::refusals_to_error;
 use app::intake::need::{check_handler_is_not_named, is_account_named};
@@ -23,6 +23,7 @@ use store::messages::{self, TextMessage};
 use store::people::place;
 use store::{Tx, UnitOfWork, files};
 use web::parts::voice_note;
+use web::pattern::{Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, serve_private_photo};
 
 /// Finds the complaint if the current user's office handles it and it cannot be about that user.
@@ -85,13 +86,12 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
 #[derive(Template)]
 #[template(path = "intake/complaint/case.html")]
 struct ComplaintPage {
+    record: Record,
     layout: PageLayout,
     /// One form state shared by all the page's forms, which works because their field names differ.
     form: FormState,
     note: Option<String>,
     href: String,
-    state: String,
-    clock: Option<DeadlineView>,
     is_danger: bool,
     what: Option<String>,
     pictured: bool,
@@ -126,13 +126,18 @@ fn build_complaint_page(
         ("complaint-passed-on", need.passed.map(|day| w.format_day(&day, &today))),
         ("complaint-earlier-answer", need.reply.clone().filter(|_| need.is_open())),
     ];
+
+    let mut record = Record::new(w.t("complaint-title"), &w);
+    record.set_state(w.enum_label(need.state), TagKind::open_if(need.is_open()));
+    record.next_step =
+        build_deadline_view(need, &w, today).map(|clock| clock.into_next_step(need, !loaded.names_reader));
+
     Page(ComplaintPage {
+        record,
         form,
         note,
         href: format!("/complaints/{}", need.id),
-        state: w.enum_label(need.state),
         is_danger: need.is_open() && need.door == NeedEntryPoint::Danger,
-        clock: build_deadline_view(need, &w, today),
         what: need.what.clone(),
         plays: loaded.plays,
         pictured: need.photo.is_some(),

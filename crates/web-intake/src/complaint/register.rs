@@ -1,8 +1,7 @@
 //! The register of private cases. It shows who handles each case and since when, but neither its text nor its author.
 
 use super::{hand_over, is_officer_of_handling_level, pass};
-use crate::need::{DeadlineView, build_deadline_view};
-use app::list_limits::truncate_to_page;
+use crate::need::build_deadline_view;
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -11,30 +10,15 @@ use civic::id::NeedId;
 use civic::intake::complaint::GovernmentLevel;
 use civic::time::Day;
 use store::intake::complaint::{self, ListedComplaint};
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
-
-const COMPLAINTS_PER_PAGE: u32 = 50;
-
-struct ComplaintRowView {
-    id: NeedId,
-    title: String,
-    state: String,
-    holder: String,
-    handed: Option<String>,
-    clock: Option<DeadlineView>,
-    opens: bool,
-    takes: bool,
-}
+use web::pattern::{Address, Cell, Column, Head, List, ListQuery, ListWords, Views};
+use web::{FormState, PageLayout, RequestContext, idempotent_write};
 
 #[derive(Template)]
-#[template(path = "intake/complaint/register.html")]
-struct ComplaintRegisterPage {
-    layout: PageLayout,
+#[template(path = "intake/complaint/take.html")]
+struct TakeOverForm<'a> {
+    layout: &'a PageLayout,
     form: FormState,
-    note: Option<String>,
-    rows: Vec<ComplaintRowView>,
-    first: Option<String>,
-    next: Option<String>,
+    id: NeedId,
 }
 
 /// The current user's office (desk), if it may take the case over.
@@ -42,50 +26,55 @@ fn find_office_that_may_take_over(ctx: &RequestContext, line: &ListedComplaint) 
     line.need.overseeing_level().filter(|desk| is_officer_of_handling_level(ctx, *desk, &line.path))
 }
 
-fn build_row_view(ctx: &RequestContext, line: &ListedComplaint) -> ComplaintRowView {
-    let (w, today, need) = (ctx.locale(), ctx.today, &line.need);
-    let holder = w.join_list(&[&w.enum_label(need.desk), line.owner_name.as_deref().unwrap_or_default()]);
-    let way = need.sorting.map(|sorting| w.enum_label(sorting)).unwrap_or_default();
-    ComplaintRowView {
-        id: need.id,
-        title: w.t2("need-slip-from", "place", &line.village_name, "day", w.format_day(&need.raised, &today)),
-        state: w.join_list(&[&w.enum_label(need.state), &way]),
-        holder: w.t2(
-            "complaint-holder",
-            "who",
-            holder,
-            "day",
-            w.format_day(&need.passed.unwrap_or(need.raised), &today),
-        ),
-        handed: hand_over::describe_hand_over(need, &w, today),
-        clock: build_deadline_view(need, &w, today),
-        opens: need.is_complaint() && is_officer_of_handling_level(ctx, need.desk, &line.path),
-        takes: find_office_that_may_take_over(ctx, line).is_some(),
-    }
-}
-
-pub(super) async fn list_complaints(ctx: RequestContext, fields: FormState) -> Result<Response> {
+pub(super) async fn list_complaints(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
-    let after = Day::parse(fields.value("day")).zip(NeedId::parse(fields.value("after")));
-    let (reader, today) = (ctx.account()?, ctx.today);
-    let db = ctx.app.db();
-    let mut lines = db
-        .read(ctx.county.id, move |tx| {
-            complaint::list_visible_to_account(tx, reader, today, after, COMPLAINTS_PER_PAGE + 1)
+    let after = Day::parse(asked.value("day")).zip(NeedId::parse(asked.value("after")));
+    let query = ListQuery::parse(&asked).without_export();
+    let reader = ctx.account()?;
+    let today = ctx.today;
+    let found = ctx
+        .read_transaction(move |tx| {
+            query.load(
+                tx,
+                Views::NONE,
+                after,
+                &|row: &ListedComplaint| row.village_name.clone(),
+                |tx, (), after, rows_max| complaint::list_visible_to_account(tx, reader, today, after, rows_max),
+            )
         })
         .await?;
-    let more = truncate_to_page(&mut lines, COMPLAINTS_PER_PAGE);
-    let last = lines.last().filter(|_| more).map(|line| &line.need);
-    let done = ["passed", "taken"].into_iter().find(|word| fields.has_value("done", word));
-    Page(ComplaintRegisterPage {
-        form: FormState::empty(&ctx.app),
-        note: done.map(|word| ctx.locale().t(&format!("needs-done-{word}"))),
-        rows: lines.iter().map(|line| build_row_view(&ctx, line)).collect(),
-        first: after.map(|_| "/complaints".to_owned()),
-        next: last.map(|need| format!("/complaints?day={}&after={}", need.raised, need.id)),
-        layout: PageLayout::new(&ctx),
-    })
-    .render_ok()
+
+    let w = ctx.locale();
+    let head = Head { facts: vec![w.t("complaint-register-lead")], ..Head::new(w.t("complaint-register")) };
+    let words = ListWords { search_hint: "finder-by-place", empty: "needs-none" };
+    let done = ["passed", "taken"].into_iter().find(|word| asked.has_value("done", word));
+    let mut list = List::new(&ctx, head, &Address::new("/complaints"), words, found);
+    list.set_cursor(|here, last| here.with("day", last.need.raised).with("after", last.need.id));
+    list.page.note = done.map(|word| w.t(&format!("needs-done-{word}")));
+
+    list.add_column(Column::title("column-matter"), |ListedComplaint { need, village_name, path, .. }| {
+        let title = w.t2("need-slip-from", "place", village_name, "day", w.format_day(&need.raised, &today));
+        let may_open = need.is_complaint() && is_officer_of_handling_level(&ctx, need.desk, path);
+        let note = hand_over::describe_hand_over(need, &w, today).unwrap_or_default();
+        Cell::new(title).linked(may_open.then(|| format!("/complaints/{}", need.id))).with_note(note)
+    });
+    list.add_column(Column::SUBTITLE, |row| row.need.sorting.map(|sorting| w.enum_label(sorting)));
+    list.add_column(Column::fact("column-doer"), |row| {
+        w.join_list(&[&w.enum_label(row.need.desk), row.owner_name.as_deref().unwrap_or_default()])
+    });
+    list.add_column(Column::fact("column-held-since"), |row| row.need.passed.unwrap_or(row.need.raised));
+    list.add_column(Column::fact("column-state"), |row| w.enum_label(row.need.state));
+    list.add_column(Column::state("column-due"), |ListedComplaint { need, .. }| {
+        let due = build_deadline_view(need, &w, today).and(need.due.as_ref());
+        due.map(|due| Cell::deadline(due.day, &w, today))
+    });
+
+    let layout = PageLayout::new(&ctx);
+    list.add_buttons(|row| match find_office_that_may_take_over(&ctx, row) {
+        Some(_) => TakeOverForm { layout: &layout, form: FormState::empty(&ctx.app), id: row.need.id }.render(),
+        None => Ok(String::new()),
+    })?;
+    list.respond(layout).await
 }
 
 /// Lets a higher office take over a complaint from the office one level below it.

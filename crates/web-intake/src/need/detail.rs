@@ -4,7 +4,7 @@ use super::comeback::ComebackView;
 use super::filing;
 use super::look_alikes::{LookAlikes, SimilarMatterSearch, SimilarMatterView};
 use super::outcome::OutcomeFields;
-use super::slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view, describe_deadline_rule};
+use super::slip::{AnswerView, build_answer_view, build_deadline_view, describe_deadline_rule};
 use super::suggestions::{load_suggested_title, suggest_category, suggest_public_text};
 use crate::complaint::hand_over;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
@@ -33,6 +33,7 @@ use store::people::place;
 use store::{Tx, files};
 use web::parts::promise::settle::{OtherPromises, describe_other_promises};
 use web::parts::{referral, voice_note};
+use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 pub(super) struct NeedData {
@@ -222,13 +223,10 @@ struct NeedMatterView {
 #[derive(Template)]
 #[template(path = "intake/need/need.html")]
 struct NeedPage {
+    record: Record,
     layout: PageLayout,
     note: Option<String>,
     href: String,
-    back: String,
-    title: String,
-    state: String,
-    clock: Option<DeadlineView>,
     rule: Option<String>,
     spot: Option<String>,
     survey: Option<(String, String)>,
@@ -275,11 +273,8 @@ struct NeedPage {
     /// Rendered HTML: a danger's deadline countdown, and an idea's links.
     danger: String,
     idea: String,
-    marks: Option<String>,
     progress_href: Option<String>,
     others: OtherPromises,
-    /// Link to the page for referring the need to an office.
-    refer: Option<String>,
     guessed_office: Option<String>,
 }
 
@@ -339,6 +334,31 @@ fn build_outcome_fields(ctx: &RequestContext, loaded: &NeedData, outcomes: &[Nee
     }
 }
 
+fn build_record(ctx: &RequestContext, loaded: &NeedData, may_handle: bool) -> Record {
+    let w = ctx.locale();
+    let need = &loaded.need;
+    let title = loaded.own.title.clone().unwrap_or_else(|| match need.door {
+        NeedEntryPoint::Need => w.t("needs-one"),
+        door => w.enum_label(door),
+    });
+    let state = match need.state {
+        _ if need.needs_own_answer() => w.t("needs-came-back"),
+        _ if need.is_reopened() => w.t("follow-up-is-back"),
+        state => w.enum_label(state),
+    };
+    let village = find_village(&loaded.ancestors).map(|village| village.code.to_string()).unwrap_or_default();
+
+    let mut record = Record::new(title, &w);
+    record.set_state(state, TagKind::open_if(need.is_open()));
+    record.head.crumbs = vec![Link::new(format!("/needs?v={village}"), w.t("nav-needs"))];
+
+    // An open danger has its own clock.
+    let clock = build_deadline_view(need, &w, ctx.today).filter(|_| !loaded.danger.is_danger_open());
+    let clock = clock.map(|clock| clock.with_responsible_office(need, &loaded.trail, &w, ctx.today));
+    record.next_step = clock.map(|clock| clock.into_next_step(need, may_handle));
+    record
+}
+
 fn build_need_page(
     ctx: &RequestContext,
     loaded: &NeedData,
@@ -381,25 +401,19 @@ fn build_need_page(
     });
     let waits = loaded.answer.as_ref().filter(|one| !one.is_delivered());
     let alike = |matter: &Matter| SimilarMatterView::new(matter, &w, false);
-    let village = find_village(ancestors).map(|p| p.code.to_string());
     let trail = loaded.trail.clone();
     let trail = if handles { trail.with_photo_path(format!("/referrals/{}/photo", need.id)) } else { trail };
+
+    let mut record = build_record(ctx, loaded, handles);
+    let may_refer = handles && !outcomes.is_empty() && !loaded.offices.is_empty();
+    let may_mark = handles && (need.allows(NeedStep::MarkDanger) || loaded.danger.is_danger_open()) && !private;
+    record.head.button = may_refer.then(|| Link::new(format!("/referrals/{}", need.id), w.t("referral-hand")));
+    record.offer_page(may_mark, format!("/referrals/{}#danger", need.id), "danger-change");
+
     Ok(Page(NeedPage {
+        record,
         note,
         href: format!("/needs/{}", need.id),
-        back: format!("/needs?v={}", village.unwrap_or_default()),
-        title: own.title.clone().unwrap_or_else(|| match need.door {
-            NeedEntryPoint::Need => w.t("needs-one"),
-            door => w.enum_label(door),
-        }),
-        clock: build_deadline_view(need, &w, today)
-            .filter(|_| !loaded.danger.is_danger_open())
-            .map(|clock| clock.with_responsible_office(need, &loaded.trail, &w, today)),
-        state: match need.state {
-            _ if need.needs_own_answer() => w.t("needs-came-back"),
-            _ if need.is_reopened() => w.t("follow-up-is-back"),
-            state => w.enum_label(state),
-        },
         rule: None,
         spot: need.spot.clone(),
         survey: loaded.survey.clone(),
@@ -457,11 +471,7 @@ fn build_need_page(
         idea: String::new(),
         others: describe_other_promises(&loaded.promises_to_settle, &w),
         progress_href: (handles && loaded.danger.is_danger_open()).then(|| format!("/referrals/{}", need.id)),
-        marks: (handles && (need.allows(NeedStep::MarkDanger) || loaded.danger.is_danger_open()) && !private)
-            .then(|| format!("/referrals/{}#danger", need.id)),
-        refer: (handles && !outcomes.is_empty() && !loaded.offices.is_empty())
-            .then(|| format!("/referrals/{}", need.id)),
-        guessed_office: loaded.trail.guessed_office().map(|office| office.name.clone()),
+        guessed_office: loaded.trail.guessed_office().filter(|_| may_refer).map(|office| office.name.clone()),
         layout: PageLayout::for_place(ctx, ancestors),
     }))
 }
@@ -477,7 +487,7 @@ pub(super) async fn render_need_page(
     let reader =
         crate::idea::IdeaReader::Staff { prepares: ctx.is_allowed(Action::PrepareTopic, &loaded.place_path()) };
     page.0.idea = crate::idea::render_idea_links_for_need(ctx, &loaded.need, reader).await?;
-    if page.0.clock.is_some() {
+    if page.0.record.next_step.is_some() {
         let rules = ctx.app.rules(ctx.county.id).await?;
         page.0.rule = describe_deadline_rule(&loaded.need, &rules, &ctx.locale());
     }

@@ -33,7 +33,7 @@ use web::{Mark, MenuEntry, Route, StoredText, Texts, WayBack};
 
 pub(crate) use handle::save_manual_answer_delivery;
 pub use privacy::explain_private_number;
-pub(crate) use slip::{AnswerView, DeadlineView, build_answer_view, build_deadline_view};
+pub(crate) use slip::{AnswerView, build_answer_view, build_deadline_view};
 
 // Why a route opens on a phone that stayed signed in.
 const ENTERS: &str = "she enters a need where she is told of it";

@@ -46,6 +46,7 @@ use web::parts::promise;
 use web::parts::promise::view::PromiseView;
 use web::parts::revision::describe_undo;
 use web::parts::signed_receipt::{SignedReceipt, load_signed_receipt};
+use web::pattern::NextStep;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};
 
 /// A need found by its receipt code, with related data.
@@ -127,6 +128,17 @@ pub(crate) struct DeadlineView {
 }
 
 impl DeadlineView {
+    /// Its text names the body that owes the answer.
+    pub(crate) fn into_next_step(self, need: &Need, is_yours: bool) -> NextStep {
+        NextStep {
+            title: self.text,
+            doer: String::new(),
+            due: need.due.as_ref().map(|due| due.day),
+            is_yours,
+            button: None,
+        }
+    }
+
     /// Adds the name of the office that the need was referred to, if any, to the deadline text.
     pub(super) fn with_responsible_office(self, need: &Need, trail: &ReferralHistory, w: &Locale, today: Day) -> Self {
         let office = trail.responsible_office().filter(|_| need.lowest_desk() == GovernmentLevel::Village);

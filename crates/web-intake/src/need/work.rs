@@ -1,9 +1,7 @@
 //! The staff lists of needs to handle, with overdue ones first.
 
-use super::slip::{DeadlineView, build_deadline_view};
-use app::list_limits::truncate_to_page;
-use app::{Error, Locale, Result, cells};
-use askama::Template;
+use super::slip::build_deadline_view;
+use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::id::{NeedId, PlaceId};
 use civic::intake::need::{NeedEntryPoint, NeedState, TriageDecision};
@@ -11,13 +9,14 @@ use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{Action, Visibility, roles_permitted_for_action};
 use civic::time::Day;
 use civic::token::StrEnum;
-use paper::sheet::SheetCell;
+use store::Tx;
 use store::intake::need::{self, ListedNeed, NeedFilter, NeedStateCount};
 use store::people::place;
-use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::pattern::{
+    Address, Cell, Chip, Column, Fold, FoundRows, Head, Link, List, ListQuery, ListWords, RowCount, Tag, TagKind, Views,
+};
+use web::{FormState, PageLayout, RequestContext};
 
-const NEEDS_PER_PAGE: u32 = 50;
 const PLACE_OPTIONS_MAX: u32 = 200;
 /// Maximum length of a text excerpt in the list, in characters.
 const EXCERPT_LENGTH_MAX: usize = 40;
@@ -105,48 +104,6 @@ impl NeedListTab {
     }
 }
 
-struct TabView {
-    href: String,
-    text: String,
-    n: i64,
-    here: bool,
-}
-
-struct NeedRowView {
-    href: String,
-    title: String,
-    clock: Option<DeadlineView>,
-    /// The deadline, or the day on which the need ended.
-    day: String,
-    number: String,
-    place: String,
-    state: String,
-    raised: String,
-}
-
-#[derive(Template)]
-#[template(path = "intake/need/list.html")]
-struct NeedListPage {
-    layout: PageLayout,
-    passed: bool,
-    /// The banner of open dangers, as rendered HTML.
-    dangers: String,
-    place: String,
-    tab: &'static str,
-    tabs: Vec<TabView>,
-    over: i64,
-    places: Vec<(String, String)>,
-    sortings: Vec<(String, String)>,
-    sorting: String,
-    rows: Vec<NeedRowView>,
-    /// The list's own URL, which is also the base of its CSV and workbook downloads.
-    here: String,
-    first: Option<String>,
-    next: Option<String>,
-    answers: String,
-    help: Option<String>,
-}
-
 /// A need's public title, or else the start of the resident's text.
 pub(super) fn format_list_title(line: &ListedNeed, w: &Locale) -> String {
     line.title.clone().unwrap_or_else(|| match &line.need.what {
@@ -160,148 +117,120 @@ pub(super) fn format_list_title(line: &ListedNeed, w: &Locale) -> String {
     })
 }
 
-fn build_row_view(line: &ListedNeed, w: &Locale, today: Day) -> NeedRowView {
-    let need = &line.need;
-    let clock = build_deadline_view(need, w, today);
-    let ended = need.answered.or(need.sorted).unwrap_or(need.raised);
-    let day = need.due.as_ref().map(|due| due.day).filter(|_| clock.is_some());
-    NeedRowView {
-        href: format!("/needs/{}", need.id),
-        title: format_list_title(line, w),
-        day: match day {
-            Some(day) => w.format_day(&day, &today),
-            None if need.is_open() => String::new(),
-            None => w.format_day(&ended, &today),
-        },
-        clock,
-        number: line.number.clone().unwrap_or_default(),
-        place: line.place_name.clone(),
-        state: match need.sorting {
-            Some(sorting) => w.join_list(&[&w.enum_label(need.state), &w.enum_label(sorting)]),
-            None if need.door == NeedEntryPoint::Need => w.enum_label(need.state),
-            None => w.join_list(&[&w.enum_label(need.door), &w.enum_label(need.state)]),
-        },
-        raised: w.join_list(&[&w.format_day(&need.raised, &today), &super::name_channel(need, w)]),
-    }
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "needs-none" };
+
+fn sum_counts(tally: &[NeedStateCount], tab: NeedListTab, count_of: fn(&NeedStateCount) -> i64) -> i64 {
+    tally.iter().filter(|count| tab.included_need_states().contains(&count.state)).map(count_of).sum()
 }
 
-pub(super) async fn list_needs(ctx: RequestContext, fields: FormState) -> Result<Response> {
-    let ground = load_list_context(&ctx, fields.value("v")).await?;
-    let tab = NeedListTab::parse_or_default(fields.value("tab"));
-    let sorting = TriageDecision::parse(fields.value("sorting")).filter(|s| s.is_public() || ground.private);
-    let after = NeedId::parse(fields.value("after"));
-    let file = ExportFormat::from_query(&fields);
-    let own = ground.ancestors.first().ok_or(Error::NotFound)?;
-    let (place, code, private, today) = (own.id, own.code, ground.private, ctx.today);
-    let rows_max = query_row_limit(file, NEEDS_PER_PAGE);
-    let (mut lines, tally) = ctx
-        .read_transaction(move |tx| {
-            let which = NeedFilter { place, states: tab.included_need_states(), sorting, private };
-            let lines = if tab.is_open() {
-                let after = match after {
-                    Some(id) => Some(need::get_excluding_complaints(tx, id)?),
-                    None => None,
-                };
-                need::list_open(tx, &which, after.as_ref(), rows_max)?
-            } else {
-                need::list_ended(tx, &which, after, rows_max)?
-            };
-            Ok((lines, need::count_by_state(tx, place, private, today)?))
-        })
-        .await?;
+/// Reads a tab, and counts the overdue needs of the place.
+fn load_needs(
+    tx: &mut Tx<'_>,
+    query: &ListQuery,
+    filter: &NeedFilter<'_>,
+    tab: NeedListTab,
+    after: Option<NeedId>,
+    today: Day,
+) -> Result<(FoundRows<ListedNeed>, i64)> {
+    // A resident's own words are never searched.
+    let searched =
+        |row: &ListedNeed| [&row.number, &row.title].map(|text| text.as_deref().unwrap_or_default()).join(" ");
+    let list = |tx: &mut Tx<'_>, after: Option<NeedId>, rows_max| {
+        if !tab.is_open() {
+            return need::list_ended(tx, filter, after, rows_max);
+        }
+        let last = after.map(|id| need::get_excluding_complaints(tx, id)).transpose()?;
+        need::list_open(tx, filter, last.as_ref(), rows_max)
+    };
+
+    let tally = need::count_by_state(tx, filter.place, filter.private, today)?;
+    let count = |tab| RowCount::Exactly(sum_counts(&tally, tab, |count| count.all));
+    let found = match filter.sorting {
+        Some(_) => {
+            query.load(tx, Views::NONE, after, &searched, |tx, (), after, rows_max| list(tx, after, rows_max))?
+        }
+        None => {
+            query.load_uncounted(tx, after, &searched, list)?.with_counts(count(tab), NEED_LIST_TABS.map(count).into())
+        }
+    };
+    Ok((found, sum_counts(&tally, NeedListTab::Open, |count| count.overdue)))
+}
+
+fn build_head(ctx: &RequestContext, ground: &NeedListContext, code: PlaceCode, overdue: i64) -> Head {
     let w = ctx.locale();
-    if let Some(file) = file {
-        ctx.set_access_log_subjects([]);
-        return export_list(
-            &w,
-            file,
-            "needs",
-            EXPORT_COLUMNS,
-            lines.iter().map(|line| build_export_row(line, &w, today)),
-        )
-        .await;
-    }
-    let link = |tab: NeedListTab, after: &str| {
-        let sorting = sorting.map(StrEnum::as_str).unwrap_or_default();
-        format!("/needs?v={code}&tab={}&sorting={sorting}{after}", tab.as_str())
-    };
-    let more = truncate_to_page(&mut lines, NEEDS_PER_PAGE);
-    ctx.set_access_log_subjects(lines.iter().map(|line| line.need.id.uuid()));
-    let next = lines.last().filter(|_| more).map(|last| link(tab, &format!("&after={}", last.need.id)));
-    let brand = build_place_header(&ground.ancestors);
-    let option = |value: &str, text: String| (value.to_owned(), text);
-    let mut sortings = vec![option("", w.t("filter-all"))];
-    let shown = TriageDecision::ALL.iter().filter(|s| s.is_public() || private);
-    sortings.extend(shown.map(|s| option(s.as_str(), w.enum_label(*s))));
-    let page = NeedListPage {
-        dangers: web::parts::danger::list::render_danger_banner(&ctx, &ground.ancestors).await?,
-        passed: fields.has_value("done", "passed"),
-        place: code.to_string(),
-        tab: tab.as_str(),
-        tabs: NEED_LIST_TABS
-            .into_iter()
-            .map(|one| TabView {
-                href: link(one, ""),
-                text: w.t(&format!("needs-tab-{}", one.as_str())),
-                n: sum_need_counts_for_states(&tally, one.included_need_states(), |t| t.all),
-                here: one == tab,
-            })
-            .collect(),
-        over: sum_need_counts_for_states(&tally, NeedListTab::Open.included_need_states(), |t| t.overdue),
-        places: ground.places,
-        sortings,
-        sorting: sorting.map(StrEnum::as_str).unwrap_or_default().to_owned(),
-        rows: lines.iter().map(|line| build_row_view(line, &w, today)).collect(),
-        here: link(tab, ""),
-        first: after.map(|_| link(tab, "")),
-        next,
-        answers: format!("/needs/answers?v={code}"),
-        help: ctx.is_allowed(Action::HelpRaise, &ground.path).then(|| match code.level() {
-            PlaceLevel::Village | PlaceLevel::Hamlet => format!("/need/help?at={code}"),
-            _ => format!("/need/help?under={code}"),
-        }),
-        layout: PageLayout::new(&ctx).with_compact_table_style().with_place_header_and_phone(&brand),
-    };
-    Page(page).render_ok()
+    let field = if matches!(code.level(), PlaceLevel::Village | PlaceLevel::Hamlet) { "at" } else { "under" };
+    let help = Link::new(format!("/need/help?{field}={code}"), w.t("need-help-title"));
+
+    let mut head = Head::new(w.t("nav-needs"));
+    head.tag = (overdue > 0).then(|| Tag::new(w.t1("needs-over", "n", overdue), TagKind::Late));
+    head.action = ctx.is_allowed(Action::HelpRaise, &ground.path).then_some(help);
+    head.add_more([Link::new(format!("/needs/answers?v={code}"), w.t("needs-answers"))], &w);
+    head
 }
 
-fn sum_need_counts_for_states(
-    tally: &[NeedStateCount],
-    states: &[NeedState],
-    what: impl Fn(&NeedStateCount) -> i64,
-) -> i64 {
-    tally.iter().filter(|t| states.contains(&t.state)).map(what).sum()
+/// The file contains nothing confidential.
+fn add_columns(list: &mut List<ListedNeed>, w: &Locale, today: Day) {
+    let due_of = |row: &ListedNeed| row.need.due.as_ref().map(|due| due.day);
+
+    list.add_column(Column::SUBTITLE.exported_as("list-number"), |row| row.number.clone());
+    list.add_column(Column::title("needs-title").exported_as("list-title"), |row| {
+        Cell::new(row.title.as_ref()).shown_as(format_list_title(row, w)).linked(format!("/needs/{}", row.need.id))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-raised").exported_as("needs-csv-raised"), |row| row.need.raised);
+    list.add_column(Column::SUBTITLE.exported_as("needs-csv-via"), |row| {
+        Cell::new(w.enum_label(row.need.via)).shown_as(super::name_channel(&row.need, w))
+    });
+    list.add_column(Column::state("column-due").exported_as("needs-csv-due"), |row| match due_of(row) {
+        Some(due) if build_deadline_view(&row.need, w, today).is_some() => Cell::deadline(due, w, today),
+        due => Cell::new(due).shown_as(""),
+    });
+    list.add_column(Column::exported("needs-csv-over"), |row| {
+        due_of(row).filter(|due| row.need.is_open() && *due < today).map(|due| due.days_until(today))
+    });
+    list.add_column(Column::fact("column-state").exported_as("list-state"), |row| w.enum_label(row.need.state));
+    list.add_column(Column::SUBTITLE.exported_as("needs-csv-sorting"), |ListedNeed { need, .. }| match need.sorting {
+        None if need.door != NeedEntryPoint::Need => Cell::default().shown_as(w.enum_label(need.door)),
+        sorting => Cell::new(sorting.map(|sorting| w.enum_label(sorting))),
+    });
+    list.add_column(Column::fact("column-answered").exported_as("needs-csv-answered"), |row| row.need.answered);
+    list.add_column(Column::exported("needs-csv-adoption"), |row| {
+        row.need.adoption.map(|adoption| w.enum_label(adoption))
+    });
 }
 
-/// The columns of the export, which contains nothing confidential.
-const EXPORT_COLUMNS: [&str; 11] = [
-    "list-number",
-    "list-title",
-    "list-place",
-    "needs-csv-raised",
-    "needs-csv-via",
-    "needs-csv-due",
-    "needs-csv-over",
-    "list-state",
-    "needs-csv-sorting",
-    "needs-csv-answered",
-    "needs-csv-adoption",
-];
+pub(super) async fn list_needs(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    let ground = load_list_context(&ctx, asked.value("v")).await?;
+    let own = ground.ancestors.first().ok_or(Error::NotFound)?;
+    let private = ground.private;
+    let tab = NeedListTab::parse_or_default(asked.value("tab"));
+    let sorting = TriageDecision::parse(asked.value("sorting")).filter(|sorting| sorting.is_public() || private);
+    let after = NeedId::parse(asked.value("after"));
 
-fn build_export_row(line: &ListedNeed, w: &Locale, today: Day) -> [SheetCell; EXPORT_COLUMNS.len()] {
-    let need = &line.need;
-    let over = need.due.as_ref().filter(|due| need.is_open() && due.day < today).map(|due| due.day.days_until(today));
-    cells![
-        line.number.clone(),
-        line.title.clone(),
-        line.place_name.clone(),
-        need.raised,
-        w.enum_label(need.via),
-        need.due.as_ref().map(|due| due.day),
-        over,
-        w.enum_label(need.state),
-        need.sorting.map(|sorting| w.enum_label(sorting)),
-        need.answered,
-        need.adoption.map(|adoption| w.enum_label(adoption))
-    ]
+    let today = ctx.today;
+    let query = ListQuery::parse(&asked);
+    let filter = NeedFilter { place: own.id, states: tab.included_need_states(), sorting, private };
+    let (found, overdue) = ctx.read_transaction(move |tx| load_needs(tx, &query, &filter, tab, after, today)).await?;
+    ctx.set_access_log_subjects(found.rows.iter().filter(|_| !found.is_export()).map(|row| row.need.id.uuid()));
+
+    let w = ctx.locale();
+    let here = Address::new("/needs").with("v", own.code).with("tab", tab.as_str()).with_token("sorting", sorting);
+    let mut list = List::new(&ctx, build_head(&ctx, &ground, own.code, overdue), &here, WORDS, found);
+    list.set_views(
+        "tab",
+        NEED_LIST_TABS.map(|tab| (tab.as_str().to_owned(), w.t(&format!("needs-tab-{}", tab.as_str())))).into(),
+    );
+    list.set_cursor(|here, last| here.with("after", last.need.id));
+    list.page.file_name = Some("needs".to_owned());
+    list.page.note = asked.has_value("done", "passed").then(|| w.t("needs-done-passed"));
+    list.page.html_above = web::parts::danger::list::render_danger_banner(&ctx, &ground.ancestors).await?;
+
+    let places = ground.places.iter().map(|(code, name)| Link::new(here.with("v", code).href(), name)).collect();
+    let sortings: Vec<TriageDecision> =
+        TriageDecision::ALL.iter().copied().filter(|sorting| sorting.is_public() || private).collect();
+    list.page.finder.chips.push(Chip::Choices(Fold { label: own.name.clone(), links: places }));
+    list.page.add_filter("sorting", "column-way", w.enum_select_options(&sortings));
+
+    add_columns(&mut list, &w, today);
+    list.respond(PageLayout::for_place(&ctx, &ground.ancestors)).await
 }
