@@ -1,165 +1,171 @@
-//! The list of a place's promises: first those whose fulfilment the current user is asked to confirm, then the late,
-//! upcoming, fulfilled and dropped ones.
+//! The list of a place's promises: the late, upcoming, fulfilled and dropped ones. Above it stands a promise whose
+//! fulfilment the reader is asked to confirm.
 
-use app::list_limits::truncate_to_page;
-use app::{Locale, Result, cells};
+use app::decide::promise::{format_progress, responsible_body_name};
+use app::list_limits::to_length;
+use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::decide::promise::{PromiseState, PromiseStep};
-use civic::people::place::find_village;
+use civic::decide::promise::{Promise, PromiseState, PromiseStep};
 use civic::people::standing::Visibility;
 use civic::steps::Steps;
+use civic::time::Day;
 use civic::token::StrEnum;
+use store::Tx;
 use store::decide::promise;
-use store::decide::promise::list::{
-    self as rows, COUNTED_PROMISES_MAX, ListedPromise, PromiseCursor, PromiseListSection,
-};
+use store::decide::promise::list::{self as rows, ListedPromise, PromiseCursor, PromiseListSection};
 use store::lifecycle::matter::PlaceListScope;
-use web::parts::place::read_at_requested_place;
+use web::parts::place::{build_list_address, read_at_requested_place};
 use web::parts::promise::view::{self, PromiseView};
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::pattern::{Cell, Column, Head, List, ListQuery, ListWords, RowCount, TagKind, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-/// Rows per section on the first page.
-const SECTION_PREVIEW_ROWS_MAX: u32 = 6;
-/// Rows per page when one section is shown alone.
-const PROMISES_PER_PAGE: u32 = 20;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title", empty: "promises-none" };
+const VIEWS: [Option<PromiseListSection>; 5] = [
+    None,
+    Some(PromiseListSection::Late),
+    Some(PromiseListSection::Coming),
+    Some(PromiseListSection::Kept),
+    Some(PromiseListSection::Dropped),
+];
 
-struct PromiseSectionView {
-    id: &'static str,
-    name: String,
-    /// The localised number of promises in the section.
-    count: String,
-    late: bool,
-    coming: bool,
-    lines: Vec<PromiseView>,
-    more: Option<String>,
+#[derive(Template)]
+#[template(path = "decide/promise/asked.html")]
+struct AskedPromise<'a> {
+    layout: &'a PageLayout,
+    asked: Vec<PromiseView>,
 }
 
 #[derive(Template)]
-#[template(path = "decide/promise/list.html")]
-struct PromiseListPage {
-    layout: PageLayout,
-    here: String,
-    whole: bool,
-    asked: Vec<PromiseView>,
-    parts: Vec<PromiseSectionView>,
+#[template(path = "decide/promise/buttons.html")]
+struct PromiseButtons<'a> {
+    layout: &'a PageLayout,
+    promise: PromiseView,
 }
 
-/// Lists the promises of the place given by the query parameter `at`. The parameters `part` and `after` select one
-/// section and a page of it.
-pub(super) async fn list_promises(ctx: RequestContext, query: FormState) -> Result<Response> {
-    ctx.authorise(&[], Visibility::Public)?;
-    let (w, today, file) = (ctx.locale(), ctx.today, ExportFormat::from_query(&query));
-    let only = PromiseListSection::parse(query.value("part"));
-    let after = only.and(PromiseCursor::parse(query.value("after")));
-    let lines_max = if only.is_some() { PROMISES_PER_PAGE } else { SECTION_PREVIEW_ROWS_MAX };
-    let raiser = ctx.signed_in_resident_id().ok().flatten().filter(|_| only.is_none());
-    let reader = ctx.clone();
-    let (ancestors, (parts, asked)) = read_at_requested_place(&ctx, &query, move |tx, _, ancestors| {
-        let mut parts = Vec::new();
-        for &part in PromiseListSection::ALL.iter().filter(|part| only.is_none_or(|only| only == **part)) {
-            let page = rows::list_page(
-                tx,
-                PlaceListScope::from_ancestors(ancestors),
-                part,
-                today,
-                after.clone(),
-                query_row_limit(file, lines_max),
-            )?;
-            if !page.is_empty() {
-                parts.push((part, rows::count(tx, PlaceListScope::from_ancestors(ancestors), part, today)?, page));
-            }
-        }
+/// Reads one section, or all in their order. A cursor comes with the section of its row.
+fn list_sections(
+    view: Option<PromiseListSection>,
+    mut after: Option<(PromiseListSection, PromiseCursor)>,
+    rows_max: u32,
+    mut list: impl FnMut(PromiseListSection, Option<PromiseCursor>) -> store::Result<Vec<ListedPromise>>,
+) -> store::Result<Vec<ListedPromise>> {
+    let first = after.as_ref().map(|(section, _)| *section);
+    let sections = PromiseListSection::ALL.iter().skip_while(|section| first.is_some_and(|first| first != **section));
 
-        // One question at a time, so that the late promises are not pushed off the screen.
-        for one in raiser
-            .map(|raiser| promise::list_fulfilled_for_resident_matters(tx, raiser))
-            .transpose()?
-            .unwrap_or_default()
-        {
-            if one.state == PromiseState::Done
-                && one.on(today).allows(PromiseStep::Judge)
-                && super::verdict::find_speaker(tx, &one, &reader)?.is_some()
-            {
-                return Ok((parts, Some(one)));
-            }
+    let mut rows = Vec::new();
+    for section in sections.filter(|section| view.is_none_or(|view| view == **section)) {
+        if rows.len() < to_length(rows_max) {
+            rows.extend(list(*section, after.take().map(|(_, cursor)| cursor))?);
         }
-        Ok((parts, None))
+    }
+    rows.truncate(to_length(rows_max));
+    Ok(rows)
+}
+
+/// One question at a time, so that the late promises are not pushed off the screen.
+fn find_promise_to_judge(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Option<Promise>> {
+    let Ok(Some(raiser)) = ctx.signed_in_resident_id() else { return Ok(None) };
+
+    for promise in promise::list_fulfilled_for_resident_matters(tx, raiser)? {
+        let is_unjudged = promise.state == PromiseState::Done && promise.on(ctx.today).allows(PromiseStep::Judge);
+        if is_unjudged && super::verdict::find_speaker(tx, &promise, ctx)?.is_some() {
+            return Ok(Some(promise));
+        }
+    }
+    Ok(None)
+}
+
+pub(super) fn choose_tag_kind(promise: &Promise, today: Day) -> TagKind {
+    match promise.state {
+        _ if promise.is_late(today) => TagKind::Late,
+        PromiseState::Open => TagKind::Open,
+        PromiseState::Done | PromiseState::Confirmed => TagKind::Ended,
+        PromiseState::GivenUp | PromiseState::Void => TagKind::Idle,
+    }
+}
+
+fn build_title_cell(row: &ListedPromise, w: &Locale, today: Day) -> Cell {
+    let words = w.format_title(&row.promise);
+    let title = row.matter_title.clone().unwrap_or_else(|| words.clone());
+    let progress = format_progress(&row.promise, w, |day| w.format_day(day, &today));
+    let report = row.promise.note.as_deref().unwrap_or_default();
+    let note = w.join_list(&[if title == words { "" } else { &words }, &progress, report]);
+
+    let cell = Cell::new(w.format_title(&row.promise.to_whole_title())).shown_as(title);
+    cell.with_note(note).linked(format!("/promises/{}", row.promise.id))
+}
+
+/// The query field `part` opens one section. In the view of all, `from` names the section in which a page goes on.
+pub(super) async fn list_promises(ctx: RequestContext, asked: FormState) -> Result<Response> {
+    ctx.authorise(&[], Visibility::Public)?;
+    let view = PromiseListSection::parse(asked.value("part"));
+    let after =
+        view.or_else(|| PromiseListSection::parse(asked.value("from"))).zip(PromiseCursor::parse(asked.value("after")));
+    let query = ListQuery::parse(&asked);
+    let reader = ctx.clone();
+    let today = ctx.today;
+    let (ancestors, (found, to_judge)) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
+        let within = PlaceListScope::from_ancestors(ancestors);
+        let w = reader.locale();
+        let searched = |row: &ListedPromise| {
+            format!("{} {}", row.matter_title.as_deref().unwrap_or_default(), w.format_title(&row.promise))
+        };
+        let found = query.load_uncounted(tx, after.clone(), &searched, |tx, after, rows_max| {
+            list_sections(view, after, rows_max, |section, after| {
+                rows::list_page(tx, within, section, today, after, rows_max)
+            })
+        })?;
+
+        // These counts read an index alone, which the list's own statement cannot.
+        let counts =
+            PromiseListSection::ALL.iter().map(|section| Ok((*section, rows::count(tx, within, *section, today)?)));
+        let counts = counts.collect::<Result<Vec<_>>>()?;
+        let count_view = |view: Option<PromiseListSection>| {
+            RowCount::of_bounded(
+                counts.iter().filter(|(section, _)| view.is_none_or(|view| view == *section)).map(|(_, n)| n).sum(),
+            )
+        };
+        let found = found.with_counts(count_view(view), VIEWS.map(count_view).into());
+        Ok((found, if view.is_none() { find_promise_to_judge(tx, &reader)? } else { None }))
     })
     .await?;
-    if let Some(file) = file {
-        return export_promises(&w, file, parts.into_iter().flat_map(|(_, _, page)| page).collect()).await;
-    }
-    let here = format!("/promises?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
-    let line_view = |row: &ListedPromise| {
-        let one = &row.promise;
-        let view =
-            PromiseView::new(one, &ctx, &[one.place, row.circle]).with_reminders(one, &ctx, row.circle, row.reminders);
-        let place = if find_village(&ancestors).is_some() { "" } else { row.circle_name.as_str() };
-        let title = row.matter_title.clone().unwrap_or_else(|| view.what.clone());
-        PromiseView {
-            standing: w.join_list(&[place, &view.standing]),
-            detail: (title != view.what).then(|| view.what.clone()),
-            what: title,
-            ..view
-        }
-    };
-    let part_view = |(part, count, mut page): (PromiseListSection, i64, Vec<ListedPromise>)| {
-        let more = truncate_to_page(&mut page, lines_max);
-        let last = page.last().filter(|_| more);
-        PromiseSectionView {
-            id: part.as_str(),
-            name: w.enum_label(part),
-            count: w.t2(
-                if count < COUNTED_PROMISES_MAX { "promises-count" } else { "promises-count-many" },
-                "part",
-                w.enum_label(part),
-                "n",
-                count,
-            ),
-            late: part == PromiseListSection::Late,
-            coming: part == PromiseListSection::Coming,
-            more: last.map(|last| {
-                format!("{here}&part={}&after={}", part.as_str(), PromiseCursor::from_last_promise(&last.promise))
-            }),
-            lines: page.iter().map(line_view).collect(),
-        }
-    };
 
-    let page = PromiseListPage {
-        asked: asked.iter().map(|one| PromiseView::new(one, &ctx, &[]).with_verdict_form(one, &ctx, None)).collect(),
-        parts: parts.into_iter().map(part_view).collect(),
-        whole: only.is_none(),
-        here,
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
-}
-
-async fn export_promises(w: &Locale, file: ExportFormat, all: Vec<ListedPromise>) -> Result<Response> {
-    let head = [
-        "list-what",
-        "list-place",
-        "resolution-who-acts",
-        "list-due",
-        "list-state",
-        "list-ended",
-        "fact-note",
-        "promise-remind",
-    ];
-    let lines = all.into_iter().map(|row| {
-        let (one, reminders) = (row.promise, view::format_reminder_count(row.reminders, w));
-        let who = app::decide::promise::responsible_body_name(&one, w);
-        cells![
-            w.format_title(&one.to_whole_title()),
-            row.circle_name,
-            who,
-            one.due,
-            w.enum_label(one.state),
-            one.ended,
-            one.note,
-            reminders
-        ]
+    let w = ctx.locale();
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let here = build_list_address("/promises", &ancestors).with_token("part", view);
+    let mut list = List::new(&ctx, Head::new(w.t1("promises-of", "name", &layout.place)), &here, WORDS, found);
+    list.set_token_views("part", &VIEWS);
+    list.set_cursor(|here, last| {
+        let section = view.is_none().then(|| PromiseListSection::of_promise(&last.promise, today));
+        here.with_token("from", section).with("after", PromiseCursor::from_last_promise(&last.promise))
     });
-    export_list(w, file, "promises", head, lines).await
+    list.page.file_name = Some("promises".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    let asked = Vec::from_iter(
+        to_judge.map(|promise| PromiseView::new(&promise, &ctx, &[]).with_verdict_form(&promise, &ctx, None)),
+    );
+    list.page.html_above = AskedPromise { layout: &layout, asked }.render()?;
+
+    list.add_column(Column::title("column-matter").exported_as("list-what"), |row| build_title_cell(row, &w, today));
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.circle_name.clone());
+    list.add_column(Column::fact("column-doer").exported_as("resolution-who-acts"), |row| {
+        responsible_body_name(&row.promise, &w)
+    });
+    list.add_column(Column::fact("column-due").exported_as("list-due"), |row| row.promise.due);
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        let state = w.enum_label(row.promise.state);
+        let shown = PromiseView::new(&row.promise, &ctx, &[]).days.unwrap_or_else(|| state.clone());
+        Cell::new(state).shown_as(shown).tagged(choose_tag_kind(&row.promise, today))
+    });
+    list.add_column(Column::exported("list-ended"), |row| row.promise.ended);
+    list.add_column(Column::exported("fact-note"), |row| row.promise.note.clone());
+    list.add_column(Column::exported("promise-remind"), |row| view::format_reminder_count(row.reminders, &w));
+    list.add_buttons(|ListedPromise { promise, circle, reminders, .. }| {
+        let promise = PromiseView::new(promise, &ctx, &[promise.place, *circle])
+            .with_reminders(promise, &ctx, *circle, *reminders);
+        PromiseButtons { layout: &layout, promise }.render()
+    })?;
+    list.respond(layout).await
 }

@@ -9,6 +9,7 @@ use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, PromiseStep};
 use civic::id::PlaceId;
 use civic::people::place::find_village;
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::steps::Steps;
 use store::decide::promise;
@@ -17,7 +18,8 @@ use store::lifecycle::matter;
 use web::parts::place::EntityWithPlace;
 use web::parts::promise::load_authorised_promise;
 use web::parts::promise::view::{PromiseView, find_role_responsible_for_promise};
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, serve_photo};
 
 /// The place whose residents may send reminders: the whole village, because a hamlet is too small for anonymity.
@@ -34,10 +36,9 @@ pub(super) fn format_promise_day_and_source(one: &Promise, ctx: &RequestContext)
 #[derive(Template)]
 #[template(path = "decide/promise/promise.html")]
 struct PromisePage {
+    record: Record,
     layout: PageLayout,
     saved: bool,
-    history: HistoryLink,
-    origin: String,
     /// The author of the last report: an organisation, or the village's staff.
     reporter: Option<String>,
     promise: PromiseView,
@@ -45,8 +46,6 @@ struct PromisePage {
     ruling: Option<FormState>,
     /// The promise's full text, if it is too long for the heading.
     whole: Option<String>,
-    /// URL and label of the promise's source, matter and list.
-    links: Vec<(String, String)>,
 }
 
 pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, query: FormState) -> Result<Response> {
@@ -93,26 +92,45 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         && web::parts::matrix_permissions::can_report_promise_progress(&ctx, one).await?;
     let is_given = one.organisation.is_some_and(|id| one.was_given_to(id));
     let links = [
-        super::report::can_hand_back(one, &ctx)
-            .then(|| (format!("/promises/{}/done", one.id), w.t("promise-hand-back"))),
         source.map(|href| (href, w.t("promise-see-source"))),
         about.and_then(|about| Some((format!("/m/{}", about.number?), about.title?))),
         Some((format!("/promises?at={}", placed.place_code()), w.t1("promises-of", "name", placed.place_name()))),
     ];
     let corrects = (one.note.is_some() || one.photo.is_some() || one.source == PromiseSource::Job(None))
         && find_role_responsible_for_promise(one, &ctx, &placed.place_path()).is_some();
+
+    let mut record = Record::new(&view.what, &w);
+    record.set_state(w.enum_label(one.state), super::list::choose_tag_kind(one, ctx.today));
+    record.head.facts = vec![format_promise_day_and_source(one, &ctx)];
+    record.add_fact("column-doer", app::decide::promise::responsible_body_name(one, &w));
+    record.add_figure(
+        "column-due",
+        one.due.map(|due| w.format_day(&due, &ctx.today)).unwrap_or_default(),
+        view.days.clone().unwrap_or_default(),
+    );
+    record.offer_step(std::mem::take(&mut view.reports), format!("/promises/{}/done", one.id), "promise-report");
+    record.offer_page(
+        super::report::can_hand_back(one, &ctx),
+        format!("/promises/{}/done", one.id),
+        "promise-hand-back",
+    );
+    record.related = links.into_iter().flatten().map(|(href, text)| Link::new(href, text)).collect();
+    record.corrections =
+        revision::build_history_link(&ctx, RevisablePageKind::Promise, one.id, &placed.place_path(), revised)
+            .filter(|_| revised || corrects);
+    record
+        .load_next_step_and_history(&ctx, RecordSubject { noun: EntityKind::Promise, id: one.id.uuid(), matter: None })
+        .await?;
+
     let page = PromisePage {
-        history: revision::build_history_link(&ctx, RevisablePageKind::Promise, one.id, &placed.place_path(), revised)
-            .filter(|_| revised || corrects),
+        record,
         saved: query.has_value("saved", "1"),
-        origin: format_promise_day_and_source(one, &ctx),
         reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
         whole: (one.title() != one.what).then(|| ctx.locale().format_title(&one.to_whole_title())),
         promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
         ruling: find_ruling_post(one, &ctx, &placed.place_path())
             .filter(|_| one.on(ctx.today).allows(PromiseStep::Rule))
             .map(|_| FormState::empty(&ctx.app)),
-        links: links.into_iter().flatten().collect(),
         layout: placed.page_layout(&ctx),
     };
     Page(page).render_ok()
