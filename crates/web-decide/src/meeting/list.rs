@@ -2,162 +2,177 @@
 
 use super::load::{format_meeting_time, format_time_of_day};
 use app::decide::talk::timeline::format_talk_form;
-use app::list_limits::truncate_to_page;
-use app::{Locale, Result, cells};
-use askama::Template;
+use app::{Locale, Result};
 use axum::response::Response;
-use civic::decide::meeting::{MeetingKind, MeetingState};
-use civic::id::{MeetingId, PlaceId};
-use civic::people::place::{PlaceCode, find_village};
+use civic::decide::meeting::{Meeting, MeetingKind, MeetingState};
+use civic::id::MeetingId;
+use civic::people::place::{Place, PlaceCode, find_village, list_place_ids};
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
 use store::decide::meeting::{self, ListedMeeting, UpcomingOrPastFilter};
 use store::lifecycle::matter::PlaceListScope;
-use store::people::place;
-use web::parts::place::build_place_header;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::parts::place::{build_list_address, read_at_requested_or_own_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, TagKind, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-const MEETINGS_PER_PAGE: u32 = 20;
-
-#[derive(Clone, Debug)]
-pub struct MeetingRowView {
-    pub href: String,
-    pub title: String,
-    /// The name of the deciding body, or the format of an informal meeting.
-    pub sort: String,
-    /// Date and time; empty if not set.
-    pub when: String,
-    /// The venue, or else the name of the place.
-    pub venue: String,
-    pub state: String,
-    pub today: bool,
+/// Its tokens are the values of the query field `past`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum MeetingView {
+    ToCome,
+    Past,
+    /// Drafts and postponed meetings, which only a village's organisers see.
+    InHand,
 }
 
-pub fn build_row_view(line: &ListedMeeting, w: &Locale, today: &Day) -> MeetingRowView {
-    let meeting = &line.meeting;
-    let (href, sort) = match meeting.sort {
-        MeetingKind::Talk(_) => (format!("/talks/{}", meeting.id), format_talk_form(meeting, w)),
-        // A draft has no public page, so link to the form that calls it.
-        MeetingKind::Formal { body, .. } if meeting.state == MeetingState::Draft => {
-            (format!("/meetings/{}/call", meeting.id), w.enum_label(body))
+impl MeetingView {
+    const fn as_str(self) -> &'static str {
+        match self {
+            Self::ToCome => "",
+            Self::Past => "1",
+            Self::InHand => "draft",
         }
-        MeetingKind::Formal { body, .. } => (format!("/meetings/{}", meeting.id), w.enum_label(body)),
-    };
-    MeetingRowView {
-        href,
-        title: meeting.title.clone().or_else(|| line.matter_title.clone()).unwrap_or_else(|| sort.clone()),
-        sort,
-        when: format_meeting_time(w, meeting, today).unwrap_or_default(),
-        venue: meeting.venue.clone().unwrap_or_else(|| line.place_name.clone()),
-        // The date has passed, but no outcome has been recorded.
-        state: if meeting.state == MeetingState::Convened && meeting.held_on.is_some_and(|day| day < *today) {
-            w.t("meeting-day-over")
-        } else {
-            w.enum_label(meeting.state)
-        },
-        today: meeting.held_on == Some(*today),
+    }
+
+    const fn label_key(self) -> &'static str {
+        match self {
+            Self::ToCome => "meetings-to-come",
+            Self::Past => "meetings-past",
+            Self::InHand => "meetings-in-hand",
+        }
+    }
+
+    fn list_allowed(ctx: &RequestContext, ancestors: &[Place]) -> &'static [Self] {
+        let may_convene =
+            find_village(ancestors).is_some() && ctx.is_allowed(Action::Convene, &list_place_ids(ancestors));
+        if may_convene { &[Self::ToCome, Self::Past, Self::InHand] } else { &[Self::ToCome, Self::Past] }
+    }
+
+    fn parse(word: &str, allowed: &[Self]) -> Self {
+        allowed.iter().copied().find(|view| view.as_str() == word).unwrap_or(Self::ToCome)
     }
 }
 
-#[derive(Template)]
-#[template(path = "decide/meeting/list.html")]
-struct MeetingListPage {
-    layout: PageLayout,
-    kit: String,
-    past: bool,
-    talks: Vec<(String, String)>,
-    to_come_href: String,
-    past_href: String,
-    here: String,
-    lines: Vec<MeetingRowView>,
-    in_hand: Vec<MeetingRowView>,
-    after: Option<String>,
-    first: Option<String>,
-    place: String,
-    /// Link to the form that calls a formal meeting; `None` if the user may not call one.
-    call: Option<String>,
+/// The name of the deciding body, or the form of a talk.
+fn name_kind(meeting: &Meeting, w: &Locale) -> String {
+    match meeting.sort {
+        MeetingKind::Talk(_) => format_talk_form(meeting, w),
+        MeetingKind::Formal { body, .. } => w.enum_label(body),
+    }
+}
+
+fn format_title(row: &ListedMeeting, w: &Locale) -> String {
+    row.meeting.title.clone().or_else(|| row.matter_title.clone()).unwrap_or_else(|| name_kind(&row.meeting, w))
+}
+
+fn format_href(meeting: &Meeting) -> String {
+    match meeting.sort {
+        MeetingKind::Talk(_) => format!("/talks/{}", meeting.id),
+        // A draft has no public page, so link to the form that calls it.
+        MeetingKind::Formal { .. } if meeting.state == MeetingState::Draft => format!("/meetings/{}/call", meeting.id),
+        MeetingKind::Formal { .. } => format!("/meetings/{}", meeting.id),
+    }
+}
+
+pub(crate) const fn choose_tag_kind(state: MeetingState) -> TagKind {
+    match state {
+        MeetingState::Convened | MeetingState::Open => TagKind::Open,
+        MeetingState::Closed => TagKind::Ended,
+        _ => TagKind::Idle,
+    }
+}
+
+fn build_state_cell(meeting: &Meeting, w: &Locale, today: Day) -> Cell {
+    // The date has passed, but no outcome has been recorded.
+    if meeting.state == MeetingState::Convened && meeting.held_on.is_some_and(|day| day < today) {
+        return Cell::new(w.t("meeting-day-over")).tagged(TagKind::Late);
+    }
+    Cell::new(w.enum_label(meeting.state)).tagged(choose_tag_kind(meeting.state))
+}
+
+fn build_head(ctx: &RequestContext, layout: &PageLayout, ancestors: &[Place], code: &str) -> Head {
+    let w = &layout.w;
+    let talks = crate::talk::build_new_meeting_links(ctx, ancestors, &format!("at={code}"));
+    let may_convene = MeetingView::list_allowed(ctx, ancestors).contains(&MeetingView::InHand);
+    let call = may_convene.then(|| Link::new(format!("/meetings/new?at={code}"), w.t("meetings-call")));
+    let mut calls = talks.into_iter().map(|(href, text)| Link::new(href, text)).chain(call);
+
+    let mut head = Head {
+        action: calls.next(),
+        button: calls.next(),
+        ..Head::new(w.t1("meetings-title", "place", &layout.place))
+    };
+    head.add_more(calls.chain([Link::new(format!("/p/{code}/meetings.ics"), w.t("meetings-calendar"))]), w);
+    head
 }
 
 /// Lists the meetings of the requested place, or else of the user's own.
-pub(super) async fn list_meetings(ctx: RequestContext, fields: FormState) -> Result<Response> {
+pub(super) async fn list_meetings(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let asked = PlaceCode::parse(fields.value("at"));
-    let home = ctx.signed.as_ref().and_then(|s| {
-        let home = s.resident.as_ref().and_then(|r| r.home.first().copied());
-        home.or_else(|| s.standings.first().map(|standing| standing.place))
-    });
-    let past = fields.value("past") == "1";
-    let after =
-        fields.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, MeetingId::parse(id)?)));
-    let (today, signed, file) = (ctx.today, ctx.clone(), ExportFormat::from_query(&fields));
-    let (ancestors, mut rows, in_hand) = ctx
-        .read_transaction(move |tx| {
-            let id: PlaceId = match (asked, home) {
-                (Some(code), _) => place::get_by_code(tx, code, today)?.id,
-                (None, Some(home)) => home,
-                (None, None) => place::get_root(tx)?.id,
-            };
-            let ancestors = place::ancestors(tx, id)?;
-            let when = if past { UpcomingOrPastFilter::Past(today) } else { UpcomingOrPastFilter::ToCome(today) };
-            let rows = meeting::list_announced(
+    let cursor = asked.value("after").split_once('.');
+    let after = cursor.and_then(|(day, id)| Some((Day::parse(day)?, MeetingId::parse(id)?)));
+    let word = asked.value("past").to_owned();
+    let query = ListQuery::parse(&asked);
+    let reader = ctx.clone();
+    let today = ctx.today;
+    let (ancestors, (view, found)) =
+        read_at_requested_or_own_place(&ctx, PlaceCode::parse(asked.value("at")), move |tx, ancestors| {
+            let all = MeetingView::list_allowed(&reader, ancestors);
+            let open = MeetingView::parse(&word, all);
+            let within = PlaceListScope::from_ancestors(ancestors);
+            let w = reader.locale();
+            let found = query.load(
                 tx,
-                PlaceListScope::from_ancestors(&ancestors),
-                when,
+                Views { all, open },
                 after,
-                query_row_limit(file, MEETINGS_PER_PAGE),
+                &|row| format_title(row, &w),
+                |tx, view, after, rows_max| match (view, find_village(ancestors)) {
+                    (MeetingView::InHand, Some(village)) => {
+                        meeting::list_draft_and_postponed(tx, village.id, after.map(|(_, id)| id), rows_max)
+                    }
+                    (MeetingView::Past, _) => {
+                        meeting::list_announced(tx, within, UpcomingOrPastFilter::Past(today), after, rows_max)
+                    }
+                    _ => meeting::list_announced(tx, within, UpcomingOrPastFilter::ToCome(today), after, rows_max),
+                },
             )?;
-            // Only organisers see drafts and postponed meetings.
-            let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-            let village = find_village(&ancestors).map(|p| p.id);
-            let in_hand = match village.filter(|_| !past && signed.is_allowed(Action::Convene, &path)) {
-                Some(village) => meeting::list_draft_and_postponed(tx, village, None, MEETINGS_PER_PAGE)?,
-                None => Vec::new(),
-            };
-            Ok((ancestors, rows, in_hand))
+            Ok((open, found))
         })
         .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = ["list-title", "list-kind", "list-day", "list-time", "list-venue", "list-place", "list-state"];
-        let rows = rows.iter().map(|line| {
-            let MeetingRowView { title, sort, venue, state, .. } = build_row_view(line, &w, &today);
-            cells![
-                title,
-                sort,
-                line.meeting.held_on,
-                line.meeting.minute.map(format_time_of_day),
-                venue,
-                line.place_name.clone(),
-                state
-            ]
-        });
-        return export_list(&w, file, "meetings", head, rows).await;
-    }
-    let brand = build_place_header(&ancestors);
-    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let (to_come_href, past_href) = (format!("/meetings?at={code}"), format!("/meetings?at={code}&past=1"));
-    let here = if past { &past_href } else { &to_come_href };
-    let more = truncate_to_page(&mut rows, MEETINGS_PER_PAGE);
-    let next = rows
-        .last()
-        .filter(|_| more)
-        .and_then(|last| Some(format!("{here}&after={}.{}", last.meeting.held_on?, last.meeting.id)));
-    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-    let page = MeetingListPage {
-        kit: crate::kit_shell::render_unscheduled_kit_offer(&ctx, Some((code.as_str(), path.as_slice())))?,
-        past,
-        talks: crate::talk::build_new_meeting_links(&ctx, &ancestors, &format!("at={code}")),
-        call: (find_village(&ancestors).is_some() && ctx.is_allowed(Action::Convene, &path))
-            .then(|| format!("/meetings/new?at={code}")),
-        first: after.map(|_| here.clone()),
-        here: here.clone(),
-        after: next,
-        lines: rows.iter().map(|line| build_row_view(line, &w, &ctx.today)).collect(),
-        in_hand: in_hand.iter().map(|line| build_row_view(line, &w, &ctx.today)).collect(),
-        to_come_href,
-        past_href,
-        place: brand.name.clone(),
-        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
-    };
-    Page(page).render_ok()
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let here = build_list_address("/meetings", &ancestors).with("past", view.as_str());
+    let code = here.value("at");
+    let empty = if view == MeetingView::Past { "meetings-past-none" } else { "meetings-to-come-none" };
+    let words = ListWords { search_hint: "finder-by-title", empty };
+    let views = MeetingView::list_allowed(&ctx, &ancestors)
+        .iter()
+        .map(|view| (view.as_str().to_owned(), w.t(view.label_key())));
+
+    let mut list = List::new(&ctx, build_head(&ctx, &layout, &ancestors, code), &here, words, found);
+    list.set_views("past", views.collect());
+    list.set_cursor(|here, last| {
+        here.with("after", format!("{}.{}", last.meeting.held_on.unwrap_or(today), last.meeting.id))
+    });
+    list.page.file_name = Some("meetings".to_owned());
+    list.page.html_below =
+        crate::kit_shell::render_unscheduled_kit_offer(&ctx, Some((code, &list_place_ids(&ancestors))))?;
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::title("column-title").exported_as("list-title"), |row| {
+        Cell::new(format_title(row, &w)).linked(format_href(&row.meeting))
+    });
+    list.add_column(Column::SUBTITLE.exported_as("list-kind"), |row| name_kind(&row.meeting, &w));
+    list.add_column(Column::fact("column-time").exported_as("list-day"), |row| {
+        Cell::new(row.meeting.held_on).shown_as(format_meeting_time(&w, &row.meeting, &today).unwrap_or_default())
+    });
+    list.add_column(Column::exported("list-time"), |row| row.meeting.minute.map(format_time_of_day));
+    list.add_column(Column::fact("column-place").exported_as("list-venue"), |row| {
+        row.meeting.venue.clone().unwrap_or_else(|| row.place_name.clone())
+    });
+    list.add_column(Column::SUBTITLE.exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        build_state_cell(&row.meeting, &w, today)
+    });
+    list.respond(layout).await
 }

@@ -22,12 +22,14 @@ use civic::decide::steps::MeetingStep;
 use civic::id::PointId;
 use civic::people::membership::format_area;
 use civic::people::standing::{Action, Visibility};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::rules::{DecisionBody, ProxyRule, RuleRef, Rules, RulesInForce, VoteCountingMode, VoteShareMeasure};
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::title::Title;
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
 /// Attendance totals, as text and as chart data.
@@ -145,22 +147,12 @@ fn build_motion_views(
 #[derive(Template)]
 #[template(path = "decide/meeting/meeting.html")]
 struct MeetingPage {
+    record: Record,
     layout: PageLayout,
     kit: String,
-    history: HistoryLink,
     /// The chat list section, as rendered HTML.
     chat: String,
-    state: String,
-    what: String,
-    when: Option<String>,
-    /// Whether the date shown no longer applies, because the meeting was postponed or cancelled.
-    was: bool,
-    day: Option<Day>,
-    venue: Option<String>,
-    title: String,
     reason: Option<String>,
-    on_paper: bool,
-    matters: Vec<(String, String, String)>,
     who: Option<(String, Option<String>)>,
     kept: Option<String>,
     call: Option<MeetingNoticeView>,
@@ -171,14 +163,9 @@ struct MeetingPage {
     online: Option<String>,
     said: Vec<String>,
     motions: Vec<MotionView>,
-    notice: Option<String>,
-    calendar: Option<String>,
     rules: Vec<RuleCitation>,
-    before: Option<String>,
     after: Option<String>,
-    steps: Vec<NextStepLink>,
     reconvene: Option<(String, FormState)>,
-    soon: Option<String>,
     missing_proposals: Vec<String>,
 }
 
@@ -220,6 +207,8 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
         crate::meeting::chat_sums::render_meeting_straw_polls(&ctx, &loaded.meeting, &loaded.place_path()).await?;
     let Page(mut page) = build_meeting_page(&ctx, &loaded, (&points, revised), &rules)?;
     add_grounds_to_motions(&ctx, &loaded, &mut page.motions).await?;
+    let subject = RecordSubject { noun: EntityKind::Meeting, id: id.uuid(), matter: None };
+    page.record.load_next_step_and_history(&ctx, subject).await?;
     if page.reconvene.is_some() {
         // Another body may have become competent since, and is then called from the matter.
         let again = civic::decide::meeting::reconvene_meeting(&loaded.meeting, id, ctx.now).refuse()?;
@@ -337,6 +326,44 @@ pub(super) fn list_applicable_rules(loaded: &MeetingData, force: &RulesInForce<'
     Ok(quorum.into_iter().chain(majorities.map(|r| r.rule)).chain(others.into_iter().flatten()).collect())
 }
 
+fn build_record(ctx: &RequestContext, loaded: &MeetingData, w: &Locale) -> Result<Record> {
+    let meeting = &loaded.meeting;
+    let id = meeting.id;
+    let (body, mode) = loaded.body_and_mode()?;
+    let coming_day = meeting.held_on.filter(|_| meeting.state == MeetingState::Convened);
+    let time_note = match coming_day.map(|day| ctx.today.days_until(day)) {
+        _ if meeting.on_paper => w.t("meeting-on-paper"),
+        None => String::new(),
+        Some(0) => w.t("meeting-today"),
+        Some(days @ 1..) => w.t1("days-left", "n", days),
+        Some(_) => w.t("meeting-day-over"),
+    };
+    let is_off = matches!(meeting.state, MeetingState::Postponed | MeetingState::Cancelled);
+
+    let mut record = Record::new(loaded.title(), w);
+    record.set_state(w.enum_label(meeting.state), super::list::choose_tag_kind(meeting.state));
+    record.head.facts = vec![w.enum_label(body), w.enum_label(mode)];
+    let time = format_meeting_time(w, meeting, &ctx.today).unwrap_or_default();
+    record.add_figure(if is_off { "meeting-when-was" } else { "meeting-when-label" }, time, time_note);
+    record.add_fact("meeting-where", meeting.venue.clone());
+
+    for NextStepLink { href, text, go } in list_next_steps(ctx, loaded, w) {
+        let link = Some(Link::new(href, text));
+        if go && record.head.action.is_none() { record.head.action = link } else { record.head.add_more(link, w) }
+    }
+    record.offer_page(coming_day.is_some(), format!("/meetings/{id}/calendar.ics"), "meeting-calendar");
+    record.offer_page(!loaded.calls.is_empty(), format!("/meetings/{id}/notice"), "meeting-notice-print");
+
+    let link_matter = |matter: &civic::lifecycle::matter::Matter| {
+        Some(Link::new(format!("/m/{}", matter.number.as_ref()?), matter.title.as_ref()?))
+    };
+    record.related.extend(loaded.matters.iter().filter_map(link_matter));
+    if let Some(before) = meeting.reconvened_from {
+        record.add_related(format!("/meetings/{before}"), "meeting-before");
+    }
+    Ok(record)
+}
+
 fn build_meeting_page(
     ctx: &RequestContext,
     loaded: &MeetingData,
@@ -360,32 +387,15 @@ fn build_meeting_page(
         (Some(chair), Some(recorder)) => Some(w.t2("meeting-kept-by", "chair", chair, "recorder", recorder)),
         _ => None,
     };
-    let soon = (meeting.state == MeetingState::Convened).then_some(meeting.held_on).flatten().map(|day| {
-        match today.days_until(day) {
-            0 => w.t("meeting-today"),
-            days if days > 0 => w.t1("days-left", "n", days),
-            _ => w.t("meeting-day-over"),
-        }
-    });
+
+    let mut record = build_record(ctx, loaded, &w)?;
+    let corrections = revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised);
+    record.corrections = corrections.filter(|_| !points.is_empty());
+
     let page = MeetingPage {
+        record,
         chat: String::new(),
-        state: w.enum_label(meeting.state),
-        what: w.join_list(&[&w.enum_label(body), &w.enum_label(mode)]),
-        when: format_meeting_time(&w, meeting, &today),
-        was: matches!(meeting.state, MeetingState::Postponed | MeetingState::Cancelled),
-        day: meeting.held_on,
-        venue: meeting.venue.clone(),
-        title: loaded.title(),
         reason: meeting.reason.clone(),
-        on_paper: meeting.on_paper,
-        matters: loaded
-            .matters
-            .iter()
-            .filter_map(|m| {
-                let number = m.number.as_ref()?.to_string();
-                Some((format!("/m/{number}"), number, m.title.clone().unwrap_or_default()))
-            })
-            .collect(),
         who: (meeting.state == MeetingState::Convened || meeting.state == MeetingState::Open)
             .then(|| describe_attendance_rules(&w, body, mode, force.proxy_rule(body, mode).0)),
         kept,
@@ -402,21 +412,14 @@ fn build_meeting_page(
             .filter(|last| loaded.calls.iter().any(|one| one.is_agenda_only_replaced_by(last)))
             .map(|last| w.t1("agenda-revised", "day", w.format_day(&last.call.notice_on, &today))),
         motions: build_motion_views(loaded, points, &w, all, &today)?,
-        notice: last.map(|_| format!("/meetings/{id}/notice")),
-        calendar: soon.as_ref().map(|_| format!("/meetings/{id}/calendar.ics")),
         rules,
-        before: meeting.reconvened_from.map(|before| format!("/meetings/{before}")),
         after: loaded
             .successor
             .as_ref()
             .filter(|next| next.state != MeetingState::Draft)
             .map(|next| format!("/meetings/{}", next.id)),
-        steps: list_next_steps(ctx, loaded, &w),
         reconvene: build_reconvene_form(ctx, loaded).map(|form| (format!("/meetings/{id}/reconvene"), form)),
-        soon,
         missing_proposals: Vec::new(),
-        history: revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised)
-            .filter(|_| !points.is_empty()),
         kit: kit_shell::render_kit_download_offer(ctx, meeting, &path)?,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };

@@ -12,10 +12,12 @@ use axum::response::Response;
 use civic::decide::meeting::MeetingState;
 use civic::decide::point::DiscussionPointOutcome;
 use civic::people::place::format_full_place_name;
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::time::Day;
 use civic::token::StrEnum;
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 struct DiscussionPointView {
@@ -32,19 +34,13 @@ struct DiscussionPointView {
 #[derive(Template)]
 #[template(path = "decide/talk/talk.html")]
 struct InformalMeetingPage {
-    history: HistoryLink,
+    record: Record,
     layout: PageLayout,
     form: FormState,
     here: String,
-    title: String,
-    meta: String,
     done: Option<String>,
-    subject: Option<String>,
-    matters: Vec<(String, String)>,
     /// The talk's status, in one sentence.
     stands: String,
-    /// Links to the organiser's next steps; the first is the main one.
-    steps: Vec<(String, String)>,
     /// A sentence on how many households must be invited in person.
     reach: Option<String>,
     /// Whether people can still attend.
@@ -60,7 +56,6 @@ struct InformalMeetingPage {
     jobs: String,
     points: Vec<DiscussionPointView>,
     outcomes: Vec<(String, String)>,
-    keeps: bool,
     /// Whether the page offers a form to add a discussion point that was not noted during the talk.
     adds: bool,
     has_one_matter: bool,
@@ -95,6 +90,37 @@ fn list_organiser_steps(loaded: &InformalMeetingData) -> Vec<(&'static str, &'st
     steps
 }
 
+fn build_record(loaded: &InformalMeetingData, w: &Locale, today: Day, keeps: bool) -> Record {
+    let talk = &loaded.meeting;
+    let here = loaded.url();
+    let is_held = talk.state == MeetingState::Closed;
+
+    let mut record = Record::new(loaded.title(w), w);
+    record.head.lead.clone_from(&talk.title);
+    record.head.facts = vec![format_full_place_name(&loaded.ancestors), loaded.describe_caller(w)];
+    record.head.facts.retain(|fact| !fact.is_empty());
+    record.add_fact("meeting-when-label", talk.minute.map(|_| loaded.format_start_date_and_time(w, today)));
+    record.add_fact("meeting-where", talk.venue.clone());
+    record.add_fact("talk-kept-by-field", talk.kept_by.clone());
+
+    if is_held {
+        let wall = Some(Link::new(format!("{here}/wall"), w.t("talk-wall")));
+        if keeps { record.head.action = wall } else { record.head.button = wall }
+    }
+    for (end, key) in list_organiser_steps(loaded) {
+        record.offer_step(keeps, format!("{here}/{end}"), key);
+    }
+    let is_overdue = keeps && !is_held && !loaded.is_upcoming(today);
+    record.offer_page(is_overdue, format!("{here}/notice"), "talk-notice");
+    record.offer_page(is_overdue, format!("{here}/loud"), "announcement-loud");
+
+    let link_matter = |matter: &civic::lifecycle::matter::Matter| {
+        Some(Link::new(format!("/m/{}", matter.number.as_ref()?), matter.title.as_ref()?))
+    };
+    record.related.extend(loaded.matters.iter().filter_map(link_matter));
+    record
+}
+
 pub(super) async fn show_informal_meeting(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -113,10 +139,6 @@ pub(super) async fn show_informal_meeting(
         .await?;
     let (talk, withheld) = (&loaded.meeting, loaded.points.iter().any(|one| one.awaits_review()));
     let done = [("1", "talk-saved"), ("called", "talk-called-done"), ("ended", "talk-ended")];
-    let steps = list_organiser_steps(&loaded)
-        .into_iter()
-        .filter(|_| keeps)
-        .map(|(end, key)| (format!("{here}/{end}"), w.t(key)));
     let points = loaded.points.iter().map(|one| DiscussionPointView {
         id: one.id.to_string(),
         cells: build_discussion_point_cells(one, &w, today),
@@ -126,28 +148,20 @@ pub(super) async fn show_informal_meeting(
         over: one.is_overdue(today),
     });
     let knocks = keeps && to_come && talk.state == MeetingState::Convened;
+
+    let mut record = build_record(&loaded, &w, today, keeps);
+    record.corrections = revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
+        .filter(|_| !loaded.points.is_empty());
+    record
+        .load_next_step_and_history(&ctx, RecordSubject { noun: EntityKind::Meeting, id: id.uuid(), matter: None })
+        .await?;
+
     let page = InformalMeetingPage {
-        history: revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
-            .filter(|_| !loaded.points.is_empty()),
+        record,
         layout: PageLayout::for_place(&ctx, &loaded.ancestors),
         form: FormState::empty(&ctx.app),
-        title: loaded.title(&w),
-        meta: w.join_list(&[
-            &talk.minute.map(|_| loaded.format_start_date_and_time(&w, today)).unwrap_or_default(),
-            &format_full_place_name(&loaded.ancestors),
-            talk.venue.as_deref().unwrap_or_default(),
-            &loaded.describe_caller(&w),
-            &talk.kept_by.as_ref().map(|name| w.t1("talk-kept-by", "name", name)).unwrap_or_default(),
-        ]),
         done: done.into_iter().find(|(word, _)| asked.has_value("done", word)).map(|(_, key)| w.t(key)),
-        subject: talk.title.clone(),
-        matters: loaded
-            .matters
-            .iter()
-            .filter_map(|one| Some((format!("/m/{}", one.number.as_ref()?), one.title.clone()?)))
-            .collect(),
         stands: format_meeting_status(&loaded, &w, today),
-        steps: steps.collect(),
         reach: if knocks { invitation::describe_invitation_reach(&ctx, &loaded).await? } else { None },
         to_come,
         held: talk.state == MeetingState::Closed,
@@ -161,7 +175,6 @@ pub(super) async fn show_informal_meeting(
         jobs: web::parts::doorstep::render_meeting_household_works(&ctx, talk, &loaded.path).await?,
         points: points.collect(),
         outcomes: DiscussionPointOutcome::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        keeps,
         adds: keeps && talk.state == MeetingState::Closed,
         has_one_matter: talk.matters.len() == 1,
         here,
