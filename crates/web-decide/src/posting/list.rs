@@ -1,176 +1,86 @@
 //! The list of a place's public notices (postings), with current ones first.
 
-use app::{Locale, Result, cells};
-use askama::Template;
+use app::Result;
 use axum::response::Response;
 use civic::ground::Ground;
-use civic::id::{PlaceId, PostingId};
-use civic::people::place::{Place, PlaceCode};
+use civic::id::PostingId;
 use civic::people::standing::Visibility;
 use civic::time::Day;
 use civic::title::Title;
-use store::Tx;
 use store::decide::posting::{self, ListedPosting};
 use store::lifecycle::matter::PlaceListScope;
-use store::people::place;
-use web::parts::place::parse_place_code_param;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::parts::place::{build_list_address, parse_place_code_param, read_at_requested_or_own_place};
+use web::pattern::{Cell, Column, Head, List, ListQuery, ListWords, PeriodView, TagKind, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-const POSTINGS_PER_PAGE: u32 = 20;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "postings-none" };
 
-/// The pagination cursor, within either the current or the ended postings.
-#[derive(Clone, Copy)]
-struct PostingCursor {
-    open: bool,
-    until: Day,
-    id: PostingId,
-}
-
-impl PostingCursor {
-    fn parse(text: &str) -> Option<Self> {
-        let mut parts = text.split('.');
-        let open = match parts.next()? {
-            "o" => true,
-            "e" => false,
-            _ => return None,
-        };
-        let (until, id) = (Day::parse(parts.next()?)?, PostingId::parse(parts.next()?)?);
-        parts.next().is_none().then_some(Self { open, until, id })
-    }
-}
-
-struct PostingRowView {
-    href: String,
-    title: String,
-    number: String,
-    place: String,
-    span: String,
-    left: Option<String>,
-}
-
-#[derive(Template)]
-#[template(path = "decide/posting/list.html")]
-struct PostingListPage {
-    layout: PageLayout,
-    here: String,
-    open: Vec<PostingRowView>,
-    over: Vec<PostingRowView>,
-    first: Option<String>,
-    next: Option<String>,
-    going_on: bool,
-}
-
-/// Loads the list's place with its ancestors: the requested place, else the user's own, else the county.
-fn load_list_place(
-    tx: &mut Tx<'_>,
-    code: Option<PlaceCode>,
-    own: Option<PlaceId>,
-    today: Day,
-) -> store::Result<Vec<Place>> {
-    let id = match (code, own) {
-        (Some(code), _) => place::get_by_code(tx, code, today)?.id,
-        (None, Some(own)) => own,
-        (None, None) => place::get_root(tx)?.id,
-    };
-    place::ancestors(tx, id)
+/// The cursor begins with `o` among the open postings, and with `e` among the ended ones.
+fn parse_cursor(text: &str) -> Option<(bool, (Day, PostingId))> {
+    let (mark, rest) = text.split_once('.').filter(|(mark, _)| matches!(*mark, "o" | "e"))?;
+    let (until, id) = rest.split_once('.')?;
+    Some((mark == "o", (Day::parse(until)?, PostingId::parse(id)?)))
 }
 
 pub(super) async fn list_postings(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let code = parse_place_code_param(&asked)?;
-    let signed = ctx.signed.as_deref();
-    let own = signed.and_then(|s| s.resident.as_ref()).and_then(|r| r.home.first().copied());
-    let own = own.or_else(|| signed.and_then(|s| s.standings.first()).map(|s| s.place));
-    let after = PostingCursor::parse(asked.value("after"));
+    let view = PeriodView::parse(&asked);
+    let after = parse_cursor(asked.value("after"));
+    let query = ListQuery::parse(&asked);
     let today = ctx.today;
-    let file = ExportFormat::from_query(&asked);
-    let (ancestors, open, over) = ctx
-        .read_transaction(move |tx| {
-            let ancestors = load_list_place(tx, code, own, today)?;
-            let within = PlaceListScope::from_ancestors(&ancestors);
-            let from = |open: bool| after.filter(|a| a.open == open).map(|a| (a.until, a.id));
-            if file.is_some() {
-                // Current postings first, as on the page.
-                let mut all = posting::list_current(tx, within, today, None, query_row_limit(file, 0))?;
-                all.extend(posting::list_ended(tx, within, today, None, query_row_limit(file, 0))?);
-                return Ok((ancestors, all, Vec::new()));
-            }
-            // Current postings are listed first, so there are none left once the cursor has reached the ended
-            // postings.
-            let open = match after {
-                Some(PostingCursor { open: false, .. }) => Vec::new(),
-                _ => posting::list_current(tx, within, today, from(true), POSTINGS_PER_PAGE + 1)?,
+    let (ancestors, found) =
+        read_at_requested_or_own_place(&ctx, parse_place_code_param(&asked)?, move |tx, ancestors| {
+            let within = PlaceListScope::from_ancestors(ancestors);
+            let searched = |row: &ListedPosting| {
+                [&row.number, &row.title].map(|text| text.as_deref().unwrap_or_default()).join(" ")
             };
-            let over = posting::list_ended(tx, within, today, from(false), POSTINGS_PER_PAGE + 1)?;
-            Ok((ancestors, open, over))
+            query.load(
+                tx,
+                Views { all: &PeriodView::ALL, open: view },
+                after,
+                &searched,
+                |tx, view, after, rows_max| {
+                    view.list_rows(after, rows_max, |is_running, after, rows_max| {
+                        let list = if is_running { posting::list_current } else { posting::list_ended };
+                        list(tx, within, today, after, rows_max)
+                    })
+                },
+            )
         })
         .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = ["list-number", "list-title", "list-place", "list-from", "list-until", "list-state"];
-        let rows = open.into_iter().map(|line| {
-            cells![
-                line.number,
-                line.title,
-                line.place_name,
-                line.posting.posted_on,
-                line.posting.until,
-                line.is_overturned.then(|| w.t("resolution-overturned"))
-            ]
-        });
-        return export_list(&w, file, "postings", head, rows).await;
-    }
-    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let max = usize::try_from(POSTINGS_PER_PAGE).unwrap_or(usize::MAX);
-    let (shown_open, shown_over, last) = take_page_rows(&open, &over, max);
-    let view = |line: &ListedPosting| build_row_view(line, &w, today);
-    let page = PostingListPage {
-        here: format!("/postings?at={code}"),
-        open: shown_open.iter().map(view).collect(),
-        over: shown_over.iter().map(view).collect(),
-        first: after.map(|_| format!("/postings?at={code}")),
-        next: last
-            .map(|(mark, line)| format!("/postings?at={code}&after={mark}.{}.{}", line.posting.until, line.posting.id)),
-        going_on: after.is_some(),
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
-}
+    let here = view.add_to(&build_list_address("/postings", &ancestors));
+    let mut list = List::new(&ctx, Head::new(w.t("postings-title")), &here, WORDS, found);
+    list.set_views(PeriodView::FIELD, PeriodView::list_labels("postings-open", "postings-over", &w));
+    list.set_cursor(|here, ListedPosting { posting, .. }| {
+        here.with(
+            "after",
+            format!("{}.{}.{}", if posting.until < today { 'e' } else { 'o' }, posting.until, posting.id),
+        )
+    });
+    list.page.file_name = Some("postings".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
 
-/// Takes at most `max` postings, current ones first. If more follow, also returns the last one taken.
-fn take_page_rows<'a>(
-    open: &'a [ListedPosting],
-    over: &'a [ListedPosting],
-    max: usize,
-) -> (&'a [ListedPosting], &'a [ListedPosting], Option<(char, &'a ListedPosting)>) {
-    let shown_open = open.get(..max.min(open.len())).unwrap_or_default();
-    let room = max.saturating_sub(shown_open.len());
-    let shown_over = over.get(..room.min(over.len())).unwrap_or_default();
-    let more = open.len() > shown_open.len() || over.len() > shown_over.len();
-    let last = match (shown_over.last(), shown_open.last()) {
-        (Some(ancestors), _) => Some(('e', ancestors)),
-        (None, Some(ancestors)) => Some(('o', ancestors)),
-        (None, None) => None,
-    };
-    (shown_open, shown_over, last.filter(|_| more))
-}
-
-fn build_row_view(line: &ListedPosting, w: &Locale, today: Day) -> PostingRowView {
-    let posting = &line.posting;
-    let left = today.days_until(posting.until);
-    let ground = if line.is_overturned { Ground::Overturned } else { Ground::Holds };
-    PostingRowView {
-        href: format!("/postings/{}", posting.id),
-        title: w.format_title(&Title::new(line.title.clone().unwrap_or_default(), ground)),
-        number: line.number.clone().unwrap_or_default(),
-        place: line.place_name.clone(),
-        span: w.t2(
-            "posting-span",
-            "from",
-            w.format_day(&posting.posted_on, &today),
-            "until",
-            w.format_last_day(&posting.posted_on, &posting.until, &today),
-        ),
-        left: (ground.holds() && left >= 0).then(|| w.format_days_left(left)),
-    }
+    list.add_column(Column::SUBTITLE.exported_as("list-number"), |row| row.number.clone());
+    list.add_column(Column::title("column-matter").exported_as("list-title"), |row| {
+        let ground = if row.is_overturned { Ground::Overturned } else { Ground::Holds };
+        let title = w.format_title(&Title::new(row.title.clone().unwrap_or_default(), ground));
+        Cell::new(row.title.as_ref()).shown_as(title).linked(format!("/postings/{}", row.posting.id))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-period").exported_as("list-from"), |ListedPosting { posting, .. }| {
+        let from = w.format_day(&posting.posted_on, &today);
+        let until = w.format_last_day(&posting.posted_on, &posting.until, &today);
+        Cell::new(posting.posted_on).shown_as(w.t2("posting-span", "from", from, "until", until))
+    });
+    list.add_column(Column::exported("list-until"), |row| row.posting.until);
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        match today.days_until(row.posting.until) {
+            _ if row.is_overturned => Cell::new(w.t("resolution-overturned")).tagged(TagKind::Idle),
+            ..0 => Cell::default().shown_as(w.t("postings-over")).tagged(TagKind::Ended),
+            left => Cell::default().shown_as(w.format_days_left(left)).tagged(TagKind::Open),
+        }
+    });
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }

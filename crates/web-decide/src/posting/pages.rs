@@ -14,12 +14,14 @@ use civic::steps::Steps;
 
 use civic::id::PostingId;
 use civic::people::standing::Action;
+use civic::record::EntityKind;
 use civic::time::Day;
 use store::Tx;
 use store::decide::{correction, objection};
 use web::parts::objection::{ObjectionView, build_objection_views, format_objection_confirmation};
 use web::parts::resolution::{ResolutionData, load_resolution_data};
 use web::parts::text_diff::{DiffSegment, diff_texts};
+use web::pattern::{Link, Record, RecordSubject, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext};
 
 /// Parses a posting id from the URL; returns 404 if it is invalid.
@@ -52,11 +54,9 @@ struct CorrectionView {
 #[derive(Template)]
 #[template(path = "decide/posting/posting.html")]
 struct PostingPage {
+    record: Record,
     layout: PageLayout,
     note: Option<String>,
-    matter_href: String,
-    number: String,
-    matter_title: String,
     text: String,
     voted: Option<String>,
     status: ResolutionStatus,
@@ -72,14 +72,11 @@ struct PostingPage {
     who_acts: String,
     sum: Option<String>,
     resolution_href: String,
-    print: String,
     answers: Option<String>,
     corrections: Vec<CorrectionView>,
     objections: Vec<ObjectionView>,
     object: Option<String>,
     until: String,
-    object_for: Option<String>,
-    correct: Option<String>,
 }
 
 pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
@@ -113,10 +110,31 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         cited.push(build_cited_rule_view(&w, &rules, rule, &w.t("posting-about-objections")));
     }
     let number = loaded.matter_number();
+
+    let mut record = Record::new(loaded.matter.title.clone().unwrap_or_default(), &w);
+    record.set_state(
+        w.t(if over.is_some() { "postings-over" } else { "postings-open" }),
+        TagKind::open_if(over.is_none()),
+    );
+    record.head.facts = vec![w.t("posting-title"), number.clone()];
+    record.offer_page(
+        offered.contains(&PostingStep::RecordObjection),
+        format!("/postings/{id}/object-for"),
+        "objection-record",
+    );
+    record.offer_page(offered.contains(&PostingStep::Correct), format!("/postings/{id}/correct"), "correct-make");
+    record.head.button = Some(Link::new(format!("/postings/{id}/print"), w.t("posting-print")));
+    record.add_related(format!("/m/{number}"), "resolution-chain");
+    record
+        .load_next_step(
+            &ctx,
+            RecordSubject { noun: EntityKind::Posting, id: id.uuid(), matter: Some(loaded.matter.id) },
+        )
+        .await?;
+
     let page = PostingPage {
+        record,
         note: format_objection_confirmation(&asked, &objections, &w, today),
-        matter_href: format!("/m/{number}"),
-        matter_title: loaded.matter.title.clone().unwrap_or_default(),
         text: posting.text.clone(),
         voted: quote_voted_words(&loaded.resolution.bare_text, &corrections, &w),
         status,
@@ -138,7 +156,6 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         who_acts: loaded.resolution.who_acts.clone(),
         sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
         resolution_href: format!("/r/{}", posting.resolution),
-        print: format!("/postings/{id}/print"),
         answers: objections
             .iter()
             .any(|one| one.state == ObjectionState::Answered)
@@ -147,9 +164,6 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         objections: build_objection_views(&objections, &w, today, handles),
         object: offered.contains(&PostingStep::Object).then(|| format!("/postings/{id}/object")),
         until: w.format_day(&posting.objections_until, &today),
-        object_for: offered.contains(&PostingStep::RecordObjection).then(|| format!("/postings/{id}/object-for")),
-        correct: offered.contains(&PostingStep::Correct).then(|| format!("/postings/{id}/correct")),
-        number,
         layout: PageLayout::for_place(&ctx, &loaded.ancestors)
             .with_history(&ctx, RevisablePageKind::Resolution, posting.resolution.uuid())
             .await?,

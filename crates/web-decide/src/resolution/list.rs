@@ -1,97 +1,65 @@
 //! Lists the resolutions of a place with their states, latest first.
 
+use app::Result;
 use app::decide::resolution::status::ResolutionStatus;
-use app::list_limits::truncate_to_page;
-use app::{Result, cells};
-use askama::Template;
 use axum::response::Response;
 use civic::id::ResolutionId;
 use civic::people::standing::Visibility;
 use civic::time::Day;
 use civic::title::Title;
-use store::decide::resolution;
+use store::decide::resolution::{self, ListedResolution};
 use store::lifecycle::matter::PlaceListScope;
-use web::parts::place::read_at_requested_place;
-use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::parts::place::{build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, List, ListQuery, ListWords, TagKind, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-const RESOLUTIONS_PER_PAGE: u32 = 20;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "resolutions-none" };
 
-#[derive(Template)]
-#[template(path = "decide/resolution/list.html")]
-struct ResolutionListPage {
-    layout: PageLayout,
-    here: String,
-    lines: Vec<ListItemLinkView>,
-    after: Option<String>,
-    first: Option<String>,
+pub(super) const fn choose_tag_kind(status: ResolutionStatus) -> TagKind {
+    match status {
+        ResolutionStatus::Recorded => TagKind::Open,
+        ResolutionStatus::Certified => TagKind::Ended,
+        ResolutionStatus::Void | ResolutionStatus::Reopened => TagKind::Idle,
+    }
 }
 
 pub(super) async fn list_resolutions(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after =
         asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, ResolutionId::parse(id)?)));
-    let (today, file) = (ctx.today, ExportFormat::from_query(&asked));
-    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
-        Ok(resolution::list_by_place(
-            tx,
-            PlaceListScope::from_ancestors(ancestors),
-            after,
-            query_row_limit(file, RESOLUTIONS_PER_PAGE),
-        )?)
+    let query = ListQuery::parse(&asked);
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
+        let within = PlaceListScope::from_ancestors(ancestors);
+        let searched = |row: &ListedResolution| format!("{} {}", row.number, row.title);
+        query.load(tx, Views::NONE, after, &searched, |tx, (), after, rows_max| {
+            resolution::list_by_place(tx, within, after, rows_max)
+        })
     })
     .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = [
-            "list-number",
-            "list-title",
-            "list-place",
-            "list-resolved",
-            "list-resolution",
-            "list-state",
-            "resolution-who-acts",
-            "list-due",
-        ];
-        let rows = rows.into_iter().map(|line| {
-            let one = line.resolution;
-            let state = ResolutionStatus::new(&one).format_label(&w);
-            cells![
-                line.number,
-                line.title,
-                line.place_name,
-                one.resolved_on,
-                w.format_title(&one),
-                state,
-                one.who_acts,
-                one.deadline
-            ]
-        });
-        return export_list(&w, file, "resolutions", head, rows).await;
-    }
-    let here = format!("/resolutions?at={}", ancestors.first().map(|place| place.code.to_string()).unwrap_or_default());
-    let more = truncate_to_page(&mut rows, RESOLUTIONS_PER_PAGE);
-    let last = rows.last().filter(|_| more).map(|last| &last.resolution);
-    let page = ResolutionListPage {
-        after: last.map(|last| format!("{here}&after={}.{}", last.resolved_on, last.id)),
-        first: after.map(|_| here.clone()),
-        lines: rows
-            .iter()
-            .map(|line| {
-                let one = &line.resolution;
-                ListItemLinkView {
-                    href: format!("/r/{}", one.id),
-                    name: w.format_title(&Title::new(&line.title, one.ground)),
-                    text: w.join_list(&[
-                        &line.number,
-                        &w.format_day(&one.resolved_on, &today),
-                        &line.place_name,
-                        &ResolutionStatus::new(one).format_label(&w),
-                    ]),
-                }
-            })
-            .collect(),
-        here,
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let head = Head::new(w.t1("resolutions-of", "name", &layout.place));
+    let mut list = List::new(&ctx, head, &build_list_address("/resolutions", &ancestors), WORDS, found);
+    list.set_cursor(|here, last| here.with("after", format!("{}.{}", last.resolution.resolved_on, last.resolution.id)));
+    list.page.file_name = Some("resolutions".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::SUBTITLE.exported_as("list-number"), |row| row.number.clone());
+    list.add_column(Column::title("column-matter").exported_as("list-title"), |row| {
+        let title = w.format_title(&Title::new(&row.title, row.resolution.ground));
+        Cell::new(&row.title).shown_as(title).linked(format!("/r/{}", row.resolution.id))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-resolved").exported_as("list-resolved"), |row| row.resolution.resolved_on);
+    list.add_column(Column::exported("list-resolution"), |row| w.format_title(&row.resolution));
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        let status = ResolutionStatus::new(&row.resolution);
+        Cell::new(status.format_label(&w)).tagged(choose_tag_kind(status))
+    });
+    list.add_column(Column::detail("column-doer").exported_as("resolution-who-acts"), |row| {
+        row.resolution.who_acts.clone()
+    });
+    list.add_column(Column::exported("list-due"), |row| row.resolution.deadline);
+    list.respond(layout).await
 }

@@ -20,6 +20,7 @@ use civic::id::{FileId, ResolutionId};
 use civic::intake::need::Need;
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::{Action, Visibility};
+use civic::record::EntityKind;
 use civic::time::Day;
 use store::decide::{prior_step, resolution, topic};
 use store::files;
@@ -27,6 +28,7 @@ use store::intake::need;
 use store::people::place;
 use web::parts::promise::view::PromiseView;
 use web::parts::resolution::load_resolution_data;
+use web::pattern::{Record, RecordSubject};
 use web::{ListItemLinkView, Page, PageLayout, RequestContext, photo_file};
 
 /// Parses the id from the URL; an invalid id gives 404.
@@ -43,8 +45,8 @@ struct PriorStepView {
 #[derive(Template)]
 #[template(path = "decide/resolution/resolution.html")]
 struct ResolutionPage {
+    record: Record,
     layout: PageLayout,
-    number: String,
     matter_href: String,
     matter_title: String,
     text: String,
@@ -54,10 +56,6 @@ struct ResolutionPage {
     certified: bool,
     state_title: String,
     state_text: String,
-    who_acts: String,
-    sum: Option<String>,
-    deadline: Option<String>,
-    effective: String,
     promises: Vec<PromiseView>,
     meeting_href: String,
     why: CountExplanationView,
@@ -65,8 +63,6 @@ struct ResolutionPage {
     posting: Option<PostingView>,
     first: Option<FirstNeedView>,
     topic: Option<(String, String)>,
-    certify: Option<String>,
-    post: Option<String>,
     scans: Vec<String>,
     taken_up: Vec<ListItemLinkView>,
     id: civic::id::ResolutionId,
@@ -116,7 +112,31 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
     let void = loaded.status.is_overturned();
     let offered = loaded.resolution.list_steps(|action| ctx.is_allowed(action, &path));
 
+    let mut record = Record::new(loaded.matter.title.clone().unwrap_or_default(), &w);
+    record.set_state(loaded.status.format_label(&w), super::list::choose_tag_kind(loaded.status));
+    record.head.facts = vec![w.t("resolution-title"), number.clone()];
+    record.add_fact("sheet-who-acts", loaded.resolution.who_acts.clone());
+    record.add_money("resolution-sum", loaded.resolution.sum);
+    if !void {
+        let day = w.format_day(&effective_on, &today);
+        record.add_fact("resolution-deadline", loaded.resolution.deadline.map(|day| w.format_day(&day, &today)));
+        record.add_fact(
+            "resolution-effective",
+            if effective_on == resolved_on { w.t1("resolution-effective-at-once", "day", day) } else { day },
+        );
+    }
+
+    let certify_key = if loaded.status == ResolutionStatus::Certified { "certify-again" } else { "certify-make" };
+    record.offer_step(
+        offered.contains(&ResolutionStep::Post) && loaded.posting.is_none(),
+        format!("/r/{id}/post"),
+        "posting-make",
+    );
+    record.offer_page(offered.contains(&ResolutionStep::Certify), format!("/r/{id}/certify"), certify_key);
+    record.load_next_step(&ctx, RecordSubject { noun: EntityKind::Resolution, id: id.uuid(), matter: None }).await?;
+
     let page = ResolutionPage {
+        record,
         id,
         one: loaded.resolution.clone(),
         may_rule: offered.contains(&ResolutionStep::RuleOnPayments),
@@ -128,14 +148,6 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         certified: loaded.status == ResolutionStatus::Certified,
         state_title: loaded.status.format_label(&w),
         state_text: loaded.status.format_note(&w),
-        who_acts: loaded.resolution.who_acts.clone(),
-        sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
-        deadline: loaded.resolution.deadline.map(|day| w.format_day(&day, &today)),
-        effective: if effective_on == resolved_on {
-            w.t1("resolution-effective-at-once", "day", w.format_day(&effective_on, &today))
-        } else {
-            w.format_day(&effective_on, &today)
-        },
         promises: promised.iter().map(|one| PromiseView::new(one, &ctx, &path)).collect(),
         meeting_href: format!("/meetings/{}", loaded.meeting.id),
         why: loaded.explain_vote_count(&w, &rules, &today),
@@ -143,10 +155,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         posting: loaded.posting.as_ref().map(|posting| build_posting_view(posting, loaded.status, &w, today)),
         first: build_first_need_view(&needs, &loaded.matter, &number, &w, today),
         topic: find_topic_link(&topics, loaded.motion.topic, &number),
-        certify: offered.contains(&ResolutionStep::Certify).then(|| format!("/r/{id}/certify")),
-        post: (offered.contains(&ResolutionStep::Post) && loaded.posting.is_none()).then(|| format!("/r/{id}/post")),
         scans: if keeps { (1..=scans.len()).map(|n| format!("/r/{id}/scan/{n}")).collect() } else { Vec::new() },
-        number,
         layout: PageLayout::for_place(&ctx, &loaded.ancestors)
             .with_history(&ctx, RevisablePageKind::Resolution, id.uuid())
             .await?,
