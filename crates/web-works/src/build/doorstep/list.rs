@@ -2,77 +2,74 @@
 //! set none.
 
 use crate::build::procedure::load_procurement_thresholds;
-use app::list_limits::truncate_to_page;
+use app::Result;
 use app::record::rules::labels::rule_href;
-use app::{Result, cells};
-use askama::Template;
 use axum::response::Response;
-use civic::build::doorstep as law;
-use civic::id::{DoorstepId, PlaceId};
-use civic::people::place::shorten_place_name;
+use civic::build::doorstep::{self as law, HouseholdWorksJob};
+use civic::id::DoorstepId;
+use civic::people::place::{Place, list_place_ids, shorten_place_name};
 use civic::people::standing::{Action, Visibility};
 use store::RowWithExtraColumn;
 use store::build::doorstep;
-use web::parts::doorstep::build_household_works_item;
-use web::parts::place::read_at_requested_place;
-use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::parts::place::{build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-const HOUSEHOLD_WORKS_PER_PAGE: u32 = 30;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title", empty: "doorstep-none" };
 
-#[derive(Template)]
-#[template(path = "build/doorstep/list.html")]
-struct HouseholdWorksListPage {
-    layout: PageLayout,
-    here: String,
-    /// The county's cost cap, and the URL of the rule that sets it.
-    cap: Option<(String, String)>,
-    call: Option<String>,
-    /// Whether the current user may set the county's cost cap.
-    rules: bool,
-    lines: Vec<ListItemLinkView>,
-    first: Option<String>,
-    after: Option<String>,
+async fn build_head(ctx: &RequestContext, ancestors: &[Place]) -> Result<Head> {
+    let w = ctx.locale();
+    let path = list_place_ids(ancestors);
+    let mut head = Head::new(w.t("doorstep-list-title"));
+
+    if let Ok(cap) = law::require_cost_cap(load_procurement_thresholds(ctx, &path).await?.as_ref()) {
+        let call = Link::new(build_list_address("/talks/call", ancestors).href(), w.t("doorstep-call"));
+        head.lead = Some(w.t1("doorstep-way", "money", w.format_money(&cap.value)));
+        head.action = ctx.is_allowed(Action::CallTalk, &path).then_some(call);
+        head.add_more([Link::new(rule_href(&cap.rule), w.t("procedure-rule"))], &w);
+    } else {
+        let set_cap = Link::new("/overlays/thresholds", w.t("overlay-thresholds"));
+        head.lead = Some(w.t("refusal-doorstep-closed"));
+        head.action = ctx.is_allowed(Action::ActivateRules, &path).then_some(set_cap);
+    }
+    Ok(head)
 }
 
 pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (after, file) = (DoorstepId::parse(asked.value("after")), ExportFormat::from_query(&asked));
-    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
-        Ok(doorstep::list_by_place(tx, own.id, after, query_row_limit(file, HOUSEHOLD_WORKS_PER_PAGE))?)
+    let after = DoorstepId::parse(asked.value("after"));
+    let query = ListQuery::parse(&asked);
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+        let searched = |RowWithExtraColumn(job, _): &RowWithExtraColumn<HouseholdWorksJob, String>| job.title.clone();
+        query.load(tx, Views::NONE, after, &searched, |tx, (), after, rows_max| {
+            doorstep::list_by_place(tx, own.id, after, rows_max)
+        })
     })
     .await?;
-    for RowWithExtraColumn(_, place) in &mut rows {
-        *place = shorten_place_name(place);
-    }
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = [
-            "list-day",
-            "doorstep-title",
-            "list-place",
-            "heading-doorstep-spot",
-            "heading-doorstep-estimate-yuan",
-            "list-state",
-        ];
-        let rows = rows.into_iter().map(|RowWithExtraColumn(one, place)| {
-            cells![one.opened_on, one.title, place, one.spot, one.estimate, w.enum_label(one.state)]
-        });
-        return export_list(&w, file, "doorstep", head, rows).await;
-    }
-    let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let cap = law::require_cost_cap(load_procurement_thresholds(&ctx, &path).await?.as_ref()).ok();
-    let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let here = format!("/doorstep?at={at}");
-    let more = truncate_to_page(&mut rows, HOUSEHOLD_WORKS_PER_PAGE);
-    let page = HouseholdWorksListPage {
-        cap: cap.map(|cap| (w.format_money(&cap.value), rule_href(&cap.rule))),
-        call: ctx.is_allowed(Action::CallTalk, &path).then(|| format!("/talks/call?at={at}")),
-        rules: ctx.is_allowed(Action::ActivateRules, &path),
-        lines: rows.iter().map(|RowWithExtraColumn(one, place)| build_household_works_item(one, place, &w)).collect(),
-        first: after.map(|_| here.clone()),
-        after: rows.last().filter(|_| more).map(|RowWithExtraColumn(last, _)| format!("{here}&after={}", last.id)),
-        here,
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
+    let head = build_head(&ctx, &ancestors).await?;
+    let mut list = List::new(&ctx, head, &build_list_address("/doorstep", &ancestors), WORDS, found);
+    list.set_cursor(|here, RowWithExtraColumn(last, _)| here.with("after", last.id));
+    list.page.file_name = Some("doorstep".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::fact("column-day").exported_as("list-day"), |RowWithExtraColumn(job, _)| job.opened_on);
+    list.add_column(Column::title("column-title").exported_as("doorstep-title"), |RowWithExtraColumn(job, _)| {
+        Cell::new(&job.title).linked(format!("/doorstep/{}", job.id))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |RowWithExtraColumn(_, place)| {
+        shorten_place_name(place)
+    });
+    list.add_column(Column::SUBTITLE.exported_as("heading-doorstep-spot"), |RowWithExtraColumn(job, _)| {
+        job.spot.clone()
+    });
+    list.add_column(
+        Column::figure("column-budget").exported_as("heading-doorstep-estimate-yuan"),
+        |RowWithExtraColumn(job, _)| job.estimate,
+    );
+    list.add_column(Column::state("column-state").exported_as("list-state"), |RowWithExtraColumn(job, _)| {
+        w.enum_label(job.state)
+    });
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }

@@ -15,6 +15,7 @@ use civic::money::sum_amounts;
 use civic::people::place::find_village;
 use civic::people::place::shorten_place_name;
 use civic::people::standing::{Action, Visibility};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::steps::Steps;
 use civic::time::Day;
@@ -24,7 +25,8 @@ use store::cash::bill::BillChargeTarget;
 use web::parts::doorstep::{HouseholdWorksData, build_household_works_item, load_household_works};
 use web::parts::job_result::JobResultFields;
 use web::parts::promise::settle::{OtherPromises, load_other_promises};
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Record, RecordSubject, TagKind};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, serve_photo};
 
 /// How many of a village's latest jobs are compared, to detect a larger job that was split into small ones.
@@ -33,12 +35,10 @@ const SPLIT_CHECK_RECENT_WORKS_MAX: u32 = 200;
 #[derive(Template)]
 #[template(path = "build/doorstep/job.html")]
 pub(super) struct HouseholdWorksPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
-    history: HistoryLink,
     here: String,
-    title: String,
-    state: String,
     /// URL and caption of each photo.
     photos: Vec<(String, String)>,
     facts: Vec<(String, String)>,
@@ -143,7 +143,23 @@ pub(super) async fn build_household_works_page(
     let looks = steps.contains(&DoorstepStep::Inspect);
     let target = BillChargeTarget::Subject(BillSubjectKind::Job, id.uuid());
 
+    let state = match promise.filter(|own| !own.is_fulfilled()).and_then(|own| Some((own.disputed?, own))) {
+        Some((day, own)) if own.is_open() => w.t1("promise-disputed", "day", w.format_day(&day, &today)),
+        Some((_, own)) => w.join_list(&[&w.enum_label(own.state), own.note.as_deref().unwrap_or_default()]),
+        None => w.enum_label(one.state),
+    };
+    let mut record = Record::new(&one.title, &w);
+    record.set_state(state, TagKind::open_if(one.allows(DoorstepStep::Report)));
+    record.head.facts = vec![w.t("noun-doorstep")];
+    let mut facts = build_works_detail_rows(one, &w, today);
+    record.promote_facts(&mut facts, &["doorstep-doer", "doorstep-estimate", "doorstep-cost", "doorstep-due"]);
+    record.corrections = revision::build_history_link(ctx, RevisablePageKind::Doorstep, id, &path, revised);
+    record
+        .load_next_step_and_history(ctx, RecordSubject { noun: EntityKind::Doorstep, id: id.uuid(), matter: None })
+        .await?;
+
     Ok(Page(HouseholdWorksPage {
+        record,
         receipt: match book.filter(|_| reports) {
             Some(book) => Some(ReceiptFields::load(ctx, book, target).await?),
             None => None,
@@ -152,18 +168,11 @@ pub(super) async fn build_household_works_page(
             Some(matter) => Some(JobResultFields::load(ctx, matter).await?),
             None => None,
         },
-        history: revision::build_history_link(ctx, RevisablePageKind::Doorstep, id, &path, revised),
-        title: one.title.clone(),
-        state: match promise.filter(|own| !own.is_fulfilled()).and_then(|own| Some((own.disputed?, own))) {
-            Some((day, own)) if own.is_open() => w.t1("promise-disputed", "day", w.format_day(&day, &today)),
-            Some((_, own)) => w.join_list(&[&w.enum_label(own.state), own.note.as_deref().unwrap_or_default()]),
-            None => w.enum_label(one.state),
-        },
         photos: sides
             .into_iter()
             .filter_map(|(n, file, key)| file.map(|_| (format!("{here}/photo/{n}"), w.t(key))))
             .collect(),
-        facts: build_works_detail_rows(one, &w, today),
+        facts,
         split: (together > one.cap).then(|| {
             w.t3(
                 "doorstep-split",

@@ -1,32 +1,38 @@
 //! Lists the projects of a place.
 
-use app::list_limits::truncate_to_page;
-use app::{Result, cells};
-use askama::Template;
+use app::Result;
 use axum::response::Response;
-use civic::build::project::ProjectState;
-use civic::id::ProjectId;
+use civic::build::project::{Project, ProjectState};
+use civic::id::{MatterId, ProjectId};
 use civic::people::place::find_village;
 use civic::people::standing::Visibility;
+use civic::stage::Stage;
 use civic::token::StrEnum;
-use store::build::project;
-use web::parts::place::read_at_requested_place;
+use store::build::project::{self, ListedProject};
+use store::lifecycle::matter;
+use web::parts::photo_pair::{choose_face, load_photo_pairs};
+use web::parts::place::{build_list_address, read_at_requested_place};
 use web::parts::project::format_project_state;
-use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, TagKind, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-const PROJECTS_PER_PAGE: u32 = 30;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "projects-none" };
+const VIEWS: [Option<ProjectState>; 6] = [
+    None,
+    Some(ProjectState::Planned),
+    Some(ProjectState::Building),
+    Some(ProjectState::Built),
+    Some(ProjectState::Accepted),
+    Some(ProjectState::Stopped),
+];
 
-#[derive(Template)]
-#[template(path = "build/project/list.html")]
-struct ProjectListPage {
-    layout: PageLayout,
-    at: String,
-    state: String,
-    states: Vec<(String, String)>,
-    here: String,
-    lines: Vec<ListItemLinkView>,
-    after: Option<String>,
-    first: Option<String>,
+pub(super) fn choose_tag_kind(project: &Project) -> TagKind {
+    match project.state {
+        _ if !project.ground.holds() => TagKind::Idle,
+        ProjectState::Draft | ProjectState::Stopped => TagKind::Idle,
+        ProjectState::Planned | ProjectState::Building | ProjectState::Built => TagKind::Open,
+        ProjectState::Accepted => TagKind::Ended,
+    }
 }
 
 /// Lists the published projects of a place and its descendants.
@@ -34,55 +40,48 @@ pub(super) async fn list_projects(ctx: RequestContext, asked: FormState) -> Resu
     ctx.authorise(&[], Visibility::Public)?;
     let state = ProjectState::parse(asked.value("state"));
     let after = ProjectId::parse(asked.value("after"));
-    let file = ExportFormat::from_query(&asked);
-    let (ancestors, mut rows) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
+    let query = ListQuery::parse(&asked);
+    let (ancestors, (found, photos)) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
         let village = find_village(ancestors).map(|village| village.id);
-        Ok(project::list_by_place(tx, own.id, village, state, after, query_row_limit(file, PROJECTS_PER_PAGE))?)
+        let searched = |row: &ListedProject| format!("{} {}", row.number, row.project.plan.bare_title);
+        let found =
+            query.load(tx, Views { all: &VIEWS, open: state }, after, &searched, |tx, state, after, rows_max| {
+                project::list_by_place(tx, own.id, village, state, after, rows_max)
+            })?;
+
+        let shown: Vec<MatterId> =
+            found.rows.iter().filter(|_| !found.is_export()).map(|row| row.project.matter).collect();
+        let matters = matter::list_by_ids(tx, &shown)?;
+        Ok((found, load_photo_pairs(tx, &matters)?))
     })
     .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = [
-            "list-number",
-            "list-name",
-            "list-place",
-            "list-state",
-            "heading-project-lead",
-            "list-from",
-            "list-until",
-            "list-money",
-        ];
-        let rows = rows.into_iter().map(|line| {
-            let (state, plan) = (format_project_state(&line.project, &w), line.project.plan);
-            cells![line.number, plan.bare_title, line.place_name, state, plan.lead, plan.from, plan.until, line.money]
-        });
-        return export_list(&w, file, "projects", head, rows).await;
-    }
-    let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
-    let state = state.map(StrEnum::as_str).unwrap_or_default().to_owned();
-    let here = format!("/projects?at={at}&state={state}");
-    let more = truncate_to_page(&mut rows, PROJECTS_PER_PAGE);
-    let states = ProjectState::ALL.iter().filter(|one| **one != ProjectState::Draft);
-    let page = ProjectListPage {
-        after: rows.last().filter(|_| more).map(|last| format!("{here}&after={}", last.project.id)),
-        first: after.map(|_| here.clone()),
-        lines: rows
-            .into_iter()
-            .map(|line| {
-                let money = line.money.map(|money| w.format_money(&money)).unwrap_or_default();
-                let state = line.project.ground.holds().then(|| w.enum_label(line.project.state));
-                ListItemLinkView {
-                    href: format!("/projects/{}", line.project.id),
-                    text: w.join_list(&[&line.number, &state.unwrap_or_default(), &line.place_name, &money]),
-                    name: w.format_title(&line.project),
-                }
-            })
-            .collect(),
-        states: states.map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        state,
-        here,
-        at,
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let mut head = Head::new(w.t1("projects-of", "name", &layout.place));
+    head.add_more([Link::new(build_list_address("/doorstep", &ancestors).href(), w.t("doorstep-list-title"))], &w);
+
+    let here = build_list_address("/projects", &ancestors).with_token("state", state);
+    let mut list = List::new(&ctx, head, &here, WORDS, found);
+    list.set_token_views("state", &VIEWS);
+    list.set_cursor(|here, last| here.with("after", last.project.id));
+    list.page.file_name = Some("projects".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::SUBTITLE.exported_as("list-number"), |row| row.number.clone());
+    list.add_column(Column::title("column-title").exported_as("list-name"), |ListedProject { project, .. }| {
+        let title = Cell::new(&project.plan.bare_title).shown_as(w.format_title(project));
+        title.linked(format!("/projects/{}", project.id)).with_face(choose_face(&photos, project.matter, Stage::Build))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        Cell::new(format_project_state(&row.project, &w)).tagged(choose_tag_kind(&row.project))
+    });
+    list.add_column(Column::detail("column-lead").exported_as("heading-project-lead"), |row| {
+        Cell::new(row.project.plan.lead.clone())
+    });
+    list.add_column(Column::exported("list-from"), |row| row.project.plan.from);
+    list.add_column(Column::detail("column-planned-end").exported_as("list-until"), |row| row.project.plan.until);
+    list.add_column(Column::figure("column-budget").exported_as("list-money"), |row| row.money);
+    list.respond(layout).await
 }

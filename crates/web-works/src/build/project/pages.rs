@@ -3,6 +3,7 @@
 
 use crate::build::comparison::BudgetLineQuantity;
 use crate::build::procedure;
+use app::cash::cashbook::project::ProjectFinances;
 use app::{Locale, Result, cells};
 use askama::Template;
 use axum::extract::Path;
@@ -15,6 +16,7 @@ use civic::build::workday::Workdays;
 use civic::money::Fen;
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::time::Day;
 use importers::ledger::budget::section_caption_translation_keys;
@@ -22,7 +24,8 @@ use paper::chart::{self, BarChart, BarChartRow, BarFill};
 use paper::sheet::SheetCell;
 use store::build::{change_order, claim};
 use web::parts::project::{ProjectData, format_project_state, load_project_data, parse_project_id};
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Record, RecordSubject};
 use web::{
     ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, redirect_see_other,
 };
@@ -181,7 +184,7 @@ fn render_money_chart(budget: &Budget, w: &Locale) -> Option<String> {
         let all: Vec<String> = rows.iter().map(|row| format!("{} {}", row.label, row.figure)).collect();
         w.join_list(&all.iter().map(String::as_str).collect::<Vec<_>>())
     };
-    let (from, to) = (w.t("project-from-money"), w.t("project-to-money"));
+    let (from, to) = (w.t("project-sources-label"), w.t("project-uses-label"));
     Some(chart::render_bar_chart(&BarChart {
         title: w.t("project-picture"),
         description: w.t2("project-picture-says", "from", said(&sources), "to", said(&lines)),
@@ -203,13 +206,10 @@ struct ChangeOrderView {
 #[derive(Template)]
 #[template(path = "build/project/project.html")]
 struct ProjectPage {
+    record: Record,
     /// HTML of the responsibility matrix.
     matrix: String,
-    history: HistoryLink,
     layout: PageLayout,
-    number: String,
-    title: String,
-    state: String,
     what: String,
     facts: Vec<(String, String)>,
     stopped: Option<String>,
@@ -226,19 +226,11 @@ struct ProjectPage {
     safety: String,
     result: Option<String>,
     orders: Vec<ChangeOrderView>,
-    cause: Option<(String, String)>,
     is_cause_overturned: bool,
-    change: Option<String>,
-    moves: Option<String>,
-    book: String,
     /// A sentence about the project's money in the cash book, and the URL of its journal.
     money: Option<(String, String)>,
     here: String,
-    pledge: Option<String>,
     wants: Vec<ListItemLinkView>,
-    want: Option<String>,
-    /// Links to milestones, diary, acceptance and the other related pages.
-    onward: Vec<(String, String)>,
 }
 
 /// Builds the view of a change order, listing each line or source that was added, removed or changed.
@@ -306,8 +298,6 @@ fn build_project_detail_rows(loaded: &ProjectData, w: &Locale, today: Day) -> Ve
         w.format_last_day(&plan.from, &plan.until, &today),
     );
     let mut facts = vec![
-        (w.t("project-spot"), plan.spot.clone()),
-        (w.t("project-lead"), plan.lead.clone()),
         (w.t("project-nature"), w.join_list(&[&w.enum_label(plan.nature), &w.enum_label(plan.purpose)])),
         (w.t("project-scale"), plan.scale.clone()),
         (w.t("project-time"), span),
@@ -340,6 +330,68 @@ fn build_export_rows(budget: &Budget, w: &Locale) -> Vec<[SheetCell; 4]> {
     all
 }
 
+fn add_related_pages(record: &mut Record, loaded: &ProjectData, money: Option<ProjectFinances>) {
+    let here = format!("/projects/{}", loaded.project.id);
+    let matter = format!("/m/{}", loaded.matter_number());
+
+    if let Some(cause) = &loaded.cause {
+        record.add_related(format!("/r/{}", cause.id), "project-cause-of");
+    }
+    record.add_related(format!("{here}/book"), "book-read");
+    record.add_related(format!("{here}/milestones"), "milestone-title");
+    record.add_related(format!("{here}/works"), "works-title");
+    record.add_related(format!("{here}/acceptance"), "acceptance-title");
+    record.add_related(format!("{matter}/levies"), "levy-title");
+    record.add_related(format!("{here}/award"), "award-title");
+    record.add_related(format!("{here}/account"), "final-account-title");
+    if let Some(money) = money {
+        record.add_related(money.bills_url(), "bill-list");
+    }
+    record.add_related(matter, "resolution-chain");
+}
+
+async fn build_record(
+    ctx: &RequestContext,
+    loaded: &ProjectData,
+    money: Option<ProjectFinances>,
+    budget: Fen,
+) -> Result<Record> {
+    let w = ctx.locale();
+    let project = &loaded.project;
+    let id = project.id;
+    let path = loaded.place_path();
+
+    let mut record = Record::new(w.format_title(project), &w);
+    record.set_state(format_project_state(project, &w), super::list::choose_tag_kind(project));
+    record.head.facts = vec![loaded.matter_number(), project.plan.spot.clone()];
+    record.add_money("fact-budget", budget);
+    record.add_money("fact-spent", money.map(|money| money.spent));
+    record.add_fact("column-lead", project.plan.lead.clone());
+    record.add_fact("column-planned-end", w.format_day(&project.plan.until, &ctx.today));
+
+    let offered = loaded.list_steps(ctx);
+    let is_running =
+        loaded.is_cause_overturned || !matches!(project.state, ProjectState::Accepted | ProjectState::Stopped);
+    let takes_change = offered.contains(&ProjectStep::Change) && super::forms::takes_change_order(ctx, loaded).await?;
+    record.offer_step(offered.contains(&ProjectStep::Pledge), format!("/projects/{id}/pledge"), "pledge-title");
+    record.offer_step(
+        is_running && ctx.is_allowed(Action::PlanProject, &path),
+        format!("/projects/{id}/state"),
+        "project-state-title",
+    );
+    record.offer_page(takes_change, format!("/projects/{id}/change"), "project-order-title");
+    record.offer_page(offered.contains(&ProjectStep::AskForHelp), format!("/offers/want?project={id}"), "want-new");
+    if let Some(money) = money.filter(|money| !money.is_on_paper) {
+        let href = web::parts::bill::new_bill_url(money.book, store::cash::bill::BillChargeTarget::Project(id));
+        record.offer_page(ctx.is_allowed(Action::WriteBill, &path), href, "bill-new");
+    }
+
+    add_related_pages(&mut record, loaded, money);
+    let subject = RecordSubject { noun: EntityKind::Project, id: id.uuid(), matter: Some(project.matter) };
+    record.load_next_step_and_history(ctx, subject).await?;
+    Ok(record)
+}
+
 pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let id = parse_project_id(&id)?;
     ctx.read_transaction(move |tx| Ok(web::parts::project::cache_empty_project_lists(tx, id)?)).await?;
@@ -355,7 +407,6 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         })
         .await?;
     let path = loaded.place_path();
-    let offered = loaded.list_steps(&ctx);
     let plans = ctx.is_allowed(Action::PlanProject, &path);
     if plans && loaded.project.state == ProjectState::Draft {
         // Users who may edit a draft are redirected to its form; everybody else gets 404.
@@ -383,12 +434,13 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
     let money =
         ctx.read_transaction(move |tx| Ok(app::cash::cashbook::project::load_project_finances(tx, &project)?)).await?;
     let (steps, split) = web::parts::procedure::load_steps_and_splitting(&ctx, id).await?;
+
+    let mut record = build_record(&ctx, &loaded, money, funding.money_needed).await?;
+    record.corrections = revision::build_history_link(&ctx, RevisablePageKind::Project, id, &path, revised);
+
     let page = ProjectPage {
+        record,
         matrix,
-        history: revision::build_history_link(&ctx, RevisablePageKind::Project, id, &path, revised),
-        number: loaded.matter_number(),
-        title: w.format_title(one),
-        state: format_project_state(one, &w),
         what: one.plan.what.clone(),
         facts: build_project_detail_rows(&loaded, &w, today),
         stopped: one.stopped_because.clone(),
@@ -411,36 +463,10 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         safety: one.plan.safety.clone().unwrap_or_default(),
         result: one.plan.result.clone(),
         orders: orders.iter().map(|order| build_change_order_view(order, &w, today)).collect(),
-        onward: [
-            (format!("/projects/{id}/milestones"), w.t("milestone-title")),
-            (format!("/projects/{id}/works"), w.t("works-title")),
-            (format!("/projects/{id}/acceptance"), w.t("acceptance-title")),
-            (format!("/m/{}/levies", loaded.matter_number()), w.t("levy-title")),
-            (format!("/projects/{id}/award"), w.t("award-title")),
-            (format!("/projects/{id}/account"), w.t("final-account-title")),
-        ]
-        .into_iter()
-        .chain(money.map(|money| (money.bills_url(), w.t("bill-list"))))
-        .chain(money.filter(|money| !money.is_on_paper && ctx.is_allowed(Action::WriteBill, &path)).map(|money| {
-            (
-                web::parts::bill::new_bill_url(money.book, store::cash::bill::BillChargeTarget::Project(money.project)),
-                w.t("bill-new"),
-            )
-        }))
-        .collect(),
-        cause: loaded.cause.as_ref().map(|cause| (format!("/r/{}", cause.id), w.format_title(cause))),
         is_cause_overturned: loaded.is_cause_overturned,
-        book: format!("/projects/{id}/book"),
         money: money.map(|money| (money.summary_sentence(&w), money.journal_url())),
         here: format!("/projects/{id}"),
         wants: crate::build::resource::list_project_wants(&ctx, one).await?,
-        want: offered.contains(&ProjectStep::AskForHelp).then(|| format!("/offers/want?project={id}")),
-        pledge: offered.contains(&ProjectStep::Pledge).then(|| format!("/projects/{id}/pledge")),
-        change: (offered.contains(&ProjectStep::Change) && super::forms::takes_change_order(&ctx, &loaded).await?)
-            .then(|| format!("/projects/{id}/change")),
-        moves: (plans
-            && (loaded.is_cause_overturned || !matches!(one.state, ProjectState::Accepted | ProjectState::Stopped)))
-        .then(|| format!("/projects/{id}/state")),
         layout: PageLayout::for_place(&ctx, &loaded.ancestors),
     };
     Page(page).render_ok()

@@ -1,29 +1,33 @@
 //! The three lists of a township or the county: wants, offers and projects.
 
 use super::{describe_party, find_area};
-use app::Result;
 use app::build::resource::{describe_resource, format_units};
-use askama::Template;
+use app::{Locale, Result};
 use axum::response::Response;
 use civic::build::project::Project;
-use civic::build::resource::{Resource, ResourceSide};
+use civic::build::resource::Resource;
 use civic::people::standing::Visibility;
+use civic::time::Day;
 use civic::token::StrEnum;
-use store::build::resource;
-use web::parts::place::read_at_requested_place;
-use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
+use store::build::resource::{self, ListedResource};
+use web::parts::place::{build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, RowCount};
+use web::{FormState, ListItemLinkView, PageLayout, RequestContext};
 
-const ROWS_PER_PAGE: usize = 20;
+const VIEWS: [(&str, &str); 4] =
+    [("", "filter-all"), ("want", "resource-wants"), ("offer", "resource-offers"), ("projects", "resource-projects")];
 
-#[derive(Template)]
-#[template(path = "build/resource/board.html")]
-struct BoardPage {
-    layout: PageLayout,
-    area: String,
-    may_offer: bool,
-    may_want: bool,
-    lists: [(&'static str, Vec<ListItemLinkView>); 3],
-    next: Option<String>,
+/// A want, an offer or a running project.
+#[derive(Default)]
+struct BoardRow {
+    /// The value of the query field `side` that lists it.
+    side: &'static str,
+    href: String,
+    title: String,
+    kind: String,
+    party: String,
+    agreed: Option<String>,
+    until: Option<Day>,
 }
 
 fn build_item(one: &Resource, party: &str, ctx: &RequestContext) -> ListItemLinkView {
@@ -40,39 +44,77 @@ fn build_item(one: &Resource, party: &str, ctx: &RequestContext) -> ListItemLink
     }
 }
 
+fn build_resource_row(listed: &ListedResource, w: &Locale) -> BoardRow {
+    let resource = &listed.one;
+    BoardRow {
+        side: resource.side.as_str(),
+        href: format!("/offers/{}", resource.id),
+        title: describe_resource(resource.trade, resource.units, resource.description.as_deref(), w),
+        kind: w.enum_label(resource.side),
+        party: describe_party(listed, w),
+        agreed: (resource.agreed > 0).then(|| format_units(resource.trade, resource.agreed, w)),
+        until: Some(resource.until),
+    }
+}
+
+fn build_head(ctx: &RequestContext, area: &str) -> Head {
+    let w = ctx.locale();
+    let is_organisation = ctx.acting_organisation().is_some();
+    let may_offer =
+        is_organisation || ctx.principal().resident || ctx.signed.as_ref().is_none_or(|signed| signed.helped.is_some());
+    let may_want = is_organisation || super::post::find_committee_place(ctx).is_some();
+
+    let offer = may_offer.then(|| Link::new("/offers/new", w.t("offer-new")));
+    let mut posts = offer.into_iter().chain(may_want.then(|| Link::new("/offers/want", w.t("want-new"))));
+    let mut head =
+        Head { action: posts.next(), button: posts.next(), ..Head::new(w.t1("resource-board", "place", area)) };
+    head.facts = vec![w.t("resource-lead")];
+    head.add_more(may_offer.then(|| Link::new("/offers/own", w.t("offer-own"))), &w);
+    head
+}
+
 pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let (today, w, from) = (ctx.today, ctx.locale(), usize::from(asked.value("from").parse::<u16>().unwrap_or(0)));
-    let (ancestors, (all, projects)) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
+    let today = ctx.today;
+    let (ancestors, (resources, projects)) = read_at_requested_place(&ctx, &asked, move |tx, _, ancestors| {
         let area = find_area(ancestors)?.id;
         Ok((resource::list_in_area(tx, area, (today, today))?, resource::list_running_projects(tx, area)?))
     })
     .await?;
-    let select = |side: ResourceSide| all.iter().filter(move |it| it.is_live && it.one.side == side).skip(from);
-    let list = |side: ResourceSide| {
-        select(side).take(ROWS_PER_PAGE).map(|it| build_item(&it.one, &describe_party(it, &w), &ctx)).collect()
-    };
-    let projects =
-        projects.into_iter().map(|(id, name, text)| ListItemLinkView { href: format!("/projects/{id}"), name, text });
-    let (area, is_organisation) = (find_area(&ancestors)?, ctx.acting_organisation().is_some());
-    Page(BoardPage {
-        layout: PageLayout::for_place(&ctx, &ancestors),
-        area: area.name.clone(),
-        may_offer: is_organisation
-            || ctx.principal().resident
-            || ctx.signed.as_ref().is_none_or(|signed| signed.helped.is_some()),
-        may_want: is_organisation || super::post::find_committee_place(&ctx).is_some(),
-        lists: [
-            ("resource-wants", list(ResourceSide::Want)),
-            ("resource-offers", list(ResourceSide::Offer)),
-            ("resource-projects", projects.collect()),
-        ],
-        next: ResourceSide::ALL
-            .iter()
-            .any(|side| select(*side).count() > ROWS_PER_PAGE)
-            .then(|| format!("/offers?at={}&from={}", area.code, from + ROWS_PER_PAGE)),
-    })
-    .render_ok()
+
+    let w = ctx.locale();
+    let projects = projects.into_iter().map(|(id, title, party)| BoardRow {
+        side: "projects",
+        href: format!("/projects/{id}"),
+        kind: w.t("menu-entry-works"),
+        title,
+        party,
+        ..BoardRow::default()
+    });
+    let resources = resources.iter().filter(|listed| listed.is_live).map(|listed| build_resource_row(listed, &w));
+    let mut rows: Vec<BoardRow> = resources.chain(projects).collect();
+
+    let side = VIEWS.iter().map(|(side, _)| *side).find(|side| asked.has_value("side", side)).unwrap_or_default();
+    let is_in = |row: &BoardRow, side: &str| side.is_empty() || row.side == side;
+    let counts = VIEWS.map(|(side, _)| RowCount::of_length(rows.iter().filter(|row| is_in(row, side)).count()));
+    rows.retain(|row| is_in(row, side));
+    let total = RowCount::of_length(rows.len());
+    // Released links skip rows with `from`.
+    rows.drain(..rows.len().min(asked.value("from").parse().unwrap_or(0)));
+    let found = ListQuery::parse(&asked).without_export().select(rows, &|row| row.title.clone());
+
+    let area = find_area(&ancestors)?;
+    let here = build_list_address("/offers", &ancestors).with("side", side);
+    let words = ListWords { search_hint: "finder-by-title", empty: "resource-none" };
+    let mut list = List::new(&ctx, build_head(&ctx, &area.name), &here, words, found.with_counts(total, counts.into()));
+    list.set_views("side", VIEWS.map(|(side, key)| (side.to_owned(), w.t(key))).into());
+
+    list.add_column(Column::title("column-title"), |row| Cell::new(&row.title).linked(row.href.clone()));
+    list.add_column(Column::SUBTITLE, |row| row.kind.clone());
+    list.add_column(Column::fact("column-party"), |row| row.party.clone());
+    list.add_column(Column::fact("column-agreed"), |row| row.agreed.clone());
+    list.add_column(Column::fact("column-until"), |row| row.until);
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }
 
 /// Lists what a running project still lacks.

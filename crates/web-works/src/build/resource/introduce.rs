@@ -16,6 +16,7 @@ use store::build::resource::ListedResource;
 use store::{Tx, UnitOfWork};
 use web::parts::matrix_permissions::find_organiser;
 use web::parts::place::EntityWithPlace;
+use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 const CANDIDATES_SHOWN_MAX: usize = 20;
@@ -29,13 +30,10 @@ struct AgreementView {
 #[derive(Template)]
 #[template(path = "build/resource/resource.html")]
 struct ResourcePage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     one: Resource,
-    title: String,
-    party: String,
-    party_href: Option<String>,
-    state: String,
     proposal: Vec<String>,
     agreements: Vec<AgreementView>,
     /// The offers that the user can introduce. One that was declined is missing like one that is used up.
@@ -142,35 +140,27 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
             format_units(one.trade, it.one.count_units_left(today), &w),
         )
     };
+
+    let what = describe_resource(one.trade, one.units, one.description.as_deref(), &w);
+    let party = describe_party(listed, &w);
+    let party_href = match (one.project, one.base, one.matter) {
+        (Some(id), ..) => Some(format!("/projects/{id}")),
+        (_, Some(id), _) => Some(format!("/bases/{id}")),
+        (.., Some(id)) => tx.get(id)?.number.map(|number| format!("/m/{number}")),
+        _ => one.organisation.map(|id| format!("/organisations/{id}")),
+    };
+
+    let mut record = Record::new(w.t2("resource-title", "side", w.enum_label(one.side), "what", what), &w);
+    record.set_state(w.t(if is_open { "resource-running" } else { "resource-ended" }), TagKind::open_if(is_open));
+    record.related.extend(party_href.map(|href| Link::new(href, &party)));
+    record.add_fact("column-party", party);
+    record.add_fact("column-agreed", (one.agreed > 0).then(|| format_units(one.trade, one.agreed, &w)));
+    record.add_fact("column-until", is_open.then(|| w.format_day(&one.until, &today)));
+
     Ok(Page(ResourcePage {
+        record,
         layout: loaded.page_layout(ctx),
         form,
-        title: w.t2(
-            "resource-title",
-            "side",
-            w.enum_label(one.side),
-            "what",
-            describe_resource(one.trade, one.units, one.description.as_deref(), &w),
-        ),
-        party: describe_party(listed, &w),
-        party_href: match (one.project, one.base, one.matter) {
-            (Some(id), ..) => Some(format!("/projects/{id}")),
-            (_, Some(id), _) => Some(format!("/bases/{id}")),
-            (.., Some(id)) => tx.get(id)?.number.map(|number| format!("/m/{number}")),
-            _ => one.organisation.map(|id| format!("/organisations/{id}")),
-        },
-        state: w.join_list(&[
-            &if one.agreed > 0 {
-                w.t1("resource-agreed", "units", format_units(one.trade, one.agreed, &w))
-            } else {
-                String::new()
-            },
-            &if is_open {
-                w.t1("resource-until-day", "day", w.format_day(&one.until, &today))
-            } else {
-                w.t("resource-ended")
-            },
-        ]),
         proposal: if is_open { describe_proposal(one, &all, ctx) } else { Vec::new() },
         agreements: list_agreements(tx, ctx, &loaded, &all)?,
         candidates: candidates.map(|it| (it.one.id.to_string(), describe(it))).collect(),
