@@ -1,100 +1,74 @@
 //! The facility register of a place: each facility with its state and its maintainer.
 
 use app::Result;
-use app::list_limits::truncate_to_page;
-use askama::Template;
 use axum::response::Response;
 use civic::id::FacilityId;
 use civic::manage::facility::{FacilityKind, FacilityState};
+use civic::people::place::list_place_ids;
 use civic::people::standing::{Action, Visibility};
 use civic::token::StrEnum;
-use store::manage::facility;
-use web::parts::place::{build_place_header, read_at_requested_place};
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use store::manage::facility::{self, ListedFacility};
+use web::parts::place::{build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, TagKind, Views, move_to_place};
+use web::{FormState, PageLayout, RequestContext};
 
-/// Maximum number of facilities on one page.
-const FACILITIES_PER_PAGE: u32 = 30;
+const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "facility-list-none" };
+const VIEWS: [Option<FacilityState>; 5] = [
+    None,
+    Some(FacilityState::InService),
+    Some(FacilityState::Faulty),
+    Some(FacilityState::Closed),
+    Some(FacilityState::Removed),
+];
 
-struct FacilityRowView {
-    href: String,
-    name: String,
-    note: String,
-    wait: bool,
-}
-
-#[derive(Template)]
-#[template(path = "manage/facility/list.html")]
-struct FacilityListPage {
-    layout: PageLayout,
-    at: String,
-    kind: String,
-    kinds: Vec<(String, String)>,
-    state: String,
-    states: Vec<(String, String)>,
-    here: String,
-    lines: Vec<FacilityRowView>,
-    enter: Option<String>,
-    after: Option<String>,
-    first: Option<String>,
+pub(super) const fn choose_tag_kind(state: FacilityState) -> TagKind {
+    match state {
+        FacilityState::InService => TagKind::Ended,
+        FacilityState::Faulty => TagKind::Late,
+        FacilityState::Closed | FacilityState::Removed => TagKind::Idle,
+    }
 }
 
 /// Lists the facilities of a place and its descendants.
-pub(super) async fn list_facilities(ctx: RequestContext, fields: FormState) -> Result<Response> {
+pub(super) async fn list_facilities(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let kind = FacilityKind::parse(fields.value("kind"));
-    let state = FacilityState::parse(fields.value("state"));
-    let after = FacilityId::parse(fields.value("after"));
-    let file = ExportFormat::from_query(&fields);
-    let (ancestors, mut rows) = read_at_requested_place(&ctx, &fields, move |tx, own, _| {
-        Ok(facility::list_by_place(tx, own.id, kind, state, after, query_row_limit(file, FACILITIES_PER_PAGE))?)
+    let kind = FacilityKind::parse(asked.value("kind"));
+    let state = FacilityState::parse(asked.value("state"));
+    let after = FacilityId::parse(asked.value("after"));
+    let query = ListQuery::parse(&asked);
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+        let searched = |row: &ListedFacility| format!("{} {}", row.facility.number, row.facility.sheet.name);
+        query.load(tx, Views { all: &VIEWS, open: state }, after, &searched, |tx, state, after, rows_max| {
+            facility::list_by_place(tx, own.id, kind, state, after, rows_max)
+        })
     })
     .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = ["list-number", "list-name", "list-kind", "list-state", "list-place", "list-kept"];
-        let rows = rows.into_iter().map(|line| {
-            let one = line.facility;
-            let (kind, state) = (w.enum_label(one.sheet.kind), w.enum_label(one.state));
-            [one.number.to_string(), one.sheet.name, kind, state, line.place_name, one.sheet.manager]
-        });
-        return export_list(&w, file, "facilities", head, rows).await;
-    }
-    let brand = build_place_header(&ancestors);
-    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
-    let at = brand.href.trim_start_matches("/p/").to_owned();
-    let more = truncate_to_page(&mut rows, FACILITIES_PER_PAGE);
-    let kind = kind.map(StrEnum::as_str).unwrap_or_default().to_owned();
-    let state = state.map(StrEnum::as_str).unwrap_or_default().to_owned();
-    let here = format!("/facilities?at={at}&kind={kind}&state={state}");
-    let page = FacilityListPage {
-        here: here.clone(),
-        kinds: FacilityKind::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        states: FacilityState::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
-        after: rows.last().filter(|_| more).map(|last| format!("{here}&after={}", last.facility.id)),
-        first: after.map(|_| here.clone()),
-        lines: rows
-            .iter()
-            .map(|line| {
-                let one = &line.facility;
-                let state = w.enum_label(one.state);
-                let kept = w.t1("facility-kept-by", "who", &one.sheet.manager);
-                let number = one.number.to_string();
-                FacilityRowView {
-                    href: format!("/f/{number}"),
-                    name: one.sheet.name.clone(),
-                    note: w.join_list(&[&number, &state, &line.place_name, &kept]),
-                    wait: one.state == FacilityState::Faulty,
-                }
-            })
-            .collect(),
-        enter: ctx
-            .is_allowed(Action::KeepFacility, &path)
-            .then(|| format!("{}/facility", brand.href))
-            .filter(|href| ctx.is_link_target_active(href)),
-        kind,
-        state,
-        at,
-        layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),
-    };
-    Page(page).render_ok()
+    let layout = PageLayout::for_place(&ctx, &ancestors);
+    let enter = Link::new(format!("{}/facility", layout.home), w.t("facility-enter-old"));
+    let may_enter =
+        ctx.is_allowed(Action::KeepFacility, &list_place_ids(&ancestors)) && ctx.is_link_target_active(&enter.href);
+    let head =
+        Head { action: may_enter.then_some(enter), ..Head::new(w.t1("facility-list-of", "name", &layout.place)) };
+
+    let here = build_list_address("/facilities", &ancestors).with_token("kind", kind).with_token("state", state);
+    let mut list = List::new(&ctx, head, &here, WORDS, found);
+    list.set_token_views("state", &VIEWS);
+    list.set_cursor(|here, last| here.with("after", last.facility.id));
+    list.page.file_name = Some("facilities".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+    list.page.add_filter("kind", "column-kind", w.enum_select_options(FacilityKind::ALL));
+
+    list.add_column(Column::SUBTITLE.exported_as("list-number"), |row| row.facility.number.to_string());
+    list.add_column(Column::title("column-title").exported_as("list-name"), |row| {
+        Cell::new(&row.facility.sheet.name).linked(format!("/f/{}", row.facility.number))
+    });
+    list.add_column(Column::SUBTITLE.exported_as("list-kind"), |row| w.enum_label(row.facility.sheet.kind));
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        Cell::new(w.enum_label(row.facility.state)).tagged(choose_tag_kind(row.facility.state))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-keeper").exported_as("list-kept"), |row| row.facility.sheet.manager.clone());
+    list.respond(layout).await
 }

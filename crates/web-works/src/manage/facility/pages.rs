@@ -8,11 +8,13 @@ use axum::response::Response;
 use civic::id::RosterId;
 use civic::intake::need::Need;
 use civic::manage::convention::{ConventionStep, UpkeepAgreement};
+use civic::manage::facility::Facility;
 use civic::manage::facility::{FacilityState, FacilityStep};
 use civic::manage::inspection::{Inspection, InspectionFinding, InspectionState};
 use civic::manage::roster::{Roster, RosterState};
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::steps::Steps;
 use civic::time::Day;
@@ -23,7 +25,8 @@ use store::manage::{convention, inspection, roster};
 use web::parts::facility::FacilityData;
 use web::parts::matrix_permissions;
 use web::parts::place::format_letterhead;
-use web::parts::revision::{self, HistoryLink};
+use web::parts::revision::{self};
+use web::pattern::{Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, render_pdf, serve_photo, wants_pdf};
 
 /// Maximum number of inspection notes on the page.
@@ -60,34 +63,20 @@ struct LinkView {
 #[derive(Template)]
 #[template(path = "manage/facility/facility.html")]
 struct FacilityPage {
+    record: Record,
     /// The responsibility matrix, as HTML.
     matrix: String,
-    history: HistoryLink,
     layout: PageLayout,
     note: Option<String>,
-    number: String,
-    name: String,
-    state: String,
-    kind: String,
-    spot: String,
     stopped: Option<(String, String)>,
-    manager: String,
-    contact: String,
-    report: Option<String>,
-    plate: String,
     facts: Vec<(String, String)>,
     photos: Vec<(String, String)>,
     map: String,
     faults: Vec<FaultView>,
-    seen: Option<String>,
     conventions: Vec<LinkView>,
     rosters: Vec<LinkView>,
     back: Vec<LinkView>,
-    edit: Option<String>,
-    convention: Option<String>,
-    roster: Option<String>,
     bookables: Vec<web::ListItemLinkView>,
-    bookable: Option<String>,
 }
 
 /// Builds the public view of a defect: that it was reported, and the answer.
@@ -116,7 +105,6 @@ fn build_facility_detail_rows(loaded: &FacilityData, w: &Locale, today: Day) -> 
     let mut facts = vec![
         (w.t("facility-owner"), sheet.owner.clone()),
         (w.t("facility-user"), sheet.user.clone()),
-        (w.t("facility-manager"), sheet.manager.clone()),
         (w.t("facility-mode"), w.enum_label(sheet.mode)),
         (w.t("facility-standard"), sheet.standard.clone()),
     ];
@@ -175,6 +163,38 @@ fn build_origin_links(around: &FacilityPageData, w: &Locale, today: Day) -> Vec<
     links
 }
 
+fn build_record(ctx: &RequestContext, facility: &Facility, href: &str, may_keep: bool) -> Record {
+    let w = ctx.locale();
+    let sheet = &facility.sheet;
+    let mut record = Record::new(&sheet.name, &w);
+    record.set_state(w.enum_label(facility.state), super::list::choose_tag_kind(facility.state));
+    record.head.facts = vec![facility.number.to_string(), w.enum_label(sheet.kind), sheet.spot.clone()];
+    record.add_fact("column-keeper", sheet.manager.clone());
+    record.add_fact("facility-who", sheet.contact.clone());
+
+    let may_edit = may_keep && facility.allows(FacilityStep::Edit);
+    let is_organisation = ctx.acting_organisation().is_some();
+    record.offer_step(facility.allows(FacilityStep::Report), format!("{href}/report"), "inspection-report");
+    record.offer_page(
+        may_edit,
+        format!("{href}/edit"),
+        if is_organisation { "office-upkeep" } else { "facility-edit" },
+    );
+    record.offer_page(may_edit && !is_organisation, format!("{href}/point"), "map-set");
+    for (page, key) in [("convention", "convention-write"), ("bookable", "bookable-offer"), ("roster", "roster-open")] {
+        let href = format!("{href}/{page}");
+        record.offer_page(
+            may_keep && facility.allows(FacilityStep::Arrange) && ctx.is_link_target_active(&href),
+            href,
+            key,
+        );
+    }
+    record.offer_page(true, format!("{href}/plate"), "plate-print");
+
+    record.add_related(format!("{href}/upkeep"), "upkeep-title");
+    record
+}
+
 pub(super) async fn show_facility(
     ctx: RequestContext,
     Path(number): Path<String>,
@@ -226,7 +246,6 @@ pub(super) async fn show_facility(
     )
     .await?;
     let href = loaded.href();
-    let arranges = keeps && one.allows(FacilityStep::Arrange);
     let public = around.conventions.iter().filter(|one| keeps || one.is_public());
     let convention_link = |one: &UpkeepAgreement| {
         let edit = if one.allows(ConventionStep::Edit) { "/edit" } else { "" };
@@ -251,21 +270,21 @@ pub(super) async fn show_facility(
     let well = around.notes.iter().find(|note| note.finding == InspectionFinding::Well);
     let map =
         web::map::figure::render_small_map(&ctx, one.sheet.at.filter(|_| one.state != FacilityState::Removed)).await?;
+
+    let mut record = build_record(&ctx, one, &href, keeps);
+    record.add_fact("fact-inspected", well.map(|note| w.format_day(&note.noted_on, &today)));
+    record.corrections =
+        revision::build_history_link(&ctx, RevisablePageKind::Facility, &one.number, &path, around.revised);
+    record
+        .load_next_step_and_history(&ctx, RecordSubject { noun: EntityKind::Facility, id, matter: one.matter })
+        .await?;
+
     let page = FacilityPage {
+        record,
         map,
         matrix,
-        history: revision::build_history_link(&ctx, RevisablePageKind::Facility, &one.number, &path, around.revised),
         note: fields.has_value("entered", "1").then(|| w.t("facility-entered-note")),
-        number: one.number.to_string(),
-        name: one.sheet.name.clone(),
-        state: w.enum_label(one.state),
-        kind: w.enum_label(one.sheet.kind),
-        spot: one.sheet.spot.clone(),
         stopped: one.state_reason.clone().map(|reason| (w.enum_label(one.state), reason)),
-        manager: one.sheet.manager.clone(),
-        contact: one.sheet.contact.clone(),
-        report: one.allows(FacilityStep::Report).then(|| format!("{href}/report")),
-        plate: format!("{href}/plate"),
         facts: build_facility_detail_rows(loaded, &w, today),
         photos: (1..=one.photos.len())
             .map(|n| (format!("{href}/photo/{n}"), w.t2("facility-photo", "name", &one.sheet.name, "n", n)))
@@ -276,19 +295,14 @@ pub(super) async fn show_facility(
             .filter(|note| note.finding == InspectionFinding::Defect)
             .map(|note| build_fault_view(note, &w, today, handles))
             .collect(),
-        seen: well.map(|note| w.t1("inspection-seen", "day", w.format_day(&note.noted_on, &today))),
         conventions: public.map(convention_link).collect(),
         rosters: around.rosters.iter().map(roster_link).collect(),
         back: build_origin_links(&around, &w, today),
-        edit: (keeps && one.allows(FacilityStep::Edit)).then(|| format!("{href}/edit")),
-        convention: arranges.then(|| format!("{href}/convention")).filter(|href| ctx.is_link_target_active(href)),
-        roster: arranges.then(|| format!("{href}/roster")).filter(|href| ctx.is_link_target_active(href)),
         bookables: around
             .bookables
             .iter()
             .map(|own| crate::manage::booking::build_bookable_item(own, one, &w))
             .collect(),
-        bookable: arranges.then(|| format!("{href}/bookable")).filter(|href| ctx.is_link_target_active(href)),
         layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()
