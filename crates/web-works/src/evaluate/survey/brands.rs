@@ -1,6 +1,6 @@
 //! 一镇一品牌、一村一特色 on the pages of places. They stand in code order or take turns, so that no page ranks them (limit AF7).
 
-use crate::share::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryView, list_view_chips};
+use crate::share::gallery_page::{CARDS_PER_PAGE, GalleryPage, GalleryView, list_view_chips};
 use app::list_limits::to_length;
 use app::{Error, Locale, Result};
 use askama::Template;
@@ -16,7 +16,7 @@ use surveys::survey::SurveyTemplate;
 use web::parts::photo_pair::PhotoPair;
 use web::parts::place::read_at_requested_place;
 use web::parts::result::load_brand_cards;
-use web::pattern::{Gallery, GallerySize, Head, Pager};
+use web::pattern::{Address, Finder, Gallery, GallerySize, Head, Pager};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext};
 
 /// How many brands and how many features a place's page shows.
@@ -98,15 +98,13 @@ pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result
     })
     .await?;
     let own = ancestors.first().ok_or(Error::NotFound)?;
-    let here = GalleryAddress::new("/brands").with("at", &own.code.to_string());
+    let here = Address::new("/brands").with("at", own.code);
 
     Page(GalleryPage {
         layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),
         head: Head { is_display: true, facts: vec![w.t("brands-order")], ..Head::new(w.t("brands-title")) },
         feature: None,
-        search: None,
-        chips: list_view_chips(own, None, Some(GalleryView::Brands), &w),
-        filters: Vec::new(),
+        finder: Finder::new(list_view_chips(own, None, Some(GalleryView::Brands), &w), &w),
         gallery: Gallery::new(cards, GallerySize::Small, &w),
         empty_text: w.t("brands-none"),
         pager: Pager::new(

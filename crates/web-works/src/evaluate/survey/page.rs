@@ -12,21 +12,21 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
+use civic::record::EntityKind;
 use civic::steps::Steps;
 use civic::time::Day;
 use surveys::survey::{Survey, SurveyState, SurveyStep, SurveyTemplate};
+use web::pattern::{Record, RecordSubject, TagKind};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
 #[derive(Template)]
 #[template(path = "evaluate/survey/survey.html")]
 pub(super) struct SurveyPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     data: SurveyData,
-    place: String,
     status: Vec<String>,
-    /// The first is the main one.
-    buttons: Vec<(String, String)>,
     /// Before the count.
     questions: Vec<QuestionView>,
     /// The HTML of the shares, or of the verdicts.
@@ -210,7 +210,24 @@ pub(super) async fn build_survey_page(
     if one.template == SurveyTemplate::Field && data.is_hosted_by(ctx) {
         files.push((format!("/surveys/new?template=field&copy={}", one.id), w.t("survey-repeat")));
     }
+
+    let mut record = Record::new(data.title(), &w);
+    record.set_state(w.enum_label(one.state), TagKind::open_if(is_open));
+    record.head.facts = vec![w.enum_label(one.template), format_full_place_name(&data.ancestors)];
+    for (is_offered, href, key) in offered {
+        record.offer_step(is_offered, href, key);
+    }
+    if let Some(number) = data.matter_number() {
+        record.add_related(format!("/m/{number}"), "resolution-chain");
+    }
+    record.load_next_step(ctx, RecordSubject { noun: EntityKind::Survey, id: one.id.uuid(), matter: None }).await?;
+
+    let mut facts = list_facts(data, &w);
+    facts.extend(appointed.into_iter().map(|(_, text)| (w.t("survey-collector"), text)));
+    record.promote_facts(&mut facts, &["survey-host", "survey-days", "survey-who"]);
+
     Ok(Page(SurveyPage {
+        record,
         is_withheld,
         can_recount: files.iter().any(|(href, _)| href.ends_with("=result")),
         can_check_entries: staff_entries::can_check_entries(ctx, data),
@@ -218,24 +235,15 @@ pub(super) async fn build_survey_page(
         can_release_roll: super::visit::can_release_roll(ctx, data),
         layout: data.layout(ctx),
         data: data.clone(),
-        place: format_full_place_name(&data.ancestors),
         status,
         files,
-        buttons: offered
-            .into_iter()
-            .filter(|(is_offered, ..)| *is_offered)
-            .map(|(_, href, key)| (href, w.t(key)))
-            .collect(),
         questions: if one.public_outcome().is_none() { QuestionView::list_as_printed(one, &w) } else { Vec::new() },
         result: if has_questions {
             results::render_results(ctx, data).await?
         } else {
             verdicts::render_verdicts(ctx, data, &form).await?
         },
-        facts: list_facts(data, &w)
-            .into_iter()
-            .chain(appointed.into_iter().map(|(_, text)| (w.t("survey-collector"), text)))
-            .collect(),
+        facts,
         form,
     }))
 }
