@@ -1,6 +1,6 @@
 //! The gallery of published cases, and its export.
 
-use super::gallery_page::{CARDS_PER_PAGE, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
+use super::gallery_page::{CARDS_PER_PAGE, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
 use app::list_limits::{to_length, truncate_to_page};
 use app::{Error, Locale, Result};
 use axum::response::Response;
@@ -16,7 +16,7 @@ use store::people::place;
 use store::share::case::{self, ListedCaseStudy};
 use web::parts::photo_pair::load_photo_pairs;
 use web::parts::result::{build_card, build_face, shorten_line};
-use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link, Pager};
+use web::pattern::{Address, Card, Fold, Gallery, GallerySize, Head, Link, Pager};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
 
 const EXPORT_HEADINGS: [&str; 6] =
@@ -101,13 +101,13 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
     }
 
     let own = ancestors.first().ok_or(Error::NotFound)?;
-    let here = query.add_to(&GalleryAddress::new("/cases").with("at", &own.code.to_string()));
+    let here = query.add_to(&Address::new("/cases").with("at", own.code));
     let exports = [("xlsx", "list-xlsx"), ("csv", "list-csv")]
         .map(|(kind, key)| Link::new(here.with("as", kind).href(), w.t(key)));
-    let link_to = |place: &Place| Link::new(here.with("at", &place.code.to_string()).href(), &place.name);
+    let link_to = |place: &Place| Link::new(here.with("at", place.code).href(), &place.name);
 
     let has_more = truncate_to_page(&mut rows, CARDS_PER_PAGE);
-    let next = rows.last().filter(|_| has_more).map(|last| here.with("before", &last.case.id.to_string()).href());
+    let next = rows.last().filter(|_| has_more).map(|last| here.with("before", last.case.id).href());
 
     Page(GalleryPage {
         layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),
@@ -120,12 +120,10 @@ pub(super) async fn list_case_studies(ctx: RequestContext, asked: FormState) -> 
             ..Head::new(w.t("cases-title"))
         },
         feature: None,
-        chips: list_view_chips(own, None, Some(GalleryView::Cases), &w),
-        filters: vec![query.build_category_fold(&here, &w)],
+        finder: GalleryQuery::build_finder(&here, list_view_chips(own, None, Some(GalleryView::Cases), &w), &w),
         gallery: Gallery::new(cards, GallerySize::Large, &w),
         empty_text: w.t("cases-none"),
         pager: Pager::by_key(before.map(|_| here.href()), next, w.t1("cases-total", "n", total), &w),
-        search: Some(here),
     })
     .render_ok()
 }

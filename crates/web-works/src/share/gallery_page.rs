@@ -5,47 +5,11 @@ use askama::Template;
 use civic::lifecycle::matter::Category;
 use civic::people::place::Place;
 use civic::token::StrEnum;
-use web::pattern::{Diptych, Figure, Fold, Gallery, Head, Link, Pager};
+use web::pattern::{Address, Chip, Diptych, Figure, Finder, Gallery, Head, Link, Pager, parse_search_words};
 use web::{FormState, PageLayout};
 
 /// One statement of each kind loads this many results and photos.
 pub const CARDS_PER_PAGE: u32 = 12;
-const SEARCH_TEXT_CHARS_MAX: usize = 40;
-
-/// A gallery's address with its query fields, from which the chips derive theirs.
-#[derive(Clone, Debug)]
-pub struct GalleryAddress {
-    path: String,
-    fields: Vec<(&'static str, String)>,
-}
-
-impl GalleryAddress {
-    pub fn new(path: impl Into<String>) -> Self {
-        Self { path: path.into(), fields: Vec::new() }
-    }
-
-    /// An empty value removes the field.
-    #[must_use]
-    pub fn with(&self, name: &'static str, value: &str) -> Self {
-        let others = self.fields.iter().filter(|(other, _)| *other != name).cloned();
-        let own = (!value.is_empty()).then(|| (name, value.to_owned()));
-        Self { path: self.path.clone(), fields: others.chain(own).collect() }
-    }
-
-    #[must_use]
-    pub fn with_path(&self, path: String) -> Self {
-        Self { path, fields: self.fields.clone() }
-    }
-
-    fn words(&self) -> &str {
-        self.fields.iter().find(|(name, _)| *name == "q").map_or("", |(_, words)| words)
-    }
-
-    pub fn href(&self) -> String {
-        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.fields).finish();
-        if query.is_empty() { self.path.clone() } else { format!("{}?{query}", self.path) }
-    }
-}
 
 /// The query fields that results and cases share.
 #[derive(Clone, Debug)]
@@ -56,27 +20,17 @@ pub struct GalleryQuery {
 
 impl GalleryQuery {
     pub fn parse(asked: &FormState) -> Self {
-        Self {
-            words: asked.value("q").trim().chars().filter(|c| !c.is_control()).take(SEARCH_TEXT_CHARS_MAX).collect(),
-            category: Category::parse(asked.value("category")),
-        }
+        Self { words: parse_search_words(asked), category: Category::parse(asked.value("category")) }
     }
 
-    pub fn add_to(&self, address: &GalleryAddress) -> GalleryAddress {
-        address.with("q", &self.words).with("category", self.category.map(StrEnum::as_str).unwrap_or_default())
+    pub fn add_to(&self, address: &Address) -> Address {
+        address.with("q", &self.words).with_token("category", self.category)
     }
 
-    /// The fold is named after the chosen category.
-    pub fn build_category_fold(&self, here: &GalleryAddress, w: &Locale) -> Fold {
-        let any = self.category.map(|_| Link::new(here.with("category", "").href(), w.t("cases-any")));
-        let each = Category::ALL
-            .iter()
-            .map(|category| Link::new(here.with("category", category.as_str()).href(), w.enum_label(*category)));
-
-        Fold {
-            label: self.category.map_or_else(|| w.t("cases-category"), |category| w.enum_label(category)),
-            links: any.into_iter().chain(each).collect(),
-        }
+    pub fn build_finder(here: &Address, views: Vec<Chip>, w: &Locale) -> Finder {
+        let mut finder = Finder::new(views, w).with_search(here, w.t("results-search-hint"));
+        finder.add_filter(here, "category", w.t("column-kind"), w.enum_select_options(Category::ALL));
+        finder
     }
 }
 
@@ -88,19 +42,14 @@ pub enum GalleryView {
     Brands,
 }
 
-pub struct Chip {
-    pub link: Link,
-    pub is_set: bool,
-}
-
 /// The chips that lead from one gallery of a place to the others. `results` keeps the filters of the gallery of results.
 pub fn list_view_chips(
     place: &Place,
-    results: Option<&GalleryAddress>,
+    results: Option<&Address>,
     current: Option<GalleryView>,
     w: &Locale,
 ) -> Vec<Chip> {
-    let results = results.cloned().unwrap_or_else(|| GalleryAddress::new(format!("/p/{}/results", place.code)));
+    let results = results.cloned().unwrap_or_else(|| Address::new(format!("/p/{}/results", place.code)));
     let views = [
         (GalleryView::Results, results.with("outcome", "").href(), "cases-any"),
         (GalleryView::Failures, results.with("outcome", "failed").href(), "results-failures"),
@@ -110,7 +59,7 @@ pub fn list_view_chips(
 
     views
         .into_iter()
-        .map(|(view, href, key)| Chip { link: Link::new(href, w.t(key)), is_set: current == Some(view) })
+        .map(|(view, href, key)| Chip::Link { link: Link::new(href, w.t(key)), is_current: current == Some(view) })
         .collect()
 }
 
@@ -129,10 +78,7 @@ pub struct GalleryPage {
     pub layout: PageLayout,
     pub head: Head,
     pub feature: Option<Feature>,
-    /// The address that a search narrows.
-    pub search: Option<GalleryAddress>,
-    pub chips: Vec<Chip>,
-    pub filters: Vec<Fold>,
+    pub finder: Finder,
     pub gallery: Gallery,
     pub empty_text: String,
     pub pager: Pager,

@@ -1,8 +1,6 @@
 //! 身边的变化: the gallery of a place's finished matters. Failures stand in it too (limit AF12).
 
-use super::gallery_page::{
-    CARDS_PER_PAGE, Feature, GalleryAddress, GalleryPage, GalleryQuery, GalleryView, list_view_chips,
-};
+use super::gallery_page::{CARDS_PER_PAGE, Feature, GalleryPage, GalleryQuery, GalleryView, list_view_chips};
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, Result};
 use axum::extract::Path;
@@ -20,7 +18,7 @@ use store::lifecycle::result::{self, ResultFilter, ResultKey};
 use store::people::place;
 use web::parts::photo_pair::load_photo_pairs;
 use web::parts::result::{build_diptych, list_key_figures, load_cards, name_place, shorten_line};
-use web::pattern::{Card, Fold, Gallery, GallerySize, Head, Link, Pager};
+use web::pattern::{Address, Card, Chip, Fold, Gallery, GallerySize, Head, Link, Pager};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 const CHILD_PLACES_MAX: u32 = 200;
@@ -145,7 +143,7 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
 
     let path_of = |place: &Place| format!("/p/{}/results", place.code);
     let [from, until] = period.map_or_else(Default::default, |(from, until)| [from.to_string(), until.to_string()]);
-    let here = GalleryAddress::new(path_of(own)).with("from", &from).with("until", &until);
+    let here = Address::new(path_of(own)).with("from", &from).with("until", &until);
     let here = query.add_to(&here).with("outcome", outcome.map(StrEnum::as_str).unwrap_or_default());
     let link_to = |place: &Place| Link::new(here.with_path(path_of(place)).href(), &place.name);
 
@@ -165,6 +163,9 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
     let next = loaded.next_key.map(|key| here.with("after", &key).href());
     let is_filtered = period.is_some() || !is_first_view;
 
+    let mut finder = GalleryQuery::build_finder(&here, list_view_chips(own, Some(&here), view, &w), &w);
+    finder.chips.push(Chip::Choices(places));
+
     Page(GalleryPage {
         layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_office_style(),
         head: Head {
@@ -175,12 +176,10 @@ async fn show_results(ctx: RequestContext, Path(code): Path<String>, asked: Form
             ..Head::new(w.t("results-title"))
         },
         feature: loaded.feature,
-        chips: list_view_chips(own, Some(&here), view, &w),
-        filters: vec![query.build_category_fold(&here, &w), places],
+        finder,
         gallery: Gallery::new(loaded.cards, GallerySize::Large, &w),
         empty_text: w.t(if is_filtered { "cases-none" } else { "results-none" }),
         pager: Pager::by_key((!is_first_page).then(|| here.href()), next, w.t1("results-total", "n", total), &w),
-        search: Some(here),
     })
     .render_ok()
 }

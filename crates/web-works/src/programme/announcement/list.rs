@@ -1,22 +1,18 @@
 //! The list of announcements for a place, and the few shown on its home page.
 
-use app::list_limits::truncate_to_page;
-use app::{Locale, Result, cells};
-use askama::Template;
+use app::{Locale, Result};
 use axum::response::Response;
 use civic::id::{AnnouncementId, PlaceId};
+use civic::people::place::list_place_ids;
 use civic::people::standing::{Action, Visibility};
 use civic::programme::announcement::Announcement;
 use civic::time::Day;
 use store::Tx;
-use store::people::place;
 use store::programme::announcement::{self, CurrentOrPastFilter, ListedAnnouncement};
-use web::parts::place::parse_place_code_param;
-use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, query_row_limit};
+use web::parts::place::{build_list_address, parse_place_code_param, read_at_requested_or_own_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, PeriodView, TagKind, Views};
+use web::{FormState, PageLayout, RequestContext};
 
-const ANNOUNCEMENTS_PER_PAGE: u32 = 20;
-/// Maximum number of current announcements listed for a place.
-const CURRENT_ANNOUNCEMENTS_MAX: u32 = 100;
 /// Number of announcements on a place's home page.
 const HOME_ANNOUNCEMENTS_MAX: u32 = 3;
 
@@ -72,97 +68,68 @@ impl AnnouncementItemView {
     }
 }
 
-#[derive(Template)]
-#[template(path = "programme/announcement/list.html")]
-struct AnnouncementListPage {
-    layout: PageLayout,
-    here: String,
-    now: Vec<AnnouncementItemView>,
-    past: Vec<AnnouncementItemView>,
-    going_on: bool,
-    first: Option<String>,
-    next: Option<String>,
-    new: Option<String>,
-}
-
-/// Parses the pagination cursor of the past announcements.
-fn parse_cursor(text: &str) -> Option<(Day, AnnouncementId)> {
-    let (day, id) = text.split_once('.')?;
-    Some((Day::parse(day)?, AnnouncementId::parse(id)?))
+/// Parses the cursor. That of a current announcement begins with `now.`.
+fn parse_cursor(text: &str) -> Option<(bool, (Day, AnnouncementId))> {
+    let current = text.strip_prefix("now.");
+    let (day, id) = current.unwrap_or(text).split_once('.')?;
+    Some((current.is_some(), (Day::parse(day)?, AnnouncementId::parse(id)?)))
 }
 
 pub(super) async fn list_announcements(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let code = parse_place_code_param(&asked)?;
-    let own = find_own_place(&ctx);
+    let view = PeriodView::parse(&asked);
     let after = parse_cursor(asked.value("after"));
-    let (today, file) = (ctx.today, ExportFormat::from_query(&asked));
-    let (ancestors, now, mut past) = ctx
-        .read_transaction(move |tx| {
-            let id = match (code, own) {
-                (Some(code), _) => place::get_by_code(tx, code, today)?.id,
-                (None, Some(own)) => own,
-                (None, None) => place::get_root(tx)?.id,
-            };
-            let ancestors = place::ancestors(tx, id)?;
-            let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-            let now = match after {
-                None => announcement::list_by_place_and_ancestors(
-                    tx,
-                    &path,
-                    CurrentOrPastFilter::Now,
-                    today,
-                    None,
-                    query_row_limit(file, CURRENT_ANNOUNCEMENTS_MAX),
-                )?,
-                Some(_) => Vec::new(),
-            };
-            let past = announcement::list_by_place_and_ancestors(
+    let query = ListQuery::parse(&asked);
+    let today = ctx.today;
+    let (ancestors, found) =
+        read_at_requested_or_own_place(&ctx, parse_place_code_param(&asked)?, move |tx, ancestors| {
+            let path = list_place_ids(ancestors);
+            let searched = |row: &ListedAnnouncement| row.announcement.title.clone();
+            query.load(
                 tx,
-                &path,
-                CurrentOrPastFilter::Past,
-                today,
+                Views { all: &PeriodView::ALL, open: view },
                 after,
-                query_row_limit(file, ANNOUNCEMENTS_PER_PAGE),
-            )?;
-            Ok((ancestors, now, past))
+                &searched,
+                |tx, view, after, rows_max| {
+                    view.list_rows(after, rows_max, |is_running, after, rows_max| {
+                        let filter = if is_running { CurrentOrPastFilter::Now } else { CurrentOrPastFilter::Past };
+                        announcement::list_by_place_and_ancestors(tx, &path, filter, today, after, rows_max)
+                    })
+                },
+            )
         })
         .await?;
-    let w = ctx.locale();
-    if let Some(file) = file {
-        let head = ["list-title", "list-place", "list-from", "list-until", "list-questions"];
-        let rows = now.into_iter().chain(past).map(|line| {
-            let one = line.announcement;
-            cells![one.title, line.place_name, one.published, one.ended.unwrap_or(one.until), line.waiting]
-        });
-        return export_list(&w, file, "announcements", head, rows).await;
-    }
-    let code = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let more = truncate_to_page(&mut past, ANNOUNCEMENTS_PER_PAGE);
-    let anywhere: Vec<PlaceId> = ctx.principal().standings.iter().map(|s| s.place).collect();
-    let here = format!("/announcements?at={code}");
-    let page = AnnouncementListPage {
-        now: now.iter().map(|line| AnnouncementItemView::new(line, &w, today)).collect(),
-        past: past.iter().map(|line| AnnouncementItemView::new(line, &w, today)).collect(),
-        going_on: after.is_some(),
-        first: after.map(|_| here.clone()),
-        next: past.last().filter(|_| more).map(|last| {
-            let one = &last.announcement;
-            format!("{here}&after={}.{}", one.published, one.id)
-        }),
-        here,
-        new: ctx
-            .is_allowed(Action::Announce, &anywhere)
-            .then(|| "/announcements/new".to_owned())
-            .filter(|href| ctx.is_link_target_active(href)),
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
-}
 
-/// Returns the user's home or work place, if any.
-fn find_own_place(ctx: &RequestContext) -> Option<PlaceId> {
-    let signed = ctx.signed.as_deref()?;
-    let home = signed.resident.as_ref().and_then(|r| r.home.first().copied());
-    home.or_else(|| signed.standings.first().map(|s| s.place))
+    let w = ctx.locale();
+    let own_places: Vec<PlaceId> = ctx.principal().standings.iter().map(|post| post.place).collect();
+    let new = Link::new("/announcements/new", w.t("announcement-new"));
+    let may_announce = ctx.is_allowed(Action::Announce, &own_places) && ctx.is_link_target_active(&new.href);
+    let head = Head { action: may_announce.then_some(new), ..Head::new(w.t("announcements-title")) };
+
+    let words = ListWords { search_hint: "finder-by-title", empty: "announcements-none" };
+    let mut list = List::new(&ctx, head, &view.add_to(&build_list_address("/announcements", &ancestors)), words, found);
+    list.set_views(PeriodView::FIELD, PeriodView::list_labels("announcements-now", "announcements-past", &w));
+    list.set_cursor(|here, ListedAnnouncement { announcement: last, .. }| {
+        let mark = if last.ended.is_none() && last.until >= today { "now." } else { "" };
+        here.with("after", format!("{mark}{}.{}", last.published, last.id))
+    });
+    list.page.file_name = Some("announcements".to_owned());
+
+    list.add_column(
+        Column::title("column-title").exported_as("list-title"),
+        |ListedAnnouncement { announcement, .. }| {
+            let title = Cell::new(&announcement.title).linked(format!("/announcements/{}", announcement.id));
+            title.with_note(format_event_day(announcement, &w, today).unwrap_or_default())
+        },
+    );
+    list.add_column(Column::fact("column-party").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-published").exported_as("list-from"), |row| row.announcement.published);
+    list.add_column(Column::detail("column-until").exported_as("list-until"), |row| {
+        row.announcement.ended.unwrap_or(row.announcement.until)
+    });
+    list.add_column(Column::state("column-questions").exported_as("list-questions"), |row| {
+        let item = AnnouncementItemView::new(row, &w, today);
+        Cell::new(row.waiting).shown_as(item.waits).tagged(if item.over { TagKind::Late } else { TagKind::Open })
+    });
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }

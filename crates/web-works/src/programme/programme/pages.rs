@@ -1,8 +1,6 @@
 //! The list of programmes, and the loading of one.
 
-use app::list_limits::truncate_to_page;
-use app::{Error, Locale, Result, cells};
-use askama::Template;
+use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::id::{PlaceId, ProgrammeId};
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -12,23 +10,8 @@ use store::Tx;
 use store::programme::programme;
 use web::parts::matrix_permissions::authorise_by_responsibility_role;
 use web::parts::place::EntityWithPlace;
-use web::{
-    ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit,
-    redirect_see_other,
-};
-
-const PROGRAMMES_PER_PAGE: u32 = 20;
-/// Maximum number of open programmes listed. A county has only a few.
-const OPEN_PROGRAMMES_MAX: u32 = 100;
-
-fn build_item_view(line: &programme::ListedProgramme, w: &Locale, today: Day) -> ListItemLinkView {
-    let one = &line.programme;
-    ListItemLinkView {
-        href: format!("/programmes/{}", one.id),
-        name: one.name.clone(),
-        text: w.join_list(&[&line.place_name, &format_period(one, w, today)]),
-    }
-}
+use web::pattern::{Address, Cell, Column, Head, Link, List, ListQuery, ListWords, PeriodView, TagKind, Views};
+use web::{FormState, PageLayout, RequestContext, redirect_see_other};
 
 pub(super) fn format_period(one: &Programme, w: &Locale, today: Day) -> String {
     w.t2(
@@ -40,66 +23,73 @@ pub(super) fn format_period(one: &Programme, w: &Locale, today: Day) -> String {
     )
 }
 
-#[derive(Template)]
-#[template(path = "programme/programme/list.html")]
-struct ProgrammeListPage {
-    layout: PageLayout,
-    open: Vec<ListItemLinkView>,
-    closed: Vec<ListItemLinkView>,
-    first: Option<String>,
-    next: Option<String>,
-    new: Option<String>,
+/// Parses the cursor. That of an open programme begins with `open.`.
+fn parse_cursor(text: &str) -> Option<(bool, (Day, ProgrammeId))> {
+    let open = text.strip_prefix("open.");
+    let (day, id) = open.unwrap_or(text).split_once('.')?;
+    Some((open.is_some(), (Day::parse(day)?, ProgrammeId::parse(id)?)))
 }
 
 pub(super) async fn list_programmes(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
-    let after =
-        asked.value("after").split_once('.').and_then(|(day, id)| Some((Day::parse(day)?, ProgrammeId::parse(id)?)));
-    let (going_on, file) = (after.is_some(), ExportFormat::from_query(&asked));
-    let (open, mut closed) = ctx
+    let view = PeriodView::parse(&asked);
+    let after = parse_cursor(asked.value("after"));
+    let query = ListQuery::parse(&asked);
+    let found = ctx
         .read_transaction(move |tx| {
-            let open = match after {
-                None => programme::list(tx, ProgrammeState::Open, None, query_row_limit(file, OPEN_PROGRAMMES_MAX))?,
-                Some(_) => Vec::new(),
-            };
-            let closed =
-                programme::list(tx, ProgrammeState::Closed, after, query_row_limit(file, PROGRAMMES_PER_PAGE))?;
-            Ok((open, closed))
+            let searched = |row: &programme::ListedProgramme| row.programme.name.clone();
+            query.load(
+                tx,
+                Views { all: &PeriodView::ALL, open: view },
+                after,
+                &searched,
+                |tx, view, after, rows_max| {
+                    view.list_rows(after, rows_max, |is_open, after, rows_max| {
+                        programme::list(
+                            tx,
+                            if is_open { ProgrammeState::Open } else { ProgrammeState::Closed },
+                            after,
+                            rows_max,
+                        )
+                    })
+                },
+            )
         })
         .await?;
-    let (w, today) = (ctx.locale(), ctx.today);
-    if let Some(file) = file {
-        let head = ["list-name", "list-place", "list-from", "list-until", "list-state"];
-        let rows = open.into_iter().chain(closed).map(|line| {
-            let one = line.programme;
-            cells![one.name, line.place_name, one.from, one.until, w.enum_label(one.state)]
-        });
-        return export_list(&w, file, "programmes", head, rows).await;
-    }
 
     // Only the menu skips a list of one. The released address keeps its answer.
-    let is_from_menu = asked.has_value("skip", "1");
-    if let ([only], [], true) | ([], [only], true) = (open.as_slice(), closed.as_slice(), is_from_menu) {
+    if let ([only], true) = (found.rows.as_slice(), asked.has_value("skip", "1") && !found.is_export()) {
         return Ok(redirect_see_other(&format!("/programmes/{}", only.programme.id)));
     }
 
-    let more = truncate_to_page(&mut closed, PROGRAMMES_PER_PAGE);
-    let anywhere: Vec<PlaceId> = ctx.principal().standings.iter().map(|s| s.place).collect();
-    let page = ProgrammeListPage {
-        first: going_on.then(|| "/programmes".to_owned()),
-        next: closed
-            .last()
-            .filter(|_| more)
-            .map(|last| format!("/programmes?after={}.{}", last.programme.from, last.programme.id)),
-        open: open.iter().map(|line| build_item_view(line, &w, today)).collect(),
-        closed: closed.iter().map(|line| build_item_view(line, &w, today)).collect(),
-        new: ctx
-            .is_allowed(Action::KeepProgramme, &anywhere)
-            .then(|| "/programmes/new".to_owned())
-            .filter(|href| ctx.is_link_target_active(href)),
-        layout: PageLayout::new(&ctx),
-    };
-    Page(page).render_ok()
+    let w = ctx.locale();
+    let own_places: Vec<PlaceId> = ctx.principal().standings.iter().map(|post| post.place).collect();
+    let new = Link::new("/programmes/new", w.t("programme-new"));
+    let may_keep = ctx.is_allowed(Action::KeepProgramme, &own_places) && ctx.is_link_target_active(&new.href);
+    let head = Head { action: may_keep.then_some(new), ..Head::new(w.t("programmes-title")) };
+
+    let words = ListWords { search_hint: "finder-by-title", empty: "programmes-none" };
+    let mut list = List::new(&ctx, head, &view.add_to(&Address::new("/programmes")), words, found);
+    list.set_views(PeriodView::FIELD, PeriodView::list_labels("programmes-open", "programmes-closed", &w));
+    list.set_cursor(|here, last| {
+        let mark = if last.programme.state == ProgrammeState::Open { "open." } else { "" };
+        here.with("after", format!("{mark}{}.{}", last.programme.from, last.programme.id))
+    });
+    list.page.file_name = Some("programmes".to_owned());
+
+    list.add_column(Column::title("column-title").exported_as("list-name"), |row| {
+        Cell::new(&row.programme.name).linked(format!("/programmes/{}", row.programme.id))
+    });
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-period").exported_as("list-from"), |row| {
+        Cell::new(row.programme.from).shown_as(format_period(&row.programme, &w, ctx.today))
+    });
+    list.add_column(Column::exported("list-until"), |row| row.programme.until);
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
+        Cell::new(w.enum_label(row.programme.state))
+            .tagged(TagKind::open_if(row.programme.state == ProgrammeState::Open))
+    });
+    list.respond(PageLayout::new(&ctx)).await
 }
 
 pub(super) type ProgrammeWithPlace = EntityWithPlace<Programme>;

@@ -87,7 +87,7 @@ fn build_bar(task: &Task, of: &Programme, names: &TaskNames, w: &Locale, today: 
         start,
         width: end - start,
         class: match tag.kind {
-            TagKind::Open => "on",
+            TagKind::Open | TagKind::Yours => "on",
             TagKind::Late => "amb",
             TagKind::Idle | TagKind::Ended => "was",
         },
