@@ -51,7 +51,7 @@ pub(crate) async fn bills(ctx: RequestContext, Path(id): Path<String>, asked: Fo
     let id = load_authorised_cashbook(&ctx, &id).await?.0.book.id;
     let after = parse_query_param(&asked, "after", |text| text.parse::<i64>().ok())?;
     let rows = ctx
-        .read_transaction(move |tx| Ok(store::cash::bill::list_latest(tx, id, false, after, PAGE_ITEMS_MAX + 1)?))
+        .read_transaction(move |tx| Ok(store::cash::bill::list_latest(tx, id, false, None, after, PAGE_ITEMS_MAX + 1)?))
         .await?;
     render_json_page((&ctx, &asked, &[]), rows, |last: &law::Bill| last.number.to_string(), bill_to_json)
 }

@@ -18,12 +18,14 @@ use civic::cash::till::CashOrBankKind;
 use civic::id::PlaceId;
 use civic::people::standing::Action;
 use civic::people::standing::StaffRole;
+use civic::record::EntityKind;
 use civic::steps::Steps;
 use civic::title::Title;
 use civic::token::StrEnum;
 use store::cash::bill;
 use store::files;
 use web::parts::bill::build_bill_items;
+use web::pattern::{HistoryLine, Link, Record, RecordSubject};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, download_response, serve_private_photo};
 
 /// The most bills of the same payee that the page lists.
@@ -41,6 +43,7 @@ struct SignForm {
 #[derive(Template)]
 #[template(path = "cash/bill/one.html")]
 struct BillPage {
+    record: Record,
     layout: PageLayout,
     /// The state of the rejected form; `sent` holds that form's name.
     form: FormState,
@@ -48,10 +51,6 @@ struct BillPage {
     /// The default values for all other forms on the page.
     blank: FormState,
     here: String,
-    list: String,
-    about: String,
-    title: String,
-    state: String,
     /// The reason why the bill was returned, sent back or withdrawn.
     reason: Option<String>,
     warnings: Vec<String>,
@@ -64,14 +63,11 @@ struct BillPage {
     review: Vec<String>,
     rule: Option<String>,
     others: Vec<ListItemLinkView>,
-    notes: Vec<(String, String)>,
     sign: Option<SignForm>,
     edition: usize,
     /// Whether the user can approve with the form that notes the agreements.
     approves_with_agreements: bool,
     is_checked: bool,
-    /// The form for a new bill with this one's purpose and payee.
-    copy_href: Option<String>,
     /// Why the current user cannot give the next signature.
     barred: Option<String>,
     bodies: Vec<(String, String)>,
@@ -84,10 +80,6 @@ struct BillPage {
     /// The other steps that the current user can take.
     steps: Vec<BillStep>,
     hand: String,
-    bundle: Option<(String, String)>,
-    /// Where the lines of a distribution are read and paid.
-    payout: Option<String>,
-    has_slips: bool,
     not_received: Option<String>,
 }
 
@@ -126,6 +118,51 @@ pub(super) fn has_signing_post(ctx: &RequestContext, path: &[PlaceId], bill: &Bi
 }
 
 /// Renders the page, with status 422 if it shows a rejected form.
+async fn build_record(ctx: &RequestContext, found: &BillWithCashbook) -> Result<Record> {
+    let w = ctx.locale();
+    let bill = &found.detail.bill;
+    let book = found.loaded.book.id;
+    let path = found.loaded.place_and_ancestor_ids();
+    let may = |action| ctx.is_allowed(action, &path);
+    let is_staff = may(Action::ReadBill);
+
+    let mut record = Record::new(web::parts::bill::format_title(&w, bill), &w);
+    record.set_state(web::parts::bill::state_label(&w, bill), web::parts::bill::choose_tag_kind(bill));
+    record.head.crumbs = vec![Link::new(bill_list_url(book), found.loaded.name(&w))];
+    record.head.location = Some(w.t1("bill-number", "n", bill.number));
+    record.add_money("column-money", web::parts::bill::find_shown_amount(bill));
+    record.add_fact("column-payee", web::parts::bill::payee_label(&w, bill, is_staff));
+    record.add_fact("bill-day", w.format_day(&bill.says.dated, &ctx.today));
+
+    let is_repeatable = !bill.has_own_list() && !bill.is_copied() && !bill.says.personal && bill.paid.is_some();
+    record.offer_page(
+        may(Action::WriteBill) && is_repeatable,
+        format!("{}/new?like={}", bill_list_url(book), bill.id),
+        "bill-copy",
+    );
+    record.offer_page(
+        may(Action::KeepCash) && bill.has_slips(),
+        format!("/bills/{}/slips", bill.id),
+        "bill-slips-print",
+    );
+    if let Some((_, id)) = bill.subject.filter(|_| bill.is_payout() && may(Action::ReadCash)) {
+        record.add_related(format!("/distributions/{id}/keep"), "sharing-to-payout");
+    }
+    if let Some(n) = bill.bundle.filter(|_| is_staff) {
+        record.related.push(Link::new(super::bundle::handover_batch_url(book, n), w.t1("bundle-print", "n", n)));
+    }
+
+    let notes = bill.notes.iter().rev().filter(|note| is_staff && note.kind != BillHistoryEntryKind::Agreed);
+    record.history = notes
+        .map(|note| HistoryLine {
+            text: labels::format_note_heading(&w, note, ctx.today),
+            facts: Vec::from_iter(note.words.clone()),
+        })
+        .collect();
+    record.load_next_step(ctx, RecordSubject { noun: EntityKind::Bill, id: bill.id.uuid(), matter: None }).await?;
+    Ok(record)
+}
+
 pub(super) async fn render_bill_page(
     ctx: &RequestContext,
     found: &BillWithCashbook,
@@ -218,13 +255,11 @@ pub(super) async fn render_bill_page(
         .with_value("till", tills.first().map(|till| till.id.to_string()).unwrap_or_default());
     let (sent, form) = refused.unwrap_or_else(|| ("", FormState::default()));
     let came_back = matches!(state, BillState::Returned | BillState::SentBack | BillState::Withdrawn);
+    let record = build_record(ctx, found).await?;
     let page = BillPage {
+        record,
         layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
         here: app::cash::bill::bill_url(one.id),
-        list: bill_list_url(book.id),
-        about: w.join_list(&[&found.loaded.name(&w), &w.t1("bill-number", "n", one.number)]),
-        title: web::parts::bill::format_title(&w, one),
-        state: web::parts::bill::state_label(&w, one),
         reason: one.notes.last().filter(|_| staff && came_back).and_then(|note| note.words.clone()),
         warnings: detail.warnings(&w, staff, ctx.today),
         signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role.filter(|_| !is_for_township)),
@@ -238,29 +273,12 @@ pub(super) async fn render_bill_page(
             .filter(|_| staff || !one.says.personal)
             .take(SAME_PAYEE_BILLS_SHOWN_MAX)
             .collect(),
-        notes: one
-            .notes
-            .iter()
-            .filter(|note| staff && note.kind != BillHistoryEntryKind::Agreed)
-            .map(|note| (labels::format_note_heading(&w, note, today), note.words.clone().unwrap_or_default()))
-            .collect(),
         sign: declines.map(sign_route_and_button_key).map(|(step, key)| SignForm {
             step,
             button: (role.is_some() && lacking.is_none() && facing.stop.is_none()).then(|| w.t(key)),
         }),
         approves_with_agreements: role == Some(SignerRole::Approver) && !names_resolution && past_limit.is_none(),
         is_checked: one.checker.is_some(),
-        copy_href: (could(Action::WriteBill)
-            && !one.has_own_list()
-            && !one.is_copied()
-            && !one.says.personal
-            && one.paid.is_some())
-        .then(|| format!("{}/new?like={}", bill_list_url(book.id), one.id)),
-        payout: one
-            .subject
-            .filter(|_| one.is_payout() && could(Action::ReadCash))
-            .map(|(_, id)| format!("/distributions/{id}/keep")),
-        has_slips: could(Action::KeepCash) && one.has_slips(),
         not_received: (one.is_refund() && one.paid.is_some())
             .then(|| web::parts::bill::not_received_href(&found.loaded.ancestors)),
         edition: one.revision_number(),
@@ -293,10 +311,6 @@ pub(super) async fn render_bill_page(
         steps,
         awaits_bank,
         hand: super::bundle::handover_batches_url(book.id),
-        bundle: one
-            .bundle
-            .filter(|_| staff)
-            .map(|n| (super::bundle::handover_batch_url(book.id, n), w.t1("bundle-print", "n", n))),
         blank,
         sent,
         form,

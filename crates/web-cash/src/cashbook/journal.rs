@@ -1,25 +1,23 @@
 //! The journal page: a cash book's transactions, latest first, optionally filtered by month, project, fund or facility.
 
-use super::lines::{LabelledAmounts, MovementDisplayData, MovementRowView, label_amounts};
+use super::lines::{LabelledAmounts, MovementDisplayData, format_directed_amount, label_amounts};
 use super::page::parse_month_param;
 use app::cash::cashbook::project::load_project_finances;
-use app::cash::names::{cashbook_href, fund_display_name, month_name};
-use app::list_limits::truncate_to_page;
+use app::cash::names::{cashbook_href, fund_display_name, month_name, movement_title};
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::cashbook::Cashbook;
-use civic::cash::movement::{CategoryGroup, Movement};
+use civic::cash::movement::{CashCategory, CategoryGroup, Movement};
 use civic::id::Id;
 use civic::time::Day;
 use store::Tx;
 use store::cash::movement::{self, MovementFilter};
 use store::cash::{balance, cashbook, purse, sums};
-use web::parts::cashbook::load_authorised_cashbook;
-use web::{FormState, Page, PageLayout, RequestContext};
-
-const JOURNAL_ROWS_PER_PAGE: u32 = 50;
+use web::parts::cashbook::{fund_movement_href, load_authorised_cashbook};
+use web::pattern::{Address, Cell, Column, Head, Link, List, ListQuery, ListWords, Views};
+use web::{FormState, PageLayout, RequestContext};
 
 fn parse_optional_id<T>(asked: &FormState, name: &str) -> Result<Option<Id<T>>> {
     Some(asked.value(name))
@@ -100,71 +98,102 @@ fn load_filter_title_and_totals(
     })
 }
 
-/// Builds the rows of a page. Without `private`, consecutive levy movements collapse into one row without an amount.
-fn build_rows(
-    w: &Locale,
-    today: Day,
-    legend: &MovementDisplayData,
-    movements: &[Movement],
-    private: bool,
-) -> Vec<MovementRowView> {
-    let withheld = |one: &Movement| !private && one.is_household_levy_movement();
-    let line = |run: &[Movement]| {
-        let first = run.first()?;
-        Some(if withheld(first) {
-            MovementRowView {
-                href: None,
-                title: w.enum_label(first.item),
-                amount: String::new(),
-                text: w.t1("cash-levy-n", "n", run.len()),
-            }
-        } else {
-            legend.build_row(w, today, first, true)
-        })
-    };
-    movements.chunk_by(|one, next| withheld(one) && withheld(next)).filter_map(line).collect()
+#[derive(Template)]
+#[template(path = "cash/cashbook/sums.html")]
+struct JournalSums<'a> {
+    layout: &'a PageLayout,
+    figures: LabelledAmounts,
 }
 
-#[derive(Template)]
-#[template(path = "cash/cashbook/journal.html")]
-struct JournalPage {
-    layout: PageLayout,
-    name: String,
-    book: String,
-    title: String,
-    subject: Option<String>,
-    figures: LabelledAmounts,
-    lines: Vec<MovementRowView>,
-    first: Option<String>,
-    after: Option<String>,
+enum JournalRow {
+    Open(Box<Movement>),
+    /// Consecutive payments of households, whose days and amounts the public does not see.
+    Withheld {
+        item: CashCategory,
+        count: usize,
+    },
+}
+
+impl JournalRow {
+    fn movement(&self) -> Option<&Movement> {
+        match self {
+            Self::Open(movement) => Some(movement),
+            Self::Withheld { .. } => None,
+        }
+    }
+}
+
+fn fold_withheld(movements: Vec<Movement>, is_withheld: impl Fn(&Movement) -> bool) -> Vec<JournalRow> {
+    let mut rows = Vec::new();
+    for movement in movements {
+        match (is_withheld(&movement), rows.last_mut()) {
+            (true, Some(JournalRow::Withheld { count, .. })) => *count += 1,
+            (true, _) => rows.push(JournalRow::Withheld { item: movement.item, count: 1 }),
+            (false, _) => rows.push(JournalRow::Open(Box::new(movement))),
+        }
+    }
+    rows
 }
 
 pub(super) async fn show_journal(ctx: RequestContext, Path(id): Path<String>, asked: FormState) -> Result<Response> {
     let (loaded, _) = load_authorised_cashbook(&ctx, &id).await?;
-    let (book, w) = (loaded.book.clone(), ctx.locale());
-    let ((scope, query), before) =
-        (parse_movement_filter(&asked, &book, ctx.today)?, asked.value("before").parse::<i64>().ok());
-    let words = w.clone();
-    let ((title, subject, figures), movements, more, legend) = ctx
+    let (scope, scope_query) = parse_movement_filter(&asked, &loaded.book, ctx.today)?;
+    let before = asked.value("before").parse::<i64>().ok();
+    let sees_all = crate::load::can_read_payment_documents(&loaded, &ctx);
+    let is_withheld = move |movement: &Movement| !sees_all && movement.is_household_levy_movement();
+
+    let book = loaded.book.clone();
+    let w = ctx.locale();
+    let query = ListQuery::parse(&asked).without_export();
+    let ((title, subject, figures), found, legend) = ctx
         .read_transaction(move |tx| {
-            let mut movements = movement::list_latest(tx, book.id, scope, before, JOURNAL_ROWS_PER_PAGE + 1)?;
-            let more = truncate_to_page(&mut movements, JOURNAL_ROWS_PER_PAGE);
-            let legend = MovementDisplayData::load(tx, book.id, &movements)?;
-            Ok((load_filter_title_and_totals(tx, &words, &book, scope)?, movements, more, legend))
+            let searched = |movement: &Movement| {
+                if is_withheld(movement) {
+                    String::new()
+                } else {
+                    format!("{} {}", movement.number, movement_title(&w, movement))
+                }
+            };
+            let found = query.load(tx, Views::NONE, before, &searched, |tx, (), before, rows_max| {
+                movement::list_latest(tx, book.id, scope, before, rows_max)
+            })?;
+            let legend = MovementDisplayData::load(tx, book.id, &found.rows)?;
+            Ok((load_filter_title_and_totals(tx, &w, &book, scope)?, found, legend))
         })
         .await?;
-    let book = cashbook_href(loaded.book.id);
-    let here = format!("{book}/journal?{query}");
-    Page(JournalPage {
-        name: loaded.name(&w),
-        lines: build_rows(&w, ctx.today, &legend, &movements, crate::load::can_read_payment_documents(&loaded, &ctx)),
-        after: movements.last().filter(|_| more).map(|last| format!("{here}&before={}", last.number)),
-        first: before.map(|_| here),
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
-        book,
-        title,
-        subject,
-        figures,
-    })
-    .render_ok()
+
+    let w = ctx.locale();
+    let book_href = cashbook_href(loaded.book.id);
+    let mut head = Head { crumbs: vec![Link::new(&book_href, loaded.name(&w))], ..Head::new(w.t("cash-journal")) };
+    match subject {
+        Some(href) => head.crumbs.push(Link::new(href, title)),
+        None => head.location = Some(title),
+    }
+
+    let last_number = found.rows.last().map(|last| last.number).unwrap_or_default();
+    let here = Address::parse(&format!("{book_href}/journal?{scope_query}"));
+    let words = ListWords { search_hint: "finder-by-purpose", empty: "cash-none" };
+    let layout = PageLayout::for_place(&ctx, &loaded.ancestors);
+    let mut list = List::new(&ctx, head, &here, words, found.map_rows(|rows| fold_withheld(rows, is_withheld)));
+    list.set_cursor(|here, _| here.with("before", last_number));
+    list.page.html_above = JournalSums { layout: &layout, figures }.render()?;
+
+    list.add_column(Column::title("column-summary"), |row| match row {
+        JournalRow::Open(movement) => {
+            let title = Cell::new(movement_title(&w, movement)).linked(fund_movement_href(movement.id));
+            title.with_note(legend.describe_checks(&w, movement))
+        }
+        JournalRow::Withheld { item, count } => {
+            Cell::new(w.enum_label(*item)).with_note(w.t1("cash-levy-n", "n", *count)).standing_for(*count)
+        }
+    });
+    list.add_column(Column::SUBTITLE, |row| row.movement().map(|movement| w.t1("cash-number", "n", movement.number)));
+    list.add_column(Column::fact("column-day"), |row| row.movement().map(|movement| movement.day));
+    list.add_column(Column::fact("column-fund"), |row| {
+        row.movement().map(|movement| legend.describe_fund_or_transfer(&w, movement))
+    });
+    list.add_column(Column::figure("column-money"), |row| {
+        row.movement().map(|movement| format_directed_amount(&w, movement))
+    });
+    list.respond(layout).await
 }

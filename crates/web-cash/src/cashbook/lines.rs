@@ -78,40 +78,54 @@ impl MovementDisplayData {
         }
     }
 
-    /// Builds a movement's row. `numbered` adds its number and direction, for a list that mixes directions.
-    pub(super) fn build_row(&self, w: &Locale, today: Day, one: &Movement, numbered: bool) -> MovementRowView {
-        let paper = self.papers.get(&one.id);
+    /// Whether a movement was reversed, who handled it, and how many signed it.
+    pub(super) fn describe_checks(&self, w: &Locale, movement: &Movement) -> String {
+        let paper = self.papers.get(&movement.id);
+        let state = match (movement.reverses.is_some(), self.reversed.contains(&movement.id)) {
+            (true, _) => Some(w.t("cash-is-reversal")),
+            (_, true) => Some(w.t("cash-was-reversed")),
+            _ => None,
+        };
         let handler = paper.and_then(|paper| paper.handler.as_ref()).map(|name| w.t1("cash-handled-by", "name", name));
         let signers = paper.map(|paper| paper.signers.len()).filter(|n| *n > 0).map(|n| w.t1("cash-signed-n", "n", n));
-        let state = match (one.reverses.is_some(), self.reversed.contains(&one.id)) {
-            (true, _) => w.t("cash-is-reversal"),
-            (_, true) => w.t("cash-was-reversed"),
-            _ => String::new(),
+        let late = paper.and_then(|paper| paper.describe_late_approval(w));
+
+        w.join_list(&[&state, &handler, &signers, &late].map(|part| part.as_deref().unwrap_or_default()))
+    }
+
+    /// Builds a movement's row. `numbered` adds its number and direction, for a list that mixes directions.
+    pub(super) fn build_row(&self, w: &Locale, today: Day, movement: &Movement, numbered: bool) -> MovementRowView {
+        let (number, amount) = if numbered {
+            (w.t1("cash-number", "n", movement.number), format_directed_amount(w, movement))
+        } else {
+            (String::new(), w.format_money(&movement.signed_amount_in_category()))
         };
-        let (number, amount) = match (numbered, one.item.category_group()) {
-            (false, _) => (String::new(), w.format_money(&one.signed_amount_in_category())),
-            (true, CategoryGroup::Transfer) => (w.t1("cash-number", "n", one.number), w.format_money(&one.amount)),
-            (true, _) => {
-                let key = match (one.reverses, one.to) {
-                    (Some(_), _) => "cash-amount-reversed",
-                    (_, None) if one.cause.is_project_opening() => "cash-amount-less",
-                    (_, Some(_)) if one.cause.is_project_opening() => "cash-amount-more",
-                    (_, Some(_)) => "cash-amount-in",
-                    _ => "cash-amount-out",
-                };
-                (w.t1("cash-number", "n", one.number), w.t1(key, "money", w.format_money(&one.amount)))
-            }
-        };
-        let (handler, signers) = (handler.unwrap_or_default(), signers.unwrap_or_default());
         let text = w.join_list(&[
             &number,
-            &state,
-            &self.describe_fund_or_transfer(w, one),
-            &w.format_day(&one.day, &today),
-            &handler,
-            &signers,
-            &paper.and_then(|paper| paper.describe_late_approval(w)).unwrap_or_default(),
+            &self.describe_fund_or_transfer(w, movement),
+            &w.format_day(&movement.day, &today),
+            &self.describe_checks(w, movement),
         ]);
-        MovementRowView { href: Some(fund_movement_href(one.id)), title: movement_title(w, one), amount, text }
+
+        MovementRowView {
+            href: Some(fund_movement_href(movement.id)),
+            title: movement_title(w, movement),
+            amount,
+            text,
+        }
     }
+}
+
+/// The amount with the word for its direction.
+pub(super) fn format_directed_amount(w: &Locale, movement: &Movement) -> String {
+    let money = w.format_money(&movement.amount);
+    let key = match (movement.reverses, movement.to) {
+        _ if movement.item.category_group() == CategoryGroup::Transfer => return money,
+        (Some(_), _) => "cash-amount-reversed",
+        (_, None) if movement.cause.is_project_opening() => "cash-amount-less",
+        (_, Some(_)) if movement.cause.is_project_opening() => "cash-amount-more",
+        (_, Some(_)) => "cash-amount-in",
+        _ => "cash-amount-out",
+    };
+    w.t1(key, "money", money)
 }

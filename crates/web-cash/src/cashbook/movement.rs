@@ -17,6 +17,7 @@ use store::cash::movement;
 use store::programme::question;
 use web::parts::announcement::{QuestionView, build_question_view};
 use web::parts::cashbook::fund_movement_href;
+use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// The number of latest questions shown on a movement's page.
@@ -83,19 +84,14 @@ async fn load_authorised_movement(ctx: &RequestContext, id: &str) -> Result<(Mov
 #[derive(Template)]
 #[template(path = "cash/cashbook/movement.html")]
 struct MovementPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
-    name: String,
-    book: String,
     here: String,
-    title: String,
-    say: String,
-    state: Option<String>,
     facts: Vec<(String, String)>,
     related: Vec<MovementRowView>,
     questions: Vec<QuestionView>,
     older_questions: bool,
-    links: Vec<(String, String)>,
     reverses: bool,
     done: bool,
 }
@@ -151,20 +147,28 @@ fn build_movement_page(ctx: &RequestContext, found: &MovementData, form: FormSta
     };
     let (mut asked, handles) =
         (found.questions.clone(), ctx.is_allowed(Action::Announce, &loaded.place_and_ancestor_ids()));
+
+    let mut record = Record::new(movement_title(&w, one), &w);
+    record.head.crumbs = vec![Link::new(book, loaded.name(&w))];
+    record.head.location = Some(w.t1("cash-number", "n", one.number));
+    record.head.tag = state.map(|key| web::pattern::Tag::new(w.t(key), TagKind::Idle));
+    record.add_fact(
+        "column-money",
+        w.t2("cash-flow-say", "flow", w.enum_label(one.direction()), "money", w.format_money(&one.amount)),
+    );
+    let mut facts = build_movement_detail_rows(ctx, found);
+    record.promote_facts(&mut facts, &["cash-day", "cash-item"]);
+    record.related = links.into_iter().map(|(href, text)| Link::new(href, text)).collect();
+
     Page(MovementPage {
+        record,
         older_questions: app::list_limits::truncate_to_page(&mut asked, SHOWN_QUESTIONS_MAX),
         questions: asked.iter().map(|one| build_question_view(one, &w, ctx.today, handles)).collect(),
-        name: w.join_list(&[&loaded.name(&w), &w.t1("cash-number", "n", one.number)]),
         here: fund_movement_href(one.id),
-        title: movement_title(&w, one),
-        say: w.t2("cash-flow-say", "flow", w.enum_label(one.direction()), "money", w.format_money(&one.amount)),
-        state: state.map(|key| w.t(key)),
-        facts: build_movement_detail_rows(ctx, found),
+        facts,
         related: found.related.iter().map(|other| legend.build_row(&w, ctx.today, other, true)).collect(),
         reverses: keeps && typed::check_reversible(one, found.is_reversed()).is_ok(),
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
-        book,
-        links,
         done,
         form,
     })

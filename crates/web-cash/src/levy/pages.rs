@@ -16,6 +16,7 @@ use civic::decide::objection::{ObjectionState, ObjectionTarget};
 use civic::id::PlaceId;
 use civic::lifecycle::code::PublicNumber;
 use civic::people::standing::{Action, StaffRole, Visibility};
+use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::stage::MatterKind;
 use civic::steps::Steps;
@@ -26,6 +27,7 @@ use store::lifecycle::matter;
 use web::parts::levy::describe_rate;
 use web::parts::objection::{ObjectionView, build_objection_views, format_objection_confirmation};
 use web::parts::place::format_letterhead;
+use web::pattern::{Record, RecordSubject, TagKind};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, render_pdf, wants_pdf};
 
 /// Loads the matter with the public number from the URL, its levies, and the current user's staff role.
@@ -200,14 +202,11 @@ pub(super) async fn load_summary_view(
 #[derive(Template)]
 #[template(path = "cash/levy/show.html")]
 struct LevyDetailPage {
+    record: Record,
     layout: PageLayout,
     frame: LevyPageHeader,
-    number: String,
     note: Option<String>,
     contents: LevySummaryView,
-    /// The user's next step (`go`) and further links (`ways`), as (URL, label).
-    go: Option<(String, String)>,
-    ways: Vec<(String, String)>,
     objections: Vec<ObjectionView>,
     answers: bool,
     terms: LevyTermsView,
@@ -225,7 +224,7 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         && (ctx.signed.is_none() || ctx.signed_in_resident_id().is_ok_and(|who| who.is_some()));
     let hangs = one.objection_period().is_some_and(|hanging| hanging.accepts_objections_on(ctx.today));
     let posted = state == LevyState::Posted;
-    let contents = load_summary_view(&ctx, &loaded).await?;
+    let mut contents = load_summary_view(&ctx, &loaded).await?;
     let ways = [
         (state != LevyState::Ended && could(Action::KeepLevy), format!("{href}/keep"), "levy-keep"),
         (one.list_steps(could).contains(&LevyStep::Review), format!("{href}/review"), "levy-review"),
@@ -242,17 +241,32 @@ pub(super) async fn show_levy(ctx: RequestContext, Path(id): Path<String>, asked
         (posted && could(Action::RecordObjection), format!("{href}/object-for"), "objection-record"),
         (one.is_public(), format!("{href}/sheet"), "levy-sheet-print"),
     ];
-    let mut ways = ways.into_iter().filter(|(offered, ..)| *offered).map(|(_, href, key)| (href, w.t(key)));
+
+    let mut record = Record::new(w.format_title(one), &w);
+    record.set_state(app::cash::levy::format_levy_state(one, &w), TagKind::open_if(one.is_in_progress()));
+    record.head.facts = vec![w.t("levy-title"), loaded.number()];
+    for (is_offered, href, key) in ways {
+        record.offer_step(is_offered, href, key);
+    }
+    record.add_related(format!("/m/{}/levies", loaded.number()), "levy-title");
+    record.add_related(format!("/m/{}", loaded.number()), "resolution-chain");
+    record
+        .load_next_step_and_history(
+            &ctx,
+            RecordSubject { noun: EntityKind::Levy, id: id.uuid(), matter: Some(one.matter) },
+        )
+        .await?;
+
+    record.promote_facts(&mut contents.facts, &["levy-total", "levy-period", "levy-keeper"]);
+
     let (layout, frame) = super::build_levy_header(&loaded, &ctx);
     let layout = layout.with_history(&ctx, RevisablePageKind::Levy, loaded.levy.id.uuid()).await?;
 
     let page = LevyDetailPage {
-        go: ways.next(),
-        ways: ways.collect(),
+        record,
         note: format_objection_confirmation(&asked, &objections, &w, ctx.today),
         answers: objections.iter().any(|one| one.state == ObjectionState::Answered),
         objections: build_objection_views(&objections, &w, ctx.today, could(Action::AnswerObjection)),
-        number: loaded.number(),
         contents,
         terms: load_terms_view(&ctx, &path).await?,
         layout,
