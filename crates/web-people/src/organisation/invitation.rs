@@ -96,7 +96,7 @@ pub(super) async fn show_activity(ctx: RequestContext, Path(id): Path<String>) -
         ),
         ("meeting-where", w.join_list(&[&at, one.details.venue.as_deref().unwrap_or_default()])),
         ("activity-invited", w.join_names(&guests.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>())),
-        ("list-state", w.join_list(&[&w.enum_label(one.state), &one.reason.clone().or(came).unwrap_or_default()])),
+        ("column-state", w.join_list(&[&w.enum_label(one.state), &one.reason.clone().or(came).unwrap_or_default()])),
     ];
     facts.retain(|(_, text)| !text.is_empty());
     let reads_files = find_host_or_guest(&ctx, &one, &host.noun).is_some()

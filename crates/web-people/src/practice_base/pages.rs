@@ -1,80 +1,58 @@
 //! The list of practice bases, and the detail page with a base's services, the needs it serves and its meetings.
 
-use app::list_limits::truncate_to_page;
-use app::{Error, Result, cells};
+use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{BaseId, OrganisationId, PlaceId};
-use civic::people::place::format_full_place_name;
+use civic::id::{BaseId, OrganisationId};
+use civic::people::place::{format_full_place_name, list_place_ids};
 use civic::people::practice_base::PracticeBase;
 use civic::people::standing::{Action, Visibility};
 use store::Tx;
 use store::people::practice_base;
 use web::parts::evidence_link::{self, EvidenceLinkView};
-use web::parts::place::{EntityWithPlace, read_at_requested_place};
-use web::{ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, query_row_limit};
-
-/// Number of practice bases per page.
-const BASES_PER_PAGE: u32 = 30;
-
-#[derive(Template)]
-#[template(path = "people/practice_base/list.html")]
-struct BaseListPage {
-    layout: PageLayout,
-    here: String,
-    lines: Vec<ListItemLinkView>,
-    first: Option<String>,
-    next: Option<String>,
-    new: Option<String>,
-}
+use web::parts::place::{EntityWithPlace, build_list_address, read_at_requested_place};
+use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, Views, move_to_place};
+use web::pattern::{Record, TagKind};
+use web::{FormState, Page, PageLayout, RequestContext};
 
 pub(super) async fn list_bases(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after =
         asked.value("after").rsplit_once('~').and_then(|(name, id)| Some((name.to_owned(), BaseId::parse(id)?)));
-    let (going_on, file) = (after.is_some(), ExportFormat::from_query(&asked));
-    let (ancestors, mut lines) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+    let query = ListQuery::parse(&asked);
+    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         let after = after.as_ref().map(|(name, id)| (name.as_str(), *id));
-        Ok(practice_base::list_within(tx, own.id, after, query_row_limit(file, BASES_PER_PAGE))?)
+        query.load(
+            tx,
+            Views::NONE,
+            after,
+            &|row: &practice_base::ListedPracticeBase| row.base.name.clone(),
+            |tx, (), after, rows_max| practice_base::list_within(tx, own.id, after, rows_max),
+        )
     })
     .await?;
+
     let w = ctx.locale();
-    if let Some(file) = file {
-        let head = ["list-name", "list-theme", "list-state", "list-place", "list-since"];
-        let rows = lines.into_iter().map(|line| {
-            let one = line.base;
-            cells![one.name, w.enum_label(one.theme), w.enum_label(one.state), line.place_name, one.since]
-        });
-        return export_list(&w, file, "bases", head, rows).await;
-    }
-    let at = ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    let path: Vec<PlaceId> = ancestors.iter().map(|p| p.id).collect();
-    let more = truncate_to_page(&mut lines, BASES_PER_PAGE);
-    let here = format!("/bases?at={at}");
-    let page = BaseListPage {
-        first: going_on.then(|| here.clone()),
-        next: lines.last().filter(|_| more).map(|last| {
-            let mark = format!("{}~{}", last.base.name, last.base.id);
-            let mark: String = form_urlencoded::byte_serialize(mark.as_bytes()).collect();
-            format!("{here}&after={mark}")
-        }),
-        lines: lines
-            .iter()
-            .map(|line| ListItemLinkView {
-                href: format!("/bases/{}", line.base.id),
-                name: line.base.name.clone(),
-                text: w.join_list(&[&line.place_name, &w.enum_label(line.base.theme), &w.enum_label(line.base.state)]),
-            })
-            .collect(),
-        new: ctx
-            .is_allowed(Action::KeepOrganisation, &path)
-            .then(|| format!("/bases/new?at={at}"))
-            .filter(|href| ctx.is_link_target_active(href)),
-        here,
-        layout: PageLayout::for_place(&ctx, &ancestors),
-    };
-    Page(page).render_ok()
+    let new = Link::new(build_list_address("/bases/new", &ancestors).href(), w.t("base-new"));
+    let may_keep =
+        ctx.is_allowed(Action::KeepOrganisation, &list_place_ids(&ancestors)) && ctx.is_link_target_active(&new.href);
+    let head = Head { action: may_keep.then_some(new), ..Head::new(w.t("bases-title")) };
+
+    let words = ListWords { search_hint: "finder-by-title", empty: "bases-none" };
+    let mut list = List::new(&ctx, head, &build_list_address("/bases", &ancestors), words, found);
+    list.set_cursor(|here, last| here.with("after", format!("{}~{}", last.base.name, last.base.id)));
+    list.page.file_name = Some("bases".to_owned());
+    list.page.add_places(&ancestors, move_to_place).await?;
+
+    list.add_column(Column::title("column-title").exported_as("list-name"), |row| {
+        Cell::new(&row.base.name).linked(format!("/bases/{}", row.base.id))
+    });
+    list.add_column(Column::fact("column-kind").exported_as("list-theme"), |row| w.enum_label(row.base.theme));
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| w.enum_label(row.base.state));
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::detail("column-since").exported_as("list-since"), |row| row.base.since);
+    list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }
 
 pub(super) type PracticeBaseWithPlace = EntityWithPlace<PracticeBase>;
@@ -93,19 +71,12 @@ pub(super) fn load_base(tx: &mut Tx<'_>, id: BaseId) -> Result<PracticeBaseWithP
 #[derive(Template)]
 #[template(path = "people/practice_base/base.html")]
 struct PracticeBasePage {
+    record: Record,
     layout: PageLayout,
-    name: String,
-    meta: String,
-    stands: String,
-    place: String,
-    host: (String, String),
-    partners: Vec<(String, String)>,
     services: String,
     results: Option<String>,
     served: Vec<EvidenceLinkView>,
     met: Vec<EvidenceLinkView>,
-    all: String,
-    keep: Option<String>,
 }
 
 pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -116,7 +87,7 @@ pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Re
         .read_transaction(move |tx| {
             let loaded = load_base(tx, id)?;
             let named = |tx: &mut Tx<'_>, id: OrganisationId| {
-                tx.get(id).map(|one| (format!("/organisations/{}", one.id), one.name))
+                tx.get(id).map(|one| Link::new(format!("/organisations/{}", one.id), one.name))
             };
             let host = named(tx, loaded.noun.host)?;
             let mut partners = Vec::new();
@@ -132,20 +103,25 @@ pub(super) async fn show_base(ctx: RequestContext, Path(id): Path<String>) -> Re
     let one = &loaded.noun;
     let (met, served): (Vec<_>, Vec<_>) = links.into_iter().partition(|link| link.met);
     let at = loaded.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
+    let may_keep = ctx.is_allowed(Action::KeepOrganisation, &path) || ctx.is_acting_for_organisation(one.host);
+
+    let mut record = Record::new(&one.name, &w);
+    record.set_state(w.enum_label(one.state), TagKind::Ended);
+    record.head.crumbs = vec![Link::new(format!("/bases?at={at}"), w.t("bases-title"))];
+    record.head.facts = vec![w.t("base-is"), w.enum_label(one.theme)];
+    record.add_fact("base-host", host.text.clone());
+    record.add_fact("base-partners", w.join_names(&partners.iter().map(|partner| &partner.text).collect::<Vec<_>>()));
+    record.add_fact("column-place", format_full_place_name(&loaded.ancestors));
+    record.add_fact("column-since", w.format_day(&one.since, &today));
+    record.offer_step(may_keep, format!("/bases/{id}/keep"), "base-keep");
+    record.related = std::iter::once(host).chain(partners).collect();
+
     let page = PracticeBasePage {
-        name: one.name.clone(),
-        meta: w.join_list(&[&w.t("base-is"), &w.enum_label(one.theme)]),
-        stands: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &today)),
-        place: format_full_place_name(&loaded.ancestors),
-        host,
-        partners,
+        record,
         services: one.services.clone(),
         results: one.results.clone(),
         served,
         met,
-        all: format!("/bases?at={at}"),
-        keep: (ctx.is_allowed(Action::KeepOrganisation, &path) || ctx.is_acting_for_organisation(loaded.noun.host))
-            .then(|| format!("/bases/{id}/keep")),
         layout: loaded.page_layout(&ctx),
     };
     Page(page).render_ok()

@@ -1,6 +1,7 @@
 //! The page of a household, with forms for adding a member, changing the label and ending the household.
 
-use super::{VillageContext, build_household_list_page, load_authorised_village, parse_coming_of_age_day};
+use super::list::build_household_list_page;
+use super::{VillageContext, load_authorised_village, parse_coming_of_age_day};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -15,6 +16,7 @@ use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::people::resident::{self as people, ResidentWithMembership};
 use store::people::{household as rows, membership, place};
+use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Creates a household in a village or one of its hamlets.
@@ -100,14 +102,10 @@ struct MemberView {
 #[derive(Template)]
 #[template(path = "people/roll/household.html")]
 struct HouseholdPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     id: String,
-    code: String,
-    label: String,
-    hamlet: String,
-    from: String,
-    ended: Option<String>,
     keeps: bool,
     /// Why it cannot end on any day.
     end_obstacle: Option<String>,
@@ -139,16 +137,22 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
     let staying = home.members.iter().filter(|member| member.membership.until.is_none()).count();
     let ended = home.household.end(ctx.today.max(home.household.from), staying);
 
+    let code = village.map(|village| village.code.to_string()).unwrap_or_default();
+    let mut record = Record::new(&home.household.label, &w);
+    record.head.crumbs = vec![Link::new(format!("/roll?village={code}"), w.t("roll-title"))];
+    record.add_fact("roll-hamlet", home.ancestors.first().map(|place| place.name.clone()));
+    record.add_fact("roll-people-n", staying.to_string());
+    record.add_fact("fact-since", w.format_full_day(&home.household.from));
+    if let Some(day) = home.household.until {
+        record.set_state(w.t1("roll-ended", "day", w.format_full_day(&day)), TagKind::Idle);
+    }
+
     HouseholdPage {
+        record,
         end_obstacle: ended.err().filter(|_| staying > 0).map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         layout: PageLayout::for_place(ctx, &home.ancestors),
         form,
         id: home.household.id.to_string(),
-        code: village.map(|p| p.code.to_string()).unwrap_or_default(),
-        label: home.household.label.clone(),
-        hamlet: home.ancestors.first().map(|p| p.name.clone()).unwrap_or_default(),
-        from: w.format_full_day(&home.household.from),
-        ended: home.household.until.map(|d| w.format_full_day(&d)),
         keeps: ctx.is_allowed(Action::KeepRoll, &home.place_path()) && home.household.until.is_none(),
         people,
     }

@@ -7,36 +7,30 @@ mod departures;
 mod held_access;
 mod household;
 mod import;
+mod list;
 mod lost_phone;
 mod members;
 mod person;
 mod waiting;
 
-use app::export::IntoCell;
-use app::{Error, Result, cells};
-use askama::Template;
-use axum::response::Response;
-use civic::id::{HouseholdId, PlaceId};
+use app::{Error, Result};
+use civic::id::PlaceId;
 use civic::people::opening::AccessedDataKind;
 use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::placeholder_adulthood_date;
-use civic::people::standing::{Action, StaffRole, Visibility, roles_permitted_for_action};
+use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::retirement::RetirableFeature;
 use civic::time::Day;
-use store::people::household::{self as rows, HOUSEHOLDS_PER_PAGE, HouseholdCursor, HouseholdFilter, SEARCH_CHARS_MAX};
-use store::people::{account, name_request, place};
+use store::people::place;
 use web::parts::place::build_place_header;
-use web::{
-    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, WayBack, export_whole_table,
-    redirect_see_other,
-};
+use web::{FormState, MenuEntry, PageLayout, RequestContext, Route, WayBack};
 
 /// Maximum number of hamlets loaded per village.
 const HAMLETS_MAX: u32 = 200;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/roll", Action::ReadRoll, MenuEntry::Roll, list_households).logged_as(AccessedDataKind::Roll),
+        Route::get("/roll", Action::ReadRoll, MenuEntry::Roll, list::list_households).logged_as(AccessedDataKind::Roll),
         Route::post("/roll/household", Action::KeepRoll, household::create_household).no_public_text(),
         Route::get("/roll/household/{household}", Action::ReadRoll, MenuEntry::Roll, household::show_household)
             .logged_as(AccessedDataKind::Household),
@@ -123,170 +117,6 @@ async fn load_authorised_village(ctx: &RequestContext, code: &str) -> Result<(Vi
     }
     let role = ctx.authorise(&village.place_path(), Visibility::Draft)?;
     Ok((village, role))
-}
-
-struct HouseholdView {
-    href: String,
-    hamlet: String,
-    label: String,
-    people: String,
-    n: usize,
-}
-
-#[derive(Template)]
-#[template(path = "people/roll/list.html")]
-struct HouseholdListPage {
-    layout: PageLayout,
-    form: FormState,
-    code: String,
-    counts: (i64, i64),
-    keeps: bool,
-    waiting_n: usize,
-    hamlets: Vec<(String, String)>,
-    places: Vec<(String, String)>,
-    households: Vec<HouseholdView>,
-    first: Option<String>,
-    next: Option<String>,
-}
-
-#[derive(Template)]
-#[template(path = "people/roll/villages.html")]
-struct VillagesPage {
-    layout: PageLayout,
-    villages: Vec<(String, String)>,
-}
-
-/// Lists the villages whose household register the user may see.
-async fn list_readable_villages(ctx: &RequestContext) -> Result<Vec<Place>> {
-    let today = ctx.today;
-    let places: Vec<PlaceId> = ctx
-        .principal()
-        .standings
-        .iter()
-        .filter(|s| roles_permitted_for_action(Action::ReadRoll).contains(&s.role))
-        .map(|s| s.place)
-        .collect();
-    ctx.read_transaction(move |tx| {
-        let mut villages = Vec::new();
-        for id in &places {
-            villages.extend(place::list_villages(tx, *id, today, "", 1000)?);
-        }
-        villages.sort_by_key(|v| v.code);
-        villages.dedup_by_key(|v| v.id);
-        Ok(villages)
-    })
-    .await
-}
-
-fn url_encode(text: &str) -> String {
-    form_urlencoded::byte_serialize(text.as_bytes()).collect()
-}
-
-async fn list_households(ctx: RequestContext, fields: FormState) -> Result<Response> {
-    if fields.value("village").is_empty() {
-        ctx.authorise_at_any_place()?;
-        let villages = list_readable_villages(&ctx).await?;
-        if let [one] = villages.as_slice() {
-            return Ok(redirect_see_other(&format!("/roll?village={}", one.code)));
-        }
-        let villages = villages.iter().map(|v| (format!("/roll?village={}", v.code), v.name.clone())).collect();
-        return Page(VillagesPage { layout: PageLayout::new(&ctx), villages }).render_ok();
-    }
-    let (village, _) = load_authorised_village(&ctx, fields.value("village")).await?;
-    if let Some(file) = ExportFormat::from_query(&fields) {
-        return export_resident_register(&ctx, &village, file).await;
-    }
-    let form = FormState::empty(&ctx.app).with_value("label", "");
-    build_household_list_page(&ctx, &village, form, &fields).await?.render_ok()
-}
-
-/// Exports the whole household register with the import's columns, so that importing it again changes nothing.
-async fn export_resident_register(
-    ctx: &RequestContext,
-    village: &VillageContext,
-    file: ExportFormat,
-) -> Result<Response> {
-    let (id, today) = (village.own.id, ctx.today);
-    let load =
-        move |tx: &mut store::Tx<'_>| store::people::roll_import::load_snapshot(tx, id, today).map_err(Error::from);
-    let held = ctx.read_transaction(load).await?;
-    let w = ctx.locale();
-    let head = ["hamlet", "household", "name", "adult"].map(|key| w.t(&format!("roll-file-{key}"))).to_vec();
-    let yes = w.t("roll-file-yes");
-    let rows = importers::roll::reading::export_resident_register_rows(&held.as_current_register(), today)
-        .into_iter()
-        .map(|line| {
-            let adult = line.adult_from.map_or_else(|| yes.clone().into_cell(), IntoCell::into_cell);
-            Vec::from(cells![line.hamlet, line.household, line.name, adult])
-        });
-    export_whole_table(file, &format!("roll-{}", village.own.code), head, rows.collect()).await
-}
-
-/// Builds the household list with the form for adding one.
-async fn build_household_list_page(
-    ctx: &RequestContext,
-    village: &VillageContext,
-    form: FormState,
-    asked: &FormState,
-) -> Result<Page<HouseholdListPage>> {
-    let keeps = ctx.is_allowed(Action::KeepRoll, &village.place_path());
-    let (id, today) = (village.own.id, ctx.today);
-    let hamlet = PlaceId::parse(asked.value("hamlet")).filter(|id| village.hamlets.iter().any(|h| h.id == *id));
-    let text = civic::text::parse_line(asked.value("q"), SEARCH_CHARS_MAX).unwrap_or_default();
-    let after = HouseholdId::parse(asked.value("after"));
-    let searched = text.clone();
-    let (lines, counts, waiting_n) = ctx
-        .read_transaction(move |tx| {
-            let after = match after {
-                None => None,
-                Some(after) => {
-                    let last = tx.get(after)?;
-                    let code = tx.get(last.place)?.code.to_string();
-                    Some(HouseholdCursor { code, label: last.label, id: last.id })
-                }
-            };
-            let lines = rows::list_page(tx, id, today, HouseholdFilter { hamlet, text: &searched }, after.as_ref())?;
-            let counts = rows::count_village_households_and_people(tx, id, today)?;
-            let waiting = account::list_unconfirmed_registrations(tx, id, None, 100)?.len()
-                + name_request::list_by_village(tx, id, 100)?.len();
-            Ok((lines, counts, waiting))
-        })
-        .await?;
-    let full = lines.len() >= usize::try_from(HOUSEHOLDS_PER_PAGE).unwrap_or(usize::MAX);
-    let same = format!(
-        "/roll?village={}&hamlet={}&q={}",
-        village.own.code,
-        hamlet.map(|h| h.to_string()).unwrap_or_default(),
-        url_encode(&text)
-    );
-    let next = lines.last().filter(|_| full).map(|last| format!("{same}&after={}", last.household.id));
-    let w = ctx.locale();
-    let mut hamlets = vec![(String::new(), w.t("roll-all-hamlets"))];
-    hamlets.extend(village.hamlets.iter().map(|h| (h.id.to_string(), h.name.clone())));
-    let households = lines
-        .into_iter()
-        .map(|line| HouseholdView {
-            href: format!("/roll/household/{}", line.household.id),
-            hamlet: line.place_name,
-            label: line.household.label,
-            n: line.people.len(),
-            people: line.people.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>().join(" "),
-        })
-        .collect();
-    let form = form.with_value("q", text).with_value("hamlet", hamlet.map(|h| h.to_string()).unwrap_or_default());
-    Ok(Page(HouseholdListPage {
-        layout: village.page_layout(ctx).with_compact_table_style(),
-        form,
-        code: village.own.code.to_string(),
-        counts,
-        keeps,
-        waiting_n,
-        hamlets,
-        places: village.place_options(),
-        households,
-        first: after.map(|_| same),
-        next,
-    }))
 }
 
 /// Parses the day on which a person comes of age. The field `adult` is `yes` for a long-time adult, or `from` if the

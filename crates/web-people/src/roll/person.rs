@@ -23,7 +23,9 @@ use civic::time::Day;
 use civic::token::StrEnum;
 use store::UnitOfWork;
 use store::people::{account, card, departure, household, membership, place};
+use web::ListItemLinkView;
 use web::parts::notification::notify_resident;
+use web::pattern::Record;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// A resident with all data that the committee stores about them.
@@ -94,20 +96,14 @@ pub(super) fn format_adult_status(w: &Locale, resident: &Resident, today: Day) -
     }
 }
 
-struct MembershipView {
-    text: String,
-    home: Option<(String, String)>,
-}
-
 #[derive(Template)]
 #[template(path = "people/roll/person.html")]
 struct PersonPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     id: String,
-    name: String,
-    age: String,
-    memberships: Vec<MembershipView>,
+    memberships: Vec<ListItemLinkView>,
     phone: Option<String>,
     card: Option<String>,
     /// Whether an issued card is still valid.
@@ -134,9 +130,12 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
                 None => w.t1("data-since", "from", from),
                 Some(until) => w.t2("data-from-until", "from", from, "until", w.format_full_day(&until)),
             };
-            MembershipView {
-                text: w.join_list(&[&w.enum_label(m.kind), &w.enum_label(m.basis), &time]),
-                home: m.household.zip(home.clone()).map(|(id, label)| (format!("/roll/household/{id}"), label)),
+            let household = m.household.zip(home.clone());
+            let kind = w.enum_label(m.kind);
+            ListItemLinkView {
+                href: household.as_ref().map(|(id, _)| format!("/roll/household/{id}")).unwrap_or_default(),
+                text: w.join_list(&[if household.is_some() { &kind } else { "" }, &w.enum_label(m.basis), &time]),
+                name: household.map_or(kind, |(_, label)| label),
             }
         })
         .collect();
@@ -156,12 +155,16 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
             w.format_full_day(&c.until),
         )
     });
+
+    let name = if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() };
+    let mut record = Record::new(name, &w);
+    record.add_fact("roll-age", format_adult_status(&w, &person.resident, ctx.today));
+
     PersonPage {
+        record,
         layout: PageLayout::for_place(ctx, &person.ancestors),
         form,
         id: person.resident.id.to_string(),
-        name: if person.resident.name.is_empty() { w.t("roll-erased") } else { person.resident.name.clone() },
-        age: format_adult_status(&w, &person.resident, ctx.today),
         memberships,
         phone: person.accounts.iter().find_map(|a| a.phone.as_deref().map(crate::sign_in::mask_phone)),
         card,

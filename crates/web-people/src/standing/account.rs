@@ -15,6 +15,8 @@ use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::UnauditedWriteReason;
 use store::people::{credential, erasure, password_link, place, standing};
+use web::ListItemLinkView;
+use web::pattern::{Link, Record};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other, staff_role_label};
 
 struct StaffAccountData {
@@ -63,25 +65,17 @@ async fn load_authorised_staff(ctx: &RequestContext, id: &str, hands_on: bool) -
     Ok(StaffAccountData { account, standings, credentials, path, giver, obstacle })
 }
 
-struct AppointmentView {
-    post: String,
-    place: String,
-    time: String,
-    document: String,
-}
-
 #[derive(Template)]
 #[template(path = "people/standing/account.html")]
 struct AccountPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     id: String,
-    name: String,
-    login: String,
     closed: bool,
     password_set: bool,
     in_office: bool,
-    posts: Vec<AppointmentView>,
+    posts: Vec<ListItemLinkView>,
     /// The password link, shown only in the response that created it.
     link: Option<String>,
     link_days: i64,
@@ -106,17 +100,22 @@ fn build_account_page(
     let posts = staff
         .standings
         .iter()
-        .map(|(s, place)| AppointmentView {
-            post: staff_role_label(&w, Some(s.role)),
-            place: place.clone(),
-            time: format_period(&w, s),
-            document: s.document.clone().unwrap_or_default(),
+        .map(|(standing, place)| ListItemLinkView {
+            href: String::new(),
+            name: format!("{place} {}", staff_role_label(&w, Some(standing.role))),
+            text: w.join_list(&[&format_period(&w, standing), standing.document.as_deref().unwrap_or_default()]),
         })
         .collect();
     let qr = link.as_ref().map(|l| paper::qr::render_svg(l, &w.t("standing-link-qr"))).transpose();
     let held = |kind: &&CredentialKind| staff.credentials.iter().any(|one| one.kind == **kind);
     let kinds: Vec<String> = CredentialKind::ALL.iter().filter(held).map(|kind| w.enum_label(*kind)).collect();
+
+    let mut record = Record::new(staff.account.name.clone().unwrap_or_else(|| w.t("standing-closed")), &w);
+    record.head.crumbs = vec![Link::new("/standings", w.t("standing-title"))];
+    record.add_fact("standing-login", staff.account.login.clone());
+
     Ok(AccountPage {
+        record,
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
         obstacle: staff.obstacle.as_ref().map(|refusal| w.refusal_message(refusal, &ctx.today)),
@@ -126,8 +125,6 @@ fn build_account_page(
         layout: PageLayout::new(ctx),
         form,
         id: staff.account.id.to_string(),
-        name: staff.account.name.clone().unwrap_or_else(|| w.t("standing-closed")),
-        login: staff.account.login.clone().unwrap_or_default(),
         closed: !staff.account.allows(AccountStep::Close),
         password_set: staff.account.password.is_some(),
         in_office: has_open_appointment(ctx, staff),

@@ -4,12 +4,11 @@
 mod account;
 mod import;
 mod links;
+mod list;
 mod namesake;
 
-use crate::place::list_ancestors_allowing_action;
 use app::error::RefusalMessage;
-use app::{Error, Lang, Locale, OrRefuse, Result, cells};
-use askama::Template;
+use app::{Error, Lang, Locale, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId, StandingId};
@@ -19,7 +18,6 @@ use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::NAME_CHARS_MAX;
 use civic::people::standing::{
     self as law, Action, Appointment, AppointmentRefusal, DOCUMENT_NAME_CHARS_MAX, StaffRole, Visibility,
-    can_grant_role, staff_roles_at_place_level,
 };
 use civic::record::AuditVerb;
 use civic::refusal::RefusalKind;
@@ -32,14 +30,10 @@ use store::people::standing::{self as rows, AppointmentWithHolder};
 use store::people::{account as accounts, place};
 use store::{Tx, UnitOfWork};
 use web::parts::duty::{LegalDutyView, build_legal_duty_views};
-use web::parts::place::requested_or_own_place_code;
-use web::{
-    ExportFormat, FormState, MenuEntry, Page, PageLayout, RequestContext, Route, export_list, idempotent_write,
-    query_row_limit, staff_role_label,
-};
+use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write};
 
-/// Maximum number of appointments shown per place, including past ones.
-const LISTED_APPOINTMENTS_MAX: u32 = 100;
+/// A place's appointments are read whole, including past ones.
+const LISTED_APPOINTMENTS_MAX: u32 = web::export::EXPORT_ROWS_MAX;
 /// Maximum number of child places shown.
 const CHILD_PLACES_MAX: u32 = 500;
 /// Maximum committee size. The law provides for three to seven members, and the form allows more for large communities.
@@ -47,7 +41,7 @@ const COMMITTEE_MEMBERS_MAX: usize = 15;
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list_appointments),
+        Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list::list_appointments),
         Route::post("/standings", Action::GrantStanding, create_appointment).no_public_text(),
         Route::post("/standings/change", Action::GrantStanding, replace_committee).no_public_text(),
         Route::get("/standings/import", Action::GrantStanding, MenuEntry::Appointments, import::show_import_form),
@@ -104,64 +98,6 @@ async fn load_authorised_place(ctx: &RequestContext, code: &str) -> Result<Place
     Ok(PlaceAppointmentsContext { ancestors, own, giver, held, below, duties })
 }
 
-struct AppointmentView {
-    id: String,
-    href: String,
-    name: String,
-    post: String,
-    time: String,
-    document: String,
-    holds: bool,
-    ends: bool,
-    no_password: bool,
-    /// A conflict with another post, or the answer about a namesake.
-    warning: Option<String>,
-}
-
-/// A committee's role value, display name and members.
-type CommitteeView = (String, String, Vec<(String, String)>);
-
-#[derive(Template)]
-#[template(path = "people/standing/list.html")]
-struct AppointmentListPage {
-    layout: PageLayout,
-    /// An empty form state, used by every form on the page except one that failed validation.
-    fresh: FormState,
-    /// The HTML id prefix and state of the form that failed validation, if any.
-    back: Option<(String, FormState)>,
-    code: String,
-    here: String,
-    name: String,
-    above: Vec<(String, String)>,
-    below: Vec<(String, String)>,
-    now: Vec<AppointmentView>,
-    past: Vec<AppointmentView>,
-    posts: Vec<(String, String)>,
-    /// The roles held by a whole committee, each with its current members.
-    bodies: Vec<CommitteeView>,
-    duties: Vec<LegalDutyView>,
-    done: bool,
-}
-
-impl AppointmentListPage {
-    /// Returns a form's state: the submitted values if it was rejected, or else blank.
-    fn form_state(&self, form: &str) -> &FormState {
-        self.back.as_ref().filter(|(name, _)| name == form).map_or(&self.fresh, |(_, sent)| sent)
-    }
-    fn was_rejected(&self, form: &str) -> bool {
-        self.back.as_ref().is_some_and(|(name, _)| name == form)
-    }
-    /// The answers to the question about a namesake, once that form has been asked it.
-    fn list_namesake_answers(&self, form: &str) -> Vec<(String, String)> {
-        namesake::list_answers(self.form_state(form), &self.layout.w)
-    }
-    /// Whether the member `id` is ticked to stay in office, in the committee replacement form with the id prefix
-    /// `form`.
-    fn is_ticked(&self, form: &str, id: &str) -> bool {
-        self.form_state(form).all_values("stays").any(|ticked| ticked == id)
-    }
-}
-
 /// The id prefix of the form that creates one appointment. The other forms use their role or appointment id.
 const CREATE_FORM_ID_PREFIX: &str = "f";
 
@@ -171,100 +107,6 @@ fn format_period(w: &Locale, standing: &Appointment) -> String {
         None => w.t1("data-since", "from", from),
         Some(until) => w.t2("data-from-until", "from", from, "until", w.format_full_day(&until)),
     }
-}
-
-fn build_list_page(
-    ctx: &RequestContext,
-    seat: &PlaceAppointmentsContext,
-    back: Option<(String, FormState)>,
-    done: bool,
-) -> AppointmentListPage {
-    let w = ctx.locale();
-    let view = |held: &AppointmentWithHolder| {
-        let s = &held.standing;
-        AppointmentView {
-            id: s.id.to_string(),
-            href: format!("/standings/account/{}", s.account),
-            name: held.name.clone().unwrap_or_else(|| w.t("standing-closed")),
-            post: staff_role_label(&w, Some(s.role)),
-            time: format_period(&w, s),
-            document: s.document.clone().unwrap_or_default(),
-            holds: s.is_valid_on(ctx.today),
-            ends: can_grant_role(seat.giver, s.role) && ctx.account().ok() != Some(s.account),
-            no_password: !held.password_set,
-            warning: namesake::describe_warning(held, &seat.held, &w, ctx.today),
-        }
-    };
-    let over = |held: &&AppointmentWithHolder| held.standing.until.is_some_and(|until| until < ctx.today);
-    let link = |p: &Place| (format!("/standings?at={}", p.code), p.name.clone());
-    let given: Vec<StaffRole> = staff_roles_at_place_level(seat.own.kind.level())
-        .iter()
-        .copied()
-        .filter(|role| can_grant_role(seat.giver, *role))
-        .collect();
-    let bodies = given
-        .iter()
-        .filter(|role| matches!(role, StaffRole::Committee | StaffRole::Supervision))
-        .map(|role| {
-            let holders = seat.held.iter().filter(|h| h.standing.role == *role && !over(h));
-            let holders = holders.map(|h| (h.standing.id.to_string(), h.name.clone().unwrap_or_default())).collect();
-            (role.as_str().to_owned(), staff_role_label(&w, Some(*role)), holders)
-        })
-        .collect();
-    AppointmentListPage {
-        code: seat.own.code.to_string(),
-        here: format!("/standings?at={}", seat.own.code),
-        name: seat.own.name.clone(),
-        above: list_ancestors_allowing_action(ctx, Action::GrantStanding, &seat.ancestors)
-            .into_iter()
-            .map(link)
-            .collect(),
-        below: seat.below.iter().map(link).collect(),
-        now: seat.held.iter().filter(|h| !over(h)).map(view).collect(),
-        past: seat.held.iter().filter(over).map(view).collect(),
-        posts: given.iter().map(|role| (role.as_str().to_owned(), staff_role_label(&w, Some(*role)))).collect(),
-        bodies,
-        duties: seat.duties.clone(),
-        layout: PageLayout::for_place(ctx, &seat.ancestors),
-        fresh: default_form_state(ctx),
-        back,
-        done,
-    }
-}
-
-/// The initial form state, with dates set to today.
-fn default_form_state(ctx: &RequestContext) -> FormState {
-    FormState::empty(&ctx.app).with_value("from", ctx.today.to_string()).with_value("until", ctx.today.to_string())
-}
-
-async fn list_appointments(ctx: RequestContext, fields: FormState) -> Result<Response> {
-    ctx.authorise_at_any_place()?;
-    let code = requested_or_own_place_code(&ctx, Action::GrantStanding, &fields).await?;
-    let seat = load_authorised_place(&ctx, &code).await?;
-    if let Some(file) = ExportFormat::from_query(&fields) {
-        return export_appointments(&ctx, &seat, file).await;
-    }
-    let done = fields.has_value("done", "1");
-    Page(build_list_page(&ctx, &seat, None, done)).render_ok()
-}
-
-/// Exports the place's current and past appointments.
-async fn export_appointments(
-    ctx: &RequestContext,
-    seat: &PlaceAppointmentsContext,
-    file: ExportFormat,
-) -> Result<Response> {
-    let (place, today, rows_max) = (seat.own.id, ctx.today, query_row_limit(Some(file), 0));
-    let read = move |tx: &mut Tx<'_>| rows::list_with_holders(tx, place, today, rows_max).map_err(Error::from);
-    let held = ctx.read_transaction(read).await?;
-    let w = ctx.locale();
-    let head = ["standing-name", "list-post", "list-from", "list-until", "heading-standing-document"];
-    let rows = held.into_iter().map(|held| {
-        let one = held.standing;
-        let name = held.name.unwrap_or_else(|| w.t("standing-closed"));
-        cells![name, staff_role_label(&w, Some(one.role)), one.from, one.until, one.document]
-    });
-    export_list(&w, file, &format!("posts-{}", seat.own.code), head, rows).await
 }
 
 /// The entered name and user name of a person to appoint.
@@ -404,7 +246,7 @@ fn rerender_with_errors(
     form: &str,
     fields: FormState,
 ) -> Result<Response> {
-    Page(build_list_page(ctx, seat, Some((form.to_owned(), fields)), false)).render_unprocessable()
+    list::show_refused_form(ctx, seat, form, fields)
 }
 
 fn respond_or_rerender(
