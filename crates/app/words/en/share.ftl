@@ -49,7 +49,6 @@ case-edition = Edition { $n }, { $day }
 case-editions = Other editions
 cases-title = Cases
 cases-intro = How other villages did it, what worked and what did not.
-cases-category = What about
 cases-any = Everything
 cases-none = Nothing was found.
 cases-read = Read all cases

@@ -49,7 +49,6 @@ case-edition = 第{ $n }版，{ $day }
 case-editions = 其他版本
 cases-title = 案例
 cases-intro = 别的村是怎么办的，哪里办好了，哪里没办好，都在这里。
-cases-category = 类别
 cases-any = 全部
 cases-none = 没有找到。
 cases-read = 查看全部案例

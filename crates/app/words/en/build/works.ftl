@@ -25,7 +25,6 @@ works-first = Back to the latest
 works-after = Earlier ones
 refusal-works-state = The diary is not kept now: { $state }.
 refusal-works-no-line = The budget has no such line.
-project-onward = What came of it
 works-voice = Or say it
 works-voice-hint = Only the diary's keepers hear it. Once somebody writes it down, the words are public and the recording is deleted.
 works-spoken = This note has a recording that is not written down yet.

@@ -146,7 +146,6 @@ bill-over-contract = Note: the bills to this contractor add up to { $billed }. T
 bill-over-retention = Note: the bills to this contractor add up to { $billed }. The contract and its changes allow { $most }, because the retention of { $held } is not due yet.
 bill-paid-early = Note: it was paid before it was approved.
 bill-others = Other bills of this payee
-bill-history = History
 bill-agreed-who = Who agreed
 bill-agreed-day = Day of the agreement
 bill-minutes = Where it is written down

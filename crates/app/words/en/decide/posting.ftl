@@ -28,10 +28,9 @@ posting-rules = Rules of the posting
 posting-about-days = Length of the posting
 posting-about-objections = Time to object
 postings-title = Postings
-postings-none = Nothing has been posted here yet.
+postings-none = Nothing has been posted here. The committee posts each resolution.
 postings-open = Posted now
-postings-open-none = Nothing is posted right now.
-postings-over = Posting period over
+postings-over = Ended
 post-title = Post the resolution
 post-days = { $n ->
     [one] It hangs for { $n } full day from the day after. Posted today, it may come down on { $down }. Once posted it cannot be withdrawn, only corrected, and both texts stay.

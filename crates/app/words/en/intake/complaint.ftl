@@ -35,7 +35,6 @@ complaint-note-giver = Handed over by
 complaint-note-taker = Received by
 complaint-register = Complaints and private cases
 complaint-register-lead = The list says who holds each case and since when. Only that office reads the words. Villages where you held a post are left out.
-complaint-holder = Held by: { $who }, since { $day }
 complaint-open = Open the case
 complaint-take = Is it in the wrong hands, or in none?
 complaint-take-send = Take it over

@@ -35,7 +35,6 @@ results-failures = Not done
 results-cases = With a case
 results-townships = Township
 results-villages = Village
-results-search = Search
 results-search-hint = Topic
 results-feature = Today's case
 result-refused-in = answered in { $month }

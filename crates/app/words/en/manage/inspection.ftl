@@ -37,7 +37,6 @@ inspection-say-open = Something was reported broken; an answer is owed
 inspection-say-answered = Something was reported broken; answered, to be mended
 inspection-say-mended = Mended on { $day }
 inspection-say-dismissed = Looked at, nothing to mend
-inspection-seen = Somebody looked on { $day }: all is well
 inspection-who-helped = { $name } (with a helper)
 inspection-who-unnamed = No name was given
 inspection-private = seen by those who handle it only

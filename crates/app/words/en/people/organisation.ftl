@@ -30,19 +30,9 @@ refusal-organisation-out-of-order = It is { $from } now and cannot become { $to 
 refusal-organisation-too-early = That is too early: write { $from } or later
 organisations-title = Organisations
 organisations-title-of = Organisations of { $place }
-organisations-total = { $branches ->
-        [0] { $n } in all.
-       *[other] { $n } in all, { $branches } of them branches.
-    }
-organisations-lead = These are organisations; who is in them is written nowhere.
-organisations-by-kind = By kind
 organisations-by-place = By place
-organisations-n = { $n }
-organisations-list = One by one
 organisations-none = There is none like that.
-organisations-state = How it stands
 organisations-state-all = all but dissolved ones
-organisations-filter = Show
 organisations-back = Back to the organisations
 organisation-new = Enter an organisation
 organisation-new-lead = The organisation itself and no names of people. What is new begins as "being set up".

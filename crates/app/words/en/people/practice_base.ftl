@@ -1,6 +1,5 @@
 # Practice bases
 bases-title = Practice bases
-bases-lead = Where organisations and neighbours work on something together. Whom it helped and what was talked over there is listed.
 bases-none = There is none yet.
 base-new = Enter a base
 base-new-lead = It works once it helped with something and people met over it. A plate at a door is none.

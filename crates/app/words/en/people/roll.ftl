@@ -1,8 +1,6 @@
 # The roll
 roll-title = Households
-roll-choose = Which village's roll
 roll-counts = { $households } households, { $people } people
-roll-xlsx = The roll for Excel
 roll-file-hamlet = Hamlet
 roll-file-household = Household
 roll-file-name = Name
@@ -11,18 +9,13 @@ roll-file-yes = yes
 roll-import = Import a roll
 roll-waiting-n = Waiting for you: { $n }
 roll-hamlet = Hamlet
-roll-all-hamlets = All
 roll-search = Household or name
 roll-find = Find
 roll-none = No such household.
-roll-caption = Households by hamlet and label
 roll-label = Household
 roll-label-hint = The house number or how the family is called, such as: 3 West Lane
 roll-people = People
 roll-people-n = How many
-roll-first = Back to the beginning
-roll-next = Next page
-roll-pages = Pages
 roll-add-household = Add a household
 roll-from = From which day
 roll-until = Until which day

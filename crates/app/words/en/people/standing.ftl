@@ -11,7 +11,6 @@ standing-none = Nobody holds a post here.
 standing-later = begins later
 standing-no-password = no password yet
 standing-closed = (account closed)
-standing-past = Who held a post before: { $n }
 standing-below = Places below
 standing-done = Done.
 standing-end = Ends the post

@@ -1,9 +1,7 @@
 # Announcements: what county, township and village tell everybody
 announcements-title = Announcements
-announcements-lead = What county, township and village tell everybody. Nobody notes who looks; whoever does not understand asks.
 announcements-none = Nothing is announced now.
 announcements-now = In force
-announcements-now-none = Nothing is in force now.
 announcements-past = Earlier ones
 announcement-new = Announce something
 announcement-new-lead = It is then seen on the page of every village and hamlet below, can be printed for the board and read over the loudspeaker. Nothing notes who read it, and nobody has to report back.

@@ -1,7 +1,6 @@
 # Disclosure of a village's affairs: what is owed, and what was disclosed
 disclosures-title = Village affairs
 disclosures-of = Affairs of { $name }, disclosed
-disclosures-lead = What was decided, what money came in and where it went, hung out in time. What is owed and not there is seen here too.
 disclosures-none = Nothing is owed yet.
 disclosure-general = village affairs
 disclosure-finance = village money

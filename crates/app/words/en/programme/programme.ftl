@@ -5,7 +5,6 @@ link-unknown = Nothing public was found for "{ $line }". Write a matter's number
 link-too-many = { $max } lines at most
 # Programmes: what county and township invite places to
 programmes-title = Programmes
-programmes-lead = What county and township invite their places to: what is to be reached, who answers for it, by when, and where one sees it.
 programmes-none = There is none now.
 programmes-open = Going on
 programmes-closed = Closed

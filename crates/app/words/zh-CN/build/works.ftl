@@ -25,7 +25,6 @@ works-first = 第一页
 works-after = 更早记录
 refusal-works-state = 现在不记施工日志：这个项目{ $state }。
 refusal-works-no-line = 预算里没有这一项。
-project-onward = 后续进展
 works-voice = 也可以录音
 works-voice-hint = 只有记日志的人听得到。有人把话记成文字，文字公开，录音就删。
 works-spoken = 这一条有录音，还没记成文字。

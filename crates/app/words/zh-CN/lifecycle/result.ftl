@@ -35,7 +35,6 @@ results-failures = 没办成的
 results-cases = 写成案例的
 results-townships = 乡镇
 results-villages = 村和社区
-results-search = 查找
 results-search-hint = 想办什么事
 results-feature = 今日案例
 result-refused-in = { $month }答复

@@ -37,7 +37,6 @@ inspection-say-open = 有人报修，待答复
 inspection-say-answered = 有人报修，已答复，待维修
 inspection-say-mended = { $day }修好了
 inspection-say-dismissed = 看过了，不用修
-inspection-seen = { $day }有人看过，没问题
 inspection-who-helped = { $name }（由人代办）
 inspection-who-unnamed = 没有留名
 inspection-private = 只有处理的人看得到

@@ -1,6 +1,5 @@
 # 实践创新基地
 bases-title = 实践创新基地
-bases-lead = 组织和乡亲一起做事的地方。帮了谁、在这里商量过什么，都列出来。
 bases-none = 还没有基地。
 base-new = 登记基地
 base-new-lead = 帮过的事、商量过的会要有，才算开始办事。光挂牌子不算。
@@ -14,7 +13,7 @@ base-partners = 共建组织
 base-partners-hint = 可以选几个，也可以不选。
 base-services = 服务内容
 base-services-hint = 写清楚哪天、做什么、找谁的办公室。不写人名。
-base-links = 帮了哪些事，开过哪些会
+base-links = 服务事项和相关会议
 base-links-hint = 一行写一个：事项编号（如 ZX-2026-017），或者会议页面的网址。
 base-results = 成效
 base-results-hint = 做成的、没做成的都写。还没有就空着。

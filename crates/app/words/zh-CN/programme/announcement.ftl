@@ -1,9 +1,7 @@
 # 通知：县、乡镇、村要告诉大家的事
 announcements-title = 通知
-announcements-lead = 县里、乡镇、村里要告诉大家的事。不留阅读记录，不明白可以提问。
 announcements-none = 现在没有通知。
 announcements-now = 有效的通知
-announcements-now-none = 目前没有有效的通知。
 announcements-past = 历史通知
 announcement-new = 发布通知
 announcement-new-lead = 发出去以后，下面每个村、每个塆的页面上都看得到，还能打出来贴、拿去广播。谁看了没看，系统不记，也不要人回报。

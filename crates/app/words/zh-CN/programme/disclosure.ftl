@@ -1,7 +1,6 @@
 # 村务公开：到期要公开的，和已经公开的
 disclosures-title = 村务公开
 disclosures-of = { $name }村务公开
-disclosures-lead = 村里定了什么、收了什么钱、花在哪里，按时贴出来。到期没贴的，这里也看得到。
 disclosures-none = 还没有到期要公开的。
 disclosure-general = 村务
 disclosure-finance = 财务

@@ -5,7 +5,6 @@ link-unknown = 没有找到公开的“{ $line }”。写事项编号或页面�
 link-too-many = 最多{ $max }行
 # 活动：县里、乡镇邀各处一起做的事
 programmes-title = 共同缔造活动
-programmes-lead = 县里、乡镇邀各村一起做的事：要做到什么、谁牵头、哪天前做完、在哪里看得到。
 programmes-none = 现在没有。
 programmes-open = 进行中
 programmes-closed = 已结束
