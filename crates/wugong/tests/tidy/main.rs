@@ -26,6 +26,7 @@ mod limits;
 mod links;
 mod manual;
 mod migrations;
+mod patterns;
 mod persons;
 mod prose;
 mod public;
