@@ -52,9 +52,9 @@ function extendClick(locator) {
   };
 }
 
-/** Opens the collapsed stage or list that hides an element, by a click on its summary. */
+/** Opens the collapsed stage, list or menu that hides an element, by a click on its summary. */
 export async function openFold(element) {
-  const summary = element.locator("xpath=ancestor::*[self::ol or self::ul]/parent::details[@class='fold' and not(@open)]/summary");
+  const summary = element.locator("xpath=ancestor::*[self::ol or self::ul]/parent::details[(@class='fold' or @class='drop') and not(@open)]/summary");
   if (await summary.count()) await summary.first().click();
 }
 

@@ -77,7 +77,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     committee = await as("committee");
     const p = committee;
     await menu(p, "matters", "needs");
-    await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
+    await p.getByRole("navigation", { name: t("list-views") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     await look(p);
     await p.locator("main").getByRole("link", { name: about.said.slice(0, 8) }).last().click();
     // The clock runs on the committee's side from the first day.
@@ -124,7 +124,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   await step("the committee merges the two; both codes go on working and both raisers are credited", async () => {
     const p = committee;
     await menu(p, "matters", "needs");
-    await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
+    await p.getByRole("navigation", { name: t("list-views") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     await p.locator("main").getByRole("link", { name: about.again.slice(0, 8) }).last().click();
     await look(p);
     await button(p, "needs-merge-send").click();

@@ -61,7 +61,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   await step("the committee hears it as a sound", async () => {
     const p = await as("committee");
     await menu(p, "matters", "needs");
-    await p.getByRole("navigation", { name: t("needs-tabs") }).getByRole("link", { name: t("needs-tab-raised") }).click();
+    await p.getByRole("navigation", { name: t("list-views") }).getByRole("link", { name: t("needs-tab-raised") }).click();
     // Without words the list names none; what was handed in last is due last.
     await link(p.locator("main"), "need-spoken").last().click();
     await says(p, spot);

@@ -370,7 +370,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         step(&town.staff(StaffRole::Township, town.township), &wages, "approve").send().is(303);
         sign(town, &wages);
         town.visitor().get(&wages).ok().says("个人").hides("葛小军");
-        town.visitor().get(&format!("{}/bills", cash.path())).ok().says("600元").hides("葛小军");
+        town.visitor().get(&format!("{}/bills", cash.path())).ok().says("个人 600").hides("葛小军");
         let api = town.visitor().get(&format!("/api/v1{}/bills", cash.path())).ok().html();
         assert!(api.contains("任师傅") && api.contains("石矶砂石场") && !api.contains("葛小军"), "{api}");
         town.visitor().get(&format!("/api/v1{large}")).is(404);

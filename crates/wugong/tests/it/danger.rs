@@ -158,7 +158,7 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
             let html = who.get(list).ok().says("电线，竹溪村，柳塆").says("还有2小时").html();
             assert!(
                 html.find("id=\"dangers\"").unwrap()
-                    < html.find("id=\"today\"").or(html.find("class=\"tabs\"")).unwrap(),
+                    < html.find("id=\"today\"").or(html.find("class=\"views\"")).unwrap(),
                 "{list}"
             );
         }

@@ -40,7 +40,7 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         town.at("2026-07-01 0:10");
         // Both villages, once.
         assert_eq!((worker.create_due_disclosures().unwrap(), worker.create_due_disclosures().unwrap()), (2, 0));
-        let page = anybody.get(list).ok().says("2026年4月到6月村务公开").says("最迟9月30日公开");
+        let page = anybody.get(list).ok().says("2026年4月到6月村务公开").says("9月30日 待公开");
         assert!(page.links("2026年4月到6月村务公开").is_empty(), "who may not write it is not led to the form");
         let owed = anybody.get("/disclosures").ok().says("竹溪村").says("梨园村").click("下载 CSV").ok().html();
         assert!(owed.lines().count() == 3 && owed.contains("竹溪村") && owed.contains("梨园村"), "{owed}");
@@ -90,7 +90,7 @@ fn a_month_in_which_money_came_in_is_told_in_the_next_and_a_late_sheet_is_seen_a
         second.get(&contribution).ok().form_ending("/confirm").send().is(303);
         assert_eq!((worker.create_due_disclosures().unwrap(), worker.create_due_disclosures().unwrap()), (1, 0));
         let list = "/disclosures?at=429990101201";
-        town.visitor().get(list).ok().says("2026年5月财务公开").says("最迟6月30日公开").hides("已超");
+        town.visitor().get(list).ok().says("2026年5月财务公开").says("6月30日 待公开").hides("已超");
         town.at("2026-07-02 8:00");
         town.visitor().get(list).ok().says("已超2天");
         let form = who.get(list).ok().click("2026年5月财务公开").ok().form_ending("/hang-out");

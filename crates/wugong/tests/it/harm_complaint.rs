@@ -275,7 +275,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         let need = at_village(town, "mediation");
         page_of(&chair, &need).ok().open("/needs/{id}/note").ok().says("镇司法所").says("钱多多").hides(PHONE);
         page_of(&chair, &need).form_ending("/answer").set("reply", "没有这回事。").send().is(303);
-        let register = township.get("/complaints").ok().says("村委会，柳村官，4月12日起").says("4月12日移交给镇司法所");
+        let register = township.get("/complaints").ok().says("村委会，柳村官 4月12日").says("4月12日移交给镇司法所");
         register.hides(WORDS).hides("钱多多").hides("柳塆").hides("提级办理");
         township.get(&case(&need)).is(404);
         town.at("2026-04-13 9:00");
@@ -306,12 +306,13 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
 #[test]
 fn the_register_comes_page_by_page_and_ends_at_the_township() {
     on_both(|town| {
-        for _ in 0..52 {
+        for _ in 0..22 {
             written(town).at_desk("township").send().is(303);
         }
         let first = town.staff(StaffRole::Township, town.township).get("/complaints").ok();
-        let (one, two) = (first.links("查看详情"), first.click("下一页").ok().links("查看详情"));
-        assert!(one.len() == 50 && two.len() == 2 && two.iter().all(|link| !one.contains(link)));
+        let (one, two) =
+            (first.links_to("/complaints/{id}"), first.open("/complaints?after").ok().links_to("/complaints/{id}"));
+        assert!(one.len() == 20 && two.len() == 2 && two.iter().all(|link| !one.contains(link)));
         let far = town.staff(StaffRole::Township, town.put_place("429990102000", "河口镇", "", Some(town.root)));
         far.get("/complaints").ok().hides("竹溪村");
         far.get(&one[0]).is(404);

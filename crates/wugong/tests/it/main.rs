@@ -119,6 +119,7 @@ mod late_entry;
 mod ledger_tables;
 mod levy;
 mod light;
+mod lists;
 mod look_alike;
 mod lot;
 mod manage;

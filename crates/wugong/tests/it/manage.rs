@@ -133,8 +133,8 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         let page = anybody.get(&facility).ok().says("柳塆理事会").says("0715-6300000").says("年管护费用").says("600元");
         page.click("建设项目").ok().says("要150,000元");
         page.click("当时的决议").ok();
-        page.click("整件事").ok().says("登记成设施").click("查看这处设施").ok().says("西巷水泥路");
-        let first = page.links("第一个提出来的").remove(0);
+        page.click("相关事项").ok().says("登记成设施").click("查看这处设施").ok().says("西巷水泥路");
+        let first = page.links("首次反映").remove(0);
         assert!(page.says(PUBLIC_TEXT).html().contains(&first));
         let (matter, anchor) = first.split_once('#').unwrap();
         assert!(anybody.get(matter).ok().html().contains(&format!("id=\"{anchor}\"")));
@@ -493,7 +493,7 @@ fn anybody_reports_a_defect_and_the_clock_runs_on_the_side_of_who_looks_after_it
         form().set("finding", "defect").send().is(422).says("请写明哪里坏了");
         form().set("finding", "defect").upload("photo", "x.jpg", "image/jpeg", b"no").send().is(422);
         form().set("finding", "well").send().is(303);
-        anybody.get(&facility).ok().says("有人看过，没问题").says("正常使用");
+        anybody.get(&facility).ok().says("上次巡查").says("正常使用");
         let sent = form().set("finding", "defect").set("words", "边沟盖板断了，差点崴了脚");
         let sent = sent.upload("photo", "lid.jpg", "image/jpeg", &photo(9)).send().is(303);
         let slip = sent.location().split('?').next().unwrap().to_owned();

@@ -173,7 +173,7 @@ fn a_meeting_whose_notice_failed_is_taken_up_once_and_its_draft_is_seen_by_its_p
         town.resident(who).get(&draft).is(404);
         town.resident(who).get(&format!("{draft}/call")).is(404);
         town.visitor().get("/meetings?at=429990101201").ok().hides(&draft);
-        committee.get("/meetings?at=429990101201").ok().says("正在准备");
+        committee.get("/meetings?at=429990101201").ok().says("筹备中（未公开） 1");
         let form = committee.get(&format!("{draft}/call")).ok().form_ending("/call");
         form.set("held_on", "2026-04-20").set("venue", "祠堂").set("convener", "group_head").send().is(303);
         town.visitor().get(&id).ok().open("/meetings/{id}").ok().says("祠堂").click("上一次没开成的那次").ok();
@@ -238,7 +238,7 @@ fn what_cannot_be_called_is_said_beside_its_field_and_nothing_typed_is_lost() {
         let urgent = urgent.set("ad_hoc_reason", "塘埂要垮");
         let id = address(&urgent.send().is(303));
         town.visitor().get(&id).ok().says("塘埂要垮");
-        committee.get("/meetings/new").ok().says("勾上要议的事");
+        committee.get("/meetings/new").ok().says("选择议题");
         committee.get("/meetings/new?matter=ZX-2026-999999").is(404);
         town.visitor().get("/meetings/00000000-0000-7000-8000-000000000000").is(404);
         town.visitor().get("/meetings/none").is(303);

@@ -100,7 +100,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         // Step 3: the committee is silent past its day: amber on its side, the clock for everybody.
         town.at("2026-04-20 8:00");
         let late = committee.get("/needs").ok().says("已超3天").says("1件超期没答复");
-        assert!(late.html().contains("<tr class=\"wait\">"));
+        assert!(late.html().contains("class=\"tag late\""));
         let slip = visitor.get(&format!("/s/{}", first.to_digit_string())).ok().says("已超3天");
         assert!(slip.html().contains("rail ask wait"));
         visitor.get("/p/429990101201").ok().says("已超3天");
@@ -372,14 +372,14 @@ fn lists_show_what_is_late_first_page_after_page_and_as_a_table() {
         let mut last = None;
         for day in 1..=3 {
             town.at(&format!("2026-04-{:02} 9:00", 12 + day));
-            for n in 0..20 {
+            for n in 0..10 {
                 last = Some(code_of(&filled(&visitor, &format!("第{day}天第{n}件"), "塘边").send().is(303)));
             }
             town.wait_minutes(11);
         }
-        let first = committee.get("/needs").ok().says("待答复 60");
+        let first = committee.get("/needs").ok().says("待答复 30");
         let rows = |page: &Page| page.html().matches("<th scope=\"row\">").count();
-        assert_eq!(rows(&first), 50);
+        assert_eq!(rows(&first), 20);
         let text = first.text();
         assert!(text.find("第1天").unwrap() < text.find("第2天").unwrap(), "the one that is due first stands first");
         let second = first.open("/needs?after").ok();

@@ -46,7 +46,7 @@ fn a_register_counts_by_kind_and_place_and_leads_down_to_each_one() {
         let (committee, whole, _) = association(town);
         enter(&committee, "429990101201-H01", "villagers_council", "柳塆理事会");
         let visitor = town.visitor();
-        let county = visitor.get("/organisations").ok().says("一共3个，其中分会1个").says("党外知识分子联谊会");
+        let county = visitor.get("/organisations").ok().says("共3条").says("党外知识分子联谊会");
         county.click("官桥镇").ok().says("竹溪村知联会分会").says("柳塆理事会").hides("嘉禾县知联会");
         visitor.get("/organisations?at=429990101201&kind=intellectuals").ok().says("知联会分会").hides("柳塆理事会");
         visitor.get("/organisations?state=preparing").ok().says("柳塆理事会").hides("知联会分会");

@@ -9,7 +9,7 @@ use testkit::html::{Tag, Token, tokenize};
 /// Boards are many more than the pages of one kind that a crawl samples.
 const BOARDS_PER_ROUTE_MAX: usize = 12;
 
-fn list_tags(page: &Page) -> Vec<Tag> {
+pub fn list_tags(page: &Page) -> Vec<Tag> {
     let opening = |token| if let Token::Open(tag) = token { Some(tag) } else { None };
     tokenize(&page.html()).into_iter().filter_map(opening).collect()
 }
@@ -21,7 +21,7 @@ pub fn list_figures(page: &Page) -> Vec<(String, i64)> {
 }
 
 /// Adds up the rows on all pages of a list.
-fn add_up_rows(who: &Visitor, href: &str) -> i64 {
+pub fn add_up_rows(who: &Visitor, href: &str) -> i64 {
     let mut sum = 0;
     let mut next = Some(href.to_owned());
 

@@ -273,12 +273,13 @@ impl Page {
         }
         page
     }
-    /// The form that sends to `action` (with or without its query).
+    /// The form that sends to `action` (with or without its query). One that writes comes before a search box.
     #[track_caller]
     pub fn form(&self, action: &str) -> Form {
         self.forms()
             .into_iter()
-            .find(|form| form.action == action || form.action.split('?').next() == Some(action))
+            .filter(|form| form.action == action || form.action.split('?').next() == Some(action))
+            .min_by_key(|form| !form.writes())
             .unwrap_or_else(|| panic!("{} has no form for {action}:\n{}", self.shown(), self.html()))
     }
     /// The form whose action ends like this, for paths with an id in them.

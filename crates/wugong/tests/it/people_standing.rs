@@ -197,7 +197,8 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         let mut wanted = ["周平", "孙梅", "李勇", "王芳"].map(str::to_owned);
         wanted.sort();
         assert_eq!(committee, wanted);
-        now.says("钱进").says("以前任过职的2人");
+        now.hides("钱进");
+        county.get(&format!("{VILLAGE}&view=past")).says("钱进");
         form(&county.get(VILLAGE)).set("from", "2026-04-20").set("document", "x").tick("stays", wang).send().is(422);
         assert!(town.verify().problems.is_empty());
     });

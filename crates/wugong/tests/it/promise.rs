@@ -116,13 +116,13 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         done(&who, &promise).send().is(303).follow().ok().says("4月12日报告完成").hides("是不是好了");
         stale.send().is(422).says("已经有了结果");
         judge(town, code, &promise, "not").says("村民说还没好");
-        anybody.get(LIST).ok().says("超期1件");
+        anybody.get(LIST).ok().says("超期 1");
         who.get("/work").ok().says(TITLE).hides(GRAVEL);
         assert_eq!(late_work(town, TITLE), [0, 0], "the promised day has not passed");
         done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{promise}/photo")).ok();
         judge(town, code, &promise, "done").says("村民已确认").click("巷口的坑").ok().says("承诺事项，村民已确认");
-        anybody.get(LIST).ok().says("完成1件").click("下载 CSV").ok().says(TITLE).hides(GRAVEL);
+        anybody.get(LIST).ok().says("完成 1").click("下载 CSV").ok().says(TITLE).hides(GRAVEL);
         town.at("2026-06-12 9:00");
         anybody.get(&format!("/s/{}", code.to_digit_string())).ok().hides("还没好");
         verifies(town);
@@ -233,7 +233,7 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             .is(303);
         let form = page_of(&who, &need).ok().hides("承诺完成日期").form_ending("/answer");
         form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).says("这件事不公开");
-        town.visitor().get(LIST).ok().says("在办1件").says("期限：未定").hides("调解");
+        town.visitor().get(LIST).ok().says("在办 1").hides("调解");
     });
 }
 
@@ -278,7 +278,7 @@ fn a_later_day_hides_nothing_and_the_quarter_lists_what_was_not_kept() {
         who.get(&format!("{dropped}/done")).ok().form_ending("/give-up").set("reason", "没有钱").send().is(303);
         done(&who, &kept).send().is(303);
         town.at("2026-07-01 9:00");
-        town.visitor().get(LIST).ok().says("超期1件").says("预计8月1日完成").says("没有钱");
+        town.visitor().get(LIST).ok().says("超期 1").says("预计8月1日完成").says("没有钱");
         wugong::work::Worker::new(town.app.clone()).create_due_disclosures().unwrap();
         let sheet = committee(town)
             .get("/disclosures?at=429990101201")
@@ -415,8 +415,9 @@ fn a_long_list_goes_on_without_a_gap() {
                 .send()
                 .is(303);
         }
-        let first = town.visitor().get("/promises").ok().says("超期8件").says("任务5号").hides("任务6号");
-        first.click("更多超期").ok().hides("任务5号").says("任务6号").says("任务7号").hides("任务8号");
+        let first = town.visitor().get("/promises").ok().says("超期 8").says("任务7号").says("任务8号");
+        first.open("/promises?part=late").ok().says("任务7号").hides("任务8号");
+        assert_eq!(crate::overview_figures::add_up_rows(&town.visitor(), "/promises"), 52);
         let next = api(town, "/promises")["next"].as_str().unwrap().replace("/api/v1", "");
         assert_eq!(api(town, &next)["items"][0]["what"], "任务50号");
     });

@@ -355,7 +355,7 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         page_of(&committee(town), &need).says("可能归水管站");
 
         sorting(town, &need).send().is(422);
-        let form = page_of(&committee(town), &need).click("转给别的单位").ok().form_ending("/hand-on");
+        let form = page_of(&committee(town), &need).click("转其他单位办理").ok().form_ending("/hand-on");
         form.send().is(422);
         open(&office, &need).is(404);
 

@@ -287,7 +287,7 @@ fn a_posting_is_corrected_with_both_texts_in_public_and_a_correction_of_substanc
         let html = page.html();
         assert!(html.contains("<del>巷</del><ins>项</ins>"), "both spellings can be seen");
         assert!(html.contains("<ins>的</ins>"), "the first correction too");
-        let number = page.links(&passed.number);
+        let number = page.links_to("/m/{number}");
         anybody.get(&number[0]).ok().says("公示更正过一次").says("地名写错了");
         assert!(town.verify().problems.is_empty());
     });
@@ -552,7 +552,7 @@ fn postings_of_a_place_stand_in_a_list_the_open_ones_first() {
         anybody.get("/postings?at=429990101202").ok().says("这里还没有公示");
         anybody.get("/p/429990101201-H01").ok().says("等您").says("西巷水泥路");
         town.at("2026-05-01 9:00");
-        anybody.get("/postings?at=429990101201").ok().says("公示结束的").says("现在没有正在公示的");
+        anybody.get("/postings?at=429990101201").ok().says("正在公示 0").says("公示结束 1");
         anybody.get("/p/429990101201-H01").ok().says("现在没有需要您参与的事");
         let _ = posting;
     });
@@ -577,7 +577,7 @@ fn long_lists_of_postings_go_on_page_after_page_without_a_gap_or_a_double() {
         let mut page = anybody.get("/postings?at=429990101201").ok();
         let mut seen: Vec<String> = page.links("西巷水泥路");
         let (_, statements) = town.statements(|| anybody.get("/postings?at=429990101201&x=1").ok());
-        assert!(statements <= 6, "{statements} statements");
+        assert!(statements <= 7, "{statements} statements");
         while let Some(next) = page.links("下一页").first().cloned() {
             page = anybody.get(&next).ok();
             seen.extend(page.links("西巷水泥路"));

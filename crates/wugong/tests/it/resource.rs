@@ -73,7 +73,7 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         let gift = pledge.form_ending("/receive").send().is(303);
         crate::contribution::confirm(&town.staff(StaffRole::Supervision, town.village), gift.location());
         staff.get("/work").hides("有人答应帮忙了");
-        town.staff(StaffRole::Committee, town.village_2).get(&road).says("已说定4天").hides("从清单上撤下");
+        town.staff(StaffRole::Committee, town.village_2).get(&road).says("已对接 4天").hides("从清单上撤下");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -103,7 +103,7 @@ fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
             2
         );
         electrician.get("/mine/gifts").form_ending("/take-back").send().is(303);
-        staff.get(&road).says("已说定1个工");
+        staff.get(&road).says("已对接 1个工");
         let count_notices = || crate::wind_up::list_tasks(&staff, "offer_agreed").len();
         let before = count_notices();
         staff.get(&lamps).says("喻红霞").form(&lamps).press("step", "delivered").is(303);

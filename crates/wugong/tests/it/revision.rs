@@ -10,8 +10,8 @@ use civic::people::standing::StaffRole;
 /// The history of a page, as its writer reaches it.
 fn history(who: &Visitor, page: &str) -> Page {
     let page = who.get(page).ok();
-    // A diary's notes have links of their own, below that of the frame.
-    who.get(page.links("前后对照").first().or(page.links("去更正").last()).unwrap()).ok()
+    // A diary's notes have links of their own, above that of the frame.
+    who.get(page.links("前后对照").first().or(page.links("去更正").first()).unwrap()).ok()
 }
 
 pub fn correction(who: &Visitor, page: &str, item: &str) -> Form {
@@ -42,7 +42,7 @@ fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
         assert_eq!(form.send().is(303).location(), form.send().is(303).location());
         let read = town.visitor().get(page).ok();
         // Only the dossier says whom a topic affects.
-        assert!(read.text().contains(&mark) || form.page.text().contains("关系到谁"), "{page} lacks {mark}");
+        assert!(read.text().contains(&mark) || form.page.text().contains("涉及范围"), "{page} lacks {mark}");
         let shown = read.open("/history/{kind}/{key}").ok().says("抄错了").hides("要改哪一处");
         assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
     }

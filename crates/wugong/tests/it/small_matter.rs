@@ -161,8 +161,8 @@ impl<'t> Road<'t> {
         self.send(put.form_ending("/count"), &hands);
         let closed = self.send(clerk.get(&room.path).form_ending("/close"), &[]);
 
-        let resolve =
-            attach(follow(clerk, &closed, "/resolve").form_ending("/resolve"), "photo", 4).set("who_acts0", "村委会");
+        let resolve = attach(closed.open("/meetings/{id}/resolve").form_ending("/resolve"), "photo", 4)
+            .set("who_acts0", "村委会");
         self.send(resolve, &[("deadline0", "2026-05-30"), ("hangs_at", "村务公开栏")]);
     }
 

@@ -381,7 +381,7 @@ fn everybody_reads_what_came_of_it(here: &Village<'_>, number: &str) {
 fn from_the_plate_one_walks_back_to_the_first_slip(here: &Village<'_>, facility: &str) {
     let project = here.anybody.get(facility).ok().open("/projects/{id}").ok().says("要150,000元");
     let resolution = project.open("/r/{id}").ok().says(MOTION);
-    let first = resolution.links("最早是这样提出来的").remove(0);
+    let first = resolution.links("最初的反映").remove(0);
     let (_, place) = first.split_once('#').unwrap();
     let matter = here.anybody.get(&first).ok().says(TITLE).says(&format!("葛家说：{PUBLIC_TEXT}"));
     assert!(matter.html().contains(&format!("id=\"{place}\"")), "the link leads to the slip and not only to its page");

@@ -181,7 +181,7 @@ fn the_list_of_an_organisation_is_paged_by_deadline() {
             form.set("goal", &format!("第{day}段管道")).set("due", &format!("2026-06-{day:02}")).send().is(303);
         }
         let first = clerk.get("/work/organisation").ok().says("第20段").hides("第21段");
-        first.open("/work/organisation").ok().says("第21段").hides("第20段");
+        first.open("/work/organisation?after").ok().says("第21段").hides("第20段");
     });
 }
 

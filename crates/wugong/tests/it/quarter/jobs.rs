@@ -54,7 +54,7 @@ pub fn hold_formal_meeting(village: &Village, meeting: &str) {
     clerk.send(hands.set("teller", "葛长山").set("scrutineer", "葛长林"));
     let closed = clerk.send(clerk.open(&room.path).form_ending("/close"));
 
-    let resolution = village.attach_photo(clerk.follow(&closed, "/resolve").form_ending("/resolve"), "photo");
+    let resolution = village.attach_photo(closed.open("/meetings/{id}/resolve").form_ending("/resolve"), "photo");
     let deadline = village.town.today().plus_days(45).to_string();
     clerk.send(resolution.set("who_acts0", "村委会").set("deadline0", &deadline).set("hangs_at", "村务公开栏"));
 }
