@@ -39,14 +39,24 @@ pub struct EntityWrite {
 impl FromRow for EntityWrite {
     const TABLE: &'static str = "entry";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { at: row.get()?, verb: row.get_enum()?, role: row.get_enum_or_none()?, facts: row.get()? })
+        let _turn: i64 = row.get()?;
+        let write = Self { at: row.get()?, verb: row.get_enum()?, role: row.get_enum_or_none()?, facts: row.get()? };
+        Ok(Self { facts: super::packed_facts::read_packed_facts(row, write.facts.clone())?, ..write })
     }
 }
 
-/// The latest writes to an entity that are not archived, newest first.
+/// The latest writes to an entity, newest first.
 pub fn list_latest_writes(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid, rows_max: u32) -> Result<Vec<EntityWrite>> {
     tx.fetch_all(
-        sql!("SELECT at, verb, post, facts FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4"),
+        sql!(
+            "SELECT turn, at, verb, post, facts, packed_facts FROM (
+                 SELECT turn, at, verb, post, facts, CAST(NULL AS BYTEA) AS packed_facts FROM entry
+                 WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4) h
+             UNION ALL SELECT turn, at, verb, post, facts, packed_facts FROM (
+                 SELECT turn, at, verb, post, facts, packed_facts FROM attic_entry
+                 WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4) a
+             ORDER BY turn DESC LIMIT $4"
+        ),
         args![noun.as_str(), id, rows_max],
     )
 }

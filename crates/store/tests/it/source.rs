@@ -210,7 +210,7 @@ pub fn outside(literals: &[Literal]) -> Vec<String> {
         // It reads statements, and runs none.
         let driver = driver || literal.file == "db/change_tracking.rs";
         // It wraps statements that are checked where they stand.
-        let driver = driver || literal.file == "db/exists_query.rs";
+        let driver = driver || literal.file == "db/combined_query.rs";
         // Changes of the schema and their locks, on connections of their own.
         let driver = driver || matches!(literal.file.as_str(), "db/citus.rs" | "db/migrator.rs" | "db/presence.rs");
         if in_macro(literal).is_none() && !checked && !driver && !copy && (runs || begins && words.next().is_some()) {
