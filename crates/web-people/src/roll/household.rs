@@ -16,6 +16,7 @@ use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::people::resident::{self as people, ResidentWithMembership};
 use store::people::{household as rows, membership, place};
+use web::ListItemLinkView;
 use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -90,13 +91,33 @@ async fn load_authorised_household(ctx: &RequestContext, id: &str) -> Result<(Ho
     Ok((home, role))
 }
 
-struct MemberView {
-    href: String,
-    name: String,
-    age: String,
-    kind: String,
-    time: String,
-    gone: bool,
+/// One person can belong to a household in several ways, such as a villager and a member of the collective.
+fn describe_member(
+    memberships: &[&ResidentWithMembership],
+    w: &app::Locale,
+    today: civic::time::Day,
+) -> Option<ListItemLinkView> {
+    let resident = &memberships.first()?.resident;
+    let describe = |member: &&ResidentWithMembership| {
+        let from = w.format_full_day(&member.membership.from);
+        let period = match member.membership.until {
+            None => w.t1("data-since", "from", from),
+            Some(until) => w.t2("data-from-until", "from", from, "until", w.format_full_day(&until)),
+        };
+        format!("{} {period}", w.enum_label(member.membership.kind))
+    };
+
+    let mut facts = vec![super::person::format_adult_status(w, resident, today)];
+    facts.extend(memberships.iter().map(describe));
+    if !memberships.iter().any(|member| member.membership.is_valid_on(today)) {
+        facts.push(w.t("roll-gone"));
+    }
+
+    Some(ListItemLinkView {
+        href: format!("/roll/person/{}", resident.id),
+        name: if resident.name.is_empty() { w.t("roll-erased") } else { resident.name.clone() },
+        text: w.join_list(&facts.iter().map(String::as_str).collect::<Vec<_>>()),
+    })
 }
 
 #[derive(Template)]
@@ -109,30 +130,18 @@ struct HouseholdPage {
     keeps: bool,
     /// Why it cannot end on any day.
     end_obstacle: Option<String>,
-    people: Vec<MemberView>,
+    people: Vec<ListItemLinkView>,
 }
 
 fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormState) -> HouseholdPage {
     let w = ctx.locale();
     let village = find_village(&home.ancestors);
-    let people = home
-        .members
+    let by_person = table::group(&home.members, |member| member.resident.id);
+    let people = by_person.iter().filter_map(|memberships| describe_member(memberships, &w, ctx.today)).collect();
+    let person_count = by_person
         .iter()
-        .map(|m| {
-            let from = w.format_full_day(&m.membership.from);
-            MemberView {
-                href: format!("/roll/person/{}", m.resident.id),
-                name: if m.resident.name.is_empty() { w.t("roll-erased") } else { m.resident.name.clone() },
-                age: super::person::format_adult_status(&w, &m.resident, ctx.today),
-                kind: w.enum_label(m.membership.kind),
-                time: match m.membership.until {
-                    None => w.t1("data-since", "from", from),
-                    Some(until) => w.t2("data-from-until", "from", from, "until", w.format_full_day(&until)),
-                },
-                gone: !m.membership.is_valid_on(ctx.today),
-            }
-        })
-        .collect();
+        .filter(|memberships| memberships.iter().any(|member| member.membership.is_valid_on(ctx.today)))
+        .count();
 
     let staying = home.members.iter().filter(|member| member.membership.until.is_none()).count();
     let ended = home.household.end(ctx.today.max(home.household.from), staying);
@@ -141,7 +150,7 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
     let mut record = Record::new(&home.household.label, &w);
     record.head.crumbs = vec![Link::new(format!("/roll?village={code}"), w.t("roll-title"))];
     record.add_fact("roll-hamlet", home.ancestors.first().map(|place| place.name.clone()));
-    record.add_fact("roll-people-n", staying.to_string());
+    record.add_fact("roll-people-n", person_count.to_string());
     record.add_fact("fact-since", w.format_full_day(&home.household.from));
     if let Some(day) = home.household.until {
         record.set_state(w.t1("roll-ended", "day", w.format_full_day(&day)), TagKind::Idle);
