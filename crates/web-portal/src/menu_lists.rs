@@ -65,7 +65,7 @@ async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Res
     let head = Head::new(w.enum_label(MenuEntry::Consultations));
     let mut list = List::new(&ctx, head, &build_list_address("/surveys", &ancestors), words, found);
     list.set_cursor(|here, last| here.with("after", last.id));
-    list.page.add_places(&ancestors, move_to_place).await?;
+    list.page.add_places_down_to_villages(&ancestors, move_to_place).await?;
 
     list.add_column(Column::title("column-title"), |row| {
         Cell::new(&row.title).linked(format!("/{}s/{}", row.kind.as_str(), row.id))
@@ -94,7 +94,7 @@ async fn list_levies(ctx: RequestContext, asked: FormState) -> Result<Response> 
     let head = Head::new(w.enum_label(MenuEntry::Levies));
     let mut list = List::new(&ctx, head, &build_list_address("/levies", &ancestors), words, found);
     list.set_cursor(|here, RowWithExtraColumn(last, _)| here.with("after", last.id));
-    list.page.add_places(&ancestors, move_to_place).await?;
+    list.page.add_places_down_to_villages(&ancestors, move_to_place).await?;
 
     list.add_column(Column::title("column-title"), |RowWithExtraColumn(levy, _)| {
         Cell::new(w.format_title(levy)).linked(format!("/levies/{}", levy.id))

@@ -3,6 +3,7 @@
 use super::bundle;
 use super::queue::{QueuedBillView, list_signable_bills};
 use super::write::parse_bill_target;
+use app::Locale;
 use app::Result;
 use app::cash::bill::{bill_filter_query_string, bill_list_url, bill_url};
 use app::cash::names::cashbook_href;
@@ -20,7 +21,7 @@ use web::parts::cashbook::load_authorised_cashbook;
 use web::pattern::{Address, Cell, Column, FoundRows, Head, Link, List, ListQuery, ListWords, Views};
 use web::{FormState, PageLayout, RequestContext};
 
-const WORDS: ListWords = ListWords { search_hint: "finder-by-purpose", empty: "bill-none" };
+const WORDS: ListWords = ListWords { search_hint: "finder-by-purpose-or-payee", empty: "bill-none" };
 /// Only staff see bills before their approval, so only they get views.
 const STAFF_VIEWS: [Option<BillState>; 4] =
     [None, Some(BillState::Signing), Some(BillState::Approved), Some(BillState::Paid)];
@@ -47,8 +48,9 @@ impl BillFilter {
         if self.is_staff && self.about == BillChargeTarget::Book { &STAFF_VIEWS } else { &[] }
     }
 
-    fn load_bills(self, tx: &mut Tx<'_>, query: &ListQuery) -> Result<FoundRows<Bill>> {
-        let searched = |bill: &Bill| format!("{} {}", bill.number, bill.says.purpose);
+    fn load_bills(self, tx: &mut Tx<'_>, query: &ListQuery, w: &Locale) -> Result<FoundRows<Bill>> {
+        let searched =
+            |bill: &Bill| format!("{} {} {}", bill.number, bill.says.purpose, payee_label(w, bill, self.is_staff));
         let mut bills = match self.about {
             BillChargeTarget::Project(id) => bill::list_by_project(tx, id)?,
             BillChargeTarget::Subject(_, id) => bill::list_by_job_or_work_order(tx, id)?,
@@ -78,11 +80,12 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     let filter = BillFilter { book, about, is_staff, state, before: asked.value("before").parse().ok() };
 
     let query = ListQuery::parse(&asked).without_export();
+    let reader = ctx.locale();
     let (found, subject) = ctx
         .read_transaction(move |tx| {
             let is_whole_book = about == BillChargeTarget::Book;
             let subject = if is_whole_book { None } else { bill::load_bill_form_choices(tx, book, about)?.title };
-            Ok((filter.load_bills(tx, &query)?, subject))
+            Ok((filter.load_bills(tx, &query, &reader)?, subject))
         })
         .await?;
 
@@ -98,6 +101,7 @@ pub(super) async fn list_bills(ctx: RequestContext, Path(id): Path<String>, aske
     let here = Address::parse(&format!("{}{}", bill_list_url(book), bill_filter_query_string(about)));
     let mut list = List::new(&ctx, head, &here.with_token("state", state), WORDS, found);
     list.set_token_views("state", filter.list_views());
+    list.page.rename_view(BillState::Paid.as_str(), "bill-view-paid");
     list.set_cursor(|here, last| here.with("before", last.number));
 
     let layout = PageLayout::for_place(&ctx, &loaded.ancestors).with_money_entries(Some(book)).await?;

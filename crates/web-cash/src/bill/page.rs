@@ -132,7 +132,7 @@ async fn build_record(ctx: &RequestContext, found: &BillWithCashbook) -> Result<
     record.head.location = Some(w.t1("bill-number", "n", bill.number));
     record.add_money("column-money", web::parts::bill::find_shown_amount(bill));
     record.add_fact("column-payee", web::parts::bill::payee_label(&w, bill, is_staff));
-    record.add_fact("bill-day", w.format_day(&bill.says.dated, &ctx.today));
+    record.add_fact("bill-day", w.format_full_day(&bill.says.dated));
 
     let is_repeatable = !bill.has_own_list() && !bill.is_copied() && !bill.says.personal && bill.paid.is_some();
     record.offer_page(
@@ -255,7 +255,12 @@ pub(super) async fn render_bill_page(
         .with_value("till", tills.first().map(|till| till.id.to_string()).unwrap_or_default());
     let (sent, form) = refused.unwrap_or_else(|| ("", FormState::default()));
     let came_back = matches!(state, BillState::Returned | BillState::SentBack | BillState::Withdrawn);
+
     let record = build_record(ctx, found).await?;
+    let key_labels = ["bill-payee", "bill-day"].map(|key| w.t(key));
+    let mut facts = detail.detail_rows(&w, &found.names, staff);
+    facts.retain(|fact| !key_labels.contains(&fact.name));
+
     let page = BillPage {
         record,
         layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
@@ -264,7 +269,7 @@ pub(super) async fn render_bill_page(
         warnings: detail.warnings(&w, staff, ctx.today),
         signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role.filter(|_| !is_for_township)),
         papers: if staff { detail.attachment_views(&w) } else { Vec::new() },
-        facts: detail.detail_rows(&w, &found.names, staff),
+        facts,
         review: detail.describe_required_review(&w, staff),
         rule: facing.rule.as_ref().map(rule_href),
         // Hide a private payee's other bills from the public, because one known bill would identify them all.

@@ -21,6 +21,7 @@ use civic::decide::promise::source::PromiseSource;
 use civic::decide::steps::MeetingStep;
 use civic::id::PointId;
 use civic::people::membership::format_area;
+use civic::people::standing::StaffRole;
 use civic::people::standing::{Action, Visibility};
 use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
@@ -209,6 +210,10 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
     add_grounds_to_motions(&ctx, &loaded, &mut page.motions).await?;
     let subject = RecordSubject { noun: EntityKind::Meeting, id: id.uuid(), matter: None };
     page.record.load_next_step_and_history(&ctx, subject).await?;
+    if loaded.meeting.state == MeetingState::Closed && loaded.motions.iter().any(|motion| motion.needs_resolution()) {
+        // This duty is the matter's, so the meeting has no row for it.
+        page.record.set_next_step_to_button("resolve-all-title", ctx.locale().enum_label(StaffRole::Committee));
+    }
     if page.reconvene.is_some() {
         // Another body may have become competent since, and is then called from the matter.
         let again = civic::decide::meeting::reconvene_meeting(&loaded.meeting, id, ctx.now).refuse()?;

@@ -117,7 +117,7 @@ pub(super) fn format_list_title(line: &ListedNeed, w: &Locale) -> String {
     })
 }
 
-const WORDS: ListWords = ListWords { search_hint: "finder-by-title-or-number", empty: "needs-none" };
+const WORDS: ListWords = ListWords { search_hint: "finder-by-public-title", empty: "needs-none" };
 
 fn sum_counts(tally: &[NeedStateCount], tab: NeedListTab, count_of: fn(&NeedStateCount) -> i64) -> i64 {
     tally.iter().filter(|count| tab.included_need_states().contains(&count.state)).map(count_of).sum()

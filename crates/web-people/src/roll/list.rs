@@ -147,7 +147,8 @@ pub(super) async fn build_household_list_page(
     let found = ctx
         .read_transaction(move |tx| {
             let after = after.map(|after| load_cursor(tx, after)).transpose()?;
-            let filter = HouseholdFilter { hamlet, text: query.words() };
+            let text = civic::text::strip_name_padding(query.words());
+            let filter = HouseholdFilter { hamlet, text: &text };
             query.load(
                 tx,
                 Views::NONE,

@@ -13,7 +13,7 @@ use app::export::IntoCell;
 use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::people::place::{Place, PlaceLevel};
+use civic::people::place::{Place, PlaceLevel, find_village};
 use civic::token::StrEnum;
 use paper::sheet::SheetCell;
 
@@ -21,6 +21,7 @@ use paper::sheet::SheetCell;
 const CHILD_PLACES_MAX: u32 = 500;
 
 struct ViewLink {
+    value: String,
     link: Link,
     count: Option<String>,
     is_open: bool,
@@ -50,6 +51,8 @@ pub struct ListFrame {
     /// The name of its file, in plain ASCII. `None` for a list that gives none.
     pub file_name: Option<String>,
     empty_text: String,
+    /// Says what a search looks in, when it finds nothing.
+    not_found_text: String,
     /// The first step, for an empty list.
     pub first_step: Option<Link>,
     /// What has just been done.
@@ -145,6 +148,7 @@ impl ListFrame {
         Self {
             finder: Finder::new(Vec::new(), &w).with_search(&here, w.t(words.search_hint)),
             empty_text: w.t(words.empty),
+            not_found_text: w.t1("list-not-found", "what", w.t(words.search_hint)),
             ctx: ctx.clone(),
             w,
             here,
@@ -168,10 +172,18 @@ impl ListFrame {
         };
         let build = |(at, (value, label)): (usize, (String, String))| ViewLink {
             is_open: self.here.value(field) == value,
-            link: Link::new(self.here.with(field, value).href(), label),
+            link: Link::new(self.here.with(field, &value).href(), label),
+            value,
             count: counts.get(at).map(format_count),
         };
         self.views = views.into_iter().enumerate().map(build).collect();
+    }
+
+    /// For a view that holds less than its usual label says.
+    pub fn rename_view(&mut self, value: &str, label_key: &str) {
+        if let Some(view) = self.views.iter_mut().find(|view| view.value == value) {
+            view.link.text = self.w.t(label_key);
+        }
     }
 
     fn add_column(&mut self, column: Column, is_export: bool, cells: &mut dyn Iterator<Item = Cell>) {
@@ -220,6 +232,22 @@ impl ListFrame {
         Ok(())
     }
 
+    /// Like `add_places`, for a list that shows a hamlet the rows of its whole village.
+    pub async fn add_places_down_to_villages(
+        &mut self,
+        ancestors: &[Place],
+        move_to: fn(&Address, &Place) -> Address,
+    ) -> Result<()> {
+        let hamlets = ancestors.iter().take_while(|place| place.kind.level() == PlaceLevel::Hamlet).count();
+        let (_, from_village) = ancestors.split_at(hamlets);
+        self.add_places(from_village, move_to).await?;
+
+        if find_village(ancestors).is_some() {
+            self.finder.chips.pop();
+        }
+        Ok(())
+    }
+
     async fn export(self, format: ExportFormat, found: &FoundRows<()>) -> Result<Response> {
         let headings: Vec<String> = self.exported.iter().map(|column| column.heading.clone()).collect();
         let mut columns: Vec<_> = self.exported.into_iter().map(|column| column.cells.into_iter()).collect();
@@ -258,6 +286,17 @@ impl ListFrame {
     fn into_page(mut self, layout: PageLayout, found: &FoundRows<()>) -> ListPage {
         let register = Register::new(self.head.title.clone(), std::mem::take(&mut self.shown));
 
+        let is_search = !found.query.words.is_empty();
+        if is_search {
+            // Such a count does not follow the search.
+            self.finder.chips.retain(|chip| !matches!(chip, Chip::Counted(..)));
+        }
+
+        // The list's own sentence would be false while another view has rows.
+        if found.view_counts.iter().any(|count| *count != RowCount::Exactly(0)) {
+            self.empty_text = self.w.t("list-view-empty");
+        }
+
         self.head.add_menu_links(&layout);
         if self.file_name.is_some() && register.is_some() {
             self.head.add_exports(&self.here, &self.w);
@@ -267,7 +306,7 @@ impl ListFrame {
             layout: layout.with_office_style(),
             pager: self.build_pager(found),
             limit_text: describe_search_limit(found, &self.w),
-            is_search: !found.query.words.is_empty(),
+            is_search,
             total: found.total,
             register,
             frame: self,

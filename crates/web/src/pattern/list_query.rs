@@ -163,10 +163,10 @@ impl ListQuery {
     /// Searches and pages a list that was read whole.
     pub fn select<R>(&self, mut rows: Vec<R>, searched: SearchedText<'_, R>) -> FoundRows<R> {
         if self.searches_rows() {
-            let words = self.words.to_lowercase();
+            let words: Vec<String> = self.words.split_whitespace().map(table::plain).collect();
             rows.retain(|row| {
-                let text = searched(row).to_lowercase();
-                words.split_whitespace().all(|word| text.contains(word))
+                let text = table::plain(&searched(row));
+                words.iter().all(|word| text.contains(word))
             });
         }
 
@@ -215,7 +215,8 @@ mod tests {
     }
 
     #[test]
-    fn a_search_wants_every_word_in_any_case() {
+    fn a_search_wants_every_word_in_any_case_and_width() {
+        assert_eq!(select(&[("q", "路灯　ｚｘ－４")]).total, RowCount::Exactly(7));
         assert_eq!(select(&[("q", "路灯 zx-4")]).total, RowCount::Exactly(7));
         assert_eq!(select(&[("q", "路灯 水沟")]).total, RowCount::Exactly(0));
     }

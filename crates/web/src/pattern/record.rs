@@ -185,6 +185,13 @@ impl Record {
         self.related.push(Link::new(href, self.w.t(label_key)));
     }
 
+    /// Names a next step that is no duty of this thing. It is the reader's if the head offers it.
+    pub fn set_next_step_to_button(&mut self, title_key: &str, doer: String) {
+        let title = self.w.t(title_key);
+        let button = self.head.action.clone().filter(|action| action.text == title);
+        self.next_step = Some(NextStep { title, doer, due: None, is_yours: button.is_some(), button });
+    }
+
     pub async fn load_next_step(&mut self, ctx: &RequestContext, subject: RecordSubject) -> Result<()> {
         let today = ctx.today;
         let read = move |tx: &mut store::Tx<'_>| Ok(store::wait::list_by_thing(tx, subject.id, subject.matter, today)?);

@@ -32,7 +32,6 @@ organisations-title = Organisations
 organisations-title-of = Organisations of { $place }
 organisations-by-place = By place
 organisations-none = There is none like that.
-organisations-state-all = all but dissolved ones
 organisations-back = Back to the organisations
 organisation-new = Enter an organisation
 organisation-new-lead = The organisation itself and no names of people. What is new begins as "being set up".

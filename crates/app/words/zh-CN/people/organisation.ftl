@@ -32,7 +32,6 @@ organisations-title = 组织
 organisations-title-of = { $place }的组织
 organisations-by-place = 按地区
 organisations-none = 没有这样的组织。
-organisations-state-all = 除了解散的
 organisations-back = 返回组织名单
 organisation-new = 登记组织
 organisation-new-lead = 只登记组织本身，不要写人名。刚登记的先算“筹备中”。

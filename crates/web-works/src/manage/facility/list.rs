@@ -55,6 +55,7 @@ pub(super) async fn list_facilities(ctx: RequestContext, asked: FormState) -> Re
     let here = build_list_address("/facilities", &ancestors).with_token("kind", kind).with_token("state", state);
     let mut list = List::new(&ctx, head, &here, WORDS, found);
     list.set_token_views("state", &VIEWS);
+    list.page.rename_view("", "facility-view-standing");
     list.set_cursor(|here, last| here.with("after", last.facility.id));
     list.page.file_name = Some("facilities".to_owned());
     list.page.add_places(&ancestors, move_to_place).await?;
