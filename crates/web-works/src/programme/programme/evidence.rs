@@ -11,22 +11,24 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::programme::evidence::EvidenceLink;
 use civic::programme::work_plan::{Task, TaskStep};
 use civic::record::AuditVerb;
+use civic::record::EntityKind;
 use civic::steps::Steps;
 use store::people::place;
 use store::programme::{involvement, work_plan};
 use web::parts::evidence_link;
 use web::parts::evidence_link::EvidenceLinkView;
 use web::parts::matrix_permissions::{LEAD_ROLES, authorise_by_responsibility_role, has_responsibility_role};
+use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 #[derive(Template)]
 #[template(path = "programme/programme/task-keep.html")]
 struct ManageTaskPage {
+    record: Record,
     layout: PageLayout,
     form: FormState,
     g: FormState,
     task: Task,
-    about: String,
     ways: Vec<(String, String)>,
     /// The records that fit the goal, and the others that count.
     fitting: Vec<(String, String)>,
@@ -114,16 +116,22 @@ async fn build_page(
     let to_option = |one: &EvidenceLinkView| (one.href.clone(), w.join_list(&[&one.title, &one.text]));
 
     let ways: &[&str] = if loaded.may_finish && !task.is_standing { &["part", "whole"] } else { &["part"] };
+
+    let mut record = Record::new(&task.goal, &w);
+    record.head.crumbs = vec![Link::new(format!("/programmes/{}?list=tasks", task.programme), &programme.noun.name)];
+    record.add_fact("task-owner", loaded.owner_name.clone());
+    record.add_fact("column-due", super::task::describe_deadline(task.deadline(), &w, ctx.today));
+    record.add_fact("task-document", task.document.clone());
+    record
+        .load_next_step_and_history(ctx, RecordSubject { noun: EntityKind::Task, id: task.id.uuid(), matter: None })
+        .await?;
+
     Ok(Page(ManageTaskPage {
+        record,
         fitting: fitting.iter().map(to_option).collect(),
         others: others.iter().map(to_option).collect(),
         drops: ctx.is_allowed(Action::KeepProgramme, &programme.place_path())
             || has_responsibility_role(ctx, task.programme.uuid(), LEAD_ROLES).await?,
-        about: w.join_list(&[
-            &loaded.owner_name,
-            &super::task::describe_deadline(task.deadline(), &w, ctx.today),
-            &task.document,
-        ]),
         task: task.clone(),
         ways: ways.iter().map(|way| ((*way).to_owned(), w.t(&format!("task-show-{way}")))).collect(),
         form,
