@@ -98,7 +98,7 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
         town.at("2026-04-17 9:00");
         let visitor = town.visitor();
         visitor.get("/p/429990101201-H01").ok().hides("葛家院子");
-        visitor.get("/meetings?at=429990101201-H01").ok().says("没有要开的会");
+        visitor.get("/meetings?at=429990101201-H01").ok().says("待召开 0");
         visitor.get("/meetings?at=429990101201-H01&past=1").ok().says("葛家院子").says("已过期");
         assert_eq!(town.verify().problems, []);
     });
@@ -316,7 +316,7 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         let minutes = committee.get(&format!("{id}/minutes")).ok().says("会议记录").says("葛家老大主持，柳会计记录");
         minutes.says("到了39户").says("35户").says("熊家计票，杜家监票").says("怕水排到后墙");
         visitor.get(&format!("{id}/minutes")).is(303);
-        visitor.get(&id).ok().says("已结束").hides("西巷7号").hides("葛长").hides("形成决议");
+        visitor.get(&id).ok().says("已结束").hides("西巷7号").hides("葛长").hides("/resolve");
         let chain = visitor.get(&format!("/m/{number}")).ok().says("通知4月16日开村民小组会议").says("35户赞成");
         chain.says("村民小组会议定了：换大管").says("赞成要20户").click("查看这次会").ok();
 

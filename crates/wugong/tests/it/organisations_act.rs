@@ -106,7 +106,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
             .follow()
             .says("官桥镇商会约的")
             .says("井台会")
-            .says("官桥镇商会记");
+            .says("记录人 官桥镇商会");
         let own = chamber.get("/work/organisation").ok().click("借一台抽水机").ok().hides("退回");
         staff.get(&own.path).is(403);
         town.visitor().get(&format!("/organisations/{id}")).ok().says("井台会").says("借一台抽水机");

@@ -110,7 +110,7 @@ fn a_failed_matter_is_no_longer_open() {
             assert_eq!(read_figure(&anybody, board, "state=building"), Some(0));
             assert_eq!(read_figure(&anybody, &format!("{board}?view=places"), "state=open_matters"), Some(1));
         }
-        anybody.get("/p/429990101201-H01/stages/build").ok().says("暂无事项");
+        anybody.get("/p/429990101201-H01/stages/build").ok().says("共建 0");
     });
 }
 

@@ -47,7 +47,7 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
         let account = form.send().is(303);
         form.send().is(303);
         let account =
-            account.follow().ok().says("王芳").says("用户名：王芳").says("竹溪村 村委会").says("换届选举结果公告");
+            account.follow().ok().says("王芳").says("用户名 王芳").says("竹溪村 村委会").says("换届选举结果公告");
         officer.get(VILLAGE).ok().says("王芳").says("还没设密码");
         begin(&officer.get(VILLAGE), "committee", "王芳", "2026-04-02")
             .set("login", "王芳")
@@ -197,7 +197,7 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         let mut wanted = ["周平", "孙梅", "李勇", "王芳"].map(str::to_owned);
         wanted.sort();
         assert_eq!(committee, wanted);
-        now.hides("钱进");
+        now.says("已离任 2");
         county.get(&format!("{VILLAGE}&view=past")).says("钱进");
         form(&county.get(VILLAGE)).set("from", "2026-04-20").set("document", "x").tick("stays", wang).send().is(422);
         assert!(town.verify().problems.is_empty());

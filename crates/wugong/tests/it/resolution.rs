@@ -266,7 +266,7 @@ fn a_sheet_hung_before_it_is_entered_keeps_its_true_day() {
 #[test]
 fn a_posting_is_corrected_with_both_texts_in_public_and_a_correction_of_substance_starts_the_days_anew() {
     on_both(|town| {
-        let (who, passed, _, posting) = resolved_and_posted(town);
+        let (who, _, _, posting) = resolved_and_posted(town);
         town.at("2026-04-20 10:00");
         let form = || who.get(&format!("{posting}/correct")).ok().form_ending("/correct");
         form().set("reason", "错字").set("substantial", "no").send().is(422).says("和原来写的一样");

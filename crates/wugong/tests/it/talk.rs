@@ -290,7 +290,7 @@ fn a_talk_that_nobody_ended_is_held_by_its_points_or_lapses() {
             .set("kept_by", "小熊")
             .press("agreed", "1")
             .is(303);
-        anybody.get(&held).says("2026年4月12日").says("大家说对").says("小熊记");
+        anybody.get(&held).says("2026年4月12日").says("大家说对").says("记录人 小熊");
         sweep(town, "2026-06-12 9:00");
         anybody.get(&empty).says("已取消：约的日子过了60天");
         assert_eq!(town.verify().problems, []);
