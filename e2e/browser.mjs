@@ -107,7 +107,7 @@ export async function assertTargetSizes(page, least = 44, within = "main, header
     const isShown = (e) => e.getClientRects().length > 0 && getComputedStyle(e).visibility !== "hidden" && !e.closest(".sr, .skip");
     const all = [...document.querySelectorAll(within)].flatMap((e) => [...e.querySelectorAll("a[href], button, summary, select, textarea, input:not([type=hidden])")]);
     return all.filter(isShown).map((e) => {
-      const box = e.closest("label.pick, td") && e.matches("[type=checkbox], [type=radio]") ? e.closest("label.pick, td") : e;
+      const box = (e.matches("[type=checkbox], [type=radio]") && e.closest("label.pick, label.tile, td")) || e;
       const r = box.getBoundingClientRect();
       return { what: e.tagName.toLowerCase() + " " + (e.textContent.trim() || e.name || "").slice(0, 20), w: Math.round(r.width), h: Math.round(r.height) };
     }).filter((x) => x.h < least - 0.5).map((x) => x.what + " " + x.w + "x" + x.h);

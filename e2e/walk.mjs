@@ -16,7 +16,9 @@ export const crawlerHeaders = async (on) => ({ ...(await cookies(on)), "accept-l
 export function walk({ anybody, mode, open, axe, noSideways, bigEnough }) {
   const t = loadMessages(mode.endsWith("en") ? "en" : "zh-CN");
   const button = (on, key, values) => on.getByRole("button", { name: t(key, values), exact: true });
-  const link = (on, key, values) => on.getByRole("link", { name: t(key, values), exact: true });
+  /** A link in a closed fold has no role yet. A click opens the fold. */
+  const link = (on, key, values) =>
+    on.getByRole("link", { name: t(key, values), exact: true }).or(on.locator(".drop:not([open])").getByText(t(key, values), { exact: true }));
   const field = (on, key) => on.getByLabel(t(key), { exact: true });
   const pick = (on, text) => on.locator("label.pick", { hasText: text }).click();
   /** Asserts that the text is visible in `main`, after opening the collapsed stage or list that contains it. */

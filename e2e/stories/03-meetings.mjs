@@ -59,7 +59,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await menu(p, "meetings");
     await look(p);
     // The demo's own village has called a meeting of one of its groups when the demo begins.
-    const list = p.locator("main li").filter({ hasNotText: t("meeting-state-open") });
+    const list = p.locator("main tbody tr").filter({ hasNotText: t("meeting-state-open") });
     await list.getByRole("link", { name: new RegExp(`^${t("body-group_meeting")}`) }).first().click();
     await p.waitForURL(room);
     meeting = p.url();

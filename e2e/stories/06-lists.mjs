@@ -17,12 +17,10 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await menu(p, "roll");
     await look(p);
     // The first hamlet's people are members of the collective already.
-    const elsewhere = new URL(p.url());
-    elsewhere.searchParams.set("hamlet", await p.locator("[name=hamlet] option").last().getAttribute("value"));
-    await p.goto(elsewhere.href);
+    await p.locator('main .drop a[href*="hamlet="]:not([href*="as="])').last().click();
     await p.locator("main th a").first().click();
     household = (await p.locator("main h1").innerText()).trim();
-    person = (await p.locator('main ul.items a[href^="/roll/person/"] b').first().innerText()).trim();
+    person = (await p.locator('main ul.items a[href^="/roll/person/"] .t').first().innerText()).trim();
     await look(p);
     await menu(p, "roll");
     await link(p, "members-link").click();

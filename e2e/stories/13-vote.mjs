@@ -164,7 +164,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await p.goto("/");
     await p.locator("header.top .brand").click();
     await p.goto(`${new URL(p.url()).pathname}/matters`);
-    await p.locator('main ul.items a[href^="/m/"]').first().click();
+    await p.locator('main th a[href^="/m/"]').first().click();
     const matter = new URL(p.url()).pathname;
     for (const what of ["conversation", "panel", "poll"]) {
       await p.goto(`${matter}/${what}`);

@@ -48,7 +48,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await says(resident, t("promise-reminded"));
     await seen(resident, "reminded");
     await resident.locator('main a[href^="/promises?at="]').click();
-    await resident.locator("#late.wait").waitFor();
+    await resident.locator("main tbody .tag.late").first().waitFor();
     await seen(resident, "list");
     await township.goto(promise);
     await says(township, t("promise-reminders-few", { least: 5 }));

@@ -19,7 +19,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   const tap = async (key) => {
     await p.goto(home);
     await menu(p, "public", "notices");
-    await p.locator(".related").getByRole("link", { name: t(key) }).click();
+    await p.locator(".page-head a", { hasText: t(key) }).click();
     await p.waitForLoadState();
   };
 

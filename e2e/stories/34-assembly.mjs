@@ -78,7 +78,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
   try {
     await step("a meeting gets a roll of 500 households, and two phones take it with one press each", async () => {
       await menu(p, "meetings");
-      await p.locator("main li").filter({ hasNotText: t("meeting-state-open") }).getByRole("link", { name: new RegExp(`^${t("body-group_meeting")}`) }).first().click();
+      await p.locator("main tbody tr").filter({ hasNotText: t("meeting-state-open") }).getByRole("link", { name: new RegExp(`^${t("body-group_meeting")}`) }).first().click();
       meeting = new URL(p.url()).pathname;
       id = meeting.split("/").pop();
       const hamlet = (await p.locator("header.top .brand b").innerText()).trim();

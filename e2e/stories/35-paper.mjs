@@ -43,7 +43,7 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
 
   await step("both prints of a sign-in sheet are read, and a doubt is settled beside its cut-out", async () => {
     await menu(p, "meetings");
-    await p.locator("main li").filter({ hasText: t("meeting-state-open") }).locator('a[href^="/meetings/"]').first().click();
+    await p.locator("main tbody tr").filter({ hasText: t("meeting-state-open") }).locator('a[href^="/meetings/"]').first().click();
     meeting = p.url();
     const files = await print(`${meeting}/sign-in`, "sign-in");
     const rows = await p.locator("svg.drawn").first().locator('text[x="10.00"]', { hasText: /^\d+ / }).count();

@@ -30,7 +30,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await says(p, t("chat-list-not-yet"));
   };
   await p.goto("/helper?q=葛");
-  const names = (await p.locator('main a[href^="/helper/"] b').allInnerTexts()).map((one) => /\p{Script=Han}+/u.exec(one)[0]).slice(0, 14);
+  const names = (await p.locator('main li a[href^="/helper/"]').allInnerTexts()).map((one) => /\p{Script=Han}+/u.exec(one)[0]).slice(0, 14);
   let meeting;
 
   await step("who comes: a nickname is asked about, and the number stands on the meeting's page", async () => {

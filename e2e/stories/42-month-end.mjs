@@ -13,7 +13,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await look(on);
   };
   const tills = () => p.locator('main a[href*="/tills/"]');
-  const booked = async (table) => Number((await table.locator("tfoot td").innerText()).replaceAll(",", ""));
+  const booked = async (table) => Number((await table.locator(".closing:last-child td").innerText()).replaceAll(",", ""));
   let month = "";
 
   await step("the reporter sends an export with interest that the book lacks, and books it", async () => {
