@@ -81,7 +81,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await look(p);
     await p.locator("main").getByRole("link", { name: about.said.slice(0, 8) }).last().click();
     // The clock runs on the committee's side from the first day.
-    await says(p, t("turn-wait"));
+    await p.locator("main .next-step .d").waitFor();
     await look(p);
     // Only the form for several needs leaves the answer for later.
     const need = new URL(p.url()).pathname;

@@ -79,7 +79,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await says(anybody, "下大雨");
   });
   await step("it is called anew with a whole notice", async () => {
-    await link(p, "meeting-step-call-again").click();
+    await p.locator('main a[href$="/call"]').first().click();
     await look(p);
     await field(p, "call-held-on").fill(await day(1));
     await button(p, "call-go").click();

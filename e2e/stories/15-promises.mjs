@@ -56,7 +56,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   await step("the committee calls it done, and the raiser puts it back", async () => {
     committee = await as("committee");
     await committee.goto(promise);
-    await link(committee, "promise-report").click();
+    await committee.locator('main .btn[href$="/done"]').click();
     await button(committee, "promise-done").click();
     await says(committee, t("refusal-promise-nothing-shown"));
     await seen(committee, "report");

@@ -81,7 +81,7 @@ export async function run({ page: anybody, mode, open, step, shot, pdf, axe, noS
 
     const supervision = await as("supervision");
     await supervision.goto(page);
-    await link(supervision, "levy-checks").click();
+    await supervision.locator('main a[href$="/checks"]').first().click();
     await seen(supervision, "checks");
     await button(supervision.locator("li", { hasText: "0041777" }), "levy-confirm").click();
     await says(supervision, t("levy-saved"));

@@ -52,7 +52,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
   await step("a pasted change shows its procedure, and opens it", async () => {
     await committee.goto(`/projects?at=${at}&state=planned`);
     // The demo has this project on every day. The others vary with the date.
-    await committee.locator("main ul.items a", { hasText: "门口塘清淤" }).click();
+    await committee.locator("main th a", { hasText: "门口塘清淤" }).click();
     // Its budget is at the resolution's limit, and only a rise opens a procedure.
     for (const change of ["-600", "+600"]) {
       await link(committee, "project-order-title").click();

@@ -160,7 +160,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
     await host.goto(`${survey}/keep`);
     await finish(host, "survey-close");
     await says(host, "答这题的10份里有9份");
-    await link(host, "survey-remarks").click();
+    await host.locator('main a[href$="/words"]').first().click();
     await seen(host, "words");
     const committee = await as("committee");
     const summaries = [];

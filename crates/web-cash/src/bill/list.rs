@@ -49,8 +49,14 @@ impl BillFilter {
     }
 
     fn load_bills(self, tx: &mut Tx<'_>, query: &ListQuery, w: &Locale) -> Result<FoundRows<Bill>> {
-        let searched =
-            |bill: &Bill| format!("{} {} {}", bill.number, bill.says.purpose, payee_label(w, bill, self.is_staff));
+        let searched = |bill: &Bill| {
+            format!(
+                "{} {} {}",
+                w.t1("bill-number", "n", bill.number),
+                bill.says.purpose,
+                payee_label(w, bill, self.is_staff)
+            )
+        };
         let mut bills = match self.about {
             BillChargeTarget::Project(id) => bill::list_by_project(tx, id)?,
             BillChargeTarget::Subject(_, id) => bill::list_by_job_or_work_order(tx, id)?,

@@ -151,7 +151,7 @@ pub(super) async fn show_journal(ctx: RequestContext, Path(id): Path<String>, as
                 if is_withheld(movement) {
                     String::new()
                 } else {
-                    format!("{} {}", movement.number, movement_title(&w, movement))
+                    format!("{} {}", w.t1("cash-number", "n", movement.number), movement_title(&w, movement))
                 }
             };
             let found = query.load(tx, Views::NONE, before, &searched, |tx, (), before, rows_max| {

@@ -143,7 +143,10 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
         .filter(|memberships| memberships.iter().any(|member| member.membership.is_valid_on(ctx.today)))
         .count();
 
-    let staying = home.members.iter().filter(|member| member.membership.until.is_none()).count();
+    let staying = by_person
+        .iter()
+        .filter(|memberships| memberships.iter().any(|member| member.membership.until.is_none()))
+        .count();
     let ended = home.household.end(ctx.today.max(home.household.from), staying);
 
     let code = village.map(|village| village.code.to_string()).unwrap_or_default();

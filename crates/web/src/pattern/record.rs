@@ -9,6 +9,7 @@ use app::list_limits::truncate_to_page;
 use app::{Locale, Result};
 use askama::Template;
 use civic::id::MatterId;
+use civic::lifecycle::work::PendingTaskKind;
 use civic::money::Fen;
 use civic::people::standing::Action;
 use civic::record::EntityKind;
@@ -111,7 +112,8 @@ impl NextStep {
         Some(Self {
             title: w.enum_label(task.kind),
             doer: app::pending_task::format_responsible_body(task, &w),
-            due: task.due,
+            // A meeting is held on its day, and not by then.
+            due: task.due.filter(|due| task.kind != PendingTaskKind::MeetingKeep || *due < ctx.today),
             is_yours,
             button: href.map(|href| Link::new(href, pending_task::button_label(task, ctx))),
         })
