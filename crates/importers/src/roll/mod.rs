@@ -8,6 +8,8 @@ pub mod columns;
 mod empty_hamlets;
 mod flats;
 mod grouping;
+mod labels;
+mod matching;
 mod namesakes;
 pub mod planning;
 pub mod reading;

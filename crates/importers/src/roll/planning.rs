@@ -2,170 +2,183 @@
 
 use super::age::{AgeInfo, scrub_to_adulthood};
 use super::columns::RESIDENT_REGISTER_COLUMNS;
+use super::labels::assign_labels;
+use super::matching::{Identity, TableHousehold, match_with_roll};
 use super::reading::{PersonRow, parse_person_rows};
 use civic::id::{HouseholdId, MembershipId, PlaceId};
-use civic::people::resident::{Resident, check_min_age, coarsen_adulthood_date, placeholder_adulthood_date};
+use civic::people::resident::{Resident, coarsen_adulthood_date, placeholder_adulthood_date};
 use civic::people::roll_import::plan::{
-    BackdateOptions, HouseholdMove, HouseholdRef, NewHousehold, NewPerson, ResidentRegisterImportPlan,
+    BackdateOptions, HouseholdMove, HouseholdRef, NameAnswers, NewHousehold, NewPerson, ResidentRegisterImportPlan,
 };
 use civic::people::roll_import::{CurrentResidentRegister, ImportScope, RegisteredResident};
 use civic::people::table::{self, RowError};
-use civic::text::plain;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Parses a table and plans its import on `today`. Errors give row and column.
+/// What the clerk says about her table.
+#[derive(Clone, Debug)]
+pub struct ImportChoices {
+    pub extent: ImportScope,
+    /// A table can make a start date earlier, never later.
+    pub since: BackdateOptions,
+    pub answers: NameAnswers,
+}
+
+/// Like `plan_chosen_import`, with no answers and no earlier start.
 pub fn plan_import(
     source: &str,
     roll: &CurrentResidentRegister<'_>,
     extent: ImportScope,
     today: Day,
 ) -> Result<ResidentRegisterImportPlan, Vec<RowError>> {
-    plan_backdated_import(source, roll, extent, &BackdateOptions::default(), today)
+    let choices = ImportChoices { extent, since: BackdateOptions::default(), answers: NameAnswers::default() };
+    plan_chosen_import(source, roll, &choices, today)
 }
 
-/// Like `plan_import`, with backdating. A table can make a start date earlier, never later.
-pub fn plan_backdated_import(
+/// Parses a table and plans its import on `today`. Errors give row and column.
+pub fn plan_chosen_import(
     source: &str,
     roll: &CurrentResidentRegister<'_>,
-    extent: ImportScope,
-    since: &BackdateOptions,
+    choices: &ImportChoices,
     today: Day,
 ) -> Result<ResidentRegisterImportPlan, Vec<RowError>> {
     let mut table = table::parse_table(source, RESIDENT_REGISTER_COLUMNS)?;
     scrub_to_adulthood(&mut table, today);
-    let mut notes = Vec::new();
-    let rows = parse_person_rows(&table, roll, today, &mut notes)?;
-    let mut plan = diff_with_resident_register(rows, roll, extent, since, today);
-    plan.notes.splice(..0, notes);
-    Ok(plan)
-}
 
-fn diff_with_resident_register(
-    rows: Vec<PersonRow>,
-    roll: &CurrentResidentRegister<'_>,
-    extent: ImportScope,
-    since: &BackdateOptions,
-    today: Day,
-) -> ResidentRegisterImportPlan {
     let mut plan = ResidentRegisterImportPlan::default();
-    let covered: BTreeSet<PlaceId> = rows.iter().map(|row| row.place).collect();
-    // Whether a person in the current register is expected in the table, given how much of the register the table
-    // covers.
-    let expected = |listed: &RegisteredResident| match extent {
+    let rows = parse_person_rows(&table, roll, today, &mut plan.notes)?;
+    let matches = match_with_roll(&rows, roll, &choices.answers);
+
+    let mut planner = Planner { plan, since: &choices.since, today };
+    let mut homes = BTreeMap::new();
+    for household in &matches.households {
+        let home = planner.find_or_add_home(household, &matches.identities, roll.village.id);
+        homes.extend(household.rows.iter().map(|at| (*at, home)));
+    }
+    for ((row, identity), home) in rows.iter().zip(&matches.identities).zip(homes.values()) {
+        planner.add_row(row, *identity, *home);
+    }
+
+    let mut plan = planner.plan;
+    let named: BTreeSet<PlaceId> = rows.iter().map(|row| row.place).collect();
+    let missing = roll.people.iter().filter(|listed| !matches.accounted_for.contains(&listed.membership.id));
+    let is_expected = |listed: &&RegisteredResident| match choices.extent {
         ImportScope::Whole => true,
-        ImportScope::Hamlets => covered.contains(&listed.membership.place),
+        ImportScope::Hamlets => named.contains(&listed.membership.place),
         ImportScope::Additions => false,
     };
-    let labels: BTreeMap<(PlaceId, &str), HouseholdId> = roll
-        .households
-        .iter()
-        .filter(|household| household.until.is_none())
-        .map(|household| ((household.place, household.label.as_str()), household.id))
-        .collect();
-    // Index the current household register by household and name.
-    let mut known: BTreeMap<(Option<HouseholdId>, &str), Vec<&RegisteredResident>> = BTreeMap::new();
-    for listed in roll.people {
-        known.entry((listed.membership.household, listed.resident.name.as_str())).or_default().push(listed);
-    }
-    let mut news: BTreeMap<(PlaceId, String), usize> = BTreeMap::new();
-    let mut found: BTreeSet<MembershipId> = BTreeSet::new();
-    let mut open: Vec<(PersonRow, HouseholdRef)> = Vec::new();
-    for row in rows {
-        let household = match labels.get(&(row.place, row.label.as_str())) {
-            Some(id) => HouseholdRef::Known(*id),
-            None => {
-                let index = *news.entry((row.place, row.label.clone())).or_insert_with(|| {
-                    plan.households.push(NewHousehold { place: row.place, label: row.label.clone() });
-                    plan.households.len() - 1
-                });
-                HouseholdRef::New(index)
-            }
-        };
-        let listed = match household {
-            HouseholdRef::Known(id) => known
-                .get(&(Some(id), row.name.as_str()))
-                .and_then(|same| same.iter().find(|listed| !found.contains(&listed.membership.id)))
-                .copied(),
-            HouseholdRef::New(_) => None,
-        };
-        match listed {
-            Some(listed) => {
-                found.insert(listed.membership.id);
-                let earlier = row.since.or(since.day).filter(|day| *day < listed.membership.from);
-                if earlier.is_some() && since.moved.contains(&listed.resident.id) {
-                    plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
-                } else if let Some(day) = earlier {
-                    plan.backdated.insert(listed.membership.id, day);
-                }
-                match find_age_correction(&row, &listed.resident, today, &mut plan.notes) {
-                    Some(adult_from) => plan.corrections.push((listed.resident.id, adult_from)),
-                    None if plan.backdated.contains_key(&listed.membership.id) => {}
-                    None => plan.unchanged += 1,
-                }
-            }
-            None => open.push((row, household)),
-        }
-    }
-    let missing: Vec<&RegisteredResident> =
-        roll.people.iter().filter(|listed| !found.contains(&listed.membership.id)).collect();
-    let mut names: BTreeMap<String, usize> = BTreeMap::new();
-    for (row, _) in &open {
-        *names.entry(plain(&row.name)).or_default() += 1;
-    }
-    let mut namesakes: BTreeMap<String, Vec<&RegisteredResident>> = BTreeMap::new();
-    for listed in &missing {
-        namesakes.entry(plain(&listed.resident.name)).or_default().push(listed);
-    }
-    for (row, household) in open {
-        let name = plain(&row.name);
-        match (namesakes.get(&name).map(Vec::as_slice), names.get(&name)) {
-            // A name that is missing from one household and new in another is the same person, who moved.
-            (Some([listed]), Some(1)) if expected(listed) => {
-                found.insert(listed.membership.id);
-                if let Some(adult_from) = find_age_correction(&row, &listed.resident, today, &mut plan.notes) {
-                    plan.corrections.push((listed.resident.id, adult_from));
-                }
-                if row.since.or(since.day).is_some() {
-                    plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
-                }
-                plan.moves.push(HouseholdMove {
-                    row: row.row,
-                    resident: listed.resident.id,
-                    membership: listed.membership.id,
-                    place: row.place,
-                    household,
-                });
-                continue;
-            }
-            (None, _) => {}
-            // The row may or may not be the registered person of the same name, so add a warning.
-            _ => plan.notes.push(RowError::new(row.row, 0, "row-note-namesake", &row.name)),
-        }
-        match derive_adulthood_date(row.age, today) {
-            Some(adult_from) if check_min_age(adult_from, today).is_ok() => {
-                warn_if_coming_of_age_this_year(&row, today, &mut plan.notes);
-                plan.people.push(NewPerson {
-                    row: row.row,
-                    place: row.place,
-                    household,
-                    name: row.name,
-                    adult_from: coarsen_adulthood_date(adult_from, today),
-                    since: row.since.or(since.day),
-                });
-            }
-            _ => plan.children += 1,
-        }
-    }
-    for listed in missing.iter().filter(|listed| expected(listed) && !found.contains(&listed.membership.id)) {
+    let met: BTreeSet<PlaceId> = homes.values().map(|home| home.place).collect();
+    for listed in missing.filter(is_expected) {
         plan.ended.push((listed.resident.id, listed.membership.id));
-        if !covered.contains(&listed.membership.place) {
+        if !met.contains(&listed.membership.place) {
             *plan.left_out.entry(listed.membership.place).or_default() += 1;
         }
     }
+
     drop_empty_households(&mut plan);
     plan.emptied = find_emptied_households(&plan, roll);
-    plan
+    let wishes = matches.households.into_iter().filter_map(|household| Some((household.known?, household.label)));
+    assign_labels(&mut plan, roll, wishes.collect());
+    plan.known_names = matches.known_names;
+    Ok(plan)
+}
+
+/// Where the people of a table's household will live.
+#[derive(Clone, Copy)]
+struct Home {
+    place: PlaceId,
+    household: HouseholdRef,
+}
+
+struct Planner<'c> {
+    plan: ResidentRegisterImportPlan,
+    since: &'c BackdateOptions,
+    today: Day,
+}
+
+impl Planner<'_> {
+    fn find_or_add_home(
+        &mut self,
+        household: &TableHousehold<'_>,
+        identities: &[Identity<'_>],
+        village: PlaceId,
+    ) -> Home {
+        if let Some(known) = household.known {
+            return Home { place: known.place, household: HouseholdRef::Known(known.id) };
+        }
+
+        // A table that names no hamlet takes nobody out of hers.
+        let former_place = household.rows.iter().find_map(|at| match identities.get(*at)? {
+            Identity::Known(listed) => Some(listed.membership.place),
+            Identity::New | Identity::Held => None,
+        });
+        let place = former_place.filter(|_| household.place == village).unwrap_or(household.place);
+
+        self.plan.households.push(NewHousehold { place, label: household.label.clone() });
+        Home { place, household: HouseholdRef::New(self.plan.households.len() - 1) }
+    }
+
+    fn add_row(&mut self, row: &PersonRow, identity: Identity<'_>, home: Home) {
+        match identity {
+            Identity::Known(listed) if listed.membership.household.map(HouseholdRef::Known) == Some(home.household) => {
+                self.keep(row, listed);
+            }
+            Identity::Known(listed) => self.move_to(row, listed, home),
+            Identity::New => self.add_person(row, home),
+            Identity::Held => {}
+        }
+    }
+
+    fn correct_age(&mut self, row: &PersonRow, resident: &Resident) -> bool {
+        let corrected = find_age_correction(row, resident, self.today, &mut self.plan.notes);
+        self.plan.corrections.extend(corrected.map(|adult_from| (resident.id, adult_from)));
+        corrected.is_some()
+    }
+
+    fn keep(&mut self, row: &PersonRow, listed: &RegisteredResident) {
+        let earlier = row.since.or(self.since.day).filter(|day| *day < listed.membership.from);
+        if earlier.is_some() && self.since.moved.contains(&listed.resident.id) {
+            self.plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
+        } else if let Some(day) = earlier {
+            self.plan.backdated.insert(listed.membership.id, day);
+        }
+
+        if !self.correct_age(row, &listed.resident) && !self.plan.backdated.contains_key(&listed.membership.id) {
+            self.plan.unchanged += 1;
+        }
+    }
+
+    fn move_to(&mut self, row: &PersonRow, listed: &RegisteredResident, home: Home) {
+        self.correct_age(row, &listed.resident);
+        if row.since.or(self.since.day).is_some() {
+            self.plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
+        }
+
+        self.plan.moves.push(HouseholdMove {
+            row: row.row,
+            resident: listed.resident.id,
+            membership: listed.membership.id,
+            place: home.place,
+            household: home.household,
+        });
+    }
+
+    fn add_person(&mut self, row: &PersonRow, home: Home) {
+        let Some(adult_from) = derive_adulthood_date(row.age, self.today).filter(|_| row.is_old_enough) else {
+            self.plan.children += 1;
+            return;
+        };
+
+        warn_if_coming_of_age_this_year(row, self.today, &mut self.plan.notes);
+        self.plan.people.push(NewPerson {
+            row: row.row,
+            place: home.place,
+            household: home.household,
+            name: row.name.clone(),
+            adult_from: coarsen_adulthood_date(adult_from, self.today),
+            since: row.since.or(self.since.day),
+        });
+    }
 }
 
 pub(super) fn derive_adulthood_date(age: AgeInfo, today: Day) -> Option<Day> {

@@ -6,9 +6,10 @@ use super::columns::{
     IS_ADULT_COLUMN, NAME_COLUMN, REGISTERED_SINCE_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
 use super::grouping::ImportedHouseholds;
+use super::planning::derive_adulthood_date;
 use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceCode};
-use civic::people::resident::{NAME_CHARS_MAX, coarsen_adulthood_date, placeholder_adulthood_date};
+use civic::people::resident::{NAME_CHARS_MAX, check_min_age, coarsen_adulthood_date, placeholder_adulthood_date};
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, find_total_row_count_mismatch, parse_text_cell, unmarked};
 use civic::spelling::fold_spelling;
@@ -25,6 +26,8 @@ pub(super) struct PersonRow {
     pub label: String,
     pub name: String,
     pub age: AgeInfo,
+    /// A child is counted, and never put on the roll.
+    pub is_old_enough: bool,
     pub since: Option<Day>,
 }
 
@@ -134,7 +137,10 @@ pub(super) fn parse_person_rows(
         if hamlet.is_none() && place == roll.village.id && table.has(HAMLET_COLUMN) && !roll.hamlets.is_empty() {
             notes.push(RowError::new(row.number, 0, "row-note-no-hamlet", ""));
         }
-        people.push((group, PersonRow { row: row.number, place, label: String::new(), name, age, since }));
+
+        let is_old_enough = derive_adulthood_date(age, today).is_some_and(|day| check_min_age(day, today).is_ok());
+        people
+            .push((group, PersonRow { row: row.number, place, label: String::new(), name, age, is_old_enough, since }));
     }
     notes.append(&mut groups.notes);
     let rows = apply_registered_spellings(people, &groups, roll, notes);

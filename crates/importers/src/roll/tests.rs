@@ -5,6 +5,7 @@ use civic::people::household::Household;
 use civic::people::place::Place;
 use civic::people::place::{PlaceCode, PlaceKind};
 use civic::people::resident::Resident;
+use civic::people::roll_import::plan::NameAnswers;
 use civic::people::roll_import::*;
 use civic::people::table::RowError;
 use civic::time::{Day, Timestamp};
@@ -76,11 +77,32 @@ impl Village {
             people: &self.people,
         }
     }
+    fn list_families(&self) -> Vec<Vec<String>> {
+        let name_all = |same: Vec<&RegisteredResident>| {
+            let mut names: Vec<String> = same.iter().map(|listed| listed.resident.name.clone()).collect();
+            names.sort();
+            names
+        };
+        let mut families: Vec<_> =
+            table::group(&self.people, |listed| listed.membership.household).into_iter().map(name_all).collect();
+        families.sort();
+        families
+    }
     fn plan(&self, source: &str, extent: ImportScope, on: Day) -> Result<ResidentRegisterImportPlan, Vec<RowError>> {
         plan_import(source, &self.roll(), extent, on)
     }
     fn take(&mut self, source: &str, extent: ImportScope, on: Day) -> ResidentRegisterImportPlan {
-        let plan = self.plan(source, extent, on).unwrap();
+        self.take_answered(source, extent, on, NameAnswers::default())
+    }
+    fn take_answered(
+        &mut self,
+        source: &str,
+        extent: ImportScope,
+        on: Day,
+        answers: NameAnswers,
+    ) -> ResidentRegisterImportPlan {
+        let choices = ImportChoices { extent, since: BackdateOptions::default(), answers };
+        let plan = plan_chosen_import(source, &self.roll(), &choices, on).unwrap();
         let mut chance = Counter(self.chance.0);
         let changes = build_changes_from_import_plan(&plan, &self.roll(), extent, on, NOW, &mut chance);
         self.chance = chance;
@@ -100,9 +122,24 @@ impl Village {
         );
         let gone: Vec<HouseholdId> = changes.households_ended.iter().map(|h| h.id).collect();
         self.households.retain(|h| !gone.contains(&h.id));
+        for changed in changes.households_changed {
+            assert!(
+                self.households
+                    .iter()
+                    .all(|h| h.id == changed.id || (h.place, &h.label) != (changed.place, &changed.label))
+            );
+            let at = self.households.iter().position(|h| h.id == changed.id).unwrap();
+            self.households[at] = changed;
+        }
         self.households.extend(changes.households_new);
         plan
     }
+}
+
+mod matching;
+
+fn answer_all(are_same: bool) -> NameAnswers {
+    NameAnswers { are_all_same: Some(are_same), ..NameAnswers::default() }
 }
 
 const ROLL: &str = "塆,户名,姓名,是否成年,出生年\n\
@@ -202,20 +239,11 @@ fn who_marries_into_another_household_stays_the_same_person() {
     let moved = ROLL
         .replace("葛家湾,西巷3号,葛大山,,1990-05-03\n", "")
         .replace("柳塆,西巷5号,王伟,,1981\n", "柳塆,西巷5号,王伟,,1981\n,,葛大山,是,\n");
-    let plan = village.take(&moved, ImportScope::Whole, day("2026-05-01"));
+    let plan = village.take_answered(&moved, ImportScope::Whole, day("2026-05-01"), answer_all(true));
     assert_eq!((plan.moves.len(), plan.people.len(), plan.ended.len(), plan.emptied.len()), (1, 0, 0, 1));
     let now = village.people.iter().find(|l| l.resident.name == "葛大山").unwrap();
     assert_eq!(now.resident.id, id);
     assert_eq!(now.membership.from, day("2026-05-01"));
-}
-
-#[test]
-fn somebody_of_the_same_name_among_additions_is_pointed_out() {
-    let mut village = Village::new();
-    village.take(ROLL, ImportScope::Whole, today());
-    let plan = village.plan("户,姓名,成年\n东巷1号,王伟,是\n", ImportScope::Additions, today()).unwrap();
-    assert_eq!((plan.people.len(), plan.moves.len()), (1, 0));
-    assert_eq!(plan.notes[0].key, "row-note-namesake");
 }
 
 #[test]
@@ -316,22 +344,18 @@ proptest! {
         second in prop::collection::btree_set((0_u8..4, 0_u8..6), 1..12),
     ) {
         let mut village = Village::new();
-        for (on, people) in [("2026-04-01", &first), ("2026-05-01", &second), ("2026-06-01", &second)] {
+        for (on, people) in [("2026-04-01", &first), ("2026-05-01", &second)] {
             let mut source = String::from("household;name;adult\n");
             for (household, name) in people {
                 source.push_str(&format!("{household};name{name};yes\n"));
             }
-            let plan = village.take(&source, ImportScope::Whole, day(on));
-            let mut on_roll: Vec<(String, String)> = village.people.iter().map(|l| {
-                let household = village.households.iter().find(|h| Some(h.id) == l.membership.household).unwrap();
-                (household.label.clone(), l.resident.name.clone())
-            }).collect();
-            on_roll.sort();
-            let mut wanted: Vec<(String, String)> =
-                people.iter().map(|(h, n)| (h.to_string(), format!("name{n}"))).collect();
+            village.take_answered(&source, ImportScope::Whole, day(on), answer_all(false));
+
+            let mut wanted: Vec<Vec<String>> = table::group(people, |(household, _)| *household)
+                .into_iter().map(|same| same.iter().map(|(_, name)| format!("name{name}")).collect()).collect();
             wanted.sort();
-            prop_assert_eq!(on_roll, wanted);
-            prop_assert_eq!(on == "2026-06-01", plan.is_empty() && on != "2026-05-01" && on != "2026-04-01");
+            prop_assert_eq!(village.list_families(), wanted);
+            prop_assert!(village.plan(&source, ImportScope::Whole, day("2026-06-01")).unwrap().is_empty());
         }
     }
 }

@@ -106,7 +106,8 @@ pub struct ResidentRegisterChanges {
     pub memberships_ended: Vec<Membership>,
     pub memberships_new: Vec<Membership>,
     pub memberships_backdated: Vec<Membership>,
-    pub households_backdated: Vec<Household>,
+    /// With a new label or an earlier start, in the order of writing.
+    pub households_changed: Vec<Household>,
     /// Digests of all new rows.
     pub rows: Vec<ImportedRowDigest>,
 }
@@ -148,11 +149,6 @@ pub fn build_changes_from_import_plan(
     for (household, day) in plan.people.iter().filter_map(|new| Some((new.household, new.since?))).chain(known) {
         first_days.entry(household).and_modify(|first| *first = day.min(*first)).or_insert(day);
     }
-    let households_backdated = roll
-        .households
-        .iter()
-        .filter_map(|one| one.backdate_start(*first_days.get(&HouseholdRef::Known(one.id))?))
-        .collect();
     let households_new: Vec<Household> = plan
         .households
         .iter()
@@ -243,9 +239,27 @@ pub fn build_changes_from_import_plan(
         memberships_ended,
         memberships_new,
         memberships_backdated,
-        households_backdated,
+        households_changed: list_changed_households(plan, roll, &first_days),
         rows,
     }
+}
+
+fn list_changed_households(
+    plan: &ResidentRegisterImportPlan,
+    roll: &CurrentResidentRegister<'_>,
+    first_days: &BTreeMap<HouseholdRef, Day>,
+) -> Vec<Household> {
+    let backdate = |home: &Household| home.backdate_start(*first_days.get(&HouseholdRef::Known(home.id))?);
+    let mut others: BTreeMap<HouseholdId, &Household> = roll.households.iter().map(|home| (home.id, home)).collect();
+
+    let mut changed = Vec::new();
+    for (id, label) in &plan.relabelled {
+        let Some(home) = others.remove(id) else { continue };
+        changed.push(Household { label: label.clone(), ..backdate(home).unwrap_or_else(|| home.clone()) });
+    }
+
+    changed.extend(others.into_values().filter_map(backdate));
+    changed
 }
 
 fn build_imported_row_digest<R: Auditable>(row: &R, chance: &mut dyn Entropy) -> ImportedRowDigest {

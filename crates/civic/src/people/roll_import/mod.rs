@@ -1,6 +1,7 @@
 //! The plan of an import into a village's household register, and the rows that it writes. The crate `importers` reads the table.
 
 mod applying;
+pub mod balance;
 pub mod plan;
 
 use crate::people::household::Household;

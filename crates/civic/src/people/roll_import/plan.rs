@@ -47,6 +47,50 @@ pub struct HouseholdMove {
     pub household: HouseholdRef,
 }
 
+/// What the clerk says about a row whose name is on the roll.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NameAnswer {
+    Bearer(MembershipId),
+    /// The person has another row.
+    Repeated,
+    Namesake,
+}
+
+/// A row that shares nothing but its name with somebody on the roll.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KnownName {
+    pub row: usize,
+    pub name: String,
+    /// Where the table puts her.
+    pub place: PlaceId,
+    pub label: String,
+    /// Those of this name who have no row of their own.
+    pub bearers: Vec<MembershipId>,
+    /// Whether "the same person" would not say who.
+    pub is_ambiguous: bool,
+    pub answer: Option<NameAnswer>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct NameAnswers {
+    /// One answer for every row that has none of its own.
+    pub are_all_same: Option<bool>,
+    pub by_row: BTreeMap<usize, NameAnswer>,
+}
+
+impl NameAnswers {
+    pub fn find(&self, known_name: &KnownName) -> Option<NameAnswer> {
+        let common = match self.are_all_same {
+            Some(true) if !known_name.is_ambiguous => {
+                Some(known_name.bearers.first().map_or(NameAnswer::Repeated, |bearer| NameAnswer::Bearer(*bearer)))
+            }
+            Some(false) => Some(NameAnswer::Namesake),
+            _ => None,
+        };
+        self.by_row.get(&known_name.row).copied().or(common)
+    }
+}
+
 /// The changes that importing the table would make.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResidentRegisterImportPlan {
@@ -65,6 +109,10 @@ pub struct ResidentRegisterImportPlan {
     pub left_out: BTreeMap<PlaceId, usize>,
     /// Households left without members, in ascending order.
     pub emptied: Vec<HouseholdId>,
+    /// Households with a new label, in an order in which each label is free.
+    pub relabelled: Vec<(HouseholdId, String)>,
+    /// Those without an answer change nothing, and saving waits for them.
+    pub known_names: Vec<KnownName>,
     /// Number of rows that change nothing.
     pub unchanged: usize,
     /// Number of rows skipped because they are children.
@@ -91,6 +139,11 @@ impl ResidentRegisterImportPlan {
             && self.corrections.is_empty()
             && self.backdated.is_empty()
             && self.ended.is_empty()
+            && self.relabelled.is_empty()
+    }
+
+    pub fn awaits_answers(&self) -> bool {
+        self.known_names.iter().any(|known_name| known_name.answer.is_none())
     }
 
     /// Hashes all planned changes. The confirmation form sends the digest back, and if the household register has
@@ -125,6 +178,9 @@ impl ResidentRegisterImportPlan {
         }
         for household in &self.emptied {
             let _ = writeln!(text, "empty\t{household}");
+        }
+        for (household, label) in &self.relabelled {
+            let _ = writeln!(text, "label\t{household}\t{label}");
         }
         Sha256::digest(text.as_bytes()).into()
     }
