@@ -1,6 +1,7 @@
 //! Import of the household register (roll) from a typed, pasted or uploaded table. The table is previewed first, then
 //! imported completely or not at all.
 
+use super::import_preview::{build_preview_page, parse_name_answers};
 use super::{VillageContext, load_authorised_village};
 use app::blocking::run_blocking;
 use app::error::RefusalMessage;
@@ -11,7 +12,7 @@ use axum::response::Response;
 use civic::hex::encode_hex;
 use civic::people::membership::MembershipRefusal;
 use civic::people::place::PlaceNameInput;
-use civic::people::roll_import::{ImportScope, ResidentRegisterImportPlan, build_changes_from_import_plan};
+use civic::people::roll_import::{ImportScope, build_changes_from_import_plan};
 use civic::people::standing::StaffRole;
 use civic::people::standing::{Action, Visibility};
 use civic::people::table::RowError;
@@ -20,14 +21,10 @@ use civic::refusal::RefusalKind;
 use civic::time::Day;
 use civic::token::StrEnum;
 use importers::roll::columns::RESIDENT_REGISTER_COLUMNS;
-use importers::roll::planning::plan_backdated_import;
+use importers::roll::planning::{ImportChoices, plan_chosen_import};
 use importers::roll::review::{ADD_HAMLET_PREFIX, review_register};
-use std::collections::BTreeMap;
 use store::people::roll_import::{self as rows, ResidentRegisterSnapshot};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, read_reviewed_table_upload};
-
-/// Maximum number of households and names in the preview. The rest is only counted.
-const PREVIEW_ROWS_MAX: usize = 200;
 
 #[derive(Template)]
 #[template(path = "people/roll/import.html")]
@@ -37,24 +34,6 @@ struct ImportPage {
     code: String,
     name: String,
     faults: Vec<String>,
-}
-
-#[derive(Template)]
-#[template(path = "people/roll/preview.html")]
-struct PreviewPage {
-    layout: PageLayout,
-    form: FormState,
-    code: String,
-    name: String,
-    empty: bool,
-    counts: Vec<(String, usize)>,
-    news: Vec<(String, String)>,
-    news_more: usize,
-    ended: Vec<String>,
-    ended_more: usize,
-    notes: Vec<String>,
-    /// The hamlets that would lose all their residents, because they do not appear in the imported table.
-    left_out: Vec<String>,
 }
 
 fn build_import_page(
@@ -140,9 +119,9 @@ async fn render_preview(
     let (id, today, source) = (village.own.id, ctx.today, form.value("table").to_owned());
     let held: ResidentRegisterSnapshot =
         ctx.read_transaction(move |tx| Ok(rows::load_snapshot(tx, id, today)?)).await?;
+    let choices = ImportChoices { extent, since: held.backdate_options(since), answers: parse_name_answers(&form) };
     let (plan, held) = run_blocking(move || {
-        let plan =
-            plan_backdated_import(&source, &held.as_current_register(), extent, &held.backdate_options(since), today);
+        let plan = plan_chosen_import(&source, &held.as_current_register(), &choices, today);
         Ok::<_, Error>((plan, held))
     })
     .await?;
@@ -165,69 +144,6 @@ pub(super) async fn preview_import(ctx: RequestContext, mut fields: FormState) -
     }
 }
 
-fn build_preview_page(
-    ctx: &RequestContext,
-    village: &VillageContext,
-    held: &ResidentRegisterSnapshot,
-    form: FormState,
-    plan: &ResidentRegisterImportPlan,
-) -> PreviewPage {
-    use civic::people::roll_import::HouseholdRef;
-    let w = ctx.locale();
-    let roll = held.as_current_register();
-    let place =
-        |id| roll.hamlets.iter().chain([roll.village]).find(|p| p.id == id).map(|p| p.name.clone()).unwrap_or_default();
-    let labels: BTreeMap<_, _> = roll.households.iter().map(|one| (one.id, one.label.clone())).collect();
-    // Group the new people by household.
-    let mut homes: BTreeMap<(String, String), Vec<String>> = BTreeMap::new();
-    for person in &plan.people {
-        let label = match person.household {
-            HouseholdRef::New(at) => plan.households.get(at).map(|h| h.label.clone()),
-            HouseholdRef::Known(id) => labels.get(&id).cloned(),
-        };
-        homes.entry((place(person.place), label.unwrap_or_default())).or_default().push(person.name.clone());
-    }
-    let news_more = homes.len().saturating_sub(PREVIEW_ROWS_MAX);
-    let news = homes
-        .into_iter()
-        .take(PREVIEW_ROWS_MAX)
-        .map(|((hamlet, label), names)| (format!("{hamlet} {label}"), names.join(" ")))
-        .collect();
-    let names: BTreeMap<_, _> = roll.people.iter().map(|one| (one.membership.id, one.resident.name.clone())).collect();
-    let ended: Vec<String> = plan.ended.iter().filter_map(|(_, membership)| names.get(membership).cloned()).collect();
-    let counts = [
-        ("import-households", plan.households.len()),
-        ("import-people", plan.people.len()),
-        ("import-moves", plan.moves.len()),
-        ("import-corrections", plan.corrections.len()),
-        ("import-since-new", plan.people.iter().filter(|new| new.since.is_some()).count()),
-        ("import-backdated", plan.backdated.len()),
-        ("import-ended", plan.ended.len()),
-        ("import-emptied", plan.emptied.len()),
-        ("import-unchanged", plan.unchanged),
-        ("import-children", plan.children),
-    ];
-    let form = form.with_replaced_value("digest", encode_hex(&plan.digest())).with_new_idempotency_key(&ctx.app);
-    PreviewPage {
-        layout: village.page_layout(ctx),
-        form,
-        code: village.own.code.to_string(),
-        name: village.own.name.clone(),
-        empty: plan.is_empty(),
-        counts: counts.into_iter().map(|(key, n)| (w.t(key), n)).collect(),
-        news,
-        news_more,
-        ended_more: ended.len().saturating_sub(PREVIEW_ROWS_MAX),
-        ended: ended.into_iter().take(PREVIEW_ROWS_MAX).collect(),
-        notes: describe_row_errors(&w, &plan.notes, &ctx.today),
-        left_out: plan
-            .left_out
-            .iter()
-            .map(|(id, n)| w.t2("import-left-out-place", "place", place(*id), "n", *n))
-            .collect(),
-    }
-}
-
 /// Imports a previewed table. If the household register has changed since the preview, shows a new preview instead.
 pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
@@ -242,8 +158,8 @@ pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> 
     }
     let done = save_imported_residents(&ctx, &village, role, &fields, source, extent, since).await;
     match done {
-        Err(Error::Refused(answer)) if answer.key == STALE_PREVIEW_MESSAGE_KEY => {
-            fields.add_error("table", ctx.locale().t(STALE_PREVIEW_MESSAGE_KEY));
+        Err(Error::Refused(answer)) if [STALE_PREVIEW_MESSAGE_KEY, UNANSWERED_MESSAGE_KEY].contains(&answer.key) => {
+            fields.add_error("table", ctx.locale().t(answer.key));
             render_preview(&ctx, &village, fields, extent, since).await
         }
         other => other,
@@ -252,6 +168,7 @@ pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> 
 
 /// Translation key of the error shown when the household register changed after the preview.
 const STALE_PREVIEW_MESSAGE_KEY: &str = "import-changed";
+const UNANSWERED_MESSAGE_KEY: &str = "import-names-unanswered";
 
 async fn save_imported_residents(
     ctx: &RequestContext,
@@ -263,24 +180,25 @@ async fn save_imported_residents(
     since: Option<Day>,
 ) -> Result<Response> {
     let (id, shown) = (village.own.id, fields.value("digest").to_owned());
+    let answers = parse_name_answers(fields);
     let to = format!("/roll?village={}", village.own.code);
     idempotent_write(ctx, role, fields, move |uow| {
         let held = rows::load_snapshot(uow.tx, id, uow.today)?;
-        let changed = || {
-            let (kind, key) = (RefusalKind::Conflict, STALE_PREVIEW_MESSAGE_KEY);
+        let refuse = |key| {
+            let kind = RefusalKind::Conflict;
             Error::Refused(Box::new(RefusalMessage { kind, key, values: Vec::new(), field: None, rule: None }))
         };
-        let plan = plan_backdated_import(
-            &source,
-            &held.as_current_register(),
-            extent,
-            &held.backdate_options(since),
-            uow.today,
-        )
-        .map_err(|_| changed())?;
-        if encode_hex(&plan.digest()) != shown || plan.is_empty() {
-            return Err(changed());
+
+        let choices = ImportChoices { extent, since: held.backdate_options(since), answers: answers.clone() };
+        let plan = plan_chosen_import(&source, &held.as_current_register(), &choices, uow.today)
+            .map_err(|_| refuse(STALE_PREVIEW_MESSAGE_KEY))?;
+        if plan.awaits_answers() {
+            return Err(refuse(UNANSWERED_MESSAGE_KEY));
         }
+        if encode_hex(&plan.digest()) != shown || plan.is_empty() {
+            return Err(refuse(STALE_PREVIEW_MESSAGE_KEY));
+        }
+
         let changes =
             build_changes_from_import_plan(&plan, &held.as_current_register(), extent, uow.today, uow.now, uow.chance);
         rows::save_changes(uow, &changes)?;

@@ -7,6 +7,7 @@ mod departures;
 mod held_access;
 mod household;
 mod import;
+mod import_preview;
 mod list;
 mod lost_phone;
 mod members;

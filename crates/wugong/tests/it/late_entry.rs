@@ -123,7 +123,7 @@ fn an_import_does_not_date_a_person_back_into_two_households() {
         let who = town.staff(StaffRole::Committee, town.village);
         let moved = ROLL.replace("北巷2号", "北巷1号");
         take(&import(&who, ROLL, "2026-01-01"));
-        take(&import(&who, &moved, "").set("extent", "whole"));
+        take(&import(&who, &moved, "").set("extent", "whole").forge("same", "yes"));
         import(&who, &moved, "2026-01-01").send().ok().says("葛北二换过户").hides("在册日期往前改的");
     });
 }

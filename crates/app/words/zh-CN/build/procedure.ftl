@@ -3,7 +3,7 @@
 rule-kind-thresholds = 工程金额分档
 overlay-thresholds = 填写工程分档
 overlay-thresholds-title = 本县的工程分档
-thresholds-sums = 多少钱走哪一档
+thresholds-sums = 金额分档
 thresholds-sums-hint = 写元。每个数都包括它本身。本县没有的那一档不填。
 thresholds-with-deadlines = 写元，每个数都包括它本身。和时限一起采用，依据相同。另有文件的，这里不填，以后到“填写工程分档”去填。
 thresholds-doorstep = 门口小事最多花多少
@@ -43,7 +43,7 @@ procedure-budget = 这个项目的预算是{ $money }。
 procedure-plain = 村里定了就能办，不用等上级审核，不用比价。
 procedure-limit-title = 议定的支出上限
 procedure-limit = 这件事一共最多花{ $money }，{ $basis }。要多花，得再开会定。
-procedure-limit-margin = 这个数里留了一成的余地。
+procedure-limit-margin = 该金额含10%浮动。
 procedure-limit-open = 决议没有写金额。第一次公布的预算就是尺子，以后最多再加一成。
 procedure-limit-others = 这件事别的项目已经用了{ $money }。
 limit-basis-named = 决议上写明了
