@@ -98,6 +98,8 @@ pub fn list_candidates(tx: &mut Tx<'_>, place: PlaceId, kind: MembershipKind) ->
 pub fn insert_frozen_voter_list(uow: &mut UnitOfWork<'_, '_>, frozen: &FrozenVoterRegister) -> Result<()> {
     let tx = &mut *uow.tx;
     let roll = &frozen.roll;
+    let place = tx.get(roll.meeting)?.place;
+    crate::people::roll_import::rely_on_last_import(tx, place)?;
     entity::insert(tx, roll, &[])?;
     let mut chunks = frozen.rows.chunks_exact(ROWS_PER_INSERT);
     for chunk in &mut chunks {

@@ -58,6 +58,12 @@ impl ResidentRegisterSnapshot {
         BackdateOptions { day, moved: self.moved.clone() }
     }
 
+    /// Leaves only these households, and their people.
+    pub fn keep_households(&mut self, kept: &BTreeSet<HouseholdId>) {
+        self.households.retain(|household| kept.contains(&household.id));
+        self.people.retain(|listed| listed.membership.household.is_some_and(|id| kept.contains(&id)));
+    }
+
     /// Borrows the snapshot as the type that `civic` takes.
     pub fn as_current_register(&self) -> CurrentResidentRegister<'_> {
         CurrentResidentRegister {
@@ -115,6 +121,8 @@ pub fn load_snapshot(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Resi
 /// its own entry.
 pub fn save_changes(uow: &mut UnitOfWork<'_, '_>, changes: &ResidentRegisterChanges) -> Result<()> {
     let import = &changes.import;
+    rely_on_last_import(uow.tx, import.place)?;
+    uow.tx.note_roll_import();
     uow.insert(import, AuditVerb::Import)?;
     // End memberships and households first, to free the households' labels for new ones.
     for ended in &changes.memberships_ended {
@@ -126,8 +134,8 @@ pub fn save_changes(uow: &mut UnitOfWork<'_, '_>, changes: &ResidentRegisterChan
     for right in &changes.residents_changed {
         super::departure::correct_resident(uow, right)?.map_err(|_| Error::Clash)?;
     }
-    for earlier in &changes.households_backdated {
-        uow.update(earlier, AuditVerb::Correct)?;
+    for changed in &changes.households_changed {
+        uow.update(changed, AuditVerb::Correct)?;
     }
     for earlier in &changes.memberships_backdated {
         uow.update(earlier, AuditVerb::Correct)?;
@@ -148,6 +156,22 @@ pub fn save_changes(uow: &mut UnitOfWork<'_, '_>, changes: &ResidentRegisterChan
             ),
             args![import.id, row.noun.as_str(), row.noun_id, row.salt, row.digest],
         )?;
+    }
+    Ok(())
+}
+
+/// Ends the way back of the last import into the roll of the village in which `place` lies.
+pub(crate) fn rely_on_last_import(tx: &mut Tx<'_>, place: PlaceId) -> Result<()> {
+    let last: Option<(Uuid,)> = tx.fetch_optional(
+        sql!(
+            "SELECT id FROM roll_import WHERE county_id = $1
+                 AND place_id = (SELECT village_id FROM place WHERE county_id = $1 AND id = $2) ORDER BY id DESC LIMIT 1"
+        ),
+        args![place],
+    )?;
+
+    if let Some((id,)) = last {
+        tx.note_reliance(id);
     }
     Ok(())
 }

@@ -13,6 +13,8 @@ use uuid::Uuid;
 
 /// A larger step is final, because its copies would no longer be few.
 pub(super) const CHANGES_MAX: usize = 2000;
+/// A row of the table can write a person, her household, two memberships and their digests.
+const IMPORT_CHANGES_MAX: usize = 8 * civic::people::table::IMPORT_ROWS_MAX;
 const TITLE_CHARS_MAX: usize = 40;
 
 #[derive(Serialize, Deserialize)]
@@ -74,9 +76,19 @@ pub(crate) struct Journal {
     /// Counts the entries of tables that stay aside too.
     pub(super) entries: usize,
     pub(super) matters: BTreeSet<Uuid>,
+    pub(super) is_roll_import: bool,
+    recorded: BTreeSet<EntityRef>,
 }
 
 impl Journal {
+    fn find_policy(&self, table: &str) -> TablePolicy {
+        match find_table_policy(table) {
+            TablePolicy::Roll if self.is_roll_import => TablePolicy::Copied,
+            TablePolicy::Roll => TablePolicy::Final,
+            policy => policy,
+        }
+    }
+
     /// Returns whether the write can be put back.
     fn copy_rows(&mut self, tx: &mut Tx<'_>, table: &'static Table, sql: &'static str, args: &[Value]) -> Result<bool> {
         let pick =
@@ -101,7 +113,7 @@ impl Journal {
                 }
             }
         }
-        Ok(self.copies.changes.len() <= CHANGES_MAX)
+        Ok(self.copies.changes.len() <= if self.is_roll_import { IMPORT_CHANGES_MAX } else { CHANGES_MAX })
     }
 }
 
@@ -125,7 +137,7 @@ impl Tx<'_> {
             return Ok(());
         };
 
-        let policy = find_table_policy(name);
+        let policy = self.journal.as_ref().map_or_else(|| find_table_policy(name), |journal| journal.find_policy(name));
         if policy.builds_on_named_rows() {
             self.named_ids.extend(args.iter().filter_map(|arg| if let Value::Id(id) = arg { Some(*id) } else { None }));
         }
@@ -142,10 +154,22 @@ impl Tx<'_> {
 
     /// Call it after a statement that has written or returned a row. One that met no row makes no step final.
     pub(crate) fn note_rows_written(&mut self, sql: &str) {
-        let is_final = |name| matches!(find_table_policy(name), TablePolicy::Final | TablePolicy::Hidden);
-        if self.journal.is_some() && find_written_table(sql).is_some_and(is_final) {
+        let policy = self.journal.as_ref().and_then(|journal| Some(journal.find_policy(find_written_table(sql)?)));
+        if matches!(policy, Some(TablePolicy::Final | TablePolicy::Hidden)) {
             self.journal = None;
         }
+    }
+
+    /// Call it before the import's first write.
+    pub(crate) fn note_roll_import(&mut self) {
+        if let Some(journal) = &mut self.journal {
+            journal.is_roll_import = true;
+        }
+    }
+
+    /// Ends the way back of the step that wrote this row, although no statement names it.
+    pub(crate) fn note_reliance(&mut self, id: Uuid) {
+        self.named_ids.insert(id);
     }
 
     pub(crate) fn note_entry<K: Entity>(&mut self, entity: &K, verb: AuditVerb) -> Result<()> {
@@ -162,7 +186,7 @@ impl Tx<'_> {
         journal.entries += 1;
         let written = EntityRef { table: K::TABLE.to_owned(), id: entity.noun_id() };
 
-        if policy != TablePolicy::Aside && !journal.copies.entities.contains(&written) {
+        if policy != TablePolicy::Aside && journal.recorded.insert(written.clone()) {
             journal.copies.entities.push(written);
             journal.matters.extend(entity.matters().iter().map(|matter| matter.uuid()));
             journal.lines.push(StepLine {

@@ -115,7 +115,9 @@ impl UnitOfWork<'_, '_> {
         }
 
         let mut watched = journal.matters.clone();
-        watched.extend(rows.iter().flat_map(rows::WrittenRow::list_watched_ids));
+        // Whoever imports a known person must not learn from the step's end that she has done something.
+        let is_watched = |row: &&rows::WrittenRow<'_>| !journal.is_roll_import || row.is_new_entity();
+        watched.extend(rows.iter().filter(is_watched).flat_map(rows::WrittenRow::list_watched_ids));
         let named = rows.iter().flat_map(rows::WrittenRow::list_ids).map(|(_, id)| id);
         let named = named.chain(journal.copies.told.iter().copied()).chain(watched.iter().copied());
         let names: BTreeMap<_, _> = named.map(|id| (id, watched.contains(&id))).collect();
@@ -124,6 +126,13 @@ impl UnitOfWork<'_, '_> {
         let books = rows.iter().flat_map(rows::WrittenRow::list_ids).filter(|(column, _)| *column == "cashbook_id");
         self.tx.named_ids.extend(books.map(|(_, id)| id));
         self.tx.close_steps()?;
+
+        // An import is one line, and its table stays nowhere: it names children and days of birth.
+        let no_input = StepInput { address: input.address.clone(), fields: Vec::new() };
+        let input = if journal.is_roll_import { &no_input } else { input };
+        if journal.is_roll_import {
+            journal.lines.truncate(1);
+        }
 
         for (line, entity) in journal.lines.iter_mut().zip(&journal.copies.entities) {
             line.new_state = rows.iter().find_map(|row| row.find_new_state(entity));

@@ -8,6 +8,8 @@ pub enum TablePolicy {
     /// A change can be put back. A step that adds a row is final.
     OnlyOld,
     Final,
+    /// Like `Final`, except in an import of the roll, whose rows are copied.
+    Roll,
     /// Like `Final`. Staff may not know of these rows, so writing one leaves every way back open.
     Hidden,
     /// Its last column is a sum, to which each write adds.
@@ -24,7 +26,7 @@ impl TablePolicy {
 }
 
 pub fn find_table_policy(table: &str) -> TablePolicy {
-    use TablePolicy::{Aside, Copied, Counter, Final, Hidden, OnlyNew, OnlyOld};
+    use TablePolicy::{Aside, Copied, Counter, Final, Hidden, OnlyNew, OnlyOld, Roll};
 
     match table {
         "heard_count" | "matter_count" | "need_count" => Counter,
@@ -72,8 +74,8 @@ pub fn find_table_policy(table: &str) -> TablePolicy {
         "movement" | "cash_cell" | "opening_cause" | "receipt" | "cashbook" => Final,
 
         // The roll, posts and sign-ins have their own ways back, which tell those concerned.
-        "resident" | "household" | "membership" | "departure" | "holding" | "name_request" | "place" => Final,
-        "roll_import" | "roll_import_row" | "standing" | "term" | "hand_over" | "duty_phone" => Final,
+        "resident" | "household" | "membership" | "departure" | "roll_import" | "roll_import_row" => Roll,
+        "holding" | "name_request" | "place" | "standing" | "term" | "hand_over" | "duty_phone" => Final,
         "account" | "account_resident" | "card" | "credential" | "credential_key" | "password_link" => Final,
         "phone_code" | "wechat_link" | "quiet_hours" => Final,
 

@@ -48,6 +48,10 @@ impl WrittenRow<'_> {
         }
     }
 
+    pub(super) fn is_new_entity(&self) -> bool {
+        self.before.is_none() && self.table.list_key_columns().next().is_some_and(|column| column.name == "id")
+    }
+
     pub(super) fn list_ids(&self) -> impl Iterator<Item = (&str, Uuid)> {
         self.before.into_iter().chain(&self.now).flat_map(|row| self.table.list_ids(row))
     }

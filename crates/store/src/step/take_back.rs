@@ -124,7 +124,7 @@ fn find_public_matter(uow: &mut UnitOfWork<'_, '_>) -> Result<Option<MatterId>> 
 pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) -> Result<TakenBack> {
     let copies = get_copies(uow.tx, step.id)?;
     let rows = load_written_rows(uow.tx, &copies)?;
-    let made: Vec<_> = rows.iter().filter(|row| row.before.is_none()).filter_map(find_entity).collect();
+    let made: BTreeSet<_> = rows.iter().filter(|row| row.before.is_none()).filter_map(find_entity).collect();
     let (struck, restored): (Vec<_>, Vec<_>) = copies.entities.iter().partition(|entity| made.contains(entity));
 
     for entity in struck.iter().rev() {
