@@ -16,6 +16,8 @@ use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, export_whol
 
 /// The button says how many requests wait, up to this number of each kind.
 const COUNTED_REQUESTS_MAX: u32 = 100;
+/// As many as a snapshot of the roll holds.
+const EXPORTED_HOUSEHOLDS_MAX: u32 = 10_000;
 
 #[derive(Template)]
 #[template(path = "people/roll/add.html")]
@@ -72,23 +74,39 @@ pub(super) async fn list_households(ctx: RequestContext, asked: FormState) -> Re
 
     let (village, _) = load_authorised_village(&ctx, asked.value("village")).await?;
     if let Some(file) = ExportFormat::from_query(&asked) {
-        return export_resident_register(&ctx, &village, file).await;
+        return export_resident_register(&ctx, &village, &asked, file).await;
     }
 
     let form = FormState::empty(&ctx.app).with_value("label", "");
     build_household_list_page(&ctx, &village, form, &asked).await?.render_ok()
 }
 
-/// Exports the whole household register with the import's columns, so that importing it again changes nothing.
+fn parse_hamlet(village: &VillageContext, asked: &FormState) -> Option<PlaceId> {
+    PlaceId::parse(asked.value("hamlet")).filter(|id| village.hamlets.iter().any(|hamlet| hamlet.id == *id))
+}
+
+/// Exports the households that the list shows, with the import's columns, so that importing them again changes nothing.
 async fn export_resident_register(
     ctx: &RequestContext,
     village: &VillageContext,
+    asked: &FormState,
     file: ExportFormat,
 ) -> Result<Response> {
-    let (id, today) = (village.own.id, ctx.today);
-    let load =
-        move |tx: &mut store::Tx<'_>| store::people::roll_import::load_snapshot(tx, id, today).map_err(Error::from);
+    let id = village.own.id;
+    let today = ctx.today;
+    let hamlet = parse_hamlet(village, asked);
+    let text = civic::text::strip_name_padding(ListQuery::parse(asked).words());
+    let load = move |tx: &mut Tx<'_>| {
+        let mut held = store::people::roll_import::load_snapshot(tx, id, today)?;
+        if hamlet.is_some() || !text.is_empty() {
+            let shown =
+                rows::list_page(tx, id, today, HouseholdFilter { hamlet, text: &text }, None, EXPORTED_HOUSEHOLDS_MAX)?;
+            held.keep_households(&shown.iter().map(|row| row.household.id).collect());
+        }
+        Ok::<_, Error>(held)
+    };
     let held = ctx.read_transaction(load).await?;
+
     let w = ctx.locale();
     let head = ["hamlet", "household", "name", "adult"].map(|key| w.t(&format!("roll-file-{key}"))).to_vec();
     let yes = w.t("roll-file-yes");
@@ -140,8 +158,7 @@ pub(super) async fn build_household_list_page(
 ) -> Result<Page<ListPage>> {
     let id = village.own.id;
     let today = ctx.today;
-    let hamlet =
-        PlaceId::parse(asked.value("hamlet")).filter(|id| village.hamlets.iter().any(|hamlet| hamlet.id == *id));
+    let hamlet = parse_hamlet(village, asked);
     let after = HouseholdId::parse(asked.value("after"));
     let query = ListQuery::parse(asked).searched_by_store();
     let found = ctx
