@@ -206,6 +206,7 @@ mod same_facts;
 mod scanned_pdf;
 mod search;
 mod search_public;
+mod second_file;
 mod setup_tables;
 mod share_card;
 mod sharing;

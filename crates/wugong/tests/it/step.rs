@@ -16,7 +16,7 @@ use civic::record::AuditVerb;
 const LINK: &str = "记错了？撤回";
 
 #[track_caller]
-fn find_latest(who: &Visitor) -> String {
+pub fn find_latest(who: &Visitor) -> String {
     who.get("/steps").ok().links("撤回“").into_iter().next().expect("a step")
 }
 
@@ -32,13 +32,13 @@ fn take_back(who: &Visitor) -> Page {
 }
 
 #[track_caller]
-fn assert_closed(who: &Visitor, step: &str, why: &str) {
+pub fn assert_closed(who: &Visitor, step: &str, why: &str) {
     who.get(step).ok().says(why).offers_no(step);
     who.force(step, &[("reason", "手滑了")]).is(422).says(why);
 }
 
 #[track_caller]
-fn assert_round_trip(town: &Town, who: &Visitor, act: impl FnOnce()) {
+pub fn assert_round_trip(town: &Town, who: &Visitor, act: impl FnOnce()) {
     let before = StoredRows::read(town);
     act();
     assert!(!before.list_changed_tables(&StoredRows::read(town)).is_empty());
