@@ -215,7 +215,7 @@ fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty(
         supervision(town)
             .get("/needs/private")
             .ok()
-            .says("找回来的 1件")
+            .says("再次反映 1件")
             .click(ACCOUNTS)
             .ok()
             .says(ACCOUNTS)
