@@ -33,6 +33,9 @@ static OTHER_BRANCH: LazyLock<Regex> = LazyLock::new(|| {
     compile("跳[至到过转答问]|[跳转].?[A-Z][0-9]|依赖于|才答|上一?题|下一题|第 ?[0-9０-９一二三四五六七八九十]+ ?题")
 });
 
+/// An underlined blank arrives as spaces, between a word and its unit or stop.
+static SPACE_AS_BLANK: LazyLock<Regex> = LazyLock::new(|| compile(r"\p{Han}\s+\p{Han}{0,2}[，。；,;]"));
+
 /// What the brackets of a question's line say.
 #[derive(Default)]
 struct Heading {
@@ -109,6 +112,7 @@ impl PasteReader {
             || split_at_markers(text, 0).1.len() > 1
             || text.contains(['？', '?', '□', '○', '_'])
             || TAG.is_match(text)
+            || SPACE_AS_BLANK.is_match(text)
         {
             self.report(FindingKind::ReadAsNote, line, text);
         }
@@ -240,7 +244,7 @@ impl PasteReader {
                 .iter()
                 .find(|(comparison, _)| kind == PastedType::Several && *comparison == Comparison::AtMost)
                 .map(|(_, n)| *n),
-            is_guessed: named.or(head.worded) != Some(kind),
+            is_guessed: named.or(head.worded).map_or(kind != PastedType::One, |said| said != kind),
             options: Vec::new(),
             jumps: BTreeMap::new(),
             has_unread_jump: false,
@@ -362,8 +366,26 @@ fn select_option(question: usize, option: &Choice) -> Condition {
     Condition::Selected(Operand::Answer(question), Operand::Text(option.name.clone()))
 }
 
+type BodyLine<'t> = (usize, &'t str);
+
+/// A grid that is copied from a web page has its steps with bullets, and then its rows without.
+fn split_bulleted_grid<'b, 't>(body: &'b [BodyLine<'t>]) -> Option<(Vec<&'t str>, &'b [BodyLine<'t>])> {
+    let strip_bullet = |(_, text): &BodyLine<'t>| text.trim().strip_prefix(['•', '·', '◦', '▪']).map(str::trim);
+    let steps: Vec<&str> = body.iter().map_while(strip_bullet).collect();
+    let rows = body.get(steps.len()..)?;
+
+    let is_grid = steps.len() > 1 && rows.len() > 1 && rows.iter().all(|row| strip_bullet(row).is_none());
+    is_grid.then_some((steps, rows))
+}
+
 /// A table becomes a line of steps, and a line for each row.
 fn list_body_lines(block: &Block<'_>) -> Vec<(usize, String)> {
+    if let Some((steps, rows)) = split_bulleted_grid(&block.body) {
+        let line = block.body.first().map_or(block.line, |(line, _)| *line);
+        let rows = rows.iter().map(|(line, text)| (*line, (*text).to_owned()));
+        return [(line, format!("○{}", steps.join(" ○")))].into_iter().chain(rows).collect();
+    }
+
     let steps = find_table_steps(&block.body);
     let read = |at: usize, text: &str| match &steps {
         Some(steps) if at == 0 => format!("○{}", steps.join(" ○")),
@@ -388,7 +410,7 @@ fn guess_type(block: &Block<'_>, head: &Heading, body: &[(usize, String)]) -> Pa
         || body.iter().any(|(_, text)| text.contains(char::is_whitespace) || !split_at_markers(text, 0).1.is_empty());
 
     match head.worded {
-        _ if find_table_steps(&block.body).is_some() => PastedType::Table,
+        _ if find_table_steps(&block.body).is_some() || split_bulleted_grid(&block.body).is_some() => PastedType::Table,
         Some(worded) => worded,
         None if has_options => PastedType::One,
         None => PastedType::Words,

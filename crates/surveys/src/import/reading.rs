@@ -69,7 +69,7 @@ pub struct Reading {
     pub label: String,
     pub kind: PastedType,
     pub ticks_max: Option<usize>,
-    /// Neither the text nor the host has named its type.
+    /// Neither the text nor the host has named its type. A plain list of options is no guess: it is a single choice.
     pub is_guessed: bool,
     /// Names and labels.
     pub options: Vec<(String, String)>,

@@ -1,6 +1,6 @@
 use super::{BRANCHED, Seeded, read_rows};
 use crate::import::FindingKind as K;
-use crate::import::{Imported, asks_forbidden_data, parse_pasted_text, read_xlsform, write_xlsform};
+use crate::import::{Imported, PastedType, asks_forbidden_data, parse_pasted_text, read_xlsform, write_xlsform};
 use crate::questionnaire::QuestionKind;
 use crate::tally::AnswerSums;
 
@@ -203,4 +203,26 @@ fn fuzzed_conditions_are_refused_or_usable() {
         "¦(¦)¦not(¦ and ¦ or ¦ or ${how} = 'foot'¦ and . != 3¦'¦\"¦${¦}¦.¦-¦9¦=¦<¦!¦,¦ ¦${far}¦selected(¦界¦|",
         read_rows,
     );
+}
+
+#[test]
+fn bulleted_steps_above_plain_rows_are_a_grid_and_only_that_is_marked() {
+    let read = parse_pasted_text(
+        "问卷\n1. 这些设施好用吗？\n• 好用\n• 不好用\n路灯\n水井\n凉亭\n2. 常去吗？\nA.常去 B.不常去",
+    );
+    let kinds: Vec<_> = read.readings.iter().map(|reading| (reading.kind, reading.is_guessed)).collect();
+
+    assert_eq!(kinds, [(PastedType::Table, true), (PastedType::One, false)]);
+    assert_eq!(read.readings[0].options.len(), 2);
+}
+
+#[test]
+fn a_note_with_spaces_for_blanks_is_pointed_out() {
+    let count_doubts = |note: &str| {
+        let read = parse_pasted_text(&format!("问卷\n{note}\n1. 常去吗？\nA.常去 B.不常去"));
+        read.findings.iter().filter(|finding| finding.kind == K::ReadAsNote).count()
+    };
+
+    assert_eq!(count_doubts("您家种田  亩，养鸡 只。"), 1);
+    assert_eq!(count_doubts("请照实填写，不用写名字。"), 0);
 }
