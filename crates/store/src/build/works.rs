@@ -101,18 +101,20 @@ pub fn list_by_project(
     Ok(notes)
 }
 
-/// The first and the latest note with a photo for each of up to twelve matters, oldest first. Each has only its first photo.
+/// The first and the latest note with a photo for each of up to twenty matters, oldest first. Each has only its first photo.
 pub fn list_first_and_last_photo_notes(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<WorksDiaryNote>> {
     let rows: Vec<RowWithExtraColumn<WorksDiaryNote, FileId>> = tx.fetch_all(
         sql!(WorksDiaryNote, "SELECT {w}, (SELECT f.file_id FROM works_photo f WHERE f.county_id = $1 AND f.works_id = w.id ORDER BY f.position LIMIT 1)
              FROM works w WHERE w.county_id = $1 AND w.id IN (
                  SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
                      AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on, x.id LIMIT 1)
-                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+                     $14, $15, $16, $17, $18, $19, $20, $21)
                  UNION ALL SELECT (SELECT x.id FROM works x WHERE x.county_id = $1 AND x.matter_id = m.id
                      AND EXISTS (SELECT 1 FROM works_photo p WHERE p.county_id = $1 AND p.works_id = x.id) ORDER BY x.worked_on DESC, x.id DESC LIMIT 1)
-                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13))
-             ORDER BY w.worked_on, w.id LIMIT 24"
+                 FROM matter m WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+                     $14, $15, $16, $17, $18, $19, $20, $21))
+             ORDER BY w.worked_on, w.id LIMIT 40"
         ),
         &crate::pad_id_list::<MATTERS_PER_PHOTO_QUERY>(matters),
     )?;

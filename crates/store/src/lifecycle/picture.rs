@@ -75,7 +75,7 @@ impl FromRow for PicturedPromise {
     }
 }
 
-/// Lists the promises of up to twelve matters that have a photo, the last finished first.
+/// Lists the promises of up to twenty matters that have a photo, the last finished first.
 ///
 /// It goes through the matters' key, so that PostgreSQL expects as many rows for any ids, and keeps one plan.
 pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Result<Vec<PicturedPromise>> {
@@ -84,7 +84,8 @@ pub fn list_promises_with_photos(tx: &mut Tx<'_>, matters: &[MatterId]) -> Resul
             Promise,
             "SELECT {p}, d.before_photo_id, d.after_photo_id FROM matter m CROSS JOIN promise p
              LEFT JOIN doorstep d ON d.county_id = p.county_id AND d.id = p.source_id
-             WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+             WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+                 $14, $15, $16, $17, $18, $19, $20, $21)
                  AND p.county_id = $1 AND p.matter_id = m.id
                  AND COALESCE(p.photo_id, d.before_photo_id, d.after_photo_id) IS NOT NULL
              ORDER BY COALESCE(p.ended_on, '') DESC, p.id DESC LIMIT 200"
@@ -119,4 +120,4 @@ pub fn erase_picture_and_point_from_need(uow: &mut UnitOfWork<'_, '_>, need: &Ne
 }
 
 /// How many matters one statement searches for photos: a home page's featured matters and its brands.
-pub const MATTERS_PER_PHOTO_QUERY: usize = 12;
+pub const MATTERS_PER_PHOTO_QUERY: usize = 20;

@@ -1,7 +1,6 @@
 //! Loads the results of finished matters. Three statements serve twelve results.
 
 use super::matter::{PlaceListScope, PlaceScopeSqlParams};
-use super::picture::MATTERS_PER_PHOTO_QUERY;
 use crate::people::household::build_contains_like_pattern;
 use crate::{FromRow, Result, RowReader, Tx, args, pad_id_list, sql};
 use civic::build::workday::Workdays;
@@ -22,6 +21,8 @@ use civic::small_counts::publishable_ratio;
 use civic::time::Day;
 use civic::token::StrEnum;
 use uuid::Uuid;
+
+const MATTERS_PER_STATEMENT: usize = 12;
 
 /// It sorts after every stored day.
 const LAST_DAY: &str = "9999";
@@ -156,8 +157,8 @@ pub fn list(tx: &mut Tx<'_>, filter: &ResultFilter, rows_max: u32) -> Result<Vec
 /// Keeps the order of `ids`, and leaves out the matters without a result.
 pub fn load_by_ids(tx: &mut Tx<'_>, ids: &[MatterId]) -> Result<Vec<MatterResult>> {
     let mut results = Vec::new();
-    for chunk in ids.chunks(MATTERS_PER_PHOTO_QUERY) {
-        let padded = pad_id_list::<MATTERS_PER_PHOTO_QUERY>(chunk);
+    for chunk in ids.chunks(MATTERS_PER_STATEMENT) {
+        let padded = pad_id_list::<MATTERS_PER_STATEMENT>(chunk);
         let mut rows: Vec<ResultRow> = tx.fetch_all(RESULTS_SQL, &padded)?;
         let promises: Vec<WorkRow> = tx.fetch_all(PROMISES_SQL, &padded)?;
         let facts: Vec<FactRow> = tx.fetch_all(FACTS_SQL, &padded)?;
