@@ -198,6 +198,14 @@ impl Record {
         let today = ctx.today;
         let read = move |tx: &mut store::Tx<'_>| Ok(store::wait::list_by_thing(tx, subject.id, subject.matter, today)?);
         self.next_step = NextStep::choose(&ctx.read_transaction(read).await?, ctx);
+
+        // The page's own words for a step are more exact than the desk's.
+        let button = self.next_step.as_mut().and_then(|step| step.button.as_mut());
+        if let Some((button, action)) =
+            button.zip(self.head.action.as_ref()).filter(|(button, action)| button.href == action.href)
+        {
+            button.clone_from(action);
+        }
         Ok(())
     }
 

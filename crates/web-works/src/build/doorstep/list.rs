@@ -7,7 +7,7 @@ use app::record::rules::labels::rule_href;
 use axum::response::Response;
 use civic::build::doorstep::{self as law, HouseholdWorksJob};
 use civic::id::DoorstepId;
-use civic::people::place::{Place, list_place_ids, shorten_place_name};
+use civic::people::place::{Place, find_village, list_place_ids, shorten_place_name};
 use civic::people::standing::{Action, Visibility};
 use store::RowWithExtraColumn;
 use store::build::doorstep;
@@ -25,7 +25,10 @@ async fn build_head(ctx: &RequestContext, ancestors: &[Place]) -> Result<Head> {
     if let Ok(cap) = law::require_cost_cap(load_procurement_thresholds(ctx, &path).await?.as_ref()) {
         let call = Link::new(build_list_address("/talks/call", ancestors).href(), w.t("doorstep-call"));
         head.lead = Some(w.t1("doorstep-way", "money", w.format_money(&cap.value)));
-        head.action = ctx.is_allowed(Action::CallTalk, &path).then_some(call);
+        // A resident calls a talk only in her village.
+        let may_call =
+            ctx.is_allowed(if find_village(ancestors).is_some() { Action::CallTalk } else { Action::HoldTalk }, &path);
+        head.action = may_call.then_some(call);
         head.add_more([Link::new(rule_href(&cap.rule), w.t("procedure-rule"))], &w);
     } else {
         let set_cap = Link::new("/overlays/thresholds", w.t("overlay-thresholds"));

@@ -25,7 +25,7 @@ use paper::sheet::SheetCell;
 use store::build::{change_order, claim};
 use web::parts::project::{ProjectData, format_project_state, load_project_data, parse_project_id};
 use web::parts::revision::{self};
-use web::pattern::{Record, RecordSubject};
+use web::pattern::{Link, Record, RecordSubject};
 use web::{
     ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, redirect_see_other,
 };
@@ -330,12 +330,14 @@ fn build_export_rows(budget: &Budget, w: &Locale) -> Vec<[SheetCell; 4]> {
     all
 }
 
-fn add_related_pages(record: &mut Record, loaded: &ProjectData, money: Option<ProjectFinances>) {
+fn add_related_pages(record: &mut Record, loaded: &ProjectData, money: Option<ProjectFinances>, w: &app::Locale) {
     let here = format!("/projects/{}", loaded.project.id);
     let matter = format!("/m/{}", loaded.matter_number());
 
     if let Some(cause) = &loaded.cause {
-        record.add_related(format!("/r/{}", cause.id), "project-cause-of");
+        // The title says whether the resolution still holds.
+        let text = w.t2("revision-label", "noun", w.t("project-cause-of"), "field", w.format_title(cause));
+        record.related.push(Link::new(format!("/r/{}", cause.id), text));
     }
     record.add_related(format!("{here}/book"), "book-read");
     record.add_related(format!("{here}/milestones"), "milestone-title");
@@ -386,7 +388,7 @@ async fn build_record(
         record.offer_page(ctx.is_allowed(Action::WriteBill, &path), href, "bill-new");
     }
 
-    add_related_pages(&mut record, loaded, money);
+    add_related_pages(&mut record, loaded, money, &w);
     let subject = RecordSubject { noun: EntityKind::Project, id: id.uuid(), matter: Some(project.matter) };
     record.load_next_step_and_history(ctx, subject).await?;
     Ok(record)
