@@ -163,7 +163,8 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await link(p, "motions-to-room").click();
     await finish(p, "room-close");
     await p.waitForURL(room);
-    assert.equal(await p.locator("main time").first().getAttribute("datetime"), await day(-7));
+    const held = await p.request.get(new URL(`/api/v1${new URL(p.url()).pathname}`, p.url()).href);
+    assert.equal((await held.json()).day, await day(-7));
     await look(p);
   });
   await step("one whose notice was too short is entered as what it was: it does not count, and nothing can be resolved of it", async () => {

@@ -56,9 +56,9 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await anybody.goto("/");
     await p.locator("header.top .brand").click();
     await menu(p, "matters");
-    await p.locator("select[name=state]").selectOption({ label: t("plan-state-disclosed") });
-    await button(p, "filter-go").click();
-    await p.locator("main ul.items a", { hasText: number }).click();
+    await p.locator('main [name=q]').fill(number);
+    await p.locator('main [name=q]').press("Enter");
+    await p.locator(`main th a[href="/m/${number}"]`).click();
     await p.locator(".stages").getByRole("link", { name: t("stage-build") }).click();
     await says(p, t("condition-funding"));
     await look(p);
@@ -625,7 +625,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
       for (const till of await p.locator('main a[href*="/tills/"]').evaluateAll((all) => all.map((one) => one.pathname))) {
         await p.goto(till);
         const form = p.locator('form[action$="/balance"]');
-        await named(form, "balance").fill(await p.locator("main tfoot .num").first().innerText());
+        await named(form, "balance").fill(await p.locator("main .closing:last-child td").first().innerText());
         await Promise.all([p.waitForResponse((answer) => answer.request().method() === "POST"), form.locator("button").click()]);
       }
       await p.goto(month);

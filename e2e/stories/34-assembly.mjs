@@ -82,7 +82,7 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       meeting = new URL(p.url()).pathname;
       id = meeting.split("/").pop();
       const hamlet = (await p.locator("header.top .brand b").innerText()).trim();
-      const held = (await (await p.request.get(`/api/v1${meeting}`)).json()).day;
+      const held = (await (await p.request.get(new URL(`/api/v1${meeting}`, p.url()).href)).json()).day;
       await a.go(`${meeting}/roll`);
       const before = Number(await p.locator("main nav.tabs b").first().innerText());
       await menu(p, "roll");

@@ -330,7 +330,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let state = load().state;
         set_state(ResolutionState::Void);
         for page in [anybody.get(&levy), anybody.get(&format!("{levy}/sheet")), second.get(&mine), who.get(&home(5))] {
-            page.ok().says("不能再收").hides("筹集中").hides("正式收据，再记").hides("还差");
+            page.ok().says("不能再收").hides("筹集中</span>").hides("正式收据，再记").hides("还差");
         }
         for list in ["/levies", "/mine/levies"] {
             second.get(list).ok().says("已失效").hides("筹集中");

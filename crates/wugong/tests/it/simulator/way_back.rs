@@ -27,7 +27,13 @@ fn read_pages(run: &mut Run, actor: &Actor, hubs: &[String]) -> Vec<String> {
     let words = run.town.app.locale(app::Lang::Zh);
     let links = ["revision-link-read", "revision-link-write", "step-link", "desk-next"].map(|key| words.t(key));
     let read = |page: Page| {
-        let text = links.iter().fold(page.text(), |text, link| text.replace(link, ""));
+        // A record's history rightly tells of the step, and that it was taken back.
+        let html = page.html();
+        let history =
+            html.split_once("<section id=\"record-history\">").and_then(|(_, rest)| rest.split("</section>").next());
+        let rest = history.map_or_else(|| html.clone(), |history| html.replace(history, ""));
+
+        let text = links.iter().fold(testkit::html::extract_text(&rest), |text, link| text.replace(link, ""));
         Vec::from_iter(text.split_whitespace()).join(" ")
     };
 
