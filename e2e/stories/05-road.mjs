@@ -653,7 +653,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
 
   await step("from the plate on the road one walks back to the first word", async () => {
     await lookUp(anybody, facility.replace("/f/", ""));
-    for (const path of ["/projects/", "/r/", "/m/"]) await anybody.locator(`#back a[href^="${path}"]`).first().click();
+    for (const path of ["/projects/", "/r/", "/m/"]) await anybody.locator(`:is(#back, #related) a[href^="${path}"]`).first().click();
     const first = new URL(anybody.url()).hash;
     assert.match(first, /^#need-/);
     assert.match(await anybody.locator(first).innerText(), new RegExp(spot));

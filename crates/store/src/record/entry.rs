@@ -49,12 +49,8 @@ impl FromRow for EntityWrite {
 pub fn list_latest_writes(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid, rows_max: u32) -> Result<Vec<EntityWrite>> {
     tx.fetch_all(
         sql!(
-            "SELECT turn, at, verb, post, facts, NULL FROM (
-                 SELECT turn, at, verb, post, facts FROM entry
-                 WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4) h
-             UNION ALL SELECT turn, at, verb, post, facts, packed_facts FROM (
-                 SELECT turn, at, verb, post, facts, packed_facts FROM attic_entry
-                 WHERE county_id = $1 AND noun = $2 AND noun_id = $3 ORDER BY turn DESC LIMIT $4) a
+            "SELECT turn, at, verb, post, facts, NULL FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3
+             UNION ALL SELECT turn, at, verb, post, facts, packed_facts FROM attic_entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3
              ORDER BY turn DESC LIMIT $4"
         ),
         args![noun.as_str(), id, rows_max],
