@@ -180,7 +180,7 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
         let host = committee(town);
         let text = "赶集\n1. 常去吗？\n○常去 ○不去（跳过下题）\n2. 一月去__回\n3. 集上有残疾人厕位吗？[单选题]\n○有 ○没有\n4. 您信教吗？\n○信 ○不信\n5. 重病人数[填空题]\n6. 家中重病人几位[填空题]\n7. 家中有失能的人吗[填空题]";
         let page = paste_form(&host).set("text", text).send().is(303).follow().says("看不懂这里的跳题");
-        assert_eq!(page.text().matches("题型是猜的").count(), 3);
+        assert_eq!(page.text().matches("题型是猜的").count(), 1);
 
         let form = page.forms().into_iter().rfind(|form| form.action.ends_with("/questions")).unwrap();
         let keys: Vec<_> = surveys::import::parse_pasted_text(text).readings.into_iter().map(|one| one.key).collect();
