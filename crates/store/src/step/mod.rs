@@ -115,7 +115,7 @@ impl UnitOfWork<'_, '_> {
         }
 
         let mut watched = journal.matters.clone();
-        // Whoever imports a known person must not learn from the step's end that she has done something.
+        // Watch only new rows. Otherwise the clerk could tell from a closed step that a known resident has acted.
         let is_watched = |row: &&rows::WrittenRow<'_>| !journal.is_roll_import || row.is_new_entity();
         watched.extend(rows.iter().filter(is_watched).flat_map(rows::WrittenRow::list_watched_ids));
         let named = rows.iter().flat_map(rows::WrittenRow::list_ids).map(|(_, id)| id);

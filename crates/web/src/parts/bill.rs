@@ -20,7 +20,7 @@ pub fn format_title(w: &Locale, bill: &Bill) -> String {
     w.join_list(&[&bill.says.purpose, &w.format_money(&find_shown_amount(bill))])
 }
 
-/// What was paid, or else what the bill asks for.
+/// Returns the paid amount. For a payout or an unpaid bill, returns the requested amount.
 pub fn find_shown_amount(bill: &Bill) -> Fen {
     bill.paid.as_ref().filter(|_| !bill.is_payout()).map_or(bill.says.amount, |paid| paid.amount)
 }

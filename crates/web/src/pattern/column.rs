@@ -87,7 +87,7 @@ pub enum Face {
     Seal(Stage),
 }
 
-/// What stands around a cell's value on a page.
+/// How a page displays a cell. An export uses only the value.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CellLook {
     pub(super) text: String,
