@@ -18,7 +18,10 @@ pub(super) fn find_url_without_trailing_text(uri: &Uri) -> Option<&str> {
         let (name, value) = uri.query()?.rsplit('&').next()?.split_once('=')?;
         let code = strip_trailing_text(value).filter(|_| CODE_VALUED_QUERY_PARAMS.contains(&name))?;
         whole.get(..whole.len() - value.len() + code.len())
-    })?;
+    });
+    // Some apps put a second slash before the path of a shared code.
+    let address = address.or_else(|| whole.strip_prefix('/').filter(|rest| rest.starts_with('/')))?;
+
     // Do not repair API URLs: they never come from a sentence, so the client gets an error instead.
     (!address.starts_with("/api/")).then(|| local_path_or_root(address))
 }

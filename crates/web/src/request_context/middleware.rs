@@ -16,7 +16,7 @@ use app::{App, Error, Lang};
 use axum::extract::{FromRequest, MatchedPath, Request, State};
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Response};
 use civic::id::{CountyId, Entropy};
 use civic::time::Timestamp;
 use std::sync::Arc;
@@ -38,25 +38,12 @@ fn axum_rejection_to_error(response: &Response) -> Option<Error> {
     }
 }
 
-/// Some apps put a second slash before the path of a shared code.
-fn drop_second_slash(request: &Request) -> Option<Redirect> {
-    let rest =
-        request.uri().path_and_query()?.as_str().strip_prefix("//").filter(|_| request.method() == Method::GET)?;
-
-    // A browser reads a further slash of either kind as the start of another host.
-    Some(Redirect::permanent(&format!("/{}", rest.trim_start_matches(['/', '\\']))))
-}
-
 /// The outermost middleware, through which every request and response passes.
 pub(crate) async fn request_middleware(
     State((app, routes)): State<(App, Arc<RouteTable>)>,
     request: Request,
     next: Next,
 ) -> Response {
-    if let Some(redirect) = drop_second_slash(&request) {
-        return redirect.into_response();
-    }
-
     #[expect(clippy::disallowed_methods, reason = "it measures how long the answer takes; no rule reads it")]
     let began = std::time::Instant::now();
     let method = if request.method() == Method::POST { "POST" } else { "GET" };

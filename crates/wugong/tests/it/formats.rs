@@ -80,7 +80,7 @@ fn a_link_that_swallowed_the_end_of_its_sentence_leads_on() {
         }
         reader.get("/search?q=3%E3%80%82").ok();
         reader.get("/api/v1/places%E3%80%82").is(404);
-        assert_eq!(reader.get("//elsewhere.example%E3%80%82").follow().is(303).location(), "/elsewhere.example");
+        assert_eq!(reader.get("//elsewhere.example%E3%80%82").is(303).location(), "/");
     });
 }
 

@@ -247,6 +247,6 @@ fn an_address_with_two_slashes_leads_to_its_page_and_never_to_another_host() {
     let town = crate::town::Town::on_sqlite();
     let visitor = town.visitor();
 
-    assert_eq!(visitor.get("//help?at=429990101201").is(308).location(), "/help?at=429990101201");
-    assert_eq!(visitor.get("///\\example.org/").is(308).location(), "/example.org/");
+    assert_eq!(visitor.get("//help?at=429990101201").is(303).location(), "/help?at=429990101201");
+    assert_eq!(visitor.get("///\\example.org/").is(303).location(), "/");
 }
