@@ -111,6 +111,7 @@ mod honour;
 mod idea;
 mod it_office;
 mod judging;
+mod keys;
 mod kill;
 mod kill_cash;
 mod kit;
