@@ -82,7 +82,7 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         let page = format!("{project}/acceptance");
         let anybody = town.visitor();
         let manage = || anybody.get(&format!("/m/{number}/stages/manage")).ok();
-        manage().says("未满足");
+        manage().shows("condition-missing");
         let sent = said(form(&who, &project)).set("verdict", "conditional");
         let sent = sent
             .forge("defect-1-what", "盖板缺两块")
@@ -90,18 +90,18 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
             .forge("defect-1-owner", "施工队");
         let first = sent.send().is(303);
         assert_eq!(sent.send().is(303).location(), first.location(), "the same form once more has no second effect");
-        said(form(&who, &project)).set("verdict", "pass").send().is(422).says("还在等人核对");
+        said(form(&who, &project)).set("verdict", "pass").send().is(422).shows("refusal-acceptance-waiting");
         // What only one person found is not for everybody yet.
-        anybody.get(&page).ok().says("还没有验收").hides("盖板缺两块");
+        anybody.get(&page).ok().shows("acceptance-none").hides("盖板缺两块");
         supervision.get(&page).ok().form_ending("/refuse").send().is(422).says("请填写这一项");
         supervision.get(&page).ok().form_ending("/confirm").send().is(303);
         let shown =
             anybody.get(&page).ok().says("118,000.50元").says("148,000.50元").says("14.5").says("46人里40人满意");
-        let shown = shown.says("盖板缺两块").says("7月10日以前").hides("查看签过字的验收单");
+        let shown = shown.says("盖板缺两块").says("7月10日以前").omits("acceptance-paper");
         shown
             .open("/acceptances/{id}/print")
             .ok()
-            .says("项目验收单")
+            .shows("acceptance-sheet")
             .says("村民监督小组")
             .says("钱（元）")
             .says("118,000.50");
@@ -113,14 +113,14 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         who.get(&page).ok().form_ending("/mended").send().is(303);
         supervision.get(&page).ok().form_ending("/again").send().is(303);
         who.get(&page).ok().form_ending("/mended").send().is(303);
-        anybody.get(&project).ok().says("已完工，待验收");
+        anybody.get(&project).ok().shows("project-state-built");
         supervision.get(&page).ok().form_ending("/rechecked").send().is(303);
-        anybody.get(&page).ok().says("验收通过").says("复查合格").hides("过期了");
-        anybody.get(&project).ok().says("验收合格");
+        anybody.get(&page).ok().shows("acceptance-passed").says("复查合格").hides("过期了");
+        anybody.get(&project).ok().shows("project-state-accepted");
 
         // The stage is done, and the next ones may be opened.
         anybody.get(&format!("/m/{number}/stages/build")).ok().says("已完成");
-        anybody.get(&format!("/m/{number}")).ok().says("要整改的都复查合格").click("查看验收").ok();
+        anybody.get(&format!("/m/{number}")).ok().shows("acceptance-say-passed").open("/projects/{id}/acceptance").ok();
         crate::stage::open(town, &who, &format!("/m/{number}/stages/manage"));
         assert!(town.verify().problems.is_empty());
     });
@@ -134,43 +134,43 @@ fn whoever_entered_or_mended_does_not_confirm_and_every_gap_of_the_form_is_named
         // Somebody of the township may enter and may confirm, but not both.
         let township = town.staff(StaffRole::Township, town.township);
         let new = || form(&township, &project);
-        said(new()).set("verdict", "conditional").send().is(422).says("要写清楚改哪里");
+        said(new()).set("verdict", "conditional").send().is(422).shows("refusal-acceptance-no-defects");
         said(new())
             .set("verdict", "pass")
             .forge("defect-1-what", "盖板")
             .forge("defect-1-owner", "队")
             .send()
             .is(422)
-            .says("合格就没有要整改的");
+            .shows("refusal-acceptance-defects");
         said(new()).set("verdict", "pass").set("amount-1", "").send().is(422).says("第1项的实际数没有写");
         said(new()).set("verdict", "pass").set("amount-3", "1.3").send().is(422).says("第3项");
-        said(new()).set("verdict", "pass").set("content", "47").send().is(422).says("满意的不能比问的多");
+        said(new()).set("verdict", "pass").set("content", "47").send().is(422).shows("refusal-acceptance-opinion");
         said(new()).set("verdict", "pass").set("day", "2026-06-19").send().is(422).says("不能早于6月20日");
         said(new()).set("verdict", "pass").set("day", "2026-06-23").send().is(422).says("这个日期还没有到");
         said(new()).send().is(422).says("请选择一项");
         let bare = new().set("verdict", "pass").set("quality", "好");
-        let kept = bare.send().is(422).says("要有签过字的验收单的照片");
+        let kept = bare.send().is(422).shows("refusal-acceptance-no-paper");
         assert_eq!(kept.form_ending("/acceptance/new").value("quality"), Some("好"));
 
         said(new()).set("verdict", "pass").set("content", "9").set("asked", "9").send().is(303);
         let confirm = supervision.get(&page).ok().form_ending("/confirm").action;
-        township.get(&page).ok().says("这是您自己记的").hides(&confirm);
-        crate::stage::by_hand(town, &township, &confirm, &[]).is(422).says("这是您自己记的");
+        township.get(&page).ok().shows("refusal-acceptance-entered-by-you").hides(&confirm);
+        crate::stage::by_hand(town, &township, &confirm, &[]).is(422).shows("refusal-acceptance-entered-by-you");
         let refuse = supervision.get(&page).ok().form_ending("/refuse").set("reason", "第一项少算了两车料");
         refuse.send().is(303);
         let anybody = town.visitor();
-        anybody.get(&page).ok().says("第一项少算了两车料").says("少于10个，不公开").hides("9人里9人");
-        anybody.get(&project).ok().says("已完工，待验收");
+        anybody.get(&page).ok().says("第一项少算了两车料").shows("acceptance-opinion-few").hides("9人里9人");
+        anybody.get(&project).ok().shows("project-state-built");
 
         // Failed: what does not hold is built again, and accepted when it does.
         said(new()).set("verdict", "fail").send().is(303);
         supervision.get(&page).ok().form_ending("/confirm").send().is(303);
-        anybody.get(&project).ok().says("建设中");
+        anybody.get(&project).ok().shows("project-state-building");
         said_too_early(&township, &project);
         assert!(town.verify().problems.is_empty());
     });
 }
 
 fn said_too_early(who: &Visitor, project: &str) {
-    said(form(who, project)).set("verdict", "pass").send().is(422).says("现在不能验收");
+    said(form(who, project)).set("verdict", "pass").send().is(422).shows("refusal-acceptance-project");
 }

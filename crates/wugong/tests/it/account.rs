@@ -79,10 +79,11 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         supervision.get(&page).ok().form_ending("/check").set("note", "和票据一致").send().is(303);
         let shown = anybody.get(&page).ok().says("已核对").says("还差4,000.50元").says("和票据一致").says("票3少一张");
         let shown = shown.says("钱（元）").says("118,000.50").says("14.5").says("6月22日起公示，到7月7日");
-        let sheet = shown.click("打印决算表").ok().says("项目决算表").says("村务监督委员会").says("2026年7月7日");
+        let sheet =
+            shown.choose("final-account-print").ok().says("项目决算表").says("村务监督委员会").says("2026年7月7日");
         // Three ledgers, the signatures and the posting's days: two sheets at most.
         assert!(crate::papers::pages(crate::papers::file_of(&sheet)) <= 2);
-        anybody.get(&format!("/m/{number}")).ok().says("决算公示").click("查看决算").ok();
+        anybody.get(&format!("/m/{number}")).ok().says("决算公示").choose("final-account-read").ok();
         crate::stage::open(town, &who, &format!("/m/{number}/stages/share"));
 
         // A later one takes its place, and the old one stays readable.
@@ -121,7 +122,7 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
 
         // As to a posted resolution: without a name, answered by a day, its words for nobody but those who answer.
         let shown = anybody.get(&page).ok().says("7月7日24点前提");
-        let sheet = shown.click("打印决算表").ok().says("7月7日24点前提").says("写纸条");
+        let sheet = shown.choose("final-account-print").ok().says("7月7日24点前提").says("写纸条");
         assert!(crate::papers::pages(crate::papers::file_of(&sheet)) <= 2);
         let asked = shown.click("提异议").ok().says("收入148,000.50元，支出148,000.50元");
         asked.form_ending("/object").send().is(422).says("请填写这一项");
@@ -143,12 +144,12 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         share().says("缺一样都不能开始");
 
         form(&who, &project).set("quantity-4", "20方").send().is(303);
-        who.get("/work?tab=soon").ok().hides("重写决算");
+        who.get("/work?tab=soon").ok().omits("work-kind-account_anew");
         supervision.get(&page).ok().form_ending("/check").send().is(303);
         anybody.get(&page).ok().says("已有新的决算").hides("要重写一份");
         // A slip that lay in the box in time is entered when the box is emptied; what came later is refused with its day.
         town.at("2026-07-20 9:00");
-        let slip = supervision.get(&page).ok().click("补记异议").ok().form_ending("/object-for");
+        let slip = supervision.get(&page).ok().choose("objection-record").ok().form_ending("/object-for");
         let slip = slip.set("channel", "paper").set("text", "箱子里的纸条");
         slip.clone().set("received_on", "2026-07-08").send().is(422).says("截止到7月7日24点");
         slip.set("received_on", "2026-07-07").send().is(303);

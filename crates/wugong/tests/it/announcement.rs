@@ -39,15 +39,15 @@ fn what_the_county_announces_is_seen_at_every_place_below_and_nowhere_counted() 
         for place in ["429990000000", "429990101000", "429990101201", "429990101201-H01", "429990101202"] {
             let home = visitor.get(&format!("/p/{place}")).ok().says("周三停水一天").says("嘉禾县");
             home.open("/announcements/{id}").ok().says("请先接好水");
-            visitor.get(&format!("/announcements?at={place}")).ok().says("有效的通知").says("周三停水一天");
+            visitor.get(&format!("/announcements?at={place}")).ok().shows("announcements-now").says("周三停水一天");
         }
         // What the village says is not for the one beside it.
         let committee = town.staff(StaffRole::Committee, town.village);
         announce(&committee, "429990101201", "竹溪村打疫苗");
         visitor.get("/p/429990101201-H02").ok().says("竹溪村打疫苗").says("周三停水一天");
         visitor.get("/p/429990101202").ok().hides("竹溪村打疫苗");
-        visitor.get(&format!("{page}/print")).ok().says("有不明白的，谁都可以问").says("请先接好水");
-        let loud = visitor.get(&format!("{page}/loud")).ok().says("乡亲们，现在播一个通知");
+        visitor.get(&format!("{page}/print")).ok().shows("announcement-sheet-ask").says("请先接好水");
+        let loud = visitor.get(&format!("{page}/loud")).ok().shows("announcement-loud-begin");
         for sentence in ["周三早上8点到下午5点停水。", "请先接好水。", "修好就来水。"] {
             assert!(loud.html().contains(&format!(">{sentence}</p>")), "each sentence stands on a line of its own");
         }
@@ -69,7 +69,7 @@ fn nobody_announces_in_another_places_name_and_a_text_that_cannot_be_heard_is_no
         let form = page.form("/announcements/new").set("at", "429990101000").set("title", "收集意见");
         let form = form.set("until", "2026-04-20");
         let long = format!("请各家各户{}。", "把门口的杂物收拾干净".repeat(6));
-        form.clone().set("plain", &long).send().is(422).says("有一句太长").says("请各家各户");
+        form.clone().set("plain", &long).send().is(422).shows("refusal-announcement-long-sentence").says("请各家各户");
         form.clone().set("plain", "").send().is(422).says("请填写这一项");
         form.clone().set("plain", "来开会。").set("until", "2026-04-01").send().is(422).says("最早写");
         let short = form.set("plain", "来开会。");
@@ -89,10 +89,10 @@ fn anybody_asks_and_everybody_reads_the_answer_without_a_name() {
     on_both(|town| {
         let (officer, page) = county(town);
         let visitor = town.visitor();
-        visitor.get(&page).ok().says("还没有人问").click("我要提问").ok().says("最迟4月17日答复");
+        visitor.get(&page).ok().shows("question-none").open("/announcements/{id}/ask").ok().says("最迟4月17日答复");
         let form = visitor.get(&format!("{page}/ask")).ok().form_ending("/ask");
         form.clone().set("text", "").send().is(422);
-        form.clone().set("text", "几时来水").set("phone", "123").send().is(422).says("11个数字");
+        form.clone().set("text", "几时来水").set("phone", "123").send().is(422).shows("refusal-question-phone");
         let sent = form.set("text", "我是柳桂香，我家几时来水").set("phone", "139 0000 0001").send().is(303);
         let slip = sent.follow().ok().says("收到了").says("我是柳桂香").says("应在4月17日前答复");
         let code = digits(&sent);
@@ -105,7 +105,13 @@ fn anybody_asks_and_everybody_reads_the_answer_without_a_name() {
         town.at("2026-04-19 9:00");
         town.visitor().get(&page).ok().says("已超2天");
         town.visitor().get("/p/429990101201").ok().says("1个问题超期没答");
-        officer.get("/work?tab=over").ok().says("答复关于通知的问题").click("周三停水一天").ok().says("我是柳桂香");
+        officer
+            .get("/work?tab=over")
+            .ok()
+            .shows("work-kind-question_answer")
+            .click("周三停水一天")
+            .ok()
+            .says("我是柳桂香");
         let case = officer.get(&page).ok().open("/questions/{id}").ok().hides("13900000001");
         let form = case.form_ending(case.path.trim_start_matches("/questions"));
         assert_eq!(form.value("public_text"), Some("我是柳桂香，我家几时来水"));
@@ -134,13 +140,13 @@ fn a_question_comes_through_a_helper_on_paper_and_is_taken_back_by_its_slip() {
         let facilitator = town.staff(StaffRole::Facilitator, town.village);
         let form = facilitator.get(&page).ok().open("/announcements/{id}/ask-for").ok().form_ending("/ask-for");
         let form = form.set("text", "老人打不到水怎么办").set("channel", "paper");
-        form.clone().set("received", "2026-04-01").send().is(422).says("不能比这天早");
+        form.clone().set("received", "2026-04-01").send().is(422).shows("refusal-question-too-early");
         form.clone().set("received", "2026-05-01").send().is(422).says("还没到");
         form.clone().forge("channel", "web").send().is(422);
         let sent = form.set("received", "2026-04-12").send().is(303);
         let code = digits(&sent);
         let slip = slip_of(town, &code).says("老人打不到水怎么办");
-        slip.form_ending("/withdraw").send().is(422).says("请先勾上");
+        slip.form_ending("/withdraw").send().is(422).shows("question-withdraw-unsure");
         slip.form_ending("/withdraw")
             .tick("sure", "1")
             .send()
@@ -149,7 +155,7 @@ fn a_question_comes_through_a_helper_on_paper_and_is_taken_back_by_its_slip() {
             .ok()
             .says("已撤回")
             .hides("老人打不到水");
-        town.visitor().get(&page).ok().says("还没有人问");
+        town.visitor().get(&page).ok().shows("question-none");
         assert_eq!(town.tables_with("老人打不到水"), Vec::<String>::new());
         town.visitor().get("/q/123412341234").is(404);
         assert!(town.verify().problems.is_empty());
@@ -161,7 +167,7 @@ fn what_was_announced_is_corrected_with_its_history_and_ends_on_its_day() {
     on_both(|town| {
         let (officer, page) = county(town);
         let form = officer.get(&page).ok().open("/announcements/{id}/correct").ok().form_ending("/correct");
-        form.clone().set("reason", "x").send().is(422).says("没有改动");
+        form.clone().set("reason", "x").send().is(422).shows("refusal-announcement-same");
         let form = form.set("plain", "周四早上8点到下午5点停水。请先接好水。\n修好就来水。");
         form.clone().send().is(422).says("请填写这一项");
         form.set("reason", "推迟一天").set("until", "2026-04-21").send().is(303);
@@ -172,11 +178,11 @@ fn what_was_announced_is_corrected_with_its_history_and_ends_on_its_day() {
         town.at("2026-04-22 0:10");
         let village = town.visitor();
         village.get("/p/429990101201").ok().hides("周三停水一天");
-        village.get("/announcements?at=429990101201").ok().says("历史通知").says("周三停水一天");
-        village.get(&page).ok().says("这条通知过期了");
+        village.get("/announcements?at=429990101201").ok().shows("announcements-past").says("周三停水一天");
+        village.get(&page).ok().shows("announcement-over");
         ask(&village, &page, "后来修好了吗");
         for form in ["correct", "end"] {
-            officer.get(&format!("{page}/{form}")).is(303).follow().says("这条通知过期了");
+            officer.get(&format!("{page}/{form}")).is(303).follow().shows("announcement-over");
         }
 
         let other = announce_until(&officer, "2026-05-01");

@@ -33,19 +33,19 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
             .says("县知联会的18个分会开展活动72次")
             .hides("第1分会")
             .path;
-        let rows = anybody.get(&path).click("开展活动").links("帮着量水沟");
+        let rows = anybody.get(&path).choose("annual-figure-activities").links("帮着量水沟");
         assert_eq!(rows.len(), 72);
         let word = || anybody.get(&format!("{path}?as=docx")).ok().bytes;
         let first = word();
         host.get(rows[0].trim_end_matches("/details")).form_ending("/strike").set("reason", "记重了").send().is(303);
         town.at("2026-05-02 9:00");
         assert!(first == word());
-        assert_eq!(anybody.get(&path).click("开展活动").text().matches("现在不算在内").count(), 1);
+        assert_eq!(anybody.get(&path).choose("annual-figure-activities").text().matches("现在不算在内").count(), 1);
         for figure in civic::programme::annual_report::Measure::list_reported() {
             anybody.get(&format!("{path}/{}", civic::token::StrEnum::as_str(figure))).ok();
         }
         report_form(&host).send().is(422);
-        report_form(&host).set("reason", "更正").set("month", "2026-01").send().is(422).says("不能比它短");
+        report_form(&host).set("reason", "更正").set("month", "2026-01").send().is(422).shows("annual-period-shorter");
         publish(&report_form(&host).set("reason", "有一次记重了"))
             .says("开展活动71次")
             .click("第1版")
@@ -110,9 +110,12 @@ fn states_count_as_of_the_periods_end_and_long_waits_are_problems() {
         crate::organisation::move_on(&county, &late, "established", "2027-01-20").is(303);
 
         let year = publish(&report_form(&county).set("month", "2026-12")).says("分会18个");
-        year.click("已成立的组织").says("：19");
+        year.choose("annual-figure-organisations").says("：19");
         year.click("1条已公开的反映超过30天").says("巷口的坑");
-        publish(&report_form(&county).set("month", "2027-01")).says("分会16个").click("已成立的组织").says("：18");
+        publish(&report_form(&county).set("month", "2027-01"))
+            .says("分会16个")
+            .choose("annual-figure-organisations")
+            .says("：18");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -143,9 +146,9 @@ fn a_report_of_the_second_layout_keeps_its_wording_and_its_measures() {
 
         town.visitor()
             .get(&path)
-            .says("（二）决策共谋")
+            .shows("annual-section-decide")
             .says("组织群众议事2场，其中屋场会2次。")
-            .says("本期没有这方面的记录");
+            .shows("annual-nothing");
         town.visitor().get(&format!("/api/v1{path}")).says("given_money").hides("spent");
     });
 }
@@ -169,7 +172,7 @@ fn one_sum_of_money_stands_in_report_overview_and_the_citys_file() {
         let page = publish(&report_form(&town.staff(StaffRole::County, town.root)).set("build_text", "钱都上了墙。"))
             .says("钱都上了墙")
             .says("自愿出资500.25元");
-        page.click("自愿出资").says("500.25元");
+        page.choose("annual-row-given_money").says("500.25元");
         store::overview::refresh_totals(&town.db, town.county, town.today()).unwrap();
         town.visitor().get("/p/429990000000/overview?view=places").click("500.25").says("合计500.25元");
 

@@ -66,11 +66,20 @@ fn a_tick_gives_a_paragraph_and_no_tick_removes_a_problem() {
         promise::late(town);
         town.at("2026-05-30 9:00");
 
-        let draft = report_form(&county(town)).send().is(303).follow().says("办成群众身边的实事2件").hides("建设共管");
+        let draft = report_form(&county(town))
+            .send()
+            .is(303)
+            .follow()
+            .says("办成群众身边的实事2件")
+            .omits("board-stage-manage");
         let draft = draft.says(
             "官桥镇竹溪村“巷口的坑”的问题，村委会牵头办理，4月完成“一段碎石路”。办理情况是：垫了两车碎石。12户群众受益",
         );
-        let form = draft.says("已确认办好").says("三块水泥盖板").click("改草稿").form("/annual-reports/new");
+        let form = draft
+            .shows("annual-verdict-confirmed-a")
+            .says("三块水泥盖板")
+            .open("/annual-reports/new")
+            .form("/annual-reports/new");
         assert_eq!(form.boxes().len(), 2);
 
         untick_all(&form).set("opening", "坏\u{7}字").send().is(422).says("4月办完的事");
@@ -127,7 +136,7 @@ fn a_published_report_outlasts_its_records_but_not_a_removal_or_a_private_matter
 
         // The next edition tells the no.
         promise::done(&committee(town), &kept).set("note", "又垫了一车").send().is(303);
-        publish(&report_form(&county(town)).set("reason", "又办了一件")).says("仍有群众认为这件事还没有办好");
+        publish(&report_form(&county(town)).set("reason", "又办了一件")).shows("annual-no-resident");
 
         let township = town.staff(StaffRole::Township, town.township);
         crate::harm_pillory::request(&town.visitor(), FIRST_MATTER, "拉碎石的车压坏了菜地");

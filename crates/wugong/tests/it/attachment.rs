@@ -32,10 +32,10 @@ fn a_file_is_public_from_its_second_reading_until_it_is_taken_down() {
         changed[600..900].fill(0);
         announce(&author, &changed).is(422).says("损坏");
         announce(&author, b"").is(422).says("是空的");
-        announce(&author, b"plain text").is(422).says("内容不是Word");
+        announce(&author, b"plain text").is(422).shows("upload-foreign");
         town.visitor().get("/announcements").hides("培训材料");
 
-        let page = announce(&author, &word_file()).is(303).follow().hides("下载附件").click("审读或撤下");
+        let page = announce(&author, &word_file()).is(303).follow().hides("下载附件").open("/announcements/{id}/files");
         let file = page.links("下载附件1").remove(0);
         page.form_ending("/files").forge("verdict", "publish").send().is(422).says("另一个人");
         town.visitor().get(&file).is(404);

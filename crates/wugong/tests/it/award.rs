@@ -96,18 +96,23 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         let page = format!("{project}/award");
         let anybody = town.visitor();
         // Built, but nothing was given, accepted or written in the diary.
-        let shown = anybody.get(&page).ok().says("没有这个数：村民自筹").says("还不能申报").says("要验收合格");
-        shown.says("要记施工日志").says("演示用，编的").says("本网站不收钱也不付钱");
-        who.get(&page).ok().hides("按这个办法申报");
+        let shown = anybody
+            .get(&page)
+            .ok()
+            .says("没有这个数：村民自筹")
+            .shows("award-gaps")
+            .shows("award-requirement-acceptance");
+        shown.shows("award-requirement-diary").says("演示用，编的").shows("award-no-money-here");
+        who.get(&page).ok().omits("claim-by-this");
         let form = who.get(&format!("{page}/claim?scheme=demo-county/1/X-award")).ok().form_ending("/claim");
-        form.send().is(422).says("村民自筹的不够，不能申报");
+        form.send().is(422).shows("refusal-claim-self-raised");
         accepted(&who, &supervision, &project, "75000");
         let shown =
             anybody.get(&page).ok().says("照这个办法能奖73,000.50元").says("村民自筹：75,000元").says("75,000元，全算");
         let shown = shown.says("造价148,000.50元 − 别的钱75,000元，最多奖73,000.50元");
         let shown = shown.says("奖补 = 75,000元，200,000元，300,000元，73,000.50元里最小的一个 = 73,000.50元");
         // Three tenths, thirteen twentieths and one twentieth are the whole, to the last fen.
-        shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").says("条件都够了").hides("还不能申报");
+        shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").shows("award-ready").hides("还不能申报");
         // Schemes of other places are examples until a county takes them into force, each with its base.
         anybody.get("/rules/award-schemes").ok().says("按村民自筹算").says("投工每个工日折30元").says("每人25元");
         town.activate("award-schemes", 1, town.township, "2026-01-01");
@@ -126,8 +131,8 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         };
         claim("R-A-3-above").is(303);
         claim("R-A-3-town").is(303).follow().ok().says("减：奖补“庐江县某镇2009年办法”").says("减：村民");
-        claim("X-award").is(422).says("两个办法不能同时奖");
-        who.get(&page).ok().says("两个办法不能同时奖").hides("按这个办法申报");
+        claim("X-award").is(422).shows("refusal-claim-apart");
+        who.get(&page).ok().shows("refusal-claim-apart").omits("claim-by-this");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -141,10 +146,10 @@ fn anybody_reckons_with_the_schemes_of_the_county_without_a_sign_in() {
         let form = page.form("/awards#schemes");
         let asked = "/awards?cash=250000&cost=500000&planned=520000&came=35&roll=48&content=9&asked=9";
         let shown = anybody.get(asked).ok().says("照这个办法能奖200,000元").says("250,000元，全算");
-        shown.says("每个项目最多200,000元").says("至少问10人").says("申报条件：");
+        shown.says("每个项目最多200,000元").says("至少问10人").shows("award-asks");
         anybody.get("/awards?cash=200000&cost=6000").ok().says("照这个办法能奖0元");
         anybody.get("/awards?cash=5万&other=1万&planned=150000&came=35&roll=48").ok().says("还要自己筹20,000元");
-        anybody.get("/awards?cash=many").ok().says("这不是金额");
+        anybody.get("/awards?cash=many").ok().shows("award-no-money");
         assert!(form.asks().contains(&"cash"));
     });
 }
@@ -164,14 +169,14 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         person.send().is(422).says("账号");
         let claim = claimed(&who, &project);
         anybody.get(&claim).ok().says("申报奖补60,000元：待审批").says("60,000元，全算").says("竹溪村集体经济组织");
-        officer.get("/work").ok().says("审批奖补申报").links("西巷水泥路");
+        officer.get("/work").ok().shows("work-kind-claim_decide").links("西巷水泥路");
         // A scheme gives once, and who claimed sees no button to approve.
-        who.get(&format!("{project}/award")).ok().hides("按这个办法申报");
+        who.get(&format!("{project}/award")).ok().omits("claim-by-this");
         who.get(&claim).ok().hides("批准的说明");
         // A refusal says why, and it can be claimed again.
         officer.get(&claim).ok().form_ending("/refuse").send().is(422).says("请填写这一项");
         officer.get(&claim).ok().form_ending("/refuse").set("reason", "缺一张收据的复印件").send().is(303);
-        anybody.get(&claim).ok().says("未批准").says("缺一张收据的复印件");
+        anybody.get(&claim).ok().shows("claim-state-refused").says("缺一张收据的复印件");
         let claim = claimed(&who, &project);
         officer.get(&claim).ok().form_ending("/approve").send().is(303);
 
@@ -184,9 +189,9 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         let first = paying(&officer, &claim, "18000");
         let sent = first.send().is(303);
         assert_eq!(first.send().is(303).location(), sent.location(), "the same form once more has no second effect");
-        supervision.get("/work").ok().says("核对奖补到账");
+        supervision.get("/work").ok().shows("work-kind-payment_confirm");
         // What nobody saw on the account counts for nothing.
-        anybody.get(&claim).ok().says("待村里核对").says("本网站不收钱也不付钱");
+        anybody.get(&claim).ok().shows("payment-state-entered").shows("award-no-money-here");
         anybody.get(&project).ok().hides("奖补已经到账");
         supervision.get(&claim).ok().form_ending("/confirm").send().is(303);
         anybody.get(&project).ok().says("奖补已经到账18,000元");
@@ -209,8 +214,8 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         town.at("2027-06-23 9:00");
         let officer = town.staff(StaffRole::County, town.root);
         paying(&officer, &claim, "3000").send().is(303);
-        let chain = anybody.get(&format!("/m/{number}")).ok().says("奖补批准了").says("奖补到账了");
-        chain.says("奖补冲减、退回");
+        let chain = anybody.get(&format!("/m/{number}")).ok().shows("claim-say-approved").shows("payment-say");
+        chain.shows("payment-say-back");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -238,7 +243,7 @@ fn where_a_scheme_asks_for_two_offices_the_township_looks_first_and_the_county_d
         let anybody = town.visitor();
         accepted(&who, &supervision, &project, "75000");
         town.activate("award-schemes", 1, town.root, "2026-01-01");
-        anybody.get("/awards").ok().says("乡镇初审，县里审定");
+        anybody.get("/awards").ok().shows("award-township-first");
         let links = who.get(&format!("{project}/award")).ok().links("按这个办法申报");
         let link = links.iter().find(|link| link.contains("R-A-11")).unwrap();
         let form = who.get(link).ok().form_ending("/claim").set("account", "collective");
@@ -246,17 +251,17 @@ fn where_a_scheme_asks_for_two_offices_the_township_looks_first_and_the_county_d
         let asks = |visitor: &Visitor, end: &str| {
             visitor.get(&claim).ok().forms().iter().any(|form| form.action.ends_with(end))
         };
-        township.get("/work").ok().says("初审奖补申报");
+        township.get("/work").ok().shows("work-kind-claim_review");
         assert!(!asks(&township, "/approve") && !asks(&county, "/approve") && !asks(&county, "/review"));
         assert!(asks(&township, "/refuse") && asks(&county, "/refuse"));
         township.get(&claim).ok().form_ending("/review").set("note", "现场看过，账实相符").send().is(303);
-        anybody.get(&claim).ok().says("已初审，待县里审定").says("现场看过，账实相符");
-        township.get("/work?tab=soon").ok().hides("初审奖补申报");
-        county.get("/work").ok().says("审定奖补申报");
+        anybody.get(&claim).ok().shows("claim-state-reviewed").says("现场看过，账实相符");
+        township.get("/work?tab=soon").ok().omits("work-kind-claim_review");
+        county.get("/work").ok().shows("work-kind-claim_approve");
         assert!(!asks(&township, "/approve") && !asks(&township, "/refuse"));
         county.get(&claim).ok().form_ending("/approve").send().is(303);
-        anybody.get(&claim).ok().says("已批准");
-        anybody.get(&format!("/m/{number}")).ok().says("乡镇看过了奖补申报").says("奖补批准了");
+        anybody.get(&claim).ok().shows("claim-state-approved");
+        anybody.get(&format!("/m/{number}")).ok().shows("claim-say-reviewed").shows("claim-say-approved");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -275,7 +280,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
 
         // Bills of 75,000 are due before the award, and the village has 60,000.
         let bridge = who.get(&page).ok().open("/projects/{id}/bridge").ok().form_ending("/bridge");
-        bridge.clone().set("amount", "6万").forge("resolution", "").send().is(422).says("要选一个现在作数的决议");
+        bridge.clone().set("amount", "6万").forge("resolution", "").send().is(422).shows("refusal-bridge-resolution");
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
         bridge.clone().set("amount", "75000").send().is(422).says("最多能垫60,000元").says("差的15,000元不能借");
         bridge.set("amount", "1000").send().is(303);
@@ -288,12 +293,19 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         let bridge = who.get(&format!("{project}/bridge")).ok().form_ending("/bridge").set("amount", "6万");
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
         assert_eq!(bridge.send().is(303).location(), bridge.send().is(303).location());
-        anybody.get(&page).ok().says("村里还垫着60,000元").click("查看怎么决定的").ok();
+        anybody.get(&page).ok().says("村里还垫着60,000元").open("/r/{id}").ok();
         book.pay(town, FundPurpose::Award(id), "60000");
 
         // The advance rests on the budget, and repays the bridge as it arrives.
         let claim = claimed(&who, &project);
-        officer.get(&claim).ok().says("按预算申报的").says("最多还可以奖").form_ending("/approve").send().is(303);
+        officer
+            .get(&claim)
+            .ok()
+            .shows("claim-provisional")
+            .shows("award-sources-room")
+            .form_ending("/approve")
+            .send()
+            .is(303);
         paying(&officer, &claim, "22500.01").send().is(422).says("现在最多还可以拨22,500元");
         let arrives = |form: Form| {
             form.send().is(303);
@@ -315,17 +327,22 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         settle.send().is(303).follow().ok().says("清算后是73,000.50元");
         assert!(!listed(&officer, "清算奖补"));
         arrives(paying(&officer, &claim, "46000"));
-        anybody.get(&page).ok().says("垫的钱都还回去了");
+        anybody.get(&page).ok().shows("bridge-all-repaid");
 
         // The movements say 135,000, so 60,000 of the 68,500 stay.
-        let new = who.get(&format!("{project}/account/new")).ok().says("资金账上一共付了135,000元").says("比付了的多");
+        let new = who
+            .get(&format!("{project}/account/new"))
+            .ok()
+            .says("资金账上一共付了135,000元")
+            .shows("final-account-below-acceptance");
         let new = new.form_ending("/account/new");
         assert!(!new.asks().contains(&"amount-1") && !new.asks().contains(&"voucher-1"));
         new.send().is(303);
         let open = crate::bill::approved(town, book.id, &format!("project={id}"), purse(FundPurpose::Award(id)), "100");
         supervision.get(&format!("{project}/account")).ok().says("还有1张报账单没有付").hides("核对无误");
         who.get(&app::cash::bill::bill_url(open)).ok().form_ending("/withdraw").set("reason", "不买了").send().is(303);
-        let account = supervision.get(&format!("{project}/account")).ok().says("其他支出").says("变成60,000元");
+        let account =
+            supervision.get(&format!("{project}/account")).ok().shows("final-account-unassigned").says("变成60,000元");
         account.form_ending("/check").send().is(303);
         anybody.get(&claim).ok().says("清算后是60,000元").says("多拨了8,500元，要退回去");
         assert!(listed(&officer, "收回多拨的奖补"));

@@ -30,7 +30,7 @@ fn waits_for_a_new_vote(town: &Town, scheme: &str) {
     let approval = take_task(&works.township, "claim_decide").form_ending("/approve");
     uphold(town, &works.posting);
 
-    let page = works.township.get(&claim).ok().says("项目依据的决议已失效");
+    let page = works.township.get(&claim).ok().shows("project-overturned");
     assert!(!offers(&page, "/approve") && offers(&page, "/refuse"));
     page.hides("到会的不少于");
     assert!(list_tasks(&works.township, "claim_decide").is_empty());
@@ -45,7 +45,7 @@ fn waits_for_a_new_vote(town: &Town, scheme: &str) {
         .send()
         .is(303)
         .follow()
-        .says("已批准")
+        .shows("claim-state-approved")
         .hides("清算后是");
     assert_eq!(town.verify().problems, []);
 }
@@ -116,8 +116,8 @@ fn an_advance_can_be_recorded_after_an_overturn() {
         works.township.get(&claim).form_ending("/approve").send().is(303);
         uphold(town, &works.posting);
 
-        works.township.get(&format!("{claim}/pay")).says("请不要拨款");
-        paying(&works.township, &claim, "1000").send().is(303).follow().says("待村里核对");
+        works.township.get(&format!("{claim}/pay")).shows("payment-overturned");
+        paying(&works.township, &claim, "1000").send().is(303).follow().shows("payment-state-entered");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -113,7 +113,7 @@ fn no_day_that_is_none_is_taken_for_one() {
                         if name == "adult_from" {
                             own = own.set("adult", "from");
                         }
-                        let back = own.set(name, odd).send().is(422).says("没有这个日期");
+                        let back = own.set(name, odd).send().is(422).shows("field-day");
                         let again = same(&back, &form).unwrap();
                         assert_eq!(again.value(name), Some(odd), "{name} at {at}");
                         asked += 1;
@@ -132,7 +132,7 @@ fn a_key_that_comes_again_with_other_content_shows_both_and_changes_nothing() {
         let add = committee.get(&format!("/roll?village={VILLAGE}")).ok().form("/roll/household");
         let add = add.set("place", &town.hamlet.to_string()).set("label", "西巷3号").set("from", "2026-01-01");
         let home = add.send().is(303).location().to_owned();
-        let other = add.set("label", "西巷4号").send().is(409).says("上次提交的内容已保存").says("西巷4号");
+        let other = add.set("label", "西巷4号").send().is(409).shows("error-reused-text").says("西巷4号");
         assert_eq!(other.links("查看已提交的内容"), [home.as_str()]);
         committee.get(&format!("/roll?village={VILLAGE}")).ok().says("在册1户").hides("西巷4号");
 

@@ -229,7 +229,7 @@ fn a_bill_is_signed_held_paid_twice_and_taken_by_the_agency() {
         assert_eq!(handler.get(&format!("{bill}/paper/2")).ok().bytes, PDF);
         handler.get(&format!("{bill}/paper/3")).is(404);
 
-        handler.get(&bill).ok().says("必须由四个不同的人签").hides("情况属实，签字证明");
+        handler.get(&bill).ok().says("必须由四个不同的人签").omits("bill-sign-witness");
         witness.get("/work").ok().says("报账单待证明").says("8,000元");
         let stale = step(&witness, &bill, "witness");
         step(&witness, &bill, "witness").press("step", "back").is(422);
@@ -342,7 +342,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         assert_eq!(cash.free(town, FundPurpose::Own), before.checked_add(yuan("2000")).unwrap());
 
         let large = sent(&write("", "5万").set("payee", "青渡建材店"));
-        committee.get(&large).ok().says("有效决议").hides("签字批准");
+        committee.get(&large).ok().shows("refusal-bill-resolution").omits("bill-sign-approver");
         // A group passed the only resolution, so the page offers none.
         assert!(committee.get(&large).forms().iter().all(|form| form.values("resolution").is_empty()));
         let resolution = crate::survey::ids(town, "SELECT id FROM resolution WHERE county_id = $1")[0].to_string();
@@ -353,7 +353,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
                 &[("csrf", &committee.csrf()), ("form", &key), ("resolution", &resolution)],
             )
             .is(303);
-        step(&committee, &large, "approve").send().is(422).says("不能动用全村的钱");
+        step(&committee, &large, "approve").send().is(422).shows("refusal-bill-other-body");
         step(&committee, &large, "withdraw").set("reason", "不买了").send().is(303);
 
         // Wages for the approver's son.
@@ -364,12 +364,12 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         let wages = sent(&write("", "600").set("payee", "").set("person", "葛小军"));
         let mother = named(town, StaffRole::Committee, "孟春霞");
         agree(&mother, &wages);
-        let page = mother.get(&wages).ok().says("收钱的是您自己或者您家里人").hides("签字批准");
+        let page = mother.get(&wages).ok().shows("refusal-bill-own").omits("bill-sign-approver");
         let key = page.form_ending("/withdraw").value("form").unwrap().to_owned();
         mother.post(&format!("{wages}/approve"), &[("csrf", &mother.csrf()), ("form", &key), ("edition", "0")]).is(422);
         step(&town.staff(StaffRole::Township, town.township), &wages, "approve").send().is(303);
         sign(town, &wages);
-        town.visitor().get(&wages).ok().says("个人").hides("葛小军");
+        town.visitor().get(&wages).ok().shows("bill-a-person").hides("葛小军");
         town.visitor().get(&format!("{}/bills", cash.path())).ok().says("个人 600").hides("葛小军");
         let api = town.visitor().get(&format!("/api/v1{}/bills", cash.path())).ok().html();
         assert!(api.contains("任师傅") && api.contains("石矶砂石场") && !api.contains("葛小军"), "{api}");
@@ -383,7 +383,8 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         });
         let who = town.staff(StaffRole::Committee, town.village);
         step(&who, &wages, "pay").set("reference", "ZZ9").set("day", "2026-04-30").send().is(422).says("4月");
-        let late = form(town, &who, cash.id, "", "70").set("day", "2026-04-30").send().is(422).says("账已经结了");
+        let late =
+            form(town, &who, cash.id, "", "70").set("day", "2026-04-30").send().is(422).shows("refusal-bill-closed");
         late.form_ending("/bills/new").tick("late", "1").send().is(303);
         assert_eq!(town.verify().problems, []);
     });

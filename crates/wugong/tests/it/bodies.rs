@@ -44,7 +44,7 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
         people(town, town.hamlet_2, MembershipKind::Villager, 1);
         let who = town.staff(StaffRole::Committee, town.village);
         let page = who.get(&format!("/roll?village={VILLAGE}")).ok().open("/roll/members").ok();
-        let form = page.says("还没有人").form("/roll/members").set("from", "2026-01-01");
+        let form = page.shows("members-none").form("/roll/members").set("from", "2026-01-01");
         let wrong = |lines: &str, words: &str| {
             let back = form.clone().set("people", lines).send().is(422).says(words);
             let kept = back.form("/roll/members").value("people").unwrap().replace("\r\n", "\n");
@@ -57,9 +57,9 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
         wrong("葛长2，西巷2号，西巷99号", "没有“西巷99号”这一户");
         wrong("葛长2，西巷2号，西巷3号\n葛长4，西巷4号，西巷3号", "第2行：“西巷3号”已经有别的代表了");
         wrong("葛长2\n葛长2", "第2行：葛长2已经在名单里");
-        form.clone().set("people", "葛长2").set("from", "2026-02-30").send().is(422).says("没有这个日期");
+        form.clone().set("people", "葛长2").set("from", "2026-02-30").send().is(422).shows("field-day");
         form.clone().set("people", "葛长2").set("last", "2025-12-31").send().is(422).says("不能早于");
-        members(&who, VILLAGE, "representative").ok().says("还没有人");
+        members(&who, VILLAGE, "representative").ok().shows("members-none");
 
         // Six households each, the label told apart by the representative's own hamlet; pasted from a table.
         let lines =
@@ -75,10 +75,10 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
             .set("from", "2026-01-01")
             .send()
             .is(422)
-            .says("只有推选的代表");
+            .shows("refusal-membership-represents");
         office.set("people", "葛长9").set("from", "2026-01-01").send().is(303);
         let page = members(&who, VILLAGE, "representative").ok();
-        page.says("推选的代表太少：3人里只有2人，要3人").says("村委会成员");
+        page.says("推选的代表太少：3人里只有2人，要3人").shows("membership-basis-office");
 
         // One ends and another stands for the same households from the next day on.
         let page = members(&who, VILLAGE, "representative").ok();
@@ -92,7 +92,7 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
         end.clone().set("until", "2025-12-01").send().is(422).says("不能早于");
         end.clone().set("until", "2026-03-31").send().is(303).follow().says("以前的1人");
         let next = members(&who, VILLAGE, "representative").form("/roll/members").set("from", "2026-03-31");
-        next.clone().set("people", "葛长7，西巷7号，西巷7号").send().is(422).says("已经有别的代表");
+        next.clone().set("people", "葛长7，西巷7号，西巷7号").send().is(422).shows("members-represented");
         next.set("people", "葛长7，西巷7号，西巷7号").set("from", "2026-04-01").send().is(303);
 
         // Whoever leaves the village sits there no more.
@@ -100,7 +100,9 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
         person.form_ending("/leave").set("why", "moved").set("until", "2026-04-30").send().is(303);
         members(&who, VILLAGE, "representative").ok().says("到2026年4月30日");
 
-        members(&town.staff(StaffRole::Supervision, town.village), VILLAGE, "representative").ok().hides("加入名单");
+        members(&town.staff(StaffRole::Supervision, town.village), VILLAGE, "representative")
+            .ok()
+            .omits("members-add-go");
         town.staff(StaffRole::Committee, town.village_2).get(&format!("/roll/members?village={VILLAGE}")).is(404);
         who.get(&format!("/roll/members?village={VILLAGE}&as=owner")).is(404);
         who.get(&format!("/roll/members?village={VILLAGE}&as=x")).is(404);
@@ -217,7 +219,7 @@ fn resolved(town: &Town, who: &Visitor, number: &str) {
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(9)).send().is(303);
     let posting = crate::resolution::post(who, &resolution, &town.today().to_string());
     town.visitor().get(&posting).ok().says("换大管，每户自愿出一半");
-    town.visitor().get(&resolution).ok().says("通过").hides("葛长");
+    town.visitor().get(&resolution).ok().shows("outcome-passed").hides("葛长");
 }
 
 fn whole_course(town: &Town, at: At, case: &Thresholds) {
@@ -236,9 +238,9 @@ fn whole_course(town: &Town, at: At, case: &Thresholds) {
     put(&who, &failed);
     let n = case.needed - 1;
     count(&who, &failed, [n, 0, 0]).send().is(303);
-    who.get(&format!("{failed}/motions")).ok().says("什么也没有定");
+    who.get(&format!("{failed}/motions")).ok().shows("why-headline-no-quorum");
     who.get(&format!("{failed}/roll")).ok().form_ending("/close").send().is(303);
-    town.visitor().get(&failed).ok().says("人数不足，未开成");
+    town.visitor().get(&failed).ok().shows("meeting-state-failed_quorum");
 
     // Just enough: one hand too few does not pass, the next one does.
     let (number, meeting) = called(town, &who, case, at);
@@ -247,10 +249,10 @@ fn whole_course(town: &Town, at: At, case: &Thresholds) {
     put(&who, &meeting);
     let favour = case.favour;
     count(&who, &meeting, [favour - 1, case.needed - favour + 1, 0]).send().is(303);
-    who.get(&format!("{meeting}/motions")).ok().says("没有通过");
+    who.get(&format!("{meeting}/motions")).ok().shows("outcome-not_passed");
     let again = count(&who, &meeting, [favour, case.needed - favour, 0]).set("reason", "漏数一只手");
     again.send().is(303);
-    who.get(&format!("{meeting}/motions")).ok().says("通过");
+    who.get(&format!("{meeting}/motions")).ok().shows("outcome-passed");
     who.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
     for paper in ["notice", "sign-in", "tally"] {
         who.get(&format!("{meeting}/{paper}")).ok();
@@ -320,7 +322,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         let form = form.set("held_on", "2026-04-16").set("minute", "19:30").set("venue", "村部");
         who.get(&format!("/m/{number}/prepare")).ok().says("要是交给代表会议定，先要：村民会议授权代表会议");
         authorise(&who, &["construction"], "2026-01-10", "2026-12-31").is(303);
-        let empty = form.send().is(303).follow().ok().says("名册是空的");
+        let empty = form.send().is(303).follow().ok().shows("refusal-roll-empty");
         let list = empty.open("/roll/members").ok();
         let lines: Vec<String> = (1..=8).map(|n| format!("葛长{n}，西巷{n}号，西巷{n}号")).collect();
         list.form("/roll/members").set("people", &lines.join("\n")).set("from", "2026-01-01").send().is(303);
@@ -332,19 +334,16 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         let case =
             Thresholds { body: DecisionBody::VillagersReps, mode: VoteCountingMode::Person, needed: 6, favour: 4 };
         let (_, meeting) = called(town, &who, &case, village(town));
-        town.visitor().get(&meeting).ok().says("本人来，别人不能代");
+        town.visitor().get(&meeting).ok().shows("meeting-who-representative");
         open(&who, &meeting);
         who.get(&format!("{meeting}/sign-in")).ok().says("葛长9").hides("葛长10");
-        who.get(&format!("{meeting}/motions"))
-            .ok()
-            .says("村规民约只能由村民会议制定")
-            .hides("制定、修改村民自治章程或村规民约");
+        who.get(&format!("{meeting}/motions")).ok().shows("motion-village-rules-elsewhere").omits("item-village_rules");
         let rules = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
         let rules = rules.set("text", "改村规").set("ballot_mode", "hands").forge("item", "village_rules");
         rules.send().is(422);
         let all = doors(&who, &meeting);
         let other = all[1].values("resident")[0].to_owned();
-        all[0].clone().forge("resident", &other).send().is(422).says("不能由别人代替");
+        all[0].clone().forge("resident", &other).send().is(422).shows("refusal-attendance-nobody-stands-in");
         come(&who, &meeting, 6);
         who.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
 
@@ -432,14 +431,14 @@ fn owners_decide_when_both_number_and_area_are_enough_to_the_square_centimetre()
         };
         // 199.9999 of 300 square metres are less than two thirds, though four of six owners are two thirds.
         vote(("4", "199.9999"), ("0", "0"), "").is(303);
-        who.get(&format!("{meeting}/motions")).ok().says("什么也没有定");
+        who.get(&format!("{meeting}/motions")).ok().shows("why-headline-no-quorum");
         vote(("4", "300.0001"), ("0", "0"), "重数").is(422).says("300.0001").says("300平方米");
-        vote(("4", "很大"), ("0", "0"), "重数").is(422).says("面积请写平方米数");
+        vote(("4", "很大"), ("0", "0"), "重数").is(422).shows("count-area-wrong");
         // Exactly two thirds take part; exactly half of the area in favour is not more than half.
         vote(("3", "100"), ("1", "100"), "重数").is(303);
-        who.get(&format!("{meeting}/motions")).ok().says("没有通过");
+        who.get(&format!("{meeting}/motions")).ok().shows("outcome-not_passed");
         vote(("3", "100.0001"), ("1", "99.9999"), "重数第二遍").is(303);
-        who.get(&format!("{meeting}/motions")).ok().says("通过").says("100.0001平方米");
+        who.get(&format!("{meeting}/motions")).ok().shows("outcome-passed").says("100.0001平方米");
         who.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
         resolved(town, &who, &number);
         assert_eq!(town.verify().problems, []);

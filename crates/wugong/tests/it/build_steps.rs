@@ -22,15 +22,16 @@ fn works_that_spent_nothing_get_their_account_with_a_reason_and_then_take_no_gif
         take_task(&supervision, "acceptance_confirm").form_ending("/confirm").send().is(303);
         let gift = contribution::receipted(contribution::paper(&clerk, &project, "cash")).set("amount", "5");
 
-        let account = take_task(&clerk, "account_write").says("没有花钱的原因").form_ending("/account/new");
-        account.send().is(422).says("请在这里写明原因");
+        let account =
+            take_task(&clerk, "account_write").shows("final-account-why-no-spending").form_ending("/account/new");
+        account.send().is(422).shows("refusal-final-account-no-spending");
         account.set("rest_use", "机器是借的，石料是捐的").send().is(303);
         take_task(&supervision, "account_check").form_ending("/check").send().is(303);
         town.visitor().get(&format!("{project}/account")).says("机器是借的，石料是捐的");
         assert!(list_tasks(&clerk, "account_write").is_empty());
 
-        clerk.get(&format!("{project}/gifts/new")).is(303).follow().says("不能再补记").hides("/gifts/new");
-        gift.send().is(422).says("不能再补记");
+        clerk.get(&format!("{project}/gifts/new")).is(303).follow().shows("refusal-closing-posted").hides("/gifts/new");
+        gift.send().is(422).shows("refusal-closing-posted");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -50,7 +51,7 @@ fn an_acceptance_is_not_offered_to_its_author_and_its_defects_wait_for_its_confi
                 .follow()
         };
 
-        let page = enter().says("这是您自己记的").hides("/acceptance/new");
+        let page = enter().shows("refusal-acceptance-entered-by-you").hides("/acceptance/new");
         assert!(!offers(&page, "/confirm") && !offers(&page, "/refuse"));
         take_task(&supervision, "acceptance_confirm").form_ending("/refuse").set("reason", "数不对").send().is(303);
         assert!(list_tasks(&clerk, "defect_mend").is_empty());
@@ -75,7 +76,7 @@ fn stopped_works_ask_for_their_rest_and_their_account_only_after_the_levy_has_cl
         let count_tasks = || ["rest_return", "account_write"].map(|kind| list_tasks(&works.clerk, kind).len());
 
         assert_eq!(count_tasks(), [0, 0]);
-        let page = works.clerk.get(&format!("{}/account/new", works.path)).says("筹资筹劳还在收");
+        let page = works.clerk.get(&format!("{}/account/new", works.path)).shows("refusal-closing-levy-open");
         assert!(!offers(&page, "/account/new"));
 
         crate::levy::form_of(take_task(&works.clerk, "levy_close"), "close").send().is(303);
@@ -96,7 +97,10 @@ fn no_office_approves_a_budget_whose_resolution_fell() {
         let review = take_task(&works.township, "project_review").form_ending("/review");
         uphold(town, &works.posting);
 
-        assert!(!offers(&works.township.get(&format!("{}/procedure", works.path)).says("决议已失效"), "/review"));
+        assert!(!offers(
+            &works.township.get(&format!("{}/procedure", works.path)).shows("ground-overturned"),
+            "/review"
+        ));
         review.press("verdict", "agree").is(422);
     });
 }

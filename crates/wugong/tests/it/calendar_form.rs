@@ -64,11 +64,12 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         assert_eq!((blank.value("year"), blank.value("evidence")), (Some("2028"), None));
 
         let form = fill_form(town);
-        let preview = form.send().ok().says("还没有保存").says("10月1日（周日）至10月8日（周日）").says("放假11天");
+        let preview =
+            form.send().ok().shows("overlay-unsaved").says("10月1日（周日）至10月8日（周日）").says("放假11天");
         assert_eq!(preview.form(CALENDAR).press("step", "back").ok().form(CALENDAR).content(), form.content());
         assert_eq!(town.read(store::rules::overlay::list_all), []);
         let page =
-            adopt_form(&form).says("本县2028年的放假安排").says("1月8日（周六）").hides("更严").hides("采用这一份");
+            adopt_form(&form).says("本县2028年的放假安排").says("1月8日（周六）").hides("更严").omits("rules-activate");
         assert_eq!(raise_need_and_read_deadline(town), "2028-01-04");
         officer.get("/work").ok().hides("2028年的放假安排");
         town.visitor().get("/rules").ok().says("国办发明电〔2027〕9号");
@@ -127,7 +128,7 @@ fn a_wrong_calendar_gets_its_cause_beside_the_field_and_loses_nothing_on_sqlite(
         assert!(page.html().contains(&format!("id=\"f-{name}-e\"")), "{name}: {}", page.text());
     }
     let this_year = form.set("year", "2027").set("days_off", "1月1日").set("workdays", "");
-    this_year.set("evidence", "M").send().is(422).says("暂定的不会算数");
+    this_year.set("evidence", "M").send().is(422).shows("days-off-announced-already");
     assert_eq!(town.read(store::rules::overlay::list_all), []);
 }
 
@@ -154,12 +155,12 @@ fn a_preview_shows_the_days_that_go_and_is_not_adopted_over_a_newer_calendar() {
         preview.clone().press("step", "adopt").is(303).follow().says("放假3天").says("1月9日（周日）");
         preview.press("step", "adopt").is(303);
 
-        let again = stale.press("step", "adopt").says("请再预览一次").hides("您填写的内容").form(CALENDAR);
+        let again = stale.press("step", "adopt").shows("refusal-days-off-stale").omits("error-typed").form(CALENDAR);
         assert_eq!(town.read(store::rules::overlay::list_all).len(), 1);
-        again.send().ok().says("新的一份里没有").says("1月1日（周六）至1月3日（周一）").says("是新加的");
+        again.send().ok().shows("days-off-dropped").says("1月1日（周六）至1月3日（周一）").shows("days-off-added");
         let second = adopt_form(&again).says("第2版");
         let first = second.path.replace("v=2&done=1", "v=1");
         second.visitor.get("/rules").ok().hides(&first);
-        second.visitor.get(&first).ok().says("第1版").hides("采用这一份");
+        second.visitor.get(&first).ok().says("第1版").omits("rules-activate");
     });
 }

@@ -282,7 +282,7 @@ fn check_that_alerts_arrive(carrier: &str) {
             .town
             .visitor()
             .get(&slip)
-            .says("值班电话发了短信")
+            .shows("danger-alert-sent")
             .form_ending("/withdraw")
             .tick("sure", "1")
             .send()
@@ -331,14 +331,14 @@ fn an_empty_balance_is_a_fault_at_once_and_the_alert_goes_out_after_the_top_up()
         story.report_wire();
 
         story.work(Weather::NoBalance, 1, 30);
-        story.desk().says("处理系统故障");
+        story.desk().shows("work-kind-operating_mend");
         story.town.visitor().get("/sign-in").says("有故障");
 
         // Longer than the attempts of one message last.
         story.work(Weather::NoBalance, 70, 30);
         story.work(Weather::Fine, 2, 30);
         assert!([VILLAGE, TOWNSHIP, COUNTY].iter().all(|phone| story.has_reached(phone)));
-        story.desk().hides("处理系统故障");
+        story.desk().omits("work-kind-operating_mend");
         story.town.visitor().get("/sign-in").hides("有故障");
     }
 }
@@ -369,11 +369,11 @@ fn typed_numbers_make_a_task_and_only_the_countys_own_number_makes_the_warning()
         };
 
         ["13700000001", "13700000001", "13700000002"].into_iter().for_each(fail_code);
-        story.desk().hides("处理系统故障");
+        story.desk().omits("work-kind-operating_mend");
 
         // The county's number works, so visitors have only typed bad ones.
         fail_code("13700000003");
-        story.desk().says("处理系统故障");
+        story.desk().shows("work-kind-operating_mend");
         story.work(Weather::Fine, 2, 61);
         assert!(story.has_reached(COUNTY));
         ["13700000004", "13700000005", "13700000006", "13700000007"].into_iter().for_each(fail_code);
@@ -387,7 +387,7 @@ fn typed_numbers_make_a_task_and_only_the_countys_own_number_makes_the_warning()
         story.ask_for_code("13700000009").says("有故障").hides("已发到");
 
         story.work(Weather::Fine, 2, 61);
-        story.desk().hides("处理系统故障");
+        story.desk().omits("work-kind-operating_mend");
         story.town.visitor().get("/sign-in").hides("有故障");
     }
 }

@@ -38,10 +38,10 @@ fn a_guessed_pair_needs_a_person_and_another_accounts_statement_is_refused() {
         send_statement(town, cash, "7001", rows).is(422).says("尾号7001");
         send_statement(town, cash, "6688", rows).is(303);
         let (who, month) = (committee(town), open_month(town, cash));
-        who.get(&month).says("自动匹配");
+        who.get(&month).shows("refusal-month-guessed");
         let apart = who
             .get(&format!("{month}/tills/{}", cash.bank))
-            .says("只是几笔加起来一样")
+            .shows("month-pair-sum")
             .form_ending("/pair")
             .press("step", "undo")
             .is(303);
@@ -63,7 +63,7 @@ fn cash_has_a_limit_and_a_second_person() {
         draw("3000").is(303);
         draw("3000").is(422).says("现金限额");
         let supervisor = town.staff(StaffRole::Supervision, town.village);
-        supervisor.get("/work?tab=all").says("清点取出的现金");
+        supervisor.get("/work?tab=all").shows("work-kind-cash_confirm");
         supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().hides("第二个人");
         town.staff(StaffRole::Township, town.township)
             .get(&cash.path())
@@ -80,11 +80,11 @@ fn the_payee_rule_holds_on_each_line_of_a_list() {
     on_both(|town| {
         let cash = cash::opened(town, "1000");
         let form = bill_form(town, cash, "500").set("payee", "");
-        form.clone().set("person", "村干部").send().is(422).says("每个人的名字");
+        form.clone().set("person", "村干部").send().is(422).shows("refusal-bill-unlisted");
         let form = form.set("payees", "序号\t姓名\t金额\n1\t江远城\t200\n2、柳村官 300\n合计 500");
         form.clone().set("witness", "网格员柳村官").send().is(422);
-        form.clone().set("witness", "无").send().is(422).says("签了字的人");
-        form.clone().set("amount", "501").send().is(422).says("名单加起来");
+        form.clone().set("witness", "无").send().is(422).shows("refusal-bill-no-witness");
+        form.clone().set("amount", "501").send().is(422).shows("refusal-bill-payee-sum");
         let path = bill::sent(&form);
         let signer = civic::cash::bill::Signer { account: town.id(), name: "柳村官".into(), household: Vec::new() };
         let one = town.read(move |tx| tx.get(bill::id_of(&path)));
@@ -199,8 +199,8 @@ fn a_lifted_earmark_stands_on_the_first_screen_until_a_second_person_confirms_it
         let seen = supervisor.get(&cash.path()).form_ending("/cash-seen");
         who.get(&second).form_ending("/reverse").set("words", "记重了").send().is(303);
         seen.send().is(303);
-        town.visitor().get(&cash.path()).says("还没有核对");
-        supervisor.get("/work?tab=all").says("核对转出");
+        town.visitor().get(&cash.path()).shows("cash-unchecked");
+        supervisor.get("/work?tab=all").shows("work-kind-transfer_confirm");
         supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().hides("还没有核对");
         assert_eq!(town.verify().problems, []);
     });
@@ -235,7 +235,7 @@ fn an_equal_reference_with_another_amount_is_an_alarm_that_no_typed_balance_eras
             .tick("anew", "1")
             .send()
             .is(422)
-            .says("也要有这个流水号");
+            .shows("month-alarm-missing");
         till.hides("都对上了").form_ending("/balance").set("balance", "1600").send().is(422);
     });
 }
@@ -259,11 +259,11 @@ fn a_doubt_waits_with_the_township_until_it_publishes_a_finding() {
         let check = town.staff(StaffRole::Supervision, town.village).get(&month).form_ending("/check");
         check.set("verdict", "doubted").set("remark", "没有看到回单").send().is(303);
         let township = town.staff(StaffRole::Township, town.township);
-        township.get("/work?tab=all").says("对账目的疑问");
-        town.visitor().get(&cash.path()).says("还没有答复");
+        township.get("/work?tab=all").shows("work-kind-month_doubt");
+        town.visitor().get(&cash.path()).shows("refusal-answer-none-yet");
         township.get(&month).form_ending("/review").set("finding", "回单已经补齐").send().is(303);
         town.visitor().get(&format!("{}/months", cash.path())).says("回单已经补齐");
-        township.get(&cash.path()).hides("还没有答复");
+        township.get(&cash.path()).omits("refusal-answer-none-yet");
     });
 }
 
@@ -271,26 +271,26 @@ fn a_doubt_waits_with_the_township_until_it_publishes_a_finding() {
 fn no_label_takes_a_large_bill_past_the_county_or_the_assembly() {
     on_both(|town| {
         let (cash, township) = (cash::opened(town, "900000"), town.staff(StaffRole::Township, town.township));
-        town.staff(StaffRole::County, town.root).get("/work").says("多大的开支都只在村里签字");
+        town.staff(StaffRole::County, town.root).get("/work").shows("thresholds-advice");
         crate::procedure::adopt(town, &[("township", "2万"), ("county", "20万")]);
         let form = bill_form(town, cash, "300000").set("purpose", "材料及人工");
         for item in form.values("item").into_iter().filter(|item| !["", "held_paid_out"].contains(item)) {
             form.clone().set("item", item).send().is(422).says("立项目");
         }
         let form = form.set("item", "welfare").set("payee", "");
-        form.clone().set("person", "戊建筑有限公司").send().is(422).says("不能写成个人");
+        form.clone().set("person", "戊建筑有限公司").send().is(422).shows("refusal-bill-firm-as-person");
         form.clone().set("person", "江远城").send().is(422).says("立项目");
         form.clone().set("payees", "江远城 299999\n葛长河 1").send().is(422).says("立项目");
         let path = bill::sent(&form.set("payees", "江远城 150000\n葛长河 150000"));
         bill::step(&town.staff(StaffRole::Supervision, town.village), &path, "check").send().is(303);
-        township.get("/work").click("材料及人工").says("写明金额的决议").says("请看清票据");
+        township.get("/work").click("材料及人工").shows("refusal-bill-needs-decided-sum").shows("bill-past-tender");
         let fields = [("edition", "0"), ("csrf", &township.csrf()), ("form", &town.id::<()>().to_string())];
         township.post(&format!("{path}/approve"), &fields).is(422);
         for purse in [FundPurpose::Public(None), FundPurpose::Land] {
             let purse = cash.put_in(town, purse, "1000").to.unwrap().purse.to_string();
             let form = bill_form(town, cash, "800").set("purse", &purse);
-            form.clone().set("item", "receptions").send().says("专款不能用来接待");
-            form.set("item", "welfare").set("purpose", "招待检查组").send().says("专款不能用来接待");
+            form.clone().set("item", "receptions").send().shows("refusal-cash-not-from-earmark");
+            form.set("item", "welfare").set("purpose", "招待检查组").send().shows("refusal-cash-not-from-earmark");
         }
         assert_eq!(town.verify().problems, []);
     });
@@ -313,17 +313,21 @@ fn a_bookkeeper_cannot_hide_a_gap_by_pairing_replacing_waiting_or_reversing() {
             .fold(join.clone(), |form, key| form.tick("lines", key))
             .send()
             .is(422)
-            .says("一进一出");
+            .shows("refusal-month-both-directions");
         till.form_ending("/balance").set("balance", "10000").send().is(303);
         town.staff(StaffRole::Supervision, town.village).get(&open_month(town, cash)).says("4月20日 −5,000");
         town.visitor().get(&cash.path()).says("跟账上差800元");
         town.at("2026-06-15 9:00");
         assert_eq!(
-            town.staff(StaffRole::Township, town.township).get("/work").says("超期未结").click("资金账").path,
+            town.staff(StaffRole::Township, town.township)
+                .get("/work")
+                .shows("work-kind-cash_late")
+                .open("/cashbooks/{id}")
+                .path,
             cash.path()
         );
         committee(town).get(&rent).form_ending("/reverse").set("words", "记错").send().is(303);
-        town.visitor().get(&cash.path()).says("还没有核对");
+        town.visitor().get(&cash.path()).shows("cash-unchecked");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -344,10 +348,13 @@ fn a_reversal_explains_no_debit_of_the_bank() {
             .says("4月13日 −8,000")
             .hides("账上只有冲销");
         let till = upload();
-        till.says("自动匹配").form_ending("/pair").send().is(303);
+        till.shows("month-guess").form_ending("/pair").send().is(303);
         let month = open_month(town, cash);
         committee(town).get(&month).form_ending("/close").send().is(303);
-        town.staff(StaffRole::Supervision, town.village).get(&month).says("4月13日 −8,000").says("账上只有冲销");
+        town.staff(StaffRole::Supervision, town.village)
+            .get(&month)
+            .says("4月13日 −8,000")
+            .shows("month-unbilled-debit");
     });
 }
 
@@ -361,7 +368,7 @@ fn a_payment_before_its_approval_is_marked_wherever_its_signers_stand() {
         let who = committee(town);
         bill::step(&who, &early, "pay").set("day", &day).set("reference", "ZZ1").send().is(303);
         for page in [cash.path(), format!("{}/bills", cash.path()), open_month(town, cash)] {
-            who.get(&page).says("先付钱，后批准");
+            who.get(&page).shows("bill-approved-late");
         }
     });
 }

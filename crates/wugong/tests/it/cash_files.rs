@@ -66,8 +66,8 @@ fn a_journal_goes_into_a_book_once_and_a_changed_row_is_refused() {
         let [first, second] = [(); 2].map(|()| sent(&who, &path, &list).ok().says("要新记3笔").form(&path));
         first.send().is(303);
         first.send().is(303);
-        second.send().is(422).says("账有了变动");
-        sent(&who, &path, &list).ok().says("没有新的内容");
+        second.send().is(422).shows("ledger-import-changed");
+        sent(&who, &path, &list).ok().shows("ledger-import-same");
         sent(&who, &path, table("@,,利息,0.1,,\n@,,利息,0.1,,\n@,,利息,0.1,,\n")).ok().says("要新记1笔");
         assert_eq!(cash.balances(town).total(), cash::yuan("44100.2"));
 
@@ -86,7 +86,7 @@ fn a_journal_goes_into_a_book_once_and_a_changed_row_is_refused() {
         english.set_cookie("lang", "en");
         let csv = String::from_utf8(file(&who, cash, "journal-csv")).unwrap();
         for bytes in [workbook, file(&english, cash, "journal"), csv.clone().into_bytes()] {
-            sent(&who, &path, bytes).ok().says("没有新的内容");
+            sent(&who, &path, bytes).ok().shows("ledger-import-same");
         }
         for (wrong, says) in [
             (csv.replace(",44000,", ",4400,"), "第4行第5列：和账里的第2笔不一样"),
@@ -149,8 +149,8 @@ fn the_agency_gets_drafts_and_bills_and_the_township_its_forms() {
         holds(&ledger, &["'过次页|30000|22560|'借|7440\n", "'承前页|30000|22560|'借|7440\n"]);
         holds(&ledger, &["'本年累计|30000|28000|'借|2000\n", "'本月合计|28000|28000|'平|0\n"]);
         let files = format!("{}/files?table=drafts", cash.path());
-        agency.get(&format!("{files}&price=45")).is(422).says("要有依据");
-        agency.get(&format!("{files}&from=2025-12-01")).is(422).says("一年一本");
+        agency.get(&format!("{files}&price=45")).is(422).shows("refusal-day-price-no-document");
+        agency.get(&format!("{files}&from=2025-12-01")).is(422).shows("refusal-drafts-two-years");
         holds(&sheet(&file(&who, cash, "balances"), 0).0, &["'农商银行（尾号6688）|2000|2000\n'合计|2000|2000\n"]);
 
         comes_back(town, cash, "bills", 1);
@@ -166,7 +166,7 @@ fn the_agency_gets_drafts_and_bills_and_the_township_its_forms() {
         sent(&agency, &path, list("880", "记-17")).is(422).says("账里是“800”");
         sent(&agency, &path, list("800", "记-17")).ok().says("要收下1张").form(&path).send().is(303);
         assert_eq!(town.read(move |tx| tx.get(bill)).voucher.as_deref(), Some("记-17"));
-        sent(&agency, &path, file(&agency, cash, "bills")).ok().says("没有新的内容");
+        sent(&agency, &path, file(&agency, cash, "bills")).ok().shows("ledger-import-same");
         sent(&agency, &path, list("800", "记-18")).is(422).says("账里是“记-17”");
 
         let township = town.township;

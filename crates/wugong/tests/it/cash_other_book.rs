@@ -78,7 +78,7 @@ fn an_older_project_joins_only_the_book_on_whose_account_its_gifts_lie() {
             let form = who.get(&format!("{}/keep", book.path())).ok().form(&format!("{}/projects", book.path()));
             form.set("project", &id.to_string()).set("apart", "0").send()
         };
-        take_in(committee).is(422).says("请把项目记到那本账上");
+        take_in(committee).is(422).shows("refusal-cash-money-elsewhere");
         assert!(
             town.read(move |tx| purse::list_by_project(tx, id)).is_empty(),
             "a refusal binds the project to no book"

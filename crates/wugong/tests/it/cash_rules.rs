@@ -123,7 +123,7 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             }
             town.wait_minutes(24 * 60);
             let (book, who) = (cash::opened(town, "60000"), town.staff(StaffRole::Committee, town.village));
-            town.visitor().get(&book.path()).ok().says("建账以前的项目");
+            town.visitor().get(&book.path()).ok().shows("cash-older-projects");
             let form = |spent| who.get(&format!("{}/keep", book.path())).form_ending("/projects").set("amount", spent);
             form(spent).send().is(422);
             let take_in = |spent, is_apart| {

@@ -32,7 +32,7 @@ fn close_month(town: &Town, cash: Cash) {
 fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
     on_both(|town| {
         let (who, anybody) = (town.staff(StaffRole::Committee, town.village), town.visitor());
-        anybody.get("/p/429990101201").ok().menu(&["公开", "村里的钱"]).ok().says("还没有在这里建账").hides(">建账");
+        anybody.get("/p/429990101201").ok().menu(&["公开", "村里的钱"]).ok().shows("cash-no-book").hides(">建账");
         let open =
             who.get("/cashbooks?at=429990101201-H01").ok().open("/p/{code}/cashbook").ok().form_ending("/cashbook");
         let open =
@@ -40,7 +40,7 @@ fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
         open.clone().set("digits", "6222021234567890").send().is(422).says("最后4位");
         open.clone().set("day", "2016-04-01").send().is(422).says("不能早于");
         let watcher = town.staff_account(StaffRole::Supervision, town.village).to_string();
-        open.clone().forge("reporter", &watcher).send().is(422).says("不能在监委会");
+        open.clone().forge("reporter", &watcher).send().is(422).shows("refusal-cash-reporter");
         let book = open.send().is(303).location().to_owned();
         assert_eq!(open.send().is(303).location(), book, "a form that is sent twice writes once");
         assert_eq!(anybody.get("/cashbooks?at=429990101201").is(303).location(), book);
@@ -48,20 +48,20 @@ fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
 
         let rent =
             || enter(&who, &book, "in").set("amount", "1,200元").set("words", "门面租金").set("reference", "JZ7");
-        rent().set("amount", "12,50").set("words", "").send().is(422).says("请写大于0的金额");
+        rent().set("amount", "12,50").set("words", "").send().is(422).shows("refusal-cash-amount");
         rent().set("day", "2026-04-13").send().is(422);
         rent().forge("purse", &format!("upkeep.{}", town.id::<()>())).send().is(422).says("别的账");
         let first = booked(&rent());
         rent().send().is(422).says("第2笔已经用过这个单号");
         who.get(&first).ok().says("JZ7");
-        anybody.get(&first).ok().says("1,200元").says("柳村官").hides("JZ7").hides("冲销这一笔");
+        anybody.get(&first).ok().says("1,200元").says("柳村官").hides("JZ7").omits("cash-reverse");
 
         let keep = || who.get(&format!("{book}/keep")).ok();
         keep().form_ending("/tills").set("kind", "cash_box").set("name", "钱箱").send().is(303);
         let close = keep().form_ending("/tills/close");
         enter(&who, &book, "tills").set("amount", "45200.01").send().is(422).says("45,200元");
         let drawn = booked(&enter(&who, &book, "tills").set("amount", "３４０"));
-        close.send().is(422).says("里面还有钱");
+        close.send().is(422).shows("refusal-cash-till-needed");
         let page = anybody.get(&book).ok().says("门面租金").says("报账员柳村官");
         page.says("44,860").says("340").says("45,200");
         enter(&who, &book, "purses")
@@ -70,20 +70,20 @@ fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
             .set("words", "挪一下")
             .send()
             .is(422)
-            .says("专款只能专用");
+            .shows("refusal-cash-earmarked");
 
         let reverse = |path: &str| who.get(path).ok().form_ending("/reverse").set("words", "记重了");
         let (again, form) = (reverse(&first), reverse(&first));
-        form.send().is(303).follow().ok().says("已冲销").says("记重了");
-        again.send().is(422).says("已经冲销过了");
+        form.send().is(303).follow().ok().shows("cash-was-reversed").says("记重了");
+        again.send().is(422).shows("refusal-cash-reversed");
         let mirror = who.get(&first).ok().links("记重了").remove(0);
         let fields = [("form", town.id::<()>().to_string()), ("csrf", who.csrf()), ("words", "再冲".to_owned())];
         let fields = fields.each_ref().map(|(name, value)| (*name, value.as_str()));
-        who.post(&format!("{mirror}/reverse"), &fields).is(422).says("本身就是冲销");
+        who.post(&format!("{mirror}/reverse"), &fields).is(422).shows("refusal-cash-of-reversal");
         reverse(&drawn).send().is(303);
         keep().form_ending("/tills/close").send().is(303);
         booked(&rent());
-        anybody.get(&format!("{book}/journal")).ok().says("第6笔").says("已冲销");
+        anybody.get(&format!("{book}/journal")).ok().says("第6笔").shows("cash-was-reversed");
         let answer = anybody.get(&format!("/api/v1{book}")).ok().html();
         assert!(answer.contains("\"total_fen\":4520000"), "{answer}");
         assert!(!anybody.get(&format!("/api/v1{book}/movements")).ok().html().contains("JZ7"));
@@ -135,7 +135,13 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
         });
         cash.pay(town, levy, "12000");
         anybody.get(&book).ok().says("18,000").says("20,000").says("39,000").says("30,000元").hides("223");
-        anybody.get(&project).ok().says("收入50,000元，支出12,000元，余额38,000元").click("查看明细").ok().hides("223");
+        anybody
+            .get(&project)
+            .ok()
+            .says("收入50,000元，支出12,000元，余额38,000元")
+            .open("/cashbooks/{id}/journal")
+            .ok()
+            .hides("223");
         anybody.get(&format!("/m/{}", passed.number)).ok().says("余额38,000元");
         for path in [format!("/movements/{receipt}"), format!("/api/v1/movements/{receipt}")] {
             anybody.get(&path).is(404);
@@ -182,7 +188,7 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
         let back = |gift: &str| {
             who.get(gift).ok().form_ending("/return").set("reason", "本人要求退").set("day", "2026-05-03").send()
         };
-        back(&late).is(422).says("这项钱已经用了");
+        back(&late).is(422).shows("refusal-cash-cannot-return");
         crate::bill::pay_refund(town, &back(&early).is(303));
         assert_eq!([cash.free(town, gifts), cash.free(town, FundPurpose::Own)], [yuan("0"), yuan("500")]);
 
@@ -198,7 +204,7 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
                 .map(Result::unwrap)
         });
         let supervision = town.staff(StaffRole::Supervision, town.village);
-        supervision.get(&waiting).ok().form_ending("/confirm").send().is(422).says("请先划掉");
+        supervision.get(&waiting).ok().form_ending("/confirm").send().is(422).shows("refusal-cash-gift-elsewhere");
         entry("collective", "0004").is(422).says("请把钱转到村委会的账户");
         let moved = entry("township", "0004").is(303).location().to_owned();
         crate::contribution::confirm(&supervision, &moved);

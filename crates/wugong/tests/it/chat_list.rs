@@ -77,9 +77,10 @@ fn at_an_open_meeting_the_keeper_confirms_attendances_and_a_grown_list_doubles_n
         assert_eq!(form(&review).values("use"), ["there"], "this body has no online part");
         let absent = field(&form(&review), "out-", 0);
         form(&review).tick(&absent, "1").press("step", "take").is(303).follow().ok().says("到了4户");
-        let again = paste(&keeper, &meeting, &entries(2..=7, "")).send().ok().says("新记到会2户").says("以前记过了");
+        let again =
+            paste(&keeper, &meeting, &entries(2..=7, "")).send().ok().says("新记到会2户").shows("chat-fate-known");
         confirm(&again).is(303).follow().ok().says("到了6户");
-        confirm(&paste(&keeper, &meeting, &entries(2..=7, "")).send().ok()).is(422).says("没有新的");
+        confirm(&paste(&keeper, &meeting, &entries(2..=7, "")).send().ok()).is(422).shows("week-nothing");
         paste(&keeper, &meeting, "1. 葛长8").forge("use", "online").send().is(422);
         assert_eq!(town.verify().problems, []);
     });
@@ -96,7 +97,7 @@ fn a_sounding_is_kept_as_sums_decides_nothing_and_is_refused_for_a_secret_vote()
         let option = pasted.values("use")[1].to_owned();
         let review = form(&pasted.set("use", &option).send().ok());
         review.clone().set(&field(&review, "said-", 0), "abstain").press("step", "take").is(303);
-        anybody.get(&matter).ok().says("赞成9户，反对2户，弃权1户").says("不是表决").hides("葛长");
+        anybody.get(&matter).ok().says("赞成9户，反对2户，弃权1户").shows("sounding-advisory").hides("葛长");
         let few = paste(&keeper, &matter, &entries(1..=9, "")).set("use", "sounding").tick("bare", "1");
         confirm(&few.send().ok().says("赞成9户")).is(303).follow().ok().says("不到10户");
 
@@ -148,7 +149,7 @@ fn members_of_a_collective_take_part_online_and_their_hands_go_to_the_tellers() 
         let count = || keeper.get(&format!("{meeting}/motions")).ok().form_ending("/count");
         let list = format!("{}5. 葛长5 反对\n6. 葛长6 同意", entries(2..=4, "同意"));
         let review = paste(&keeper, &count().action.replace("/count", ""), &list).set("use", "voting").send().ok();
-        let tellers = confirm(&review.says("没有登记线上参会")).is(303).follow().ok().form_ending("/count");
+        let tellers = confirm(&review.shows("chat-fate-no_voice")).is(303).follow().ok().form_ending("/count");
         assert_eq!(
             ["in_favour", "against", "abstained"].map(|name| tellers.value(name)),
             [Some("2"), Some("1"), Some("0")]
@@ -169,7 +170,7 @@ fn pledges_enter_the_book_once_without_names_and_one_taken_back_stays_away() {
         let list = "1. 王建国 五百元 出工两天\n2. 张三家 ２００元\n3. 李四 水泥10包\n4. 赵六 一点心意\n";
         let asked = form(&paste(&keeper, &project, list).send().ok().says("钱700元，工2天，东西1样"));
         let said = field(&asked, "said-", 0);
-        asked.clone().set(&said, "随意").press("step", "take").is(422).says("没有看懂");
+        asked.clone().set(&said, "随意").press("step", "take").is(422).shows("chat-list-said-unknown");
         let taken = asked.set(&said, "50").pressed("step", "take");
         taken.send().is(303);
         taken.send().is(303);
@@ -183,7 +184,8 @@ fn pledges_enter_the_book_once_without_names_and_one_taken_back_stays_away() {
 
         town.resident(people[2]).get("/mine/gifts").ok().form_ending("/take-back").send().is(303);
         let grown = format!("{}5. 赵六 3个工", list.replace("２００", "300"));
-        let review = paste(&keeper, &project, &grown).send().ok().says("钱0元，工3天，东西0样").says("数目不一样");
+        let review =
+            paste(&keeper, &project, &grown).send().ok().says("钱0元，工3天，东西0样").shows("chat-fate-other_in_book");
         confirm(&review).is(303);
         assert_eq!(entries().len(), 6);
         assert_eq!(town.verify().problems, []);

@@ -30,8 +30,8 @@ fn a_year_ahead_counts_nothing_until_the_operator_confirms_the_date() {
         };
 
         work_at("2026-04-12 10:00");
-        work_at("2027-04-12 10:00").get("/work").ok().says("处理系统故障");
-        work_at("2026-04-13 10:00").get("/work").ok().hides("处理系统故障");
+        work_at("2027-04-12 10:00").get("/work").ok().shows("work-kind-operating_mend");
+        work_at("2026-04-13 10:00").get("/work").ok().omits("work-kind-operating_mend");
         let form = work_at("2027-04-13 10:00").get("/operator").ok().form("/operator/mended");
         form.clone().set("day", "2026-04-13").send().is(422).says("不一样");
         assert!(!is_counted());

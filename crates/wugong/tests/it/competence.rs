@@ -91,7 +91,10 @@ fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body()
         let who = town.staff(StaffRole::Committee, town.village);
         let number = topic(town, &who, town.village, "全村的路灯");
         let page = town.visitor().get(&format!("/m/{number}")).ok().open("/m/{number}/body").ok();
-        page.says("还没有人回答过").says("竹溪村的村民会议").says("还没有：党支部提议").hides("几个问题");
+        page.shows("competence-assumed")
+            .says("竹溪村的村民会议")
+            .says("还没有：党支部提议")
+            .omits("competence-questions");
         let form = who.get(&format!("/meetings/new?matter={number}")).ok().says("可以定：规划和建设").says(ART_28);
         assert_eq!(form.form("/meetings/new").value("mode"), Some(ASSEMBLY));
 
@@ -142,7 +145,7 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
         }
         called(&who, &number, COLLECTIVE).is(303);
         let anybody = town.visitor();
-        anybody.get(&format!("/m/{number}/body")).ok().says("空地是集体的，要租出去").says("规划和建设");
+        anybody.get(&format!("/m/{number}/body")).ok().says("空地是集体的，要租出去").shows("affair-construction");
         anybody.get(&format!("/m/{number}")).ok().says("更正了这是什么事：集体的财产和成员权益");
         assert_eq!(town.verify().problems, []);
     });
@@ -157,9 +160,9 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
         refused(pond().send(), &["这东西是谁的"]);
 
         let page = pond().set("owner", "village").send().is(303).follow();
-        let page = page.says("没有哪个会能定").says("没有人能参加成员大会").hides("要由成员大会定");
+        let page = page.shows("competence-none").says("没有人能参加成员大会").hides("要由成员大会定");
         page.open("/roll/members").ok();
-        let call = who.get(&format!("/meetings/new?matter={number}")).ok().says("没有别的会能定");
+        let call = who.get(&format!("/meetings/new?matter={number}")).ok().shows("refusal-body-nobody");
         assert!(call.forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
 
         pond()
@@ -169,7 +172,7 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
             .follow()
             .says("本组自己的财产")
             .says("第二百六十二条")
-            .hides("成员大会");
+            .omits("body-collective_assembly");
         refused(called(&who, &number, ASSEMBLY), &["要由村民小组会议定"]);
         refused(called(&who, &number, GROUP), &["要一人一票", "农村集体经济组织法第二十七条、第六十四条"]);
         called(&who, &number, GROUP_BY_PERSON).is(303);
@@ -212,7 +215,7 @@ fn a_hamlets_pond_needs_ten_days_of_notice_and_32_of_its_48_members() {
         let meeting = hold(town, &who, on("2026-04-23"), 32);
         put(&who, &meeting);
         count(&who, &meeting, [31, 1, 0]).send().is(303);
-        who.get(&format!("{meeting}/motions")).ok().says("没有通过");
+        who.get(&format!("{meeting}/motions")).ok().shows("outcome-not_passed");
 
         count(&who, &meeting, [32, 0, 0]).set("reason", "漏数一只手").send().is(303);
         town.visitor().get(&meeting).ok().says("R-VG-2-decision").hides("R-VG-1-decision");
@@ -230,7 +233,7 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
         let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
 
         // Nobody has answered the questions, and the motion says what the title does not.
-        who.get(&format!("/m/{number}/body")).ok().says("暂按这样算");
+        who.get(&format!("/m/{number}/body")).ok().shows("competence-may-presumed");
         let lease = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("ballot_mode", "hands");
         refused(lease.set("text", "把塘租给养殖户三年").send(), &["租给", "这事由谁定"]);
 
@@ -381,8 +384,8 @@ fn a_correction_stops_the_new_call_the_motion_and_the_resolution_of_the_wrong_bo
         reach("hamlet");
         let late = questions(&who, &number).set("reach", "village").set("reason", "想改");
         resolve().send().is(303);
-        late.send().is(409).says("回答不能再改");
-        who.get(&format!("/m/{number}/body")).ok().says("定过的不变").hides("几个问题");
+        late.send().is(409).shows("refusal-competence-settled");
+        who.get(&format!("/m/{number}/body")).ok().shows("competence-settled").omits("competence-questions");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -436,7 +439,12 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
         let form = form.set("given_on", "2026-01-10").set("until", "2026-12-31").set("document", "记录本");
         refused(form.send(), &["不能交给代表会议定"]);
         authorise(&who, &["construction"], "2026-01-10", "2026-04-30").is(303);
-        town.visitor().get(AUTHORISATIONS).ok().says("现在有效").says("第12页").hides("收回这次授权");
+        town.visitor()
+            .get(AUTHORISATIONS)
+            .ok()
+            .shows("authorisation-holds")
+            .says("第12页")
+            .omits("authorisation-withdraw");
 
         refused(call(&who, &road, REPS, "2026-04-12", "2026-05-01").send(), &["5月1日没有村民会议", ART_28]);
         refused(called(&who, &levy, REPS), &["对“筹资筹劳”的授权"]);
@@ -457,12 +465,16 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
         let withdraw = who.get(AUTHORISATIONS).ok().form_ending("/withdraw").set("reason", "村民会议收回了");
         refused(withdraw.clone().set("withdrawn_on", "2026-01-09").send(), &["不能早于"]);
         withdraw.send().is(303).follow().ok().says("4月16日收回了").says("村民会议收回了");
-        town.visitor().get(&resolution).ok().says("村民会议授权代表会议");
+        town.visitor().get(&resolution).ok().shows("step-body-authorisation");
         refused(call(&who, &road, REPS, "2026-04-16", "2026-04-25").send(), &["没有村民会议", ART_28]);
         town.at("2026-04-30 19:30");
         let (who, later) = (town.staff(StaffRole::Committee, town.village), address(&later));
         open(&who, &later);
-        who.get(&format!("{later}/motions")).ok().says("没有村民会议").says(ART_28).offers_no("/motions");
+        who.get(&format!("{later}/motions"))
+            .ok()
+            .shows("refusal-body-not-authorised")
+            .says(ART_28)
+            .offers_no("/motions");
         // The assembly can still authorise one matter alone.
         step(&who, &lamps, "authorisation", town.today());
         put(&who, &later);

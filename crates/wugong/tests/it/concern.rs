@@ -75,8 +75,8 @@ fn a_slip_raises_a_danger_and_that_of_a_complaint_reaches_only_its_desk() {
         town.wait_minutes(600);
         assert_eq!(alerted(town), [""; 0]);
         committee(town).get("/dangers").ok().says("现在没有");
-        town.staff(StaffRole::Township, town.township).get("/work").says("有危险的投诉");
-        town.staff(StaffRole::Township, town.township).get("/work?next=1").follow().ok().says("说有危险");
+        town.staff(StaffRole::Township, town.township).get("/work").shows("complaint-danger-title");
+        town.staff(StaffRole::Township, town.township).get("/work?next=1").follow().ok().shows("complaint-is-danger");
 
         complaint.form_ending("/pass").set("desk", "county").send().is(303);
         assert_eq!(alerted(town), [COUNTY]);
@@ -116,7 +116,7 @@ fn the_desk_joins_all_posts_and_an_early_need_gets_its_deadline() {
         town.appoint(clerk, StaffRole::Committee, town.village);
         let need = row(town, code_of(&filled(&town.visitor(), "沟堵了", "").send()));
         crate::danger::wire(town, &town.visitor());
-        town.signed_in(clerk).get("/work").ok().says("沟堵了").says("有危险，先办");
+        town.signed_in(clerk).get("/work").ok().says("沟堵了").shows("dangers-now");
 
         let early = Need { due: None, ..need.clone() };
         town.deed(move |deed| deed.update(&early, AuditVerb::Change));
@@ -133,7 +133,7 @@ fn without_a_carrier_no_page_offers_a_code() {
 
         let page = anybody.get("/sign-in").ok().hides("没有接通短信");
         assert!(!page.html().contains("by=phone"));
-        anybody.get("/sign-in?by=phone").says("没有接通短信").hides("获取验证码").form("/sign-in/card");
+        anybody.get("/sign-in?by=phone").shows("texts-absent").omits("sign-in-send").form("/sign-in/card");
 
         let refused = page.form("/sign-in/card").set("card", "1").send().is(422);
         assert!(!refused.html().contains("by=phone"));

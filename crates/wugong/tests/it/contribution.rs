@@ -56,12 +56,12 @@ fn each_ledger_has_its_own_sum_and_counts_what_a_second_person_confirmed() {
         let money = entered(&who, &project, "７５，０００");
         let anybody = town.visitor();
         let page = anybody.get(&book).ok().says("0元收到").says("另有1笔（75,000元）等另一个人核对，没有算进去");
-        page.says("三本账分开记，不折算，不相加");
+        page.shows("project-three-apart");
         // Who wrote it down is told that it is not theirs to confirm, and a forged form says the same.
-        who.get(&money).ok().says("等另一个人核对：");
+        who.get(&money).ok().shows("gift-not-you");
         let forged = [("csrf", who.csrf()), ("form", town.id::<()>().to_string())];
         let forged: Vec<(&str, &str)> = forged.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        who.post(&format!("{money}/confirm"), &forged).is(422).says("这是您自己记的，要请另一个人核对");
+        who.post(&format!("{money}/confirm"), &forged).is(422).shows("refusal-contribution-entered-by-you");
         confirm(&second, &money);
 
         let work = paper(&who, &project, "labour").set("task", "清淤").set("people", "11").set("days", "14");
@@ -72,7 +72,7 @@ fn each_ledger_has_its_own_sum_and_counts_what_a_second_person_confirmed() {
             anybody.get(&book).ok().says("收到75,000元").says("自愿出工14个工日").says("合计，11人次").says("共1样");
         let page = page.hides("等另一个人核对，没有算进去");
         assert!(!page.text().contains("75,014") && !page.text().contains("75,015"));
-        anybody.get(&format!("/m/{}", passed.number)).ok().says("大家自愿出的钱，都核对过").click("查看账本").ok();
+        anybody.get(&format!("/m/{}", passed.number)).ok().shows("gift-say-cash").open("/projects/{id}/book").ok();
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -91,13 +91,13 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
                 .ok()
                 .form_ending("/pledge")
         };
-        form().set("amount", "-1").send().is(422).says("请写一个金额");
+        form().set("amount", "-1").send().is(422).shows("refusal-contribution-amount");
         let sent = form().set("amount", "300").set("conditions", "给孩子上学走");
         let to = sent.send().is(303);
-        to.follow().ok().says("认捐成功").says("已认捐未到位的有1笔（300元）");
+        to.follow().ok().shows("pledge-done").says("已认捐未到位的有1笔（300元）");
         // The same form once more is the same promise.
         sent.send().is(303);
-        own.get("/mine").ok().says("出力").says("300元");
+        own.get("/mine").ok().shows("mine-stamp-given").says("300元");
         own.get("/mine/gifts").ok().says("300元").form_ending("/take-back").send().is(303);
         assert!(own.get("/mine/gifts").ok().forms().iter().all(|form| !form.action.ends_with("/take-back")));
 
@@ -130,7 +130,7 @@ fn a_resident_promises_on_the_telephone_takes_it_back_and_is_named_only_when_she
         // What she gave is in her data, and goes with it; that it was given stays.
         own.get("/mine/export?as=json").ok().says("给孩子上学走").says("搬石料");
         own.get("/mine/erase").ok().form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
-        anybody.get(&book).ok().says("搬石料").says("没留名");
+        anybody.get(&book).ok().says("搬石料").shows("giver-unnamed");
         who.get(&contribution).ok().hides("陈秀英");
         assert!(town.verify().problems.is_empty());
     });
@@ -151,7 +151,7 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
             giver.get(&contribution).ok().says("等另一个人核对").hides(&format!("{contribution}/confirm"));
             crate::stage::by_hand(town, &giver, &format!("{contribution}/confirm"), &[])
                 .is(422)
-                .says("这是您自己或者您家给的，要请另一个人核对");
+                .shows("refusal-contribution-own");
             // Two other people press at the same moment: one confirmation, and a sentence for the second.
             let (first, late) = (supervision(town), supervision(town));
             let (one, two) = (
@@ -167,7 +167,7 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
             assert!(sent.iter().all(|status| matches!(status, 303 | 409 | 422)), "{sent:?}");
         }
         let form = || receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "household");
-        form().set("giver", "没有这一户").send().is(422).says("户册上找不到");
+        form().set("giver", "没有这一户").send().is(422).shows("refusal-contribution-no-giver");
         town.visitor().get(&format!("{project}/book")).ok().says("收到1,000元");
         assert!(town.verify().problems.is_empty());
     });
@@ -184,10 +184,14 @@ fn whoever_is_called_as_the_giver_lets_somebody_else_confirm() {
         town.villager(town.hamlet, household, name);
         let form = receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "resident");
         let contribution = form.set("giver", name).send().is(303).location().to_owned();
-        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[]).is(422).says("要请另一个人核对");
+        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[])
+            .is(422)
+            .shows("refusal-contribution-own");
         let form = receipted(paper(&who, &project, "cash")).set("amount", "300").set("giver_kind", "household");
         let contribution = form.set("giver", "柳家").send().is(303).location().to_owned();
-        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[]).is(422).says("要请另一个人核对");
+        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[])
+            .is(422)
+            .shows("refusal-contribution-own");
     });
 }
 
@@ -200,27 +204,32 @@ fn what_is_typed_wrong_is_said_beside_its_field_and_nothing_is_kept_of_it() {
         cash().set("account_name", "6222 0212 3456 7890 123").send().is(422).says("不写账号");
         cash().set("receipt", "").send().is(422).says("请填写这一项");
         cash().set("day", "2026-05-07").send().is(422).says("这个日期还没有到");
-        cash().forge("line", "3").send().is(422).says("预算里没有这样的一项");
-        cash().tick("named", "1").send().is(422).says("不留名的没有名字可以公开");
+        cash().forge("line", "3").send().is(422).shows("refusal-contribution-no-line");
+        cash().tick("named", "1").send().is(422).shows("refusal-contribution-no-name");
         let land =
             || paper(&who, &project, "thing").set("item", "路边地").set("quantity", "18平方米").set("sort", "land");
-        land().send().is(422).says("让地要有同意的字据");
+        land().send().is(422).shows("refusal-contribution-no-paper");
         let work = || paper(&who, &project, "labour").set("task", "搬石料");
-        work().set("people", "2").set("days", "9").send().is(422).says("一天做不了这么多工日");
-        work().set("days", "0.3").send().is(422).says("按四分之一天算");
-        town.visitor().get(&format!("{project}/book")).ok().says("还没有收到").says("还没有人出工").says("还没有东西");
+        work().set("people", "2").set("days", "9").send().is(422).shows("refusal-contribution-days-of-people");
+        work().set("days", "0.3").send().is(422).shows("refusal-project-days");
+        town.visitor()
+            .get(&format!("{project}/book"))
+            .ok()
+            .shows("book-none-cash")
+            .shows("book-none-labour")
+            .shows("book-none-thing");
 
         // An entry that was wrong is struck with its reason; confirmed money goes back with its own.
         let contribution = entered(&who, &project, "500");
         who.get(&contribution).ok().form_ending("/strike").send().is(422).says("请填写这一项");
         who.get(&contribution).ok().form_ending("/strike").set("reason", "多写了一个零").send().is(303);
-        who.get(&contribution).ok().says("多写了一个零").says("撤了");
+        who.get(&contribution).ok().says("多写了一个零").shows("contribution-state-withdrawn");
         let contribution = land().set("paper", "4月20日让地同意书").send().is(303).location().to_owned();
         confirm(&supervision(town), &contribution);
         let form = who.get(&contribution).ok().form_ending("/return").set("reason", "改了线，不占了");
         form.send().is(303);
-        town.visitor().get(&format!("{project}/book")).ok().says("路边地").says("有字据");
-        town.visitor().get(&format!("{project}/pledge/print")).ok().says("自愿认捐单").says("不排名");
+        town.visitor().get(&format!("{project}/book")).ok().says("路边地").shows("gift-has-paper");
+        town.visitor().get(&format!("{project}/pledge/print")).ok().shows("pledge-sheet").says("不排名");
         assert!(town.verify().problems.is_empty());
     });
 }

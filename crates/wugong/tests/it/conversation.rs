@@ -49,13 +49,13 @@ fn people_say_what_they_think_and_only_sums_stay() {
         let one = made(&who, &number);
         people[0].get("/p/429990101201-H01/stages/decide").ok().says("说说看法：巷子里的水该怎么排");
 
-        say(&people[0], &one, "").is(422).says("一句都没有选");
+        say(&people[0], &one, "").is(422).shows("refusal-conversation-nothing");
         for person in &people {
             say(person, &one, "aapd").is(303);
         }
         // A later word takes the place of an earlier one.
         say(&people[0], &one, "d").is(303);
-        town.visitor().get(&one).ok().says("截止以后才看得到结果").hides("人同意，");
+        town.visitor().get(&one).ok().shows("conversation-say-open").hides("人同意，");
 
         // Somebody adds a thought, and the committee looks at it by the rules.
         let add = |text: &str| people[1].get(&format!("{one}/answer")).ok().form_ending("/statement").set("text", text);
@@ -72,7 +72,7 @@ fn people_say_what_they_think_and_only_sums_stay() {
         town.visitor().get(&one).ok().hides("点了人名");
         let second =
             town.staff(civic::people::standing::StaffRole::Supervision, town.village).get(&format!("{one}/refusals"));
-        second.says("村委会不想公开").form_ending("/refusals").set("find", "person").send().is(303);
+        second.shows("conversation-refused-by-committee").form_ending("/refusals").set("find", "person").send().is(303);
         town.visitor().get(&one).ok().says("从后山绕一条沟").hides("柳老三").says("点了人名，或者骂人：1句");
         let left_open = add("又加一句");
         add("再加一句").send().is(303);

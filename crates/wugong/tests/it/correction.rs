@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 #[track_caller]
 fn ways(who: &Visitor, page: &str) -> Page {
-    who.get(page).ok().click("记错了？去更正").ok()
+    who.get(page).ok().choose("revision-link-write").ok()
 }
 
 #[track_caller]
@@ -68,7 +68,7 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
         let works = Works::plan(town);
         let levy = works.collect_levy();
         let undo = |page: &str, what, post| {
-            slip(&works.clerk, page, what).send().is(303).follow().says("还没有生效");
+            slip(&works.clerk, page, what).send().is(303).follow().shows("revision-kind-asked");
             agree(town, post);
         };
 
@@ -100,7 +100,11 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
             || drop(works.form("state", "/built").send().is(303)),
             || undo(&works.path, "完工”", Supervision),
         );
-        town.visitor().get(&format!("/m/{}", works.number)).open("/history/{kind}/{key}").says("手滑了").says("停建");
+        town.visitor()
+            .get(&format!("/m/{}", works.number))
+            .open("/history/{kind}/{key}")
+            .says("手滑了")
+            .shows("project-stop");
     });
 }
 
@@ -126,10 +130,10 @@ fn a_request_changes_nothing_without_a_second_person_or_once_something_rests_on_
         }
 
         take_task(&works.clerk, "account_write").form_ending("/account/new").set("amount-3", "0").send().is(303);
-        ways(&works.clerk, &works.path).says("已经写了决算").hides(".project_stop");
-        asked.set("verdict", "agree").send().is(422).says("已经写了决算");
-        request(town, Supervision).set("verdict", "decline").send().is(303).follow().says("没有照改");
-        town.visitor().get(&works.path).says("已停建");
+        ways(&works.clerk, &works.path).shows("obstacle-accounted").hides(".project_stop");
+        asked.set("verdict", "agree").send().is(422).shows("obstacle-accounted");
+        request(town, Supervision).set("verdict", "decline").send().is(303).follow().shows("revision-kind-declined");
+        town.visitor().get(&works.path).shows("project-state-stopped");
     });
 }
 
@@ -166,7 +170,7 @@ fn triage_and_answers_are_taken_back_with_their_deadline() {
         let no = form("/answer").set("outcome", "refused").set("reply", "没有钱");
         leaves_no_trace(town, || drop(no.send().is(303)), || undo("结论"));
         need_work::answer(&who, &one, "下周去清。").is(303);
-        ways(&who, &page).says("已经答应了").says("没有钱");
+        ways(&who, &page).shows("obstacle-promised").says("没有钱");
 
         let hamlet = town.hamlet_2;
         let right = town.read(move |tx| tx.get(hamlet));
@@ -193,8 +197,8 @@ fn a_report_is_taken_back_until_a_resident_has_confirmed_it() {
 
         report();
         let stale = slip(&who, &page, "报告完成");
-        promise::judge(town, code, &page, "done").says("村民已确认");
-        stale.send().is(409).says("只有提的人能改口");
+        promise::judge(town, code, &page, "done").shows("promise-state-confirmed");
+        stale.send().is(409).shows("obstacle-confirmed");
 
         let talk = crate::topic::hold_talk(&who, &town.public_matter(town.hamlet, "装路灯"));
         let settle = who.get(&talk).forms().into_iter().find(|form| form.asks().contains(&"outcome")).unwrap();
@@ -245,12 +249,17 @@ fn a_corrected_day_neither_shortens_a_posting_nor_hides_lateness() {
         assert!(read_states(town).contains(&(format!("promise open{}", day(3)),)));
 
         town.wait_minutes(2 * 24 * 60);
-        slip(&who, &resolution, "期限").set("text", &day(30)).send().is(422).says("不能往后改");
+        slip(&who, &resolution, "期限").set("text", &day(30)).send().is(422).shows("refusal-revision-hides-lateness");
 
         town.wait_minutes(20 * 24 * 60);
         let form = committee(town).get(&format!("{posting}/correct")).form_ending("/correct");
         let text = format!("{}。", form.value("text").unwrap());
-        form.set("text", &text).set("reason", "标点").set("substantial", "yes").send().is(422).says("不能让它重新公示");
+        form.set("text", &text)
+            .set("reason", "标点")
+            .set("substantial", "yes")
+            .send()
+            .is(422)
+            .shows("refusal-resolution-overdue");
     });
 }
 
@@ -311,13 +320,13 @@ fn a_voucher_number_and_a_hasty_agreement_are_put_right_by_their_own_posts() {
         bill::handed(&committee(town), cash);
         bill::step(&township, &page, "take").set("voucher", "记字第12号").send().is(303);
 
-        committee(town).get(&page).hides("记错了？");
+        committee(town).get(&page).omits("cash-reverse-title");
         slip(&township, &page, "凭证号").set("text", "记字第21号").send().is(303);
         township.get(&page).says("记字第21号");
 
         town.at("2026-05-02 9:00");
         let month = format!("/month-ends/{}", crate::month_end::closed(town, cash, true));
-        committee(town).get(&month).hides("记错了？");
+        committee(town).get(&month).omits("cash-reverse-title");
         slip(&town.staff(Supervision, town.village), &month, "核对无误").set("reason", "有一笔没见到票").send().is(303);
         township.get(&month).says("有一笔没见到票");
         assert_eq!(town.verify().problems, []);

@@ -47,7 +47,7 @@ fn six_organisations_get_their_accounts_on_one_sheet_of_slips() {
 
         let links = list_password_links(&form.send().ok().says("孟霞").says("第5分会"));
         assert_eq!(links.len(), 6);
-        form.send().is(422).says("没有人需要新纸条");
+        form.send().is(422).shows("links-nobody");
         assert_eq!(count_terms(), 6);
 
         let password = "shui guan zhan 8 hao men";
@@ -56,7 +56,7 @@ fn six_organisations_get_their_accounts_on_one_sheet_of_slips() {
         entry.send().is(303).follow().is(303).follow().says("您代表");
 
         // A lost sheet is made anew, but never for an account that is in use.
-        form.clone().forge("renew", "1").send().is(422).says("已经能登录了");
+        form.clone().forge("renew", "1").send().is(422).shows("accounts-not-offered");
         let blank = county.get(SHEET).form(SHEET).tick("renew", "1");
         let again =
             blank.values("organisation").into_iter().fold(blank.clone(), |form, id| form.tick("organisation", id));
@@ -77,7 +77,7 @@ fn the_sheet_offers_only_the_organisations_that_its_user_keeps() {
 
         let form = committee.get(SHEET).says("乡贤会").hides("竹溪监督小组").hides("梨园乡贤会").form(SHEET);
         for foreign in [supervision, next_door] {
-            form.clone().forge("organisation", &foreign.to_string()).send().is(422).says("不归这里管");
+            form.clone().forge("organisation", &foreign.to_string()).send().is(422).shows("accounts-not-offered");
         }
         committee.get(&format!("{SHEET}?at=429990000000")).is(403);
         town.staff(Township, town.township).get(SHEET).hides("竹溪监督小组").says("梨园乡贤会");
@@ -104,7 +104,7 @@ fn one_form_says_where_which_associations_are_needed() {
         let form = places.iter().fold(form, |form, code| form.tick("at", code));
         assert_eq!(form.clone().set("reason", "").send().is(422).form("/coverage/judge").values("at"), places);
         form.send().is(303).follow().says(&format!("{}个里有0个", 2 * places.len()));
-        open().says("现在应建：");
+        open().shows("coverage-judge-now");
 
         let released =
             open().form("/coverage/judge").forge("within", "").forge("at", "429990101201").forge("kind", "worthies");
@@ -173,18 +173,18 @@ fn twenty_remarks_take_one_form_and_each_village_learns_the_survey_and_its_own_s
             .is(303)
             .follow()
             .says("答这题的22份里有16份，占73%")
-            .says("每100户中有");
+            .shows("survey-share-households");
 
         let page = county.get(&format!("{survey}/words")).ok();
         let blank = page.form_ending("/words");
         assert_eq!(blank.boxes().len(), 20);
-        blank.send().is(422).says("至少给一组");
+        blank.send().is(422).shows("survey-groups-none");
 
         let [lamps, road, dark] = ["路灯不亮", LONG_REMARK, "天一黑"].map(|remark| Group::find(&page, remark));
         let join = |form: Form| {
             form.set(&dark.field("outcome"), &format!("group-{}", lamps.0)).set(&dark.field("summary"), "")
         };
-        join(blank.clone()).send().is(422).says("那一组还没有说法");
+        join(blank.clone()).send().is(422).shows("survey-group-undecided");
         blank.clone().set(&road.field("summary"), "道路坑洼").send().is(422);
 
         let groups = blank.picked().into_iter().filter(|name| name.starts_with("outcome")).count();
@@ -195,16 +195,17 @@ fn twenty_remarks_take_one_form_and_each_village_learns_the_survey_and_its_own_s
         let form = form.set(&lamps.spot(town.village), "石桥头").set(&lamps.spot(town.village_2), "北巷口");
 
         // A fault stands at its own group, and saves none of the others.
-        form.clone().set(&road.spot(town.village), LONG_REMARK).send().is(422).says("不要照抄");
-        let refused = form.clone().set(&road.field("summary"), LONG_REMARK).send().is(422).says("不要照抄");
+        form.clone().set(&road.spot(town.village), LONG_REMARK).send().is(422).shows("refusal-survey-verbatim");
+        let refused =
+            form.clone().set(&road.field("summary"), LONG_REMARK).send().is(422).shows("refusal-survey-verbatim");
         assert!(refused.html().contains(&format!("href=\"#f-{}\"", road.field("summary"))));
         town.visitor().get(&survey).hides("夜里没有照明");
 
-        form.set(&road.spot(town.village), "孙家到李家畈").send().is(303).follow().says("现在没有要处理的话");
+        form.set(&road.spot(town.village), "孙家到李家畈").send().is(303).follow().shows("survey-remarks-none");
         town.visitor().get(&survey).says("道路坑洼").says("明年再议").hides("李家畈").hides("石桥头");
 
         let committee = town.staff(Committee, town.village);
-        let need = open_need(&committee, "道路坑洼").says("孙家到李家畈").hides("骑车").hides("写在纸上的");
+        let need = open_need(&committee, "道路坑洼").says("孙家到李家畈").hides("骑车").omits("raised-via-paper");
         assert_eq!(need.links("来自调研“赶集”"), [survey]);
         open_need(&committee, "夜里没有照明").says("石桥头").hides("北巷口");
         open_need(&town.staff(Committee, town.village_2), "夜里没有照明").says("北巷口").hides("石桥头");
@@ -246,11 +247,11 @@ fn a_talk_that_agreed_before_the_matter_existed_counts_once_its_point_is_merged(
                 let form = clerk.get("/m/ZX-2026-001/job").form_ending("/job");
                 form.set("doer", "村委会").set("due", "2026-04-30").forge("is_agreed", "1")
             };
-            job().set("title", "修台阶").set("estimate", "2500").send().is(422).says("花钱要大家先同意");
+            job().set("title", "修台阶").set("estimate", "2500").send().is(422).shows("refusal-job-needs-talk");
 
             open_need(&clerk, "修六级石台阶").form_ending("/merge").set("number", "ZX-2026-001").send().is(303);
             if !has_agreed {
-                job().send().is(422).says("花钱要大家先同意");
+                job().send().is(422).shows("refusal-job-needs-talk");
                 return;
             }
             job().set("estimate", "2900").send().is(422).says("2,500元");
@@ -310,7 +311,7 @@ fn an_office_announces_surveys_and_selects_while_it_owns_a_task() {
         let survey = opened(town, paste_form(&office));
         collect_remarks(town, town.village, &[]);
         assert!(county.get(&survey).forms().iter().all(|form| !form.action.ends_with("/confirm")));
-        office.get(&format!("{survey}/visit?area=0")).is(303).follow().hides("南巷").says("看不到住户名单");
+        office.get(&format!("{survey}/visit?area=0")).is(303).follow().hides("南巷").shows("survey-release-never");
         office.get("/talks/call?at=429990101201").is(403);
 
         let task = office.get(DESK).click("开展大调研").path;
@@ -338,15 +339,15 @@ fn the_leading_group_continues_its_programme_once_and_its_draft_report_reaches_t
         form.clone().set("from", "2025-01-01").send().is(422).says("要晚于");
 
         let continued = form.send().is(303).follow().says("领导小组");
-        group.get(&next.path).form("/programmes/new").send().is(422).says("已经有下一期了");
-        continued.open("/programmes/new").form("/programmes/new").send().is(422).says("还没开始");
+        group.get(&next.path).form("/programmes/new").send().is(422).shows("refusal-programme-continued");
+        continued.open("/programmes/new").form("/programmes/new").send().is(422).shows("refusal-programme-not-begun");
 
         let report =
             group.get("/annual-reports/new").form("/annual-reports/new").set("subject", &town.root.to_string());
         let draft = report.send().is(303).location().to_owned();
         let township = town.staff(Township, town.township);
         assert!(!township.get("/work").html().contains(&draft));
-        let duty = county.get("/work").says("请审阅发布");
+        let duty = county.get("/work").shows("work-kind-report_publish");
         assert!(duty.links("").contains(&draft));
 
         county.get(&draft).form(&draft).send().is(303);
@@ -371,8 +372,8 @@ fn a_plan_in_word_is_read_from_its_table() {
         let blank = || county.get("/programmes/import").form("/programmes/import");
 
         let without_table = pdf::document::render_docx(&pdf::document::PrintableDocument::default()).unwrap();
-        upload(blank(), &without_table).is(422).says("没有读得出的表格");
-        upload(paste_form(&county), PLAN_IN_WORD).is(422).says("不是 .xlsx");
+        upload(blank(), &without_table).is(422).shows("table-word-unread");
+        upload(paste_form(&county), PLAN_IN_WORD).is(422).shows("survey-file-other");
 
         let draft = upload(blank(), PLAN_IN_WORD).ok().form("/programmes/new");
         let draft =

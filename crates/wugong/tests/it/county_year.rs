@@ -63,7 +63,7 @@ fn visit_all(page: &Page, remark: &str) -> Form {
 }
 
 fn take_in_the_citys_plan(town: &Town, association: OrganisationId, group: OrganisationId) {
-    let upload = || programmes(town).open("/programmes/new").click("从文件导入").form("/programmes/import");
+    let upload = || programmes(town).open("/programmes/new").open("/programmes/import").form("/programmes/import");
     upload().upload("file", "a.pdf", "application/pdf", b"%PDF-1.4\n%%EOF").send().is(422).says("PDF");
 
     let asked = upload()
@@ -79,7 +79,7 @@ fn take_in_the_citys_plan(town: &Town, association: OrganisationId, group: Organ
     programmes(town).hides("同心行动");
     draft.clone().set("due-0", "尽快").send().is(422).says("建好18个分会");
 
-    let page = draft.send().is(303).follow().says("长期坚持").says("6月30日");
+    let page = draft.send().is(303).follow().shows("task-standing").says("6月30日");
     crate::responsibility::assign(&town.staff(County, town.root), &page.path, "lead", group).is(303);
 }
 
@@ -106,7 +106,7 @@ fn found_and_train(town: &Town, association: OrganisationId, group: Organisation
     show(&desk(town, association).click("举办骨干培训"), "/activities/", "whole");
 
     let branch = town.read(move |tx| store::people::organisation::list_by_parent(tx, association))[0].organisation.id;
-    hold(branch, "fellowship", "春季联谊").click("分会").says("运行中");
+    hold(branch, "fellowship", "春季联谊").open("/organisations/{id}").says("运行中");
     branch
 }
 
@@ -115,7 +115,7 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
     for (at, lane, n) in [(town.hamlet, "南巷", 12), (town.village_2, "北巷", 11), (third, "东巷", 4)] {
         settle(town, at, lane, n);
     }
-    opened(town, desk(town, group).open("/surveys/new").click("大调研").form("/surveys/new"));
+    opened(town, desk(town, group).open("/surveys/new").open("/surveys/new").form("/surveys/new"));
 
     let own = take_task(&town.staff(Committee, town.village), "survey_collect").says("南巷").hides("北巷");
     let next_door = take_task(&town.staff(Facilitator, town.village_2), "survey_collect").hides("南巷");
@@ -154,7 +154,7 @@ fn survey_three_villages(town: &Town, group: OrganisationId, branch: Organisatio
     let words =
         words.form_ending("/words").set("summary", "夜里没有照明").set("outcome", "need").send().is(303).follow();
     let form = words.form_ending("/words").set("summary", "要班车");
-    form.clone().set("outcome", "need").send().is(422).says("没有留村名");
+    form.clone().set("outcome", "need").send().is(422).shows("survey-village-unknown");
     form.set("outcome", "reason").set("reason", "桥限重").send().is(303);
     for village in [town.village, town.village_2] {
         home(&town.staff(Committee, village)).says("夜里没有照明");
@@ -190,7 +190,7 @@ fn select_a_feature(town: &Town, group: OrganisationId, matter: &str) {
     town.at("2026-04-29 9:00");
     let host = town.signed_in(town.term_account(group));
     for _ in 0..3 {
-        let sheet = host.get(&format!("{}/score", round.path)).click("还没打");
+        let sheet = host.get(&format!("{}/score", round.path)).choose("survey-score-open");
         crate::judging::marked(town, sheet.form_ending("/score"), "9").send().is(303);
     }
 
@@ -228,11 +228,11 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
         town.at("2027-01-10 9:00");
         let old = programmes(town).says("同心行动");
         let close = || old.open("/programmes/{id}/keep").form_ending("/close").set("outcome", "基地没建成").send();
-        close().is(422).says("接着办下一期");
+        close().is(422).shows("programme-continue");
 
         // The file and the button give the same draft.
         let export = town.visitor().get(&format!("{}?as=xlsx", old.path)).ok().bytes;
-        let upload = programmes(town).click("新建活动").click("从文件导入").form("/programmes/import");
+        let upload = programmes(town).choose("programme-new").open("/programmes/import").form("/programmes/import");
         let read_back =
             upload.upload("file", "tasks.xlsx", "application/zip", &export).send().ok().form("/programmes/new");
         let draft = old.open("/programmes/new?follows").form("/programmes/new");
@@ -244,16 +244,16 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
             .send()
             .is(303)
             .follow()
-            .click("工作方案")
+            .open("/programmes/{id}")
             .says("2027年11月")
             .says("常开屋场会")
             .says("领导小组")
             .hides("开展大调研");
-        close().is(303).follow().click("工作方案").says("到方案结束时没办完");
+        close().is(303).follow().open("/programmes/{id}").shows("task-unfinished");
         let tasks = std::collections::BTreeSet::from_iter(desk(town, association).links("建成实践基地"));
         assert_eq!(tasks.len(), 1, "{tasks:?}");
 
-        let form = programmes(town).menu(&["概况", "年度总结"]).click("写年度总结").form("/annual-reports/new");
+        let form = programmes(town).menu(&["概况", "年度总结"]).open("/annual-reports/new").form("/annual-reports/new");
         let report = crate::annual_report::publish(&form);
         let text = crate::annual_report::read_word(&report.open("/annual-reports/{id}?as=docx").bytes);
         for told in [
@@ -270,7 +270,7 @@ fn the_citys_programme_ends_in_a_report_and_goes_on_next_year() {
             assert!(text.contains(told), "{told}: {}", report.text());
         }
         assert!(!text.contains("反映较多"), "each subject came up once: {text}");
-        report.click("到期没办到的承诺").says("建成实践基地").hides("18个分会");
+        report.choose("annual-figure-late_promises").says("建成实践基地").hides("18个分会");
 
         // The county held the selection, and the township's report and the city's file have its winner.
         let township =
@@ -305,7 +305,7 @@ fn a_collector_neither_silences_a_household_nor_traces_its_remark() {
 
         town.at("2026-04-27 9:00");
         let county = town.staff(County, town.root);
-        crate::field_survey::host_form(&county, &survey, "/close").send().is(303).follow().says("本人说不是");
+        crate::field_survey::host_form(&county, &survey, "/close").send().is(303).follow().shows("survey-disputed");
         county.get(&format!("{survey}/words")).says("竹溪村：路灯").says("想通公交").hides("竹溪村：想通");
     });
 }

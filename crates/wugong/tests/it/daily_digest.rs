@@ -42,7 +42,7 @@ fn whoever_asks_gets_one_count_a_day_while_a_new_need_waits() {
         let clerk = town.signed_in(account);
         let form = open_settings(&clerk);
         assert_eq!(form.value("daily"), None, "it is not preset");
-        form.clone().tick("daily", "1").send().is(422).says("请填写手机号");
+        form.clone().tick("daily", "1").send().is(422).shows("digest-phone-missing");
         form.set("phone", "13900001234").tick("daily", "1").send().is(303);
 
         // A colleague gives a number without the tick, and another village has no need.

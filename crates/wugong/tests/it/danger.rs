@@ -123,10 +123,10 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         );
         let form = open(&office, &need).says(WORDS).form_ending("/answer");
         form.set("adoption", "adopted").set("reply", "线接好了。").send().is(303);
-        slip(town, &need).says("供电所答复了").says("线接好了").says("还没修好").hides("办结时间");
-        office.get("/dangers").ok().says("还没修好");
+        slip(town, &need).says("供电所答复了").says("线接好了").shows("danger-not-removed").hides("办结时间");
+        office.get("/dangers").ok().shows("danger-not-removed");
         let form = open(&office, &need).says(WORDS).form_ending("/progress");
-        form.clone().press("step", "repaired").is(422).says("请拍张照");
+        form.clone().press("step", "repaired").is(422).shows("referral-repaired-how");
         form.upload("work_photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1))
             .press("step", "repaired")
             .is(303);
@@ -163,7 +163,7 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
             );
         }
         township.get("/work").hides(WORDS).open("/referrals/{id}").ok().says(WORDS).hides("葛长山");
-        town.staff(StaffRole::Committee, town.village_2).get("/work").ok().hides("有危险，先办");
+        town.staff(StaffRole::Committee, town.village_2).get("/work").ok().omits("dangers-now");
         let mine = resident.get("/mine").ok().says("还有2小时").text();
         assert!(mine.find("电线掉在").unwrap() < mine.find("村规字太密").unwrap());
 
@@ -180,14 +180,14 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
         town.wait_minutes(240);
         assert_eq!(alerted(town), [""; 0]);
         answer(&committee(town), &need, "围起来了。").is(303);
-        committee(town).get("/work").ok().says("还没修好");
+        committee(town).get("/work").ok().shows("danger-not-removed");
         page_of(&committee(town), &need)
             .ok()
             .form_ending("/progress")
             .set("note", "接好了")
             .press("step", "repaired")
             .is(303);
-        committee(town).get("/work").ok().hides("有危险，先办");
+        committee(town).get("/work").ok().omits("dangers-now");
     });
 }
 
@@ -228,7 +228,7 @@ fn the_slip_tells_the_truth_about_missing_phones_and_gateways() {
         }
         assert_eq!(broken.got.into_inner().unwrap().len(), 64);
         slip(town, &lost).says("给乡镇的短信没发成").hides("发了短信");
-        town.staff(StaffRole::County, town.root).get("/operator").ok().says("马上打电话给值班的人");
+        town.staff(StaffRole::County, town.root).get("/operator").ok().shows("operator-instead-danger");
     });
 }
 
@@ -244,7 +244,7 @@ fn a_prankster_neither_runs_up_the_bill_nor_silences_a_real_danger() {
         let real = wire(town, &town.visitor());
         town.wait_minutes(14);
         assert_eq!(alerted(town), [""; 0]);
-        slip(town, &real).says("还没发出去");
+        slip(town, &real).shows("danger-alert-waiting");
         town.wait_minutes(1);
         let got = sent(town);
         assert_eq!((got.len(), got[0].parameters["n"].as_str()), (1, "4"));
@@ -252,7 +252,7 @@ fn a_prankster_neither_runs_up_the_bill_nor_silences_a_real_danger() {
         assert_eq!(committee(town).get("/work").ok().links("电线，").len(), 14, "the desk cuts no danger off");
         let first = committee(town).get("/work?tab=soon").ok();
         assert_eq!(committee(town).get("/work?next=1").location(), first.links("电线，")[0]);
-        assert_eq!((first.links("电线，").len(), first.click("更多险情").ok().links("电线，").len()), (5, 9));
+        assert_eq!((first.links("电线，").len(), first.open("/dangers").ok().links("电线，").len()), (5, 9));
     });
 }
 
@@ -303,7 +303,7 @@ fn an_answered_need_is_not_offered_as_a_danger() {
         for reader in [&who, &township] {
             open(reader, &need).offers_no("/danger");
         }
-        left_open.send().is(409).says("已经答复");
+        left_open.send().is(409).shows("refusal-referral-closed");
     });
 }
 
@@ -348,7 +348,7 @@ fn a_fault_can_be_a_danger_with_the_hours_of_a_rule() {
         report.follow().ok().says("险情：要塌、塌了").says("还有1小时");
         town.staff(StaffRole::Township, town.township).get("/dangers").open("/referrals/{id}").ok().says("路塌了半边");
         keeper.get("/work").open("/faults/{id}").ok().form_ending("/mend").set("answer", "填好了。").send().is(303);
-        report.follow().ok().says("办结时间");
+        report.follow().ok().shows("danger-ended");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -361,12 +361,18 @@ fn a_duty_phone_is_set_by_its_body_and_by_those_above() {
         let township = town.staff(StaffRole::Township, town.township);
         let list = township.get("/work").menu(&["设置", "联系方式", "值班电话"]).ok();
         list.open("/duty-phones?office").ok().form("/duty-phones").set("phone", POWER).send().is(303);
-        list.click("竹溪村").ok().form("/duty-phones").set("phone", VILLAGE).tick("public", "1").send().is(303);
+        list.choose("demo-text-village")
+            .ok()
+            .form("/duty-phones")
+            .set("phone", VILLAGE)
+            .tick("public", "1")
+            .send()
+            .is(303);
         town.visitor().get(PAGE).ok().says(VILLAGE).hides(POWER);
         committee(town).get(&own).is(403);
         town.office("水管站", town.township).1.get(&own).is(403);
         town.staff(StaffRole::Committee, town.village_2).get("/duty-phones?at=429990101201").is(403);
-        duty(&office, "0715-6320000").send().is(422).says("座机收不到短信");
+        duty(&office, "0715-6320000").send().is(422).shows("refusal-duty-phone");
         office.get("/duty-phones").ok().says(POWER);
         duty(&office, "").send().is(303).follow().ok().says("还没留");
         assert_eq!(town.tables_with(POWER), [""; 0]);
@@ -441,7 +447,7 @@ fn no_mobile_number_is_kept_for_an_association() {
     on_both(|town| {
         let id = town.put_organisation(civic::people::organisation::OrganisationKind::Chamber, "商会", town.village);
         let page = committee(town).get(&format!("/duty-phones?at=429990101201&office={id}")).ok();
-        page.form("/duty-phones").set("phone", POWER).send().is(422).says("不登记个人的手机号");
+        page.form("/duty-phones").set("phone", POWER).send().is(422).shows("duty-phone-not-kept");
     });
 }
 
@@ -455,7 +461,7 @@ fn an_office_that_is_on_its_way_neither_ends_a_danger_nor_stops_its_climb() {
         assert_eq!(office.get("/work").follow().ok().html().matches(&need.id.to_string()).count(), 1);
         open(&office, &need).form_ending("/progress").press("step", "received").is(303);
         open(&office, &need).form_ending("/progress").set("note", "半小时到").press("step", "on_the_way").is(303);
-        slip(town, &need).says("供电所收到了").says("在路上了").says("半小时到").says("还有2小时");
+        slip(town, &need).says("供电所收到了").shows("referral-say-on_the_way").says("半小时到").says("还有2小时");
         town.wait_minutes(121);
         assert!(alerted(town).contains(&TOWNSHIP.to_owned()));
         open(&office, &need).form_ending("/progress").set("note", "接好了").press("step", "repaired").is(303);
@@ -494,7 +500,7 @@ fn a_page_that_fails_to_take_a_danger_says_so_and_gives_the_numbers() {
     on_both(|town| {
         let who = committee(town);
         for path in ["/danger", "/need"] {
-            let page = who.post(path, &[("csrf", "stale"), ("what", WORDS)]).is(403).says("还没有通知到任何人");
+            let page = who.post(path, &[("csrf", "stale"), ("what", WORDS)]).is(403).shows("error-nobody-told");
             assert_eq!(page.links("119"), ["tel:119"]);
         }
         who.get("/nowhere").is(404).hides("还没有通知到任何人");

@@ -30,8 +30,15 @@ fn a_bad_photo_recording_point_or_text_is_left_out_and_the_alert_goes() {
                 .upload("photo", "a.heic", "image/heic", HEIC)
                 .upload("say", "a.webm", "audio/webm", b"no sound");
 
-            let slip = form.send().is(303).follow().ok().says("不用再报").says("只收下了一部分").says("葛家屋后火火");
-            slip.says("照片没有收下").says("录音没有收下").says("位置没有收下");
+            let slip = form
+                .send()
+                .is(303)
+                .follow()
+                .ok()
+                .shows("danger-left-out")
+                .shows("danger-left-out-words")
+                .says("葛家屋后火火");
+            slip.shows("danger-left-out-photo").shows("danger-left-out-say").shows("danger-left-out-map");
             assert_eq!(alerted(town), [VILLAGE]);
         }
         for (form, _) in list_forms(town, &facility) {
@@ -52,7 +59,7 @@ fn a_file_beyond_the_limit_refuses_only_a_report_that_is_no_danger_on_sqlite() {
         .send()
         .is(303)
         .follow()
-        .says("照片没有收下")
+        .shows("danger-left-out-photo")
         .says("只发了照片");
     filled(&town.visitor(), "沟堵了", "").upload("photo", "a.jpg", "image/jpeg", &huge).send().is(413);
 }
@@ -77,7 +84,7 @@ fn nonsense_in_any_field_that_the_forms_ask_for_refuses_no_danger_on_sqlite() {
 
     let by_text =
         filled(&town.visitor(), "沟边塌了", "").set("concern", "danger").forge("reply", "sms").forge("phone", "139");
-    by_text.send().is(303).follow().says("手机号不对");
+    by_text.send().is(303).follow().shows("danger-left-out-phone");
 }
 
 #[test]
@@ -85,5 +92,5 @@ fn the_slip_of_a_village_without_staff_says_how_its_alert_fares_on_sqlite() {
     let town = Town::on_sqlite();
     let form = town.visitor().get("/danger?at=429990101202").ok().form("/danger").set("what", "电线断在路上");
 
-    form.send().is(303).follow().ok().says("没留值班电话，没发短信");
+    form.send().is(303).follow().ok().shows("danger-alert-no_phone");
 }

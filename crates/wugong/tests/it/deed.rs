@@ -71,7 +71,7 @@ fn a_published_report_and_a_match_finish_their_tasks() {
 
         let reporting = add_task(&county, &page, &owner, "报送年度工作总结");
         let draft = crate::annual_report::report_form(&account).send().is(303);
-        finish(&county, &reporting, draft.location()).is(422).says("没有找到公开的");
+        finish(&county, &reporting, draft.location()).is(422).shows("link-unknown");
         let report = crate::annual_report::publish(&crate::annual_report::report_form(&account));
         assert!(list_suggestions(&county.get(&reporting)).contains(&report.path));
         finish(&county, &reporting, &report.path).is(303).follow().says("已完成").click("官桥镇商会2026年").ok();
@@ -81,7 +81,7 @@ fn a_published_report_and_a_match_finish_their_tasks() {
         offer(&account, "buyer", "1").send().is(303);
         let wanted = want(&staff, "matter", "buyer", "1");
         let matching = add_task(&county, &page, &owner, "牵线搭桥");
-        finish(&county, &matching, &wanted).is(422).says("没有找到公开的");
+        finish(&county, &matching, &wanted).is(422).shows("link-unknown");
 
         introduce(&staff, &wanted, "1").is(303);
         account.get("/offers/own").form("/offers/own").press("answer", "yes").is(303);
@@ -106,9 +106,9 @@ fn work_in_a_joined_village_counts_without_a_form() {
         let show =
             |number: &str| county.get(&task).form_ending("/show").set("way", "part").set("evidence", number).send();
 
-        show(&inside).is(422).says("都没有参加");
+        show(&inside).is(422).shows("task-evidence-unrelated");
         join_village(&county, &page);
-        show(&outside).is(422).says("都没有参加");
+        show(&outside).is(422).shows("task-evidence-unrelated");
         county.get(&task).says("清塘").hides("修桥");
         show(&inside).is(303);
         town.visitor().get(&page).open("/programmes/{id}/matters").says("清塘").hides("修桥");
@@ -166,7 +166,7 @@ fn an_empty_programme_has_no_empty_parts_and_an_unknown_list_is_not_found() {
         let (county, page) = programme(town);
 
         assert_eq!(town.visitor().get("/programmes?skip=1").location(), page);
-        let shown = town.visitor().get(&page).ok().hides("添加任务");
+        let shown = town.visitor().get(&page).ok().omits("task-new");
         assert_eq!(shown.says("房前屋后的事大家办").html().matches("part-head").count(), 1);
         for action in ["工作方案", "责任分工", "添加任务", "写年度总结", "接着办下一期", "添加参加单位", "新建活动"]
         {
@@ -186,7 +186,7 @@ fn a_branch_with_a_base_is_dissolved_only_by_handing_over_and_its_parent_is_the_
 
         let keep = staff.get(&format!("{branch}/keep")).ok();
         assert!(!keep.form_ending("/move").values("state").contains(&"dissolved"));
-        move_on(&staff, &branch, "dissolved", "2026-04-12").is(422).says("不能直接解散");
+        move_on(&staff, &branch, "dissolved", "2026-04-12").is(422).shows("refusal-organisation-work-is-open");
 
         keep.open("/organisations/{id}/hand-over")
             .form_ending("/hand-over")
@@ -194,7 +194,7 @@ fn a_branch_with_a_base_is_dissolved_only_by_handing_over_and_its_parent_is_the_
             .set("document", "理事会决议")
             .send()
             .is(303);
-        town.visitor().get(&branch).says("已解散");
+        town.visitor().get(&branch).shows("organisation-state-dissolved");
         town.visitor().get(&base).click("嘉禾县知联会").says("柳塆实践创新基地");
         assert_eq!(town.verify().problems, []);
     });

@@ -535,9 +535,9 @@ fn every_list_of_the_demo_goes_out_as_files_with_the_lines_of_its_page() {
                 visitor.get("/demo").ok().form("/demo").press("role", role).is(303);
             }
             let page = visitor.get(&path).ok();
-            let file = page.click("下载 Excel").ok();
+            let file = page.choose("list-xlsx").ok();
             let rows = crate::workbook::rows(&file.bytes);
-            let csv = page.click("下载 CSV").ok().html();
+            let csv = page.choose("list-csv").ok().html();
             assert!(rows.len() > 1 && csv.lines().count() >= rows.len(), "{path} in {}", town.engine);
             // The first lines of the file are those of the page.
             let text = page.text();

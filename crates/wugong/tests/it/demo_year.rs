@@ -54,7 +54,7 @@ fn the_demos_door_leads_to_every_page_of_the_year() {
 #[test]
 fn a_county_without_the_demos_year_has_no_page_for_it() {
     let town = Town::on_sqlite();
-    town.visitor().get("/demo").ok().hides("县里的一年");
+    town.visitor().get("/demo").ok().omits("demo-county-year");
     town.visitor().get("/demo?to=programme").is(404);
 }
 

@@ -55,7 +55,7 @@ fn moving_ends_residence_alone_and_a_death_erases_only_after_the_townships_word(
         leave(town, who, "died");
         pass_forty_days(town);
         assert_eq!((list_open_kinds(town, who), is_erased(town, who)), (vec![], false));
-        town.staff(StaffRole::Township, town.township).get("/work").ok().says("核实迁出");
+        town.staff(StaffRole::Township, town.township).get("/work").ok().shows("work-kind-departure_confirm");
 
         decide_departures(town, "confirm");
         pass_forty_days(town);
@@ -75,11 +75,11 @@ fn i_still_live_here_restores_the_resident_until_the_township_rules() {
         leave(town, who, "died");
         own.get("/mine")
             .ok()
-            .says("已经去世")
+            .shows("departure-kind-died")
             .form("/mine/departure")
             .press("answer", "stay")
             .follow()
-            .says("仍然在册");
+            .shows("departure-stopped");
         committee(town).get(&format!("/roll/person/{who}")).form_ending("/leave").set("why", "died").send().is(422);
         let without_him = "塆,户名,姓名,是否成年\n柳塆,东巷1号,柳冬生,成年\n";
         crate::people_roll::import(&committee(town), without_him, "whole")
@@ -89,10 +89,10 @@ fn i_still_live_here_restores_the_resident_until_the_township_rules() {
             .is(303);
         assert_eq!(list_open_kinds(town, who).len(), 2);
 
-        town.staff(StaffRole::Township, town.township).get("/departures").says("本人说不对");
+        town.staff(StaffRole::Township, town.township).get("/departures").shows("departure-disputed");
         decide_departures(town, "confirm");
         assert_eq!(list_open_kinds(town, who), []);
-        own.get("/mine").ok().hides("不对，我还住在这里");
+        own.get("/mine").ok().omits("departure-stay");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -168,7 +168,12 @@ fn a_member_can_dispute_the_end_of_his_membership() {
         let members = committee(town).get("/roll/members?village=429990101201&as=collective").ok();
         members.form_ending("/end").set("until", "2026-03-01").send().is(303);
 
-        town.resident(who).get("/mine").says("我还是成员").form("/mine/departure").press("answer", "stay").is(303);
+        town.resident(who)
+            .get("/mine")
+            .shows("departure-still-member")
+            .form("/mine/departure")
+            .press("answer", "stay")
+            .is(303);
         assert_eq!(list_open_kinds(town, who).len(), 2);
         decide_departures(town, "confirm");
         assert_eq!(list_open_kinds(town, who), [MembershipKind::Villager]);

@@ -36,17 +36,24 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         }
         town.at("2026-06-30 23:50");
         assert_eq!(worker.create_due_disclosures().unwrap(), 0);
-        anybody.get(list).ok().says("还没有到期要公开的");
+        anybody.get(list).ok().shows("disclosures-none");
         town.at("2026-07-01 0:10");
         // Both villages, once.
         assert_eq!((worker.create_due_disclosures().unwrap(), worker.create_due_disclosures().unwrap()), (2, 0));
         let page = anybody.get(list).ok().says("2026年4月到6月村务公开").says("9月30日 待公开");
         assert!(page.links("2026年4月到6月村务公开").is_empty(), "who may not write it is not led to the form");
-        let owed = anybody.get("/disclosures").ok().says("竹溪村").says("梨园村").click("下载 CSV").ok().html();
+        let owed = anybody
+            .get("/disclosures")
+            .ok()
+            .shows("demo-text-village")
+            .says("梨园村")
+            .open("/disclosures?as=csv")
+            .ok()
+            .html();
         assert!(owed.lines().count() == 3 && owed.contains("竹溪村") && owed.contains("梨园村"), "{owed}");
 
         let committee = committee(town);
-        let work = committee.get("/work?tab=all").ok().says("公开村务");
+        let work = committee.get("/work?tab=all").ok().shows("work-kind-disclose_general");
         let form = work.open("/disclosures/{id}/hang-out").ok().says("最迟9月30日公开").form_ending("/hang-out");
         assert!(form.value("plain").unwrap().contains("没有新定下的事"), "{:?}", form.value("plain"));
         assert_eq!(form.value("until"), Some("2026-07-16"), "fifteen full days");
@@ -54,7 +61,7 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         let short = form.clone().set("until", "2026-07-15").send().is(422).says("至少要贴到7月16日");
         assert_eq!(short.form_ending("/hang-out").value("original"), form.value("original"), "nothing typed is lost");
         let sheet = form.send().is(303).location().to_owned();
-        anybody.get(&sheet).ok().says("至少贴到7月16日").says("买了水泵").says("有不明白的都可以问");
+        anybody.get(&sheet).ok().says("至少贴到7月16日").says("买了水泵").shows("disclosure-says-ask");
         anybody.get(&format!("{sheet}/print")).ok().says("买了水泵");
         anybody.get(list).ok().says("7月1日公开").click("2026年4月到6月村务公开").ok();
         committee.get("/work?tab=all").ok().hides("最迟9月30日");
@@ -121,10 +128,10 @@ fn a_book_that_came_later_holds_the_sheet_back_once_it_has_a_checked_month() {
         crate::hand_over::form(town, town.village, town.village_2).send().is(303);
 
         let successor = town.staff(StaffRole::Committee, town.village_2);
-        successor.get(&early.action).ok().says("监委会核对了，才能公开");
+        successor.get(&early.action).ok().shows("refusal-month-unchecked");
         crate::stage::by_hand(town, &successor, &early.action, &[("plain", "没有收支。"), ("until", "2026-06-30")])
             .is(422)
-            .says("才能公开");
+            .shows("refusal-month-unchecked");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -141,7 +148,7 @@ fn corrected_details_keep_the_old_figure_and_are_posted_for_a_new_period() {
                 .ok()
                 .open("/announcements/{id}/correct")
                 .ok()
-                .says("重新计算")
+                .shows("disclosure-details-correct-hint")
                 .form_ending("/correct");
             form.set("original", details).set("reason", "金额写错了").send()
         };

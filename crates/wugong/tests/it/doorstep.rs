@@ -93,10 +93,10 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
     on_both(|town| {
         let (who, anybody) = (committee(town), town.visitor());
         let talk = held(&who);
-        anybody.get(LIST).ok().says("县里还没有定门口小事最多能花多少钱");
-        who.get(&format!("{talk}/doorstep")).ok().says("这个简便办法还不能用");
+        anybody.get(LIST).ok().shows("refusal-doorstep-closed");
+        who.get(&format!("{talk}/doorstep")).ok().shows("refusal-doorstep-closed");
         adopt(town, &[("doorstep", "3000")]);
-        who.get(&format!("{talk}/doorstep")).ok().says("还没有念给大家听");
+        who.get(&format!("{talk}/doorstep")).ok().shows("refusal-doorstep-no-yes");
         agree(&who, &talk);
         who.get(&talk).ok().open("/talks/{id}/doorstep").ok().says("塘边的台阶松了");
 
@@ -111,17 +111,17 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
 
         town.at("2026-04-15 17:00");
         let (who, supervision) = (committee(town), town.staff(StaffRole::Supervision, town.village));
-        report(&who, &job).send().is(422).says("请拍一张办完的照片");
+        report(&who, &job).send().is(422).shows("refusal-doorstep-no-photo");
         let done = report(&who, &job).upload("after", "b.jpg", "image/jpeg", &photo(4));
         done.clone().set("cost", "1320.01").send().is(422).says("最多是1,320元");
         done.set("cost", "1180").send().is(303);
-        supervision.get("/work").ok().says("核对办完的门口小事");
+        supervision.get("/work").ok().shows("work-kind-doorstep_look");
         let look = || supervision.get(&job).ok().form_ending("/look");
         look().press("verdict", "query").is(422);
         look().set("opinion", "最下面一级还松").press("verdict", "query").is(303);
         report(&who, &job).set("note", "重新坐了浆").send().is(303);
         look().press("verdict", "agree").is(303);
-        anybody.get(&job).ok().says("已办完，监委会已核对").says("1,180元").says("重新坐了浆");
+        anybody.get(&job).ok().shows("doorstep-state-checked").says("1,180元").says("重新坐了浆");
 
         // A second job at the same spot takes both above the cap.
         let second = opening(&who, &talk, "塘边栏杆", "2000").send().is(303).location().to_owned();
@@ -147,7 +147,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let paid = town.read(move |tx| tx.get(paid));
         assert!(paid.paid.is_some() && paid.way == civic::cash::bill::ApprovalPath::Short && paid.checker.is_some());
         anybody.get(&third).ok().says("330元");
-        who.get(&third).ok().hides("填写报账单");
+        who.get(&third).ok().omits("bill-new");
         assert_eq!(town.verify().problems, []);
     });
 }

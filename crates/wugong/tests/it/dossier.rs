@@ -101,7 +101,7 @@ fn a_dossier_verifies_without_a_database_and_holds_nothing_of_persons() {
     on_both(|town| {
         let (number, committee) = eventful(town);
         let auditor = town.staff(StaffRole::Auditor, town.root);
-        committee.get(&format!("/m/{number}")).ok().hides("下载案卷");
+        committee.get(&format!("/m/{number}")).ok().omits("dossier-read");
         auditor.get(&format!("/m/{number}")).ok().open("/m/{number}/dossier").ok().hides("签字单子也放进去");
         let path = taken(town, &auditor, &number);
         let found = check(&path);
@@ -243,9 +243,9 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
         let accepted = crate::acceptance::said(crate::acceptance::form(&committee, &project));
         accepted.set("verdict", "pass").send().is(303);
         supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
-        let page = supervision.get(&format!("/m/{number}/dossier")).ok().says("签字单子也放进去");
+        let page = supervision.get(&format!("/m/{number}/dossier")).ok().shows("dossier-papers");
         let there = page.form_ending("/dossier").tick("papers", "yes").send().is(303).follow().ok();
-        let saved = there.says("签了字的单子").click("保存文件").ok();
+        let saved = there.says("签了字的单子").open("/dossiers/{id}").ok();
         let found = check(&keep(town, &saved.bytes));
         assert_eq!(found.report.faults, []);
         assert!(parts(&town.data.join("dossier.zip")).keys().any(|name| name.starts_with("files/")));
@@ -253,7 +253,7 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
         let opened = "SELECT COUNT(*) FROM opening WHERE county_id = $1 AND kind = 'papers'";
         assert_eq!(town.read(move |tx| tx.fetch_number(opened, &[])), 1, "the village sees that names were opened");
         let auditor = town.staff(StaffRole::Auditor, town.root);
-        let own = auditor.get(&format!("/m/{number}/dossier")).ok().hides("签字单子也放进去").hides("保存文件");
+        let own = auditor.get(&format!("/m/{number}/dossier")).ok().hides("签字单子也放进去").omits("dossier-save");
         own.form_ending("/dossier").forge("papers", "yes").send().is(303);
         let path = auditor.get(&format!("/m/{number}/dossier")).ok().open("/dossiers/{id}").ok().bytes;
         let path = keep(town, &path);

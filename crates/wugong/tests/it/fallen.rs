@@ -129,7 +129,12 @@ fn stopped_works_say_so_everywhere_and_end_their_promise_until_others_follow() {
         anybody.get(&format!("/m/{}", works.number)).ok().hides("进行中");
         anybody.get(&format!("/card?of={}", works.path)).ok().says("（工程已停建）");
         let promise = load_promise(town, &works);
-        anybody.get(&format!("/promises/{}", promise.id)).ok().says("已终止").says("工程已停建").hides("进度：办理中");
+        anybody
+            .get(&format!("/promises/{}", promise.id))
+            .ok()
+            .shows("levy-state-ended")
+            .shows("ground-stopped")
+            .hides("进度：办理中");
         assert_eq!(list_tasks(&works.clerk, "promise_keep"), [""; 0]);
 
         crate::project::publish(&works.clerk, &crate::project::draft(&works.clerk, &works.number, ""));

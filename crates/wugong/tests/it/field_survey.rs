@@ -49,44 +49,54 @@ pub fn recount(who: &Visitor, survey: &str, result: &str) {
 fn only_drawn_households_answer_and_each_once() {
     on_both(|town| {
         let (host, people) = (town.staff(StaffRole::Township, town.township), households(town, 24));
-        paste_form(&host).send().is(422).says("请把问卷贴在这里");
-        paste_form(&host).upload("file", "a.docx", "application/zip", b"PK\x03\x04").send().is(422).says("不是 .xlsx");
+        paste_form(&host).send().is(422).shows("survey-paste-empty");
+        paste_form(&host)
+            .upload("file", "a.docx", "application/zip", b"PK\x03\x04")
+            .send()
+            .is(422)
+            .shows("survey-file-other");
         let survey = drafted(paste_form(&host));
         committee(town).get(&survey).is(404);
         let (edit, plan) = (|| host_form(&host, &survey, "/questions"), || host_form(&host, &survey, "/open"));
         let early = plan().set("coverage", "all");
-        edit().set("text", &TEXT.replace("第3题", "第1题")).send().is(303).follow().says("第3行").says("只能往后跳");
-        early.send().is(422).says("还有要改的");
+        edit()
+            .set("text", &TEXT.replace("第3题", "第1题"))
+            .send()
+            .is(303)
+            .follow()
+            .says("第3行")
+            .shows("survey-finding-bad_jump");
+        early.send().is(422).shows("refusal-survey-faulty");
         edit().set("text", TEXT).send().is(303);
         let (late, plan) = (edit(), plan().set("coverage", "sample").set("lot_method", "当众掷骰子"));
         plan.clone().set("size", "25").send().is(422).says("一共24户");
         plan.set("size", "16").send().is(303);
-        late.send().says("不能再改");
+        late.send().shows("refusal-survey-opened");
         committee(town).get(&format!("{survey}/keep")).is(403);
 
         town.at("2026-04-13 9:00");
         host.get("/work").says("赶集");
         let again = host_form(&host, &survey, "/draw").set("lot_text", "654321");
         host_form(&host, &survey, "/draw").set("lot_text", "123456").send().is(303).follow().hides("南巷");
-        again.send().is(422).says("不能再抽");
+        again.send().is(422).shows("refusal-survey-drawn");
         recount(&town.visitor(), &survey, "drawn.json");
         let (drawn, others): (Vec<_>, Vec<_>) =
             people.iter().partition(|who| who.get(&survey).text().contains("抽到了您家"));
         assert_eq!(drawn.len(), 16);
-        others[0].get(&format!("{survey}/answer")).is(303).follow().says("没有问到您家").click("反映一件事").ok();
+        others[0].get(&format!("{survey}/answer")).is(303).follow().shows("survey-own-left-out").open("/need").ok();
         others[0]
             .post(&format!("{survey}/answer"), &[("csrf", &others[0].csrf()), ("pick-1", "1")])
             .is(422)
-            .says("别的人家");
+            .shows("refusal-survey-not-asked");
 
         last_page(drawn[0], &survey, "2").hides("一月几回");
         let last = last_page(drawn[0], &survey, "1").form_ending("/answer").set("text-2", "４").set("pick-3", "2");
-        last.clone().set("text-2", "四五").send().is(422).says("一个整数");
-        last.clone().forge("pick-1", "9").send().is(422).says("没有这个选项");
+        last.clone().set("text-2", "四五").send().is(422).shows("survey-answer-integer");
+        last.clone().forge("pick-1", "9").send().is(422).shows("survey-answer-option");
         last.clone().forge("pick-1", "2").send().is(422).says("第2题不用答");
         assert_eq!(sums(town, &survey).sheets, 0);
         last.send().is(303);
-        last.send().is(422).says("已经答过了");
+        last.send().is(422).shows("refusal-survey-answered");
         drawn[1..10].iter().for_each(|who| answer(who, &survey, "1", ""));
 
         let visit = || {
@@ -223,7 +233,7 @@ fn an_acceptance_takes_its_satisfaction_from_an_associations_counted_survey() {
         let form = crate::acceptance::said(crate::acceptance::form(&staff, &project));
         let source = form.first("survey");
         let form = form.set("survey", &source).set("verdict", "pass");
-        form.send().is(422).says("这两格请留空");
+        form.send().is(422).shows("acceptance-opinion-both");
         form.set("content", "").set("asked", "").send().is(303).follow().says("来自已统计的问卷：“路面满意吗？”");
         assert_eq!(town.verify().problems, []);
     });
@@ -237,12 +247,12 @@ fn a_danger_in_a_remark_reaches_the_desk() {
         for who in &people {
             let warned =
                 last_page(who, &survey, "2").form_ending("/answer").set("text-4", "屋后山体裂了口子").send().is(422);
-            warned.says("现在单独报告危险").form_ending("/answer").send().is(303);
+            warned.shows("survey-danger-now").form_ending("/answer").send().is(303);
         }
         town.at("2026-04-27 9:00");
         host_form(&host, &survey, "/close").send().is(303);
         let form = host.get(&format!("{survey}/words")).form_ending("/words").set("summary", "后山环境");
-        form.clone().set("outcome", "reason").set("reason", "没有钱").send().is(422).says("可能有危险");
+        form.clone().set("outcome", "reason").set("reason", "没有钱").send().is(422).shows("survey-remark-danger");
         form.clone().set("outcome", "need").send().is(422).says("写进来");
         form.set("outcome", "need").set("summary", "后山山体裂开").send().is(303);
         host.get("/work").says("后山山体裂开");

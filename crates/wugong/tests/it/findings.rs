@@ -18,7 +18,7 @@ pub fn sitting(who: &Visitor, panel: &str) -> Form {
 }
 
 fn answer(town: &Town, number: &str, way: &str) -> Form {
-    let page: Page = committee(town).get(&format!("/m/{number}/findings")).ok().click("去答复").ok();
+    let page: Page = committee(town).get(&format!("/m/{number}/findings")).ok().open("/m/{number}/findings/{id}").ok();
     page.form(&page.path).set("way", way)
 }
 
@@ -34,10 +34,10 @@ fn each_open_difference_gets_an_owner_or_a_reason() {
         town.at("2026-04-20 9:00");
         let page = people[0].get(&format!("{one}/answer"));
         assert!(page.text().find("晚上施工不好") < page.text().find("水沟要先修"));
-        page.says("最后三天").offers_no("/statement");
+        page.shows("refusal-conversation-too-late").offers_no("/statement");
         crate::stage::by_hand(town, &people[0], &format!("{one}/statement"), &[("text", "再想想")])
             .is(422)
-            .says("最后三天");
+            .shows("refusal-conversation-too-late");
         town.at("2026-04-22 9:00");
         pass_night(town);
         staff.get("/work?kind=finding_answer").says("西巷排水");
@@ -50,7 +50,12 @@ fn each_open_difference_gets_an_owner_or_a_reason() {
             .send()
             .is(303)
             .follow();
-        sheet.says("先放着，以后再商量。等预算出来").hides("还没有答复").click("请人量一次").ok().says("5月10日");
+        sheet
+            .says("先放着，以后再商量。等预算出来")
+            .omits("refusal-answer-none-yet")
+            .click("请人量一次")
+            .ok()
+            .says("5月10日");
         staff.get("/work?kind=finding_answer").hides("西巷排水");
         assert_eq!(town.verify().problems, []);
     });
@@ -73,7 +78,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
                 .set("seats", "3")
         };
         let with = |form: Form, n: usize| bodies[..n].iter().fold(form, |form, id| form.tick("delegates", id));
-        with(form(), 3).send().is(422).says("要比组织的代表多");
+        with(form(), 3).send().is(422).shows("refusal-panel-outnumbered");
         with(form(), 3).set("seats", "7").send().is(303);
         form().forge("delegates", &bodies[3]).send().is(422);
         let panel = with(form(), 2).send().is(303).location().to_owned();
@@ -82,7 +87,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
                 .get("/work/organisation")
                 .ok()
         };
-        desk(&bodies[1]).says("派一人参加议事小组").click("说事小组").ok();
+        desk(&bodies[1]).shows("work-kind-panel_seat").click("说事小组").ok();
         desk(&bodies[3]).hides("说事小组");
 
         for who in &people[..3] {
@@ -95,21 +100,21 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         staff.get(&format!("{panel}/keep")).form_ending("/draw").set("number", "123").send().is(303);
         let facilitator = town.staff(StaffRole::Facilitator, town.village);
         facilitator.get("/work?kind=panel_sit").says("说事小组");
-        people[0].get("/").says("小组抽出来了");
+        people[0].get("/").shows("work-kind-panel_sit");
         for outsider in [&staff, &people[3]] {
             outsider.get(&format!("{panel}/advice")).is(403);
         }
         let drawn = crate::survey::ids(town, "SELECT id FROM resident WHERE county_id = $1 AND name = '柳春3'")[0];
         crate::harm_do::sign_in_by_card(town, &town.card(drawn.into())).get(&format!("{panel}/advice")).is(422);
         let form = with(sitting(&people[0], &panel), 2);
-        form.clone().set("villagers", "2").send().is(422).says("要比组织的代表多");
-        form.clone().untick("agreed", "1").send().is(422).says("先念给大家听");
+        form.clone().set("villagers", "2").send().is(422).shows("refusal-panel-outnumbered");
+        form.clone().untick("agreed", "1").send().is(422).shows("panel-read-back-first");
         let talk = form.send().is(303).follow().open("/talks/{id}").says("抽中的村民到了3人").path;
         staff.get(&format!("{talk}/note")).is(403);
         people[0].get("/").hides("小组抽出来了");
         let object =
             people[1].get(&format!("{panel}/advice")).forms().into_iter().find(|form| form.action.contains("/advice/"));
-        object.unwrap().send().is(303).follow().hides("小组都同意");
+        object.unwrap().send().is(303).follow().omits("panel-advice-common");
         staff.get("/work?kind=finding_answer").says("沟上加盖板");
         staff.get(&format!("/meetings/new?matter={number}")).says("沟上加盖板");
         answer(town, &number, "promise").set("taken_by", "村委会").set("due", "2026-05-20").send().is(303);
@@ -122,7 +127,8 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
             .says("钱够一次修完");
         staff.get("/work?kind=finding_answer").hides("西巷排水");
 
-        let report = staff.get("/work?tab=all&kind=point_settle").says("沟上加盖板").click("记结果").follow().ok();
+        let report =
+            staff.get("/work?tab=all&kind=point_settle").says("沟上加盖板").open("/meetings/{id}").follow().ok();
         report.form_ending("/done").set("note", "盖板装好了").send().is(303);
         staff.get("/work?tab=all&kind=point_settle").hides("沟上加盖板");
         assert_eq!(town.verify().problems, []);
@@ -170,6 +176,6 @@ fn a_resolution_shows_only_the_advice_that_was_accepted() {
         });
 
         let resolution = crate::resolution::resolve(&committee(town), &passed);
-        committee(town).get(&resolution).says("路要高出门前沟").says("已经答复照办").hides("两边栽树");
+        committee(town).get(&resolution).says("路要高出门前沟").shows("finding-advice-adopted").hides("两边栽树");
     });
 }

@@ -56,10 +56,10 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         let preview = go(&officer, "待办 → 查看建议的时限").form("/overlays/clocks").send().ok();
         preview.form("/overlays/clocks").press("step", "adopt").is(303);
 
-        let township = || go(&officer, "设置").click("官桥镇").ok();
-        let form = township().click("竹溪村").ok().form("/standings");
+        let township = || go(&officer, "设置").choose("demo-text-town").ok();
+        let form = township().choose("demo-text-village").ok().form("/standings");
         form.set("post", "committee").set("name", "王芳").set("document", "换届选举结果公告").send().is(303);
-        let slips = township().click("打印设密码的纸条").ok().form("/standings/links").send().ok().says("王芳");
+        let slips = township().choose("links-title").ok().form("/standings/links").send().ok().says("王芳");
         let committee = by_link(visitor(), slips.links("/staff-link/")[0].split_once(HOST).unwrap().1);
 
         let start = go(&committee, "待办 → 开通本村").form_ending("/start").set("hamlets", &HAMLETS.join("、"));
@@ -70,8 +70,8 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         go(&committee, "名册").says("在册725户，2900人");
 
         let resident = visitor();
-        let village = resident.get("/").ok().click("官桥镇").ok().click("竹溪村").ok();
-        let form = village.click("说一件事").ok().need_form();
+        let village = resident.get("/").ok().choose("demo-text-town").ok().choose("demo-text-village").ok();
+        let form = village.choose("place-raise").ok().need_form();
         let sent = form.set("what", "桥头的路灯不亮了").set("where", "桥头").send().is(303);
         sent.follow().ok().says("0715-6312345").hides("换灯泡");
         // Before a long holiday, the deadline lies beyond the first tab.

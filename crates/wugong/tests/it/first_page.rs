@@ -32,8 +32,14 @@ fn only_the_link_sets_up_and_only_that_browser_sees_the_key_on_sqlite() {
             .set("contact", "0729-0000002")
             .set("name", "嘉禾县")
             .set("code", "429990");
-        let form =
-            form.set("officer", "柳清").set("login", "liuqing").send().is(422).says("两者只选一种").forms().remove(0);
+        let form = form
+            .set("officer", "柳清")
+            .set("login", "liuqing")
+            .send()
+            .is(422)
+            .shows("first-places-either")
+            .forms()
+            .remove(0);
         let form = if has_table {
             form.upload(
                 "places",
@@ -43,7 +49,7 @@ fn only_the_link_sets_up_and_only_that_browser_sees_the_key_on_sqlite() {
             )
         } else {
             let form = form.set("township", "官桥镇").set("village", "竹溪村").set("village_code", "429991101201");
-            form.send().is(422).says("前6位和县的代码相同");
+            form.send().is(422).shows("first-village-code-wrong");
             form.set("village_code", "429990101201")
         };
         let paper = form.send().is(303).follow().ok();
@@ -54,11 +60,11 @@ fn only_the_link_sets_up_and_only_that_browser_sees_the_key_on_sqlite() {
         let html = paper.html();
         let key = html.split_once("<code>").unwrap().1.split_once('<').unwrap().0;
         let check = paper.click("抄好了").ok().hides("AGE-SECRET").forms().remove(0);
-        check.clone().set("key", &key[..key.len() - 3]).send().is(422).says("和密钥不一致");
+        check.clone().set("key", &key[..key.len() - 3]).send().is(422).shows("first-key-wrong");
         check.set("key", &key.to_lowercase()).send().is(303).follow().ok().says("liuqing");
 
         stranger.get("/privacy").ok().says("嘉禾县民政局");
-        stranger.get("/p/429990101201").ok().says("竹溪村");
+        stranger.get("/p/429990101201").ok().shows("demo-text-village");
         assert_eq!(wugong::setup::invite_if_empty(&settings, &db, "").unwrap(), None);
         founder.get(link).is(404);
     }

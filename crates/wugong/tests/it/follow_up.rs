@@ -70,12 +70,12 @@ fn a_number_outlives_the_answer_only_by_consent_and_gets_one_question() {
             .map(|phone| sorted(town, lamp(town).set("reply", "sms").set("phone", phone)));
         for code in [agreed, withdrew] {
             slip(town, code)
-                .says("问完就删")
+                .shows("follow-up-kept")
                 .form_ending("/ask-me")
                 .send()
                 .is(303)
                 .follow()
-                .says("号码留下了")
+                .shows("follow-up-agreed")
                 .hides("1390000432");
         }
         slip(town, withdrew).form_ending("/ask-me").press("stop", "1").is(303);
@@ -92,7 +92,13 @@ fn a_number_outlives_the_answer_only_by_consent_and_gets_one_question() {
             "{sent:?}"
         );
         assert!(town.tables_with(PHONE).is_empty() && asked_on(town, "2026-04-27").is_empty());
-        slip(town, silent).form_ending("/mended").press("is", "done").is(303).follow().says("您已确认办好").hides(ASKS);
+        slip(town, silent)
+            .form_ending("/mended")
+            .press("is", "done")
+            .is(303)
+            .follow()
+            .shows("follow-up-thanks")
+            .hides(ASKS);
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -110,13 +116,20 @@ fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
         done(town, code);
         own.get("/mine").ok().says("我们来办，灯泡换了");
         asked_on(town, "2026-04-26");
-        own.get("/").ok().says("请确认是否办好");
+        own.get("/").ok().shows("work-kind-follow_up_answer");
         let stale = slip(town, code).form_ending("/mended");
-        own.get("/mine").click(ASKS).ok().form_ending("/mended").press("is", "not").is(303).follow().says("退回去再办");
+        own.get("/mine")
+            .click(ASKS)
+            .ok()
+            .form_ending("/mended")
+            .press("is", "not")
+            .is(303)
+            .follow()
+            .shows("follow-up-put-back");
         stale.press("is", "done").is(409);
         own.get("/mine").ok().says("您说还没好，在供电所那里").hides(ASKS);
         assert!(row(town, code).due.unwrap().day > town.today());
-        page_of(&committee(town), &row(town, code)).ok().says("反映的人说还没好");
+        page_of(&committee(town), &row(town, code)).ok().shows("follow-up-is-back");
         answer(&committee(town), &row(town, code), "线也换了。").is(303);
         asked_on(town, "2026-05-11");
         slip(town, code).says("线也换了").hides(ASKS);
@@ -130,11 +143,11 @@ fn the_committee_carries_or_calls_and_its_yes_does_not_silence_the_raiser() {
         let carried = done(town, sorted(town, lamp(town).set("name", "葛婆婆").set("reply", "printed_list")));
         town.at("2026-04-13 9:00");
         let called = done(town, sorted(town, lamp(town).set("reply", "phone").set("phone", PHONE)));
-        slip(town, called).says("打电话问问我").form_ending("/ask-me").send().is(303);
+        slip(town, called).shows("follow-up-offer-call").form_ending("/ask-me").send().is(303);
         assert!(asked_on(town, "2026-04-27").is_empty());
-        town.staff(StaffRole::Township, town.township).get("/work?tab=all").ok().hides("待回访的事");
+        town.staff(StaffRole::Township, town.township).get("/work?tab=all").ok().omits("follow-up-title");
         let who = committee(town);
-        who.get("/work").ok().says("待回访的事");
+        who.get("/work").ok().shows("follow-up-title");
         who.get("/follow-ups").ok().says("葛婆婆").says(PHONE).form("/follow-ups").press("is", "done").is(303);
         who.get("/follow-ups")
             .hides("葛婆婆")
@@ -142,7 +155,7 @@ fn the_committee_carries_or_calls_and_its_yes_does_not_silence_the_raiser() {
             .press("is", "not")
             .is(303)
             .follow()
-            .says("没有要问的");
+            .shows("follow-up-none");
         assert!(row(town, called).is_open() && !row(town, carried).is_open());
         slip(town, carried).says(ASKS);
         assert_eq!(town.verify().problems, []);
@@ -162,7 +175,7 @@ fn a_promise_is_followed_up_from_the_day_it_is_kept_and_a_mere_plan_is_not() {
         assert!(asked_on(town, "2026-05-01").is_empty());
         promise::done(&committee(town), &promise::newest(town)).send().is(303);
         assert_eq!(asked_on(town, "2026-05-15").len(), 1);
-        slip(town, promised).hides(ASKS).says("是不是好了");
+        slip(town, promised).hides(ASKS).shows("promise-ask");
         asked_on(town, "2027-04-13");
         assert!(town.tables_with(PHONE).is_empty(), "a number waits a year at most");
     });
@@ -182,11 +195,11 @@ fn a_fault_that_is_not_mended_opens_again() {
             .set("day", &town.today().to_string())
             .send()
             .is(303);
-        own.get("/mine").says("盖板松了").says("已修好");
-        town.visitor().get("/p/429990101201/week/loud").ok().says("已修好").hides("盖板松了");
+        own.get("/mine").says("盖板松了").shows("inspection-state-mended");
+        town.visitor().get("/p/429990101201/week/loud").ok().shows("inspection-state-mended").hides("盖板松了");
         asked_on(town, &town.today().plus_days(14).to_string());
         own.get("/mine").click(ASKS).form_ending("/mended").press("is", "not").is(303).follow().says("待答复");
-        committee(town).get(&fault).ok().says("反映的人说还没好").form_ending("/mend");
+        committee(town).get(&fault).ok().shows("follow-up-is-back").form_ending("/mend");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -232,7 +245,7 @@ fn an_office_owes_its_yes_until_it_is_done() {
             .upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1))
             .send()
             .is(303);
-        slip(town, code).says("您说的事办好了");
+        slip(town, code).shows("need-slip-done");
         assert_eq!(town.verify().problems, []);
     });
 }
