@@ -40,7 +40,7 @@ fn a_second_county_is_never_taken_for_the_first() {
 fn what_the_web_library_refuses_by_itself_has_a_page_too() {
     on_both(|town| {
         for path in ["/p/%ff", "/m/%ff%fe", "/s/%c3%28", "/needs/%ff"] {
-            town.visitor().get(path).is(400).says("请求有误").says("首页");
+            town.visitor().get(path).is(400).shows("error-malformed-title").says("首页");
         }
     });
 }
@@ -139,7 +139,7 @@ fn only_a_page_that_asked_and_is_for_everybody_is_kept() {
 fn language_and_look_stay_with_the_visitor() {
     on_both(|town| {
         let visitor = town.visitor();
-        visitor.get("/nothing-here").is(404).says("没有找到");
+        visitor.get("/nothing-here").is(404).shows("error-missing-title");
         visitor.get("/set?lang=en&back=/healthz").is(303);
         visitor.get("/nothing-here").is(404).says("Not found");
         assert_eq!(visitor.get("/set?look=elder&back=//elsewhere.example").location(), "/");
@@ -306,7 +306,7 @@ fn what_is_too_large_or_makes_no_sense_is_refused_with_a_page() {
         .into_bytes();
         bytes.resize(25 * 1024 * 1024, b'x');
         bytes.extend(b"\r\n--b--\r\n");
-        visitor.ask(request, Body::from(bytes)).is(413).says("内容太大");
+        visitor.ask(request, Body::from(bytes)).is(413).shows("error-too-large-title");
         for broken in ["multipart/form-data", "multipart/form-data; boundary=c"] {
             let request = Request::post("/form").header("content-type", broken);
             let status = visitor.ask(request, Body::from("--b\r\nx")).status.as_u16();
@@ -338,8 +338,8 @@ fn what_goes_wrong_in_a_handler_is_answered_with_a_page() {
         let patience = std::time::Duration::from_millis(50);
         let router = assemble_router_with_timeout(town.app.clone(), routes, patience);
         let visitor = Visitor::new(router, town.runtime.clone(), HOST);
-        visitor.get("/broken").is(500).says("系统出错").hides("a fault of the program");
-        visitor.get("/slow").is(408).says("网络超时");
+        visitor.get("/broken").is(500).shows("error-broken-title").hides("a fault of the program");
+        visitor.get("/slow").is(408).shows("error-too-slow-title");
     });
 }
 

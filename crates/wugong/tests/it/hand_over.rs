@@ -68,13 +68,13 @@ fn two_villages_merge_with_their_matters_a_levy_and_two_books() {
         let merger = form(town, town.village, into);
         (*merger.page).clone().says("200,300元").says(&works.number);
         merger.clone().set("consent", "").send().is(422);
-        merger.send().is(303).follow().says("移交清单").says("嘉政〔2026〕9号").says("200,300元");
+        merger.send().is(303).follow().shows("succession-list").says("嘉政〔2026〕9号").says("200,300元");
         assert_eq!(town.verify().problems, []);
 
         for code in ["429990101201", "429990101202"] {
             town.visitor().get(&format!("/p/{code}")).ok().says("梨园村");
             town.visitor().get(&format!("/p/{code}/matters")).ok().says(&works.number).says(&whole);
-            town.visitor().get(&format!("/levies?at={code}")).ok().says("筹集中");
+            town.visitor().get(&format!("/levies?at={code}")).ok().shows("levy-state-collecting");
         }
         town.visitor().get("/p/429990101201-H01").ok().says("竹溪村柳塆");
         resident.get(&format!("/mine{levy}")).ok().says("15元");
@@ -94,7 +94,7 @@ fn two_villages_merge_with_their_matters_a_levy_and_two_books() {
             .is(303);
         assert!(list_tasks(&clerk, "reporter_name").is_empty());
 
-        town.visitor().get("/cashbooks?at=429990101202").ok().says("竹溪村").says("梨园村");
+        town.visitor().get("/cashbooks?at=429990101202").ok().shows("demo-text-village").says("梨园村");
         clerk.get(&format!("/cashbooks/{other}/keep")).ok().hides("西巷水泥路");
         let answers = clerk.get(&format!("/m/{whole}/body")).form_ending("/body").set("affair", "collective_property");
         answers.set("levy", "0").set("reason", "是集体的").send().is(303).follow().says("竹溪村的成员大会");
@@ -124,7 +124,7 @@ fn a_hamlet_moves_with_its_households_and_matters_but_not_during_a_meeting() {
         let number = town.public_matter(town.hamlet, "装路灯");
         let (talk, _) = crate::talk::called(town, &committee(town));
 
-        form(town, town.hamlet, town.hamlet_2).send().is(422).says("会没开完");
+        form(town, town.hamlet, town.hamlet_2).send().is(422).shows("refusal-succession-vote");
         committee(town).get(&format!("{talk}/end")).form_ending("/end").set("kept_by", "柳网格").send().is(303);
         form(town, town.hamlet, town.hamlet_2).send().is(303).follow().says("户册：1户");
 
@@ -268,7 +268,7 @@ fn an_organisation_hands_over_its_base_and_its_task() {
         }
 
         town.visitor().get(&programme).says("新知联会");
-        town.visitor().get(&branch).says("新知联会").says("解散");
+        town.visitor().get(&branch).says("新知联会").shows("organisation-to-dissolved");
         town.visitor().get(&base).says("村里的联谊会");
         assert_eq!(town.verify().problems, []);
     });

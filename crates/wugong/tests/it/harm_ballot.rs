@@ -53,26 +53,26 @@ fn paper_replaces_my_phone_ballot_only_if_i_was_asked_and_did_not_object() {
         assert_eq!(list(), before, "the keeper's page does not say who voted");
         let paper = |name: &str| hand_out(&committee(town), &poll, name).is(303).follow();
         for name in ["柳春1", "柳春2", "柳春2"] {
-            paper(name).says("先不要发");
+            paper(name).shows("poll-hand-wait");
         }
         assert_eq!(told(town, "换成纸票"), 2);
         deliver(town);
-        paper("柳春3").says("先不要发");
+        paper("柳春3").shows("poll-hand-wait");
         people[0].get("/mine").open("/polls/{id}/ballot").form_ending("/object").send().is(303).follow().says("照样算");
         days_later(town, 2);
-        paper("柳春2").says("先不要发");
+        paper("柳春2").shows("poll-hand-wait");
         days_later(town, 1);
         paper("柳春1").says("不能发");
         paper("柳春2").says("发出1张");
         // The third message never left.
-        paper("柳春3").says("先不要发");
+        paper("柳春3").shows("poll-hand-wait");
         assert_eq!(people.iter().map(|one| ticked(one, &poll).is_some()).collect::<Vec<_>>(), [true, false, true]);
-        people[1].get("/mine").says("领了一张纸票");
+        people[1].get("/mine").shows("notification-deed-paper");
         people[1].get(&format!("{poll}/ballot")).form_ending("/object").send().is(303);
         town.staff(StaffRole::Supervision, town.village)
             .get(&poll)
             .open("/polls/{id}/check")
-            .says("本人说没领到")
+            .shows("poll-paper-denied")
             .hides("柳春");
         assert_eq!(town.verify().problems, []);
     });
@@ -85,12 +85,12 @@ fn a_delayed_message_does_not_shorten_my_time_to_object() {
         let poll = poll(town);
         vote(&people[0], &poll, &[2]).is(303);
         let paper = || hand_out(&committee(town), &poll, "柳春1").is(303).follow();
-        paper().says("先不要发");
+        paper().shows("poll-hand-wait");
         crate::messages::refuse(town);
         days_later(town, 1);
         assert_eq!(crate::harm_quiet_hours::sent_at(town, &format!("{} 12:00", town.today())).len(), 1);
         days_later(town, 2);
-        paper().says("先不要发");
+        paper().shows("poll-hand-wait");
         days_later(town, 1);
         paper().says("发出1张");
     });
@@ -111,7 +111,7 @@ fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot(
         let kept_from = |other: &Visitor| {
             assert_eq!(ticked(other, &poll), None);
             for path in ["ballot", "withdraw"] {
-                send(town, other, &format!("{poll}/{path}"), ("pick", "5")).is(422).says("也不能改");
+                send(town, other, &format!("{poll}/{path}"), ("pick", "5")).is(422).shows("refusal-caster-another");
             }
         };
         // A second card does not open the ballot of the first. A card that votes first does not lock my phone out.
@@ -139,7 +139,7 @@ fn a_new_card_a_new_phone_and_my_own_household_neither_see_nor_change_my_ballot(
         town.staff(StaffRole::Supervision, town.village)
             .get("/notifications/print")
             .says("葛长山")
-            .says("原来的票照样算");
+            .shows("notification-deed-paper_refused");
         assert_eq!(ids(town, "SELECT voter_id FROM poll_ballot WHERE county_id = $1 AND picks = '2'").len(), 1);
     });
 }
@@ -154,7 +154,7 @@ fn my_sheet_counts_as_two_people_read_it() {
         }
         sheets(town, &poll, 3);
         days_later(town, 11);
-        close(town, &poll).is(422).says("纸票还没对上");
+        close(town, &poll).is(422).shows("refusal-poll-unchecked");
 
         // Holding both posts does not make two people.
         let account = town.staff_account(StaffRole::Committee, town.village);
@@ -170,10 +170,10 @@ fn my_sheet_counts_as_two_people_read_it() {
         assert!(checker.get("/work").html().contains(&format!("{poll}/check")));
         let form =
             checker.get(&format!("{poll}/check")).ok().hides("录得不一样").form_ending("/witness").set("went_out", "3");
-        form.send().is(422).says("都在场点数");
+        form.send().is(422).shows("poll-present-missing");
 
-        check(town, &poll, "3 2\n0\n4").follow().says("有1张两个人录得不一样").says("请对着纸票再看");
-        close(town, &poll).is(422).says("请对着纸票再看");
+        check(town, &poll, "3 2\n0\n4").follow().says("有1张两个人录得不一样").shows("poll-differing");
+        close(town, &poll).is(422).shows("poll-differing");
         keeper
             .get(&format!("{poll}/keep"))
             .form_ending("/sheets")
@@ -208,7 +208,12 @@ fn sheets_that_only_the_keeper_typed_do_not_count_when_time_runs_out() {
         type_in(&committee(town), &poll, "5\n5").is(303);
         days_later(town, 25);
         wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();
-        town.visitor().get(&poll).ok().says("都是手机上交的").says("有2张两个人录得不一样").says("没有第二个人点过");
+        town.visitor()
+            .get(&poll)
+            .ok()
+            .says("都是手机上交的")
+            .says("有2张两个人录得不一样")
+            .shows("poll-paper-unwitnessed");
     });
 }
 
@@ -246,7 +251,7 @@ fn the_typists_cannot_subtract_the_paper_and_read_my_ballot() {
                     1
                 );
             } else {
-                page.says("入选的项目").says("手机上交的1张").says("只公布办哪几件");
+                page.shows("poll-stamp-in-label").says("手机上交的1张").shows("poll-few-pages");
             }
             let kept = "SELECT poll_id FROM poll_file WHERE county_id = $1 UNION SELECT id FROM poll WHERE file_digest IS NOT NULL";
             assert!(!recorded("\"file\"") && ids(town, kept).is_empty());

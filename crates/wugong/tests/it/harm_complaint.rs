@@ -130,10 +130,10 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
             .set("phone", PHONE);
         form.send().is(422).says("请选择一项");
         let form = form.set("concern", "staff").set("reply", "printed_list");
-        let form = form.send().is(422).says("书面答复由村里人送").need_form().set("reply", "phone");
+        let form = form.send().is(422).shows("refusal-need-reply-carried").need_form().set("reply", "phone");
         let need = sent(town, &form.upload("say", "v.wav", "audio/wav", &sound()));
         town.visitor().get(&slip(&need)).ok().says("这件由官桥镇办").says("乡镇应在4月17日前答复");
-        town.visitor().get(&format!("{}/slip", slip(&need))).ok().says("不要把号告诉村里");
+        town.visitor().get(&format!("{}/slip", slip(&need))).ok().shows("complaint-slip-how");
         assert_eq!(seen(), before);
         village.iter().for_each(|who| shut_out(town, who, &need));
 
@@ -141,7 +141,7 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
         let page = township.get("/work").ok().open("/complaints/{id}").ok().says(WORDS).hides(PHONE);
         township.get(&format!("{}/voice", case(&need))).ok();
         let form = page.form_ending("/hand-over").forge("sorting", "legal_channel");
-        form.clone().set("handed", "2026-04-13").send().is(422).says("请填写这一项").says("移交日期，请写");
+        form.clone().set("handed", "2026-04-13").send().is(422).says("请填写这一项").shows("refusal-need-handed-day");
         let page = form.forge("referred_to", "镇纪委").send().is(303).follow().ok();
         page.open("/complaints/{id}/note").ok().says("镇纪委").says(WORDS).hides(PHONE).hides(&need.code.to_string());
         assert_eq!(seen(), before);
@@ -149,7 +149,7 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
         assert_eq!(seen(), before);
         let page = township.get("/work").ok().open("/complaints/{id}").ok().says(PHONE);
         page.form_ending("/arrived").send().is(303).follow().ok().hides(PHONE);
-        township.get("/work?tab=all").ok().hides("不公开的一件");
+        township.get("/work?tab=all").ok().omits("work-title-private");
         town.visitor().get(&slip(&need)).ok().says("纪委在查").says("4月12日移交给镇纪委");
         assert_eq!(town.verify().problems, []);
     });
@@ -200,7 +200,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         assert_eq!(lists(town, &helper), before);
         shut_out(town, &helper, &need);
         // The helper noted the code and signed out.
-        let receipt = town.visitor().get(&slip(&need)).ok().says("凭查询号看不到进展和答复").text();
+        let receipt = town.visitor().get(&slip(&need)).ok().shows("complaint-slip-receipt").text();
         for end in ["withdraw", "pass"] {
             let fields = [("form", &*town.id::<()>().to_string()), ("sure", "1"), ("desk", "county")];
             town.visitor().post(&format!("{}/{end}", slip(&need)), &fields).is(403);
@@ -218,9 +218,9 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         let need = sent(town, &form.set("who", "named").at_desk("township").set("what", WORDS).set("where", "鱼塘"));
         helper.get("/mine").hides(WORDS);
         supervision.get("/notifications").ok().hides("葛长山");
-        helper.get(&slip(&need)).ok().says("凭查询号看不到进展和答复");
+        helper.get(&slip(&need)).ok().shows("complaint-slip-receipt");
         own.get("/mine").ok().click(WORDS).ok().says("乡镇应在");
-        town.resident(elder).get(&slip(&need)).ok().says("凭查询号看不到进展和答复");
+        town.resident(elder).get(&slip(&need)).ok().shows("complaint-slip-receipt");
     });
 }
 
@@ -263,12 +263,16 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         // Any reader passes it up, and a second tap does no harm.
         let need = sent(town, &written(town));
         let form = page_of(&chair, &need).ok().form_ending("/sort").forge("sorting", "legal_channel");
-        form.forge("handed", "2026-04-11").send().is(422).says("请写转给哪个单位").says("移交日期，请写");
+        form.forge("handed", "2026-04-11")
+            .send()
+            .is(422)
+            .shows("refusal-need-referred-to-missing")
+            .shows("refusal-need-handed-day");
         let form = page_of(&town.staff(StaffRole::Supervision, town.village), &need).ok().form_ending("/pass");
-        form.send().is(422).says("请选一个");
+        form.send().is(422).shows("refusal-need-desk-missing");
         let form = form.at_desk("township");
         form.send().is(303);
-        form.send().is(303).follow().ok().says("已交给上级").hides(WORDS);
+        form.send().is(303).follow().ok().shows("needs-done-passed").hides(WORDS);
         shut_out(town, &chair, &need);
 
         // The chair sorts and answers it herself. The author passes it up and gets a new answer.
@@ -276,14 +280,14 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         page_of(&chair, &need).ok().open("/needs/{id}/note").ok().says("镇司法所").says("钱多多").hides(PHONE);
         page_of(&chair, &need).form_ending("/answer").set("reply", "没有这回事。").send().is(303);
         let register = township.get("/complaints").ok().says("村委会，柳村官 4月12日").says("4月12日移交给镇司法所");
-        register.hides(WORDS).hides("钱多多").hides("柳塆").hides("提级办理");
+        register.hides(WORDS).hides("钱多多").hides("柳塆").omits("complaint-take-send");
         township.get(&case(&need)).is(404);
         town.at("2026-04-13 9:00");
         let form = town.visitor().get(&slip(&need)).ok().form_ending("/pass").set("desk", "township");
-        form.send().is(303).follow().ok().says("乡镇应在").hides("没有这回事");
+        form.send().is(303).follow().ok().says("乡镇应在").omits("survey-dispute");
         shut_out(town, &chair, &need);
         chair.get("/needs/answers").ok().hides(PHONE).hides("钱多多");
-        let page = township.get(&case(&need)).ok().says(WORDS).says("没有这回事").hides(PHONE);
+        let page = township.get(&case(&need)).ok().says(WORDS).shows("survey-dispute").hides(PHONE);
         page.form_ending("/answer").set("reply", "重新发包。").send().is(303).follow().ok().says(PHONE);
         town.visitor().get(&slip(&need)).ok().says("重新发包");
         assert_eq!(town.verify().problems, []);
@@ -292,7 +296,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         let need = at_village(town, "legal_channel");
         let old = Need { referred_to: None, handed: None, ..row(town, need.code) };
         town.deed(move |deed| deed.update(&old, AuditVerb::Change));
-        let take = township.get("/complaints").ok().says("没有记移交给了谁").form_ending("/take");
+        let take = township.get("/complaints").ok().shows("complaint-handed-unknown").form_ending("/take");
         let form = page_of(&chair, &need).ok().form_ending("/hand-over").forge("sorting", "legal_channel");
         let page = form.forge("referred_to", "派出所").send().is(303).follow();
         page.open("/needs/{id}/note").ok().says("派出所").hides("钱多多");

@@ -261,17 +261,18 @@ fn a_card_or_another_phone_needs_the_first_phones_yes() {
                 town.messages().into_iter().rfind(|one| one.to == PHONE && one.text.contains("同意码")).unwrap().text;
             text.split("同意码").nth(1).unwrap().chars().filter(char::is_ascii_digit).take(6).collect::<String>()
         };
-        let asked = target.roll_page(town).form_ending("/card").send().is(422).says("要本人同意").form_ending("/card");
+        let asked =
+            target.roll_page(town).form_ending("/card").send().is(422).shows("roll-approval-sent").form_ending("/card");
         let for_card = code();
-        asked.clone().set("approval", "1").send().is(422).says("同意码不对");
+        asked.clone().set("approval", "1").send().is(422).shows("roll-approval-wrong");
         town.wait_minutes(1);
         let phone =
             target.roll_page(town).form_ending("/phone").set("phone", NEW_PHONE).send().is(422).form_ending("/phone");
-        phone.clone().set("approval", &for_card).send().is(422).says("同意码不对");
+        phone.clone().set("approval", &for_card).send().is(422).shows("roll-approval-wrong");
         let for_phone = code();
         phone.set("approval", &for_phone).send().is(303);
         asked.set("approval", &for_card).send().is(422);
-        report_lost(town, NAME).is(422).says("没有这个姓名");
+        report_lost(town, NAME).is(422).shows("lost-phone-unknown");
     });
 }
 
@@ -327,7 +328,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         crate::announcement::ask(&town.visitor(), plain.path.split('?').next().unwrap(), "几点开始");
         let question = committee(town).get("/work?kind=question_answer").ok().open("/questions/{id}").ok();
         let answer = question.form(&question.path).set("public_text", "几点开始");
-        answer.set("answer", "八点。请各户顺便来签字交钱。").send().is(422).says("先看一遍");
+        answer.set("answer", "八点。请各户顺便来签字交钱。").send().is(422).shows("wording-second-reader");
         let title = plain
             .open("/history")
             .ok()
@@ -335,7 +336,12 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             .into_iter()
             .find(|href| href.contains("/history/") && href.contains("/correct"));
         let correction = committee(town).get(&title.unwrap()).ok().form_ending("/correct");
-        correction.set("text", "请各户明天来签字交钱").set("reason", "写漏了").send().is(422).says("先看一遍");
+        correction
+            .set("text", "请各户明天来签字交钱")
+            .set("reason", "写漏了")
+            .send()
+            .is(422)
+            .shows("wording-second-reader");
         announce("不能罚款，罚款不合法。").is(303);
         for text in [
             "每人10元，周五前送到村部。",
@@ -346,7 +352,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
             announce(text).is(422);
         }
         let stopped =
-            announce("请各户到村部签字。钱的事以后再说。").is(422).says("监委会或乡镇先看一遍").hides("不能这样公开");
+            announce("请各户到村部签字。钱的事以后再说。").is(422).shows("wording-second-reader").hides("不能这样公开");
         stopped
             .forms()
             .into_iter()
@@ -361,7 +367,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         let review = work
             .open("/clearances/{id}")
             .ok()
-            .says("已审读，可以发布")
+            .shows("clearance-read-fine")
             .forms()
             .into_iter()
             .find(|form| form.action.starts_with("/clearances/"));
@@ -440,7 +446,7 @@ fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
             let (action, key) = (own.get(path).ok().form_ending(end).action, town.id::<()>().to_string());
             card.post(&action, &[("form", &key), ("csrf", &card.csrf()), ("named", "1")])
                 .is(422)
-                .says("当前登录方式不能修改");
+                .shows("refusal-other-sign-in");
             own.get(path).ok().form_ending(end).forge("named", "1").send().is(303);
         }
     });
@@ -467,7 +473,7 @@ fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
 
         for words in ["柳主任把路灯装到自己门口", "姓柳的把路灯装到自己门口"] {
             let need = row(town, code_of(&filled(&town.visitor(), words, "").send().is(303)));
-            let page = chair.get(&format!("/referrals/{}", need.id)).ok().says("写到了您本人");
+            let page = chair.get(&format!("/referrals/{}", need.id)).ok().shows("refusal-need-handler-named");
             assert!(page.forms().iter().all(|form| !form.action.starts_with("/referrals/")));
 
             for end in ["/hand-on", "/danger"] {
@@ -479,7 +485,7 @@ fn somebody_whom_a_need_names_cannot_refer_it_or_change_its_urgency() {
                     .fold(form.clone(), choose)
                     .forge("reason", "不归村里")
                     .send()
-                    .says("写到了您本人");
+                    .shows("refusal-need-handler-named");
             }
         }
     });
@@ -498,14 +504,14 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").forge("asked", "staff").send().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().open("/faults/{id}").ok().hides("喻红霞");
-        let fault = fault.says("写到了您本人").hides("派工").offers_no("/mend").offers_no("/dismiss");
-        dismiss_unoffered(town, &chair, &fault.path).says("写到了您本人");
+        let fault = fault.shows("refusal-need-handler-named").hides("派工").offers_no("/mend").offers_no("/dismiss");
+        dismiss_unoffered(town, &chair, &fault.path).shows("refusal-need-handler-named");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
         objection.set("text", "柳主任把活给了弟弟").set("who", "named").forge("asked", "staff").send().is(303);
         let page = chair.get(&posting).ok().open("/objections/{id}").ok().hides("喻红霞");
         let answer = page.form(&page.path).set("answer", "再议一次。");
         for outcome in ["stays", "changed"] {
-            answer.clone().set("outcome", outcome).send().says("写到了您本人");
+            answer.clone().set("outcome", outcome).send().shows("named-staff-handler");
         }
         town.staff(StaffRole::Township, town.township).get(&page.path).ok().says("弟弟").hides("喻红霞");
         answer.set("outcome", "to_meeting").send().is(303);
@@ -547,7 +553,8 @@ fn the_committee_neither_answers_a_question_about_its_chair_nor_sees_the_askers_
             .send()
             .is(422);
         stopped.form(&ask).send().is(303);
-        let path = chair.get("/work?kind=question_answer").ok().open("/questions/{id}").says("写到了您本人").path;
+        let path =
+            chair.get("/work?kind=question_answer").ok().open("/questions/{id}").shows("named-staff-handler").path;
         let answer = |who: &Visitor| {
             who.get(&path).form(&path).set("public_text", "水泵的钱").set("answer", "账贴出来了。").send()
         };
@@ -563,14 +570,14 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
         let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
         let page = committee(town).get("/work?kind=fault_mend").ok().open("/faults/{id}").ok();
-        let page = page.says("不能答复或驳回").offers_no("/answer").offers_no("/dismiss");
+        let page = page.shows("refusal-need-title-in-fault").offers_no("/answer").offers_no("/dismiss");
         let mend = page.form_ending("/mend");
-        dismiss_unoffered(town, mend.visitor(), &page.path).says("不能答复或驳回");
-        mend.clone().set("answer", "没有坏，反映不属实").send().says("不能答复或驳回");
+        dismiss_unoffered(town, mend.visitor(), &page.path).shows("refusal-need-title-in-fault");
+        mend.clone().set("answer", "没有坏，反映不属实").send().shows("refusal-need-title-in-fault");
         let referral = || committee(town).get(&page.path.replace("faults", "referrals")).ok();
         let mark = referral().form_ending("/danger");
         mark.clone().set("hazard", mark.values("hazard").last().unwrap()).send().is(303);
-        referral().form_ending("/danger").forge("hazard", "none").send().says("不能答复或驳回");
+        referral().form_ending("/danger").forge("hazard", "none").send().shows("refusal-need-title-in-fault");
         town.office("供电所", town.village);
         let refer = referral().form_ending("/hand-on");
         refer
@@ -579,7 +586,7 @@ fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
             .fold(refer.clone(), |form, name| form.set(name, refer.values(name).last().unwrap()))
             .set("why", "纯属造谣")
             .send()
-            .says("不能答复或驳回");
+            .shows("refusal-need-title-in-fault");
         mend.set("answer", "修好了").send().is(303);
     });
 }
@@ -658,7 +665,7 @@ fn a_new_card_cannot_tell_unnoticed_who_tapped_we_too() {
             &sign_in_by_card(town, &town.card(town.villager(town.hamlet, target.home, "柳冬生"))),
             &matters[0],
         );
-        target.own.get("/mine").ok().says("家里人的登录卡");
+        target.own.get("/mine").ok().shows("notification-deed-household_card_used");
         report_lost(town, NAME).is(303);
         let card = sign_in_by_card(town, &town.card(target.id));
         for matter in &matters {

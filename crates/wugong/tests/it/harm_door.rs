@@ -123,7 +123,7 @@ fn words_of_danger_ask_and_a_yes_starts_the_dangers_clock() {
             .at_desk("village")
             .send()
             .is(422)
-            .says("有没有危险")
+            .shows("danger-fault")
             .form("/need");
         let sent = asked.set("concern", "danger").send().is(303);
         assert_eq!(row(town, code_of(&sent)).door, NeedEntryPoint::Danger);
@@ -165,7 +165,7 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
             |id| town.read(move |tx| tx.get::<civic::id::MatterId>(id).map(|one| (one.before.is_some(), one.point)));
         let (status, matter, slip) = raise("隔壁养猪", false);
         assert_eq!((status, shown(matter)), (409, (false, None)));
-        slip.says("照片和位置不公开");
+        slip.shows("need-media-private");
         let (status, matter, slip) = raise("塘边堆粪", true);
         assert_eq!((status, shown(matter)), (303, (true, GeoPoint::parse("113.912, 29.971"))));
         let programme =
@@ -173,7 +173,13 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
         let mut linked = town.read(move |tx| tx.get(matter));
         linked.programme = programme;
         town.deed(move |deed| deed.update(&linked, AuditVerb::Change));
-        slip.says("已经公开").form_ending("/unpublish").send().is(303).follow().ok().says("照片和位置不公开");
+        slip.shows("need-media-public")
+            .form_ending("/unpublish")
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .shows("need-media-private");
         assert_eq!(town.read(move |tx| tx.get(matter)).programme, programme);
         assert_eq!(shown(matter), (false, None));
         assert_eq!(town.verify().problems, []);
@@ -201,13 +207,18 @@ fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
     on_both(|town| {
         committee(town);
         let send = |what| filled(&town.visitor(), what, "").at_desk("village").send().is(422);
-        send("柳村关占了我家的地").says("交给乡镇，村里看不到");
-        let asked = send("镇长收了钱").says("交给县里，村里和乡镇都看不到").need_form();
+        send("柳村关占了我家的地").shows("need-names-post");
+        let asked = send("镇长收了钱").shows("need-names-township-post").need_form();
         assert_eq!(row(town, code_of(&asked.at_desk("county").send().is(303))).desk, GovernmentLevel::County);
-        filled(&town.visitor(), "镇里的干部收了钱", "").at_desk("township").send().is(422).says("您写到了");
+        filled(&town.visitor(), "镇里的干部收了钱", "")
+            .at_desk("township")
+            .send()
+            .is(422)
+            .shows("need-names-township-post");
         let officer = town.staff(StaffRole::Township, town.township);
         let named = row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").at_desk("township").send().is(303)));
-        let page = officer.get(&format!("/complaints/{}", named.id)).ok().says("写到了您本人").hides("收礼");
+        let page =
+            officer.get(&format!("/complaints/{}", named.id)).ok().shows("refusal-need-handler-named").hides("收礼");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));
         page.form_ending("/pass");
         let by_title = send_old_form(town, &town.visitor(), "柳主任拿了两条烟", &[("reply", "slip")]);
@@ -263,7 +274,7 @@ fn an_answer_does_not_end_words_of_danger_unasked() {
             .form_ending("/answer")
             .set("outcome", "do")
             .set("reply", "下个月去修");
-        form.send().is(422).says("还有危险的");
+        form.send().is(422).shows("needs-danger-unsettled");
         form.set("due", "2026-04-20").send().is(303);
         staff.get("/work").ok().says("电线冒火");
     });

@@ -184,12 +184,12 @@ fn four_of_five_content_is_neither_published_nor_kept() {
         let form = crate::acceptance::said(crate::acceptance::form(&who, &project));
         form.set("content", "4").set("asked", "5").set("verdict", "pass").send().is(303);
         supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
-        town.visitor().get(&format!("{project}/acceptance")).ok().says("少于10个").hides("4人满意");
+        town.visitor().get(&format!("{project}/acceptance")).ok().shows("acceptance-opinion-few").hides("4人满意");
 
         let other = judged(town, &who, town.hamlet);
         let repair = noted(&who, &other);
         who.get(&repair).ok().form_ending("/done").set("evidence", "换了盖板").send().is(303);
-        let look = supervision.get(&repair).ok().says("少于10人不公开").form_ending("/recheck");
+        let look = supervision.get(&repair).ok().shows("acceptance-opinion-hint").form_ending("/recheck");
         look.set("finding", "踩上去不动").set("right", "yes").set("asked", "5").set("content", "4").send().is(303);
         town.visitor().get(&repair).ok().says("答的不到10人").hides("4人满意");
 

@@ -68,7 +68,7 @@ fn my_helper_neither_sees_nor_changes_what_i_chose() {
         let blank = helper.get(&format!("{poll}/ballot")).ok().text();
         vote(&own, &poll, &[2]).is(303);
         assert_eq!((helper.get(&format!("{poll}/ballot")).text(), ticked(&helper, &poll)), (blank, None));
-        vote(&helper, &poll, &[5]).is(422).says("也不能改");
+        vote(&helper, &poll, &[5]).is(422).shows("refusal-caster-another");
         send(town, &helper, &format!("{poll}/withdraw"), ("pick", "")).is(403);
         assert_eq!(ticked(&own, &poll).as_deref(), Some("2"));
 
@@ -78,7 +78,7 @@ fn my_helper_neither_sees_nor_changes_what_i_chose() {
         };
         crate::conversation::say(&own, &talk, "d").is(303);
         help(&helper, me, "conversation");
-        crate::conversation::say(&helper, &talk, "a").is(422).says("也不能改");
+        crate::conversation::say(&helper, &talk, "a").is(422).shows("refusal-caster-another");
         assert_eq!((first(&helper), first(&own)), (None, Some("disagree".into())));
 
         crate::survey::settle(town, 12);
@@ -107,17 +107,17 @@ fn my_consent_ends_with_its_errand_and_i_am_told() {
     on_both(|town| {
         let (me, own, helper, number) = scene(town);
         let poll = crate::poll::made(&committee(town), &number);
-        consent_form(&helper, me, "ballot").tick("lasting", "1").send().is(422).says("每次都要重新问");
+        consent_form(&helper, me, "ballot").tick("lasting", "1").send().is(422).shows("refusal-consent-not-lasting");
         help(&helper, me, "ballot");
         town.wait_minutes(60);
         helper.get(&format!("{poll}/ballot")).is(403);
         help(&helper, me, "ballot");
         vote(&helper, &poll, &[5]).is(303);
-        send(town, &helper, &format!("{poll}/ballot"), ("pick", "4")).is(409).says("已经结束");
+        send(town, &helper, &format!("{poll}/ballot"), ("pick", "4")).is(409).shows("resource-ended");
         helper.get(&poll).ok().hides("您正在替");
         assert_eq!(told(town, "柳村官替您交了一张票"), 1);
         for page in ["/mine", "/mine/data", "/mine/export"] {
-            own.get(page).ok().says("替您交了一张票");
+            own.get(page).ok().shows("notification-deed-ballot");
         }
         vote(&own, &poll, &[1]).is(303);
 
@@ -158,7 +158,7 @@ fn a_consent_opens_no_route_of_another_errand_and_none_of_my_things() {
                 };
                 let nobodys = path.starts_with("/helper") || route.path.contains("{code}");
                 if !nobodys && DelegatedTask::from_action(route.action).is_some_and(|other| other != *errand) {
-                    ask().is(403).says("本人同意的不是这件事");
+                    ask().is(403).shows("refusal-consent-other-errand");
                 } else if route.action == Action::OwnThings && route.method == "GET" {
                     let page = ask().hides("巷子没人扫");
                     assert!(!path.starts_with("/mine/") || page.status == 403, "{path}");
@@ -192,7 +192,7 @@ fn my_old_consent_that_named_nothing_allows_nothing() {
         });
         helper.get(&format!("{poll}/ballot")).is(403);
         send(town, &helper, &format!("/helper/{me}"), ("agreed", "")).is(422);
-        own.get("/mine/data").ok().says("已经结束");
+        own.get("/mine/data").ok().shows("resource-ended");
         assert_eq!(town.verify().problems, []);
     });
 }

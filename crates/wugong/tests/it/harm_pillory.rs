@@ -73,8 +73,8 @@ pub fn grant(who: &Visitor) {
     let form = who.get(&page).ok().forms().into_iter().find(Form::writes).unwrap();
     form.clone().press("outcome", "granted").is(422);
     let form = form.set("answer", "不该公开，已撤。");
-    form.clone().forge("sentence", "none").press("outcome", "granted").is(422).says("至少勾选");
-    form.press("outcome", "granted").follow().says("已经撤下");
+    form.clone().forge("sentence", "none").press("outcome", "granted").is(422).shows("refusal-removal-nothing");
+    form.press("outcome", "granted").follow().shows("removal-state-granted");
 }
 
 /// For the matrix: the pages of a clearance, of a request, and of its slip.
@@ -95,12 +95,12 @@ fn an_announcement_that_pillories_is_stopped_and_goes_out_masked_in_one_press() 
         let chair = town.staff(StaffRole::Committee, town.village);
         let plain = "周六清沟。柳 望\u{200b}舒没交水费，电话１３９一二三四5678。她信教。再不交的交50元，不给低保。";
         let stopped =
-            notice(&chair, "柳望舒家的水费", plain).send().says("她信教。").says("行政处罚法").says("要本人同意");
+            notice(&chair, "柳望舒家的水费", plain).send().says("她信教。").says("行政处罚法").shows("harm-name");
         assert_eq!(typed(stopped.clone()).value("plain"), Some(plain));
         assert_eq!(town.tables_with("周六清沟"), [""; 0], "nothing was written");
         let page = stopped.form(NEW).send().is(303).location().to_owned();
         town.visitor().get(&page).says("柳某家的水费").says("柳某没交水费，电话****。").hides("信教").hides("低保");
-        town.visitor().get("/search").form("/search").set("q", NAME).send().ok().says("没有完全符合");
+        town.visitor().get("/search").form("/search").set("q", NAME).send().ok().shows("search-some");
         // A correction, its reason and an early end are public too.
         let correct = chair.get(&format!("{page}/correct")).form_ending("/correct").set("plain", "周日清沟。");
         typed(correct.set("reason", "柳望舒不肯来").send()).set("reason", "周六有雨").send().is(303);
@@ -158,7 +158,7 @@ fn a_name_is_stopped_in_each_public_field_of_forms_of_different_kinds() {
                 let sent = form.clone().set(field, &format!("{}{NAME}", form.value(field).unwrap())).send();
                 // A small correction cannot add words at all.
                 if route.ends_with("/correct") && field == "text" {
-                    sent.is(422).says("只能改错别字");
+                    sent.is(422).shows("refusal-posting-other-sense");
                 } else {
                     typed(sent);
                 }
@@ -201,7 +201,7 @@ fn a_name_needs_the_persons_own_yes_for_that_very_text() {
         let (chair, second) =
             (town.staff(StaffRole::Committee, town.village), town.staff(StaffRole::Supervision, town.village));
         let thanks = notice(&chair, "多谢清沟的人", "柳望舒、葛听松。");
-        let waiting = hold(&thanks).hides("已确认，发布").text();
+        let waiting = hold(&thanks).omits("wording-send").text();
         hold(&thanks);
         assert_eq!(work(&second, ALARMS).len(), 2, "one for each person, however often the author asks");
         let asked = she
@@ -216,7 +216,7 @@ fn a_name_needs_the_persons_own_yes_for_that_very_text() {
         let page = format!("/clearances/{id}");
         let overrule = second.get(&page).form(&page).set("outcome", "heard").set("reason", "她说行");
         asked.press("say", "no").is(303);
-        overrule.send().is(422).says("已经有结果");
+        overrule.send().is(422).shows("refusal-clearance-settled");
         assert_eq!(chair.get("/mine/texts").text(), waiting, "a no looks like silence");
         // He uses no phone and tells the supervision committee.
         settle(&second, &work(&second, ALARMS)[0], "heard", "今天在他家门口亲口说的").is(303);
@@ -231,7 +231,7 @@ fn a_name_needs_the_persons_own_yes_for_that_very_text() {
         typed(notice(&chair, "最懒的人", "柳望舒、葛听松。").send());
         chair.get(&work(&chair, ALARMS)[0]).form(NEW).send().follow().says("柳望舒、葛听松");
         assert!(work(&chair, ALARMS).is_empty());
-        she.get("/mine/data").says("本人同意了");
+        she.get("/mine/data").shows("clearance-state-agreed");
         she.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         assert!(!town.tables_with(NAME).iter().any(|at| at.starts_with("held_text") || at.starts_with("clearance")));
         assert_eq!(town.verify().problems, []);
@@ -253,7 +253,7 @@ fn a_false_alarm_is_settled_by_another_person_with_a_reason_and_a_penalty_never_
             who.post(page, &[("csrf", &who.csrf()), ("form", &key), ("outcome", "false_alarm"), ("reason", "没事")])
         };
         force(&chair, &page).is(403);
-        force(&second, &page).is(422).says("要由乡镇或县里");
+        force(&second, &page).is(422).shows("refusal-clearance-above");
         settle(&township, &page, "false_alarm", " ").is(422);
         settle(&township, &page, "false_alarm", "说的是施工合同").is(303);
         chair.get("/mine/texts").says("说的是施工合同").form(NEW).send().follow().says(contract);
@@ -264,7 +264,7 @@ fn a_false_alarm_is_settled_by_another_person_with_a_reason_and_a_penalty_never_
         hold(&own);
         let county = town.staff(StaffRole::County, town.root);
         let page = work(&county, ALARMS).remove(0);
-        force(&township, &page).is(422).says("另一个人");
+        force(&township, &page).is(422).shows("refusal-clearance-own");
         settle(&county, &page, "upheld", "这是罚款").is(303);
         typed(own.send());
         town.at("2026-07-13 9:00");
@@ -296,7 +296,7 @@ fn a_convention_that_punishes_in_everyday_words_does_not_come_into_force() {
         let sql = "UPDATE convention SET trouble = $3 WHERE county_id = $1 AND id = $2";
         unchecked::<ConventionId>(town, &draft.path, sql, threat);
         draft.form_ending("/force").send().is(422).says(threat).says("行政处罚法");
-        town.visitor().get(&facility).says("还没有公约");
+        town.visitor().get(&facility).shows("convention-none");
         let lawful = crate::manage::draft(&who, &facility);
         who.get(&lawful).ok().form_ending("/force").send().is(303);
         town.visitor().get(lawful.split("/edit").next().unwrap()).ok().hides("不罚款");
@@ -387,10 +387,15 @@ fn a_request_never_goes_to_the_author_and_needs_no_phone() {
         let slip = request(&town.visitor(), &home, "村口那张纸").path;
         assert!(work(&county, REQUESTS).is_empty());
         town.at("2026-04-18 9:00");
-        let form =
-            county.get(&work(&county, REQUESTS)[0]).says("没有找到").forms().into_iter().find(Form::writes).unwrap();
+        let form = county
+            .get(&work(&county, REQUESTS)[0])
+            .shows("error-missing-title")
+            .forms()
+            .into_iter()
+            .find(Form::writes)
+            .unwrap();
         form.set("answer", "网上没有，纸已请人揭下。").press("outcome", "refused").is(303);
-        town.visitor().get(&slip).says("没有撤下").says("纸已请人揭下");
+        town.visitor().get(&slip).shows("removal-state-refused").says("纸已请人揭下");
         assert_eq!((town.tables_with("村口那张纸"), town.verify().problems), (vec![], vec![]));
     });
 }

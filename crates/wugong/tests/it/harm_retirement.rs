@@ -50,7 +50,12 @@ fn a_function_ends_after_public_notice_and_can_be_brought_back() {
         notice(town, "poll", 30).forge("function", "need").send().is(422);
         notice(town, "poll", 30).send().is(303);
         notice(town, "poll", 40).send().is(422).says("已经公告过了");
-        resident.get("/mine").says("用到2026年5月12日为止").click("查看公告").says("并入省里的平台").says("镇便民中心");
+        resident
+            .get("/mine")
+            .says("用到2026年5月12日为止")
+            .choose("retirement-read")
+            .says("并入省里的平台")
+            .says("镇便民中心");
         other.get(&matter).ok();
         town.wait_minutes(1);
         other.get(&matter).says("用到2026年5月12日为止");

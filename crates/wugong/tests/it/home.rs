@@ -62,8 +62,8 @@ fn a_vote_is_one_tap_away_and_stops_waiting_for_the_household_that_voted() {
             assert_eq!(people[0].get(&path).ok().links(words), [format!("{vote}/ballot")]);
         }
         poll::vote(&people[0], &vote, &[1]).is(303);
-        people[0].get("/").ok().says("现在没有需要您参与的事");
-        people[0].get(&format!("/m/{number}")).ok().says("参加过了");
+        people[0].get("/").ok().shows("place-act-none");
+        people[0].get(&format!("/m/{number}")).ok().shows("duty-took-part");
         assert!(section(&people[0].get("/mine").ok(), "answered").contains(VOTE));
         people[1].get("/").ok().says(VOTE).hides("现在没有需要您参与的事");
         // The sheet for the board tells nothing about the person who prints it.
@@ -76,9 +76,9 @@ fn a_late_count_is_owed_in_public() {
     on_both(|town| {
         voting(town);
         town.wait_minutes(40 * 24 * 60);
-        let home = town.visitor().get(HOME).ok().says("现在没有需要您参与的事");
+        let home = town.visitor().get(HOME).ok().shows("place-act-none");
         assert!(section(&home, "owed").contains("已超"));
-        home.menu(&["公开", "通知", "打印这一周"]).ok().says("村里该办的事").says("计票");
+        home.menu(&["公开", "通知", "打印这一周"]).ok().shows("agenda-owed-label").says("计票");
     });
 }
 
@@ -89,12 +89,12 @@ fn a_free_turn_is_open_to_all_and_a_taken_turn_is_ones_own() {
         let (keeper, facility) = manage::old(town);
         let roster = manage::roster(town, &keeper, &facility, "2");
         assert_eq!(
-            section(&people[0].get("/").ok().says("现在没有需要您参与的事"), "open").matches(roster.as_str()).count(),
+            section(&people[0].get("/").ok().shows("place-act-none"), "open").matches(roster.as_str()).count(),
             1
         );
         people[0].get(&roster).ok().form_ending("/take").send().is(303);
         for path in ["/", "/mine"] {
-            people[0].get(path).ok().says("轮到您");
+            people[0].get(path).ok().shows("duty-own-turn");
             people[1].get(path).ok().hides("轮到您");
         }
     });
@@ -147,13 +147,13 @@ fn a_road_under_construction_says_so_everywhere() {
     on_both(|town| {
         let (_, passed, _) = project::building(town);
         let (anybody, matter) = (town.visitor(), format!("/m/{}", passed.number));
-        let page = anybody.get(&matter).ok().says("正在建。完工期限：").says("资金：已落实").hides("公示结束");
+        let page = anybody.get(&matter).ok().shows("matter-works-building").says("资金：已落实").hides("公示结束");
         assert!(page.html().contains("<details class=\"fold\">"));
         for end in ["", "/stages/build", "/matters?as=csv"] {
-            anybody.get(&format!("{HOME}{end}")).ok().says("正在共建").hides("公示结束");
+            anybody.get(&format!("{HOME}{end}")).ok().shows("matter-word-build-open").hides("公示结束");
         }
         town.wait_minutes(300 * 24 * 60);
-        anybody.get(&matter).ok().says("已经晚了");
+        anybody.get(&matter).ok().shows("matter-works-late");
     });
 }
 

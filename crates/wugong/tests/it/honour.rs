@@ -32,15 +32,15 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
         // Before the stage is open, with nonsense, for nobody on the roll.
         for page in ["case", "benefit", "honour", "rectify"] {
             let shut = who.get(&format!("{matter}/{page}")).ok().says("还缺").offers_no(page);
-            shut.open("/m/{number}/stages/{stage}").ok().says("未满足");
+            shut.open("/m/{number}/stages/{stage}").ok().shows("condition-missing");
         }
         let early = [("whom", "resident"), ("name", "柳春生"), ("words", "抬石头")];
         crate::stage::by_hand(town, &who, &form_at, &early).is(422).says("还缺2个条件");
         crate::survey::opened(town, &who, number, "share", &["acceptance", "account"]);
-        let kept = form().set("words", "出工排名第一").send().is(422).says("不排名次");
+        let kept = form().set("words", "出工排名第一").send().is(422).shows("refusal-honour-ranks");
         assert_eq!(kept.form(&form_at).value("name"), Some("柳春生"), "nothing typed is lost");
         form().set("words", " ").send().is(422);
-        form().set("name", "没有这人").set("words", "抬石头").send().is(422).says("户册上没有这个名字");
+        form().set("name", "没有这人").set("words", "抬石头").send().is(422).shows("refusal-honour-nobody");
         form().forge("whom", "score").set("words", "抬石头").send().is(422);
 
         written(&who, number, ("resident", "柳春生", "连着三天帮着抬石头"));
@@ -54,7 +54,7 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
         other.get("/mine/honours").ok().hides("抬石头");
         mine.form_ending("/agree").send().is(303);
         town.visitor().get(&matter).ok().says("谢谢柳春生").says("连着三天帮着抬石头");
-        town.visitor().get(&board).ok().says("柳春生").says("不分先后");
+        town.visitor().get(&board).ok().says("柳春生").shows("honours-intro");
         // Taken back: gone from every page and table.
         person.get("/mine/honours").ok().form_ending("/remove").send().is(303);
         town.visitor().get(&matter).ok().hides("柳春生");
@@ -78,7 +78,7 @@ fn a_yes_by_word_of_mouth_has_its_day_and_a_year_later_it_goes_by_itself() {
         let yes = |day: &str| {
             who.get(&format!("/m/{number}/honour")).ok().form(&format!("{at}/agreed")).set("day", day).send()
         };
-        yes("2026-04-19").is(422).says("不能在写下来之前");
+        yes("2026-04-19").is(422).shows("refusal-honour-day");
         yes("2026-05-30").is(422);
         yes("那天").is(422);
         yes("2026-04-20").is(303);

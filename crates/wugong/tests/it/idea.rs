@@ -40,15 +40,15 @@ fn slip(town: &Town, need: &Need) -> Page {
 fn an_idea_is_sorted_answered_and_stands_in_the_pool_in_the_committees_words() {
     on_both(|town| {
         crate::resolution::committee(town);
-        let idea = give(town, &door(&town.visitor()).says("怎么办更好"), "我看可以办个图书角");
-        slip(town, &idea).says("村委会还没答复您的主意");
+        let idea = give(town, &door(&town.visitor()).shows("idea-lead"), "我看可以办个图书角");
+        slip(town, &idea).shows("idea-slip-raised");
         town.visitor().get(POOL).ok().says("还没有");
         sort(&committee(town), &idea, "办图书角", "空教室放些书。").is(303);
         town.visitor().get(POOL).ok().says("空教室放些书").says("待答复").hides("我看");
         answer(&committee(town), &idea, "好。").is(303);
         town.visitor().get("/p/429990101000").menu(&["事情", "大家的主意"]).ok().says("办图书角").says("采纳");
         town.visitor().get("/ideas?at=429990101202").ok().hides("办图书角");
-        page_of(&committee(town), &idea).open("/needs/{id}/option").ok().click("开一个议题").ok();
+        page_of(&committee(town), &idea).open("/needs/{id}/option").ok().open("/m/{number}/prepare").ok();
     });
 }
 
@@ -58,7 +58,7 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         let (keeper, meeting, number) = crate::room::opened(town, 6);
         let matter = format!("/m/{number}");
         let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "葛春兰"));
-        let form = |who: &Visitor| who.get(&matter).open("/need?door").ok().says("出的主意");
+        let form = |who: &Visitor| who.get(&matter).open("/need?door").ok().shows("idea-given-for");
         let (first, second) =
             (give(town, &form(&author), "我看挖条明沟"), give(town, &form(&town.visitor()), "垫高路面"));
         sort(&keeper, &first, "挖明沟", "沿墙挖一条明沟。").is(303);
@@ -67,7 +67,7 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         option(town, &first, "").send().is(422).says("各家门前");
         let (step, twice) = (option(town, &first, "沿墙明沟"), option(town, &first, "再列一次"));
         step.send().is(303);
-        assert!(twice.send().says("已经列成办法了").status.is_client_error());
+        assert!(twice.send().shows("refusal-idea-already").status.is_client_error());
         option(town, &second, "路面加高").send().is(303);
         slip(town, &first).says("已列为方案：“沿墙明沟”，还在商量").click("沿墙明沟").ok().says(&number);
         let page = town.visitor().get(&matter).ok().says("方案“路面加高”是群众出的主意").hides("垫高");
@@ -81,8 +81,8 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         motion.set("option", &chosen.to_string()).set("text", "挖明沟").send().is(303);
         crate::room::count_form(&keeper, &meeting, ["6", "0", "0"]).send().is(303);
         author.get("/mine").ok().says("“沿墙明沟”，开会选中了");
-        town.visitor().get(POOL).ok().says("开会选中了");
-        slip(town, &second).says("没有拿到会上表决");
+        town.visitor().get(POOL).ok().shows("idea-fate-chosen");
+        slip(town, &second).shows("idea-fate-not_put");
         assert_eq!(town.verify().problems, []);
     });
 }

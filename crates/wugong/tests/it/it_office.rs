@@ -53,7 +53,7 @@ fn county_posts_work_only_from_their_networks_and_the_log_holds_only_staff() {
         let clerk = Member::new(town, StaffRole::Committee, town.village).login;
 
         sign_in(&street, &officer, "不是这个").hides("办公网络");
-        sign_in(&street, &officer, PASSWORD).says("办公网络");
+        sign_in(&street, &officer, PASSWORD).shows("sign-in-other-network");
         sign_in(&office, &officer, PASSWORD).is(303);
         street.set_cookie(web::SESSION_COOKIE, &office.cookie(web::SESSION_COOKIE).unwrap());
         assert!(is_signed_in(&office) && !is_signed_in(&street));
@@ -97,7 +97,7 @@ fn staff_sign_in_again_after_the_idle_time() {
 #[test]
 fn the_privacy_rules_name_the_operator() {
     on_both(|town| {
-        town.visitor().get("/").open("/privacy").ok().says("还没有登记名称");
+        town.visitor().get("/").open("/privacy").ok().shows("privacy-no-operator");
 
         let form = town
             .staff(StaffRole::County, town.root)

@@ -103,8 +103,8 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         let form = offices.iter().fold(form, |form, (id, _)| form.tick("judges", &id.to_string()));
         form.clone().set("criteria", "实惠 60\n长久 39").send().is(422).says("加起来是99");
         let survey = form.set("criteria", CRITERIA).send().is(303).location().to_owned();
-        offices[0].1.get("/work/organisation").says("请您当评委");
-        town.signed_in(local).get("/work").says("请您当评委");
+        offices[0].1.get("/work/organisation").shows("work-kind-jury_seat");
+        town.signed_in(local).get("/work").shows("work-kind-jury_seat");
 
         let entrants = [(town.village, "屋场夜话"), (town.village_2, "一月一清")].map(|(place, name)| {
             let number = town.public_matter(place, "修水沟");
@@ -116,7 +116,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
                 .set("name", name)
                 .set("description", "大家商量着办");
             let form = form.clone().tick("evidence", &form.first("evidence"));
-            form.send().is(422).says("没有公开的照片");
+            form.send().is(422).shows("survey-evidence-no-photo");
             add_picture(town, &number);
             form.clone().set("name", "全镇第一名").send().is(422);
             form.send().is(303);
@@ -135,7 +135,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
             .follow()
             .says("回避");
         offices[0].1.get("/work").follow().says("评特色");
-        marked(town, sheet(&offices[0].1, &survey, "屋场夜话"), "11").send().is(422).says("0到10");
+        marked(town, sheet(&offices[0].1, &survey, "屋场夜话"), "11").send().is(422).shows("survey-mark-range");
         // The first judge is partisan.
         for (judge, marks) in
             offices.iter().map(|it| &it.1).chain([&host]).zip([["0", "10"], ["8", "6"], ["9", "6"], ["9", "7"]])
@@ -144,7 +144,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
                 marked(town, sheet(judge, &survey, name), mark).send().is(303);
             }
         }
-        marked(town, sheet(&host, &survey, "一月一清"), "10").send().is(422).says("不能再改");
+        marked(town, sheet(&host, &survey, "一月一清"), "10").send().is(422).shows("refusal-survey-typed");
         host.get(&format!("{survey}?file=input")).is(404);
         entrants[0].get(&format!("{survey}/score")).is(403);
 
@@ -178,7 +178,7 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         slip.set("channel", "paper").set("text", "没见过夜话").send().is(303);
 
         town.at("2026-05-03 9:00");
-        host.get(&format!("{survey}/keep")).says("还有异议没有答复");
+        host.get(&format!("{survey}/keep")).shows("refusal-survey-objections-open");
         anybody.get("/brands").hides("屋场夜话");
         let mut objections = host.get("/work?kind=selection_objection").links("");
         objections.retain(|to| to.starts_with("/objections/"));
@@ -206,7 +206,7 @@ fn a_drawn_panel_scores_the_works_the_builder_answers_and_a_third_party_signs() 
             ["施工队", "职校"].map(|name| town.office(name, town.township));
         crate::responsibility::assign(&staff, &format!("/m/{number}"), "do", builder_id.to_string()).is(303);
         let begin = |template| supervisor.get(&format!("/surveys/new?template={template}&matter={number}")).ok();
-        begin("works").says("没有抽好");
+        begin("works").shows("survey-no-panel");
         for who in &people[..3] {
             who.get(&panel).form_ending("/join").send().is(303);
         }
@@ -229,17 +229,21 @@ fn a_drawn_panel_scores_the_works_the_builder_answers_and_a_third_party_signs() 
             marked(town, sheet(who, &works, "还没打"), mark).send().is(303);
         }
 
-        plan("third_party").forge("judges", &builder_id.to_string()).send().is(422).says("不能当第三方");
+        plan("third_party")
+            .forge("judges", &builder_id.to_string())
+            .send()
+            .is(422)
+            .shows("survey-third-party-interested");
         let report = plan("third_party").set("judges", &school_id.to_string()).send().is(303).location().to_owned();
         let signed = marked(town, sheet(&school, &report, "还没打"), "7").set("finding", "厚度够，沟偏浅");
-        signed.clone().forge("interest", "").send().is(422).says("不能作这个声明");
+        signed.clone().forge("interest", "").send().is(422).shows("survey-independence-missing");
         signed.send().is(303);
         town.visitor().get(&report).says("职校署名声明").says("沟偏浅").says("总分70");
 
         town.at("2026-07-09 9:00");
         host_form(&supervisor, &works, "/close").send().is(303).follow().says("得50.0分，没有达标").hides("柳春");
-        staff.get(&works).hides("公布答复");
-        builder.get("/work").follow().says("小组评工程");
+        staff.get(&works).omits("survey-reply-save");
+        builder.get("/work").follow().shows("survey-template-works");
         builder.get(&works).form_ending("/reply").set("reply", "下周返工").send().is(303);
         town.visitor().get(&works).says("施工方答复：下周返工");
         assert!(town.visitor().get(&format!("/m/{number}")).links("").contains(&works));
@@ -263,7 +267,7 @@ fn a_second_incompetent_in_a_row_gives_the_township_a_duty_and_ends_no_office() 
         for month in ["2026-04", "2026-11"] {
             town.at(&format!("{month}-12 18:00"));
             let ([staff, host, township], day) = (accounts.map(|id| town.signed_in(id)), &format!("{month}-24"));
-            township.get("/work?kind=appraisal_follow_up").hides("民主评议");
+            township.get("/work?kind=appraisal_follow_up").omits("survey-template-appraisal");
             let call = crate::meeting::call_form(&staff, &number, &town.today().to_string(), day)
                 .set("mode", "villagers_assembly.household")
                 .send()
@@ -273,8 +277,14 @@ fn a_second_incompetent_in_a_row_gives_the_township_a_duty_and_ends_no_office() 
                 crate::meeting::address(&call),
                 host.get("/surveys/new").open("/surveys/new?template=appraisal").form("/surveys/new"),
             );
-            let keep = form.clone().set("meeting", &form.first("meeting")).send().is(303).follow().says("散会以后");
-            keep.open("/surveys/{id}/sheet").says("基本称职").hides("葛长");
+            let keep = form
+                .clone()
+                .set("meeting", &form.first("meeting"))
+                .send()
+                .is(303)
+                .follow()
+                .shows("survey-appraisal-after-meeting");
+            keep.open("/surveys/{id}/sheet").shows("survey-grade-3").hides("葛长");
             town.at(&format!("{day} 19:30"));
             let room = |end| staff.get(&format!("{meeting}/roll")).form_ending(end);
             room("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
@@ -285,11 +295,11 @@ fn a_second_incompetent_in_a_row_gives_the_township_a_duty_and_ends_no_office() 
                 form.set(name, if name.starts_with("votes") { "1" } else { "competent" })
             });
             votes.clone().set("votes-0-4", "4").send().is(422).says("到会6人");
-            votes.clone().set("outcome-0", "incompetent").send().is(422).says("跟票数对不上");
+            votes.clone().set("outcome-0", "incompetent").send().is(422).shows("refusal-survey-outcome-against-votes");
             survey = votes.set("votes-0-4", "3").set("outcome-0", "incompetent").send().is(303).location().to_owned();
         }
         let [staff, _, township] = accounts.map(|id| town.signed_in(id));
-        township.get("/work?kind=appraisal_follow_up").says("民主评议");
+        township.get("/work?kind=appraisal_follow_up").shows("survey-template-appraisal");
         township
             .get(&survey)
             .says("连续两次不称职")

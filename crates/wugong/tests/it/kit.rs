@@ -144,7 +144,7 @@ fn the_phone_that_counted_sends_first_and_a_valid_vote_stays_valid() {
         door.counts(6, 2).ends("done");
         table.sends();
         assert!(keeper.get("/work").ok().html().contains(&format!("{meeting}/join")));
-        let early = join(&keeper, &meeting).says("还没送来一笔").says("只记了").form_ending("/join");
+        let early = join(&keeper, &meeting).shows("kit-ask-silent").says("只记了").form_ending("/join");
         early.send().is(422);
         assert_eq!(stands(town, &meeting).0.state, MeetingState::Convened, "arriving is not entering");
         assert_eq!(door.sends(), door.sends());
@@ -158,14 +158,14 @@ fn the_phone_that_counted_sends_first_and_a_valid_vote_stays_valid() {
         );
         assert_eq!(held.opened_at, Some(town.now().plus_seconds(-20 * 60)));
         assert_eq!(door.sends()["entered"], true);
-        town.visitor().get(&meeting).ok().says("通过").says("2部手机");
+        town.visitor().get(&meeting).ok().shows("outcome-passed").says("2部手机");
 
         // What comes afterwards is an addition.
         door.marks(8..9).counts(8, 0).says("井盖也要换");
         door.sends();
         let refused = settled(&join(&keeper, &meeting), &["8.0-0.0-0.0-0.0"]).send().is(422).says("西巷9号到了");
         let form = refused.form_ending("/join").tick("out", "step refusal-attendance-not-open");
-        form.send().is(422).says("要写一句为什么");
+        form.send().is(422).shows("kit-join-reason-needed");
         form.set("reason", "散会以后才到").send().is(303);
         let (_, came, counts, points) = stands(town, &meeting);
         assert_eq!((came, counts, points.len()), (8, vec![6, 7, 8], 2));
@@ -183,7 +183,7 @@ fn broken_sendings_lose_and_double_nothing_at_an_assembly_of_500() {
         join(&keeper, &meeting).says("记了503笔，到了250笔");
         phone.posts("jottings", phone.text("pass"), b"{\"jottings\":[{\"n\":251,".to_vec()).is(400);
         assert_eq!(phone.sends()["upto"], 503);
-        settled(&join(&keeper, &meeting).says("都对得上"), &[]).send().is(303);
+        settled(&join(&keeper, &meeting).shows("kit-join-title-agreed"), &[]).send().is(303);
         let (held, came, counts, _) = stands(town, &meeting);
         assert_eq!((held.state, came, counts), (MeetingState::Closed, 500, vec![400]));
     });
@@ -229,10 +229,10 @@ fn a_dead_battery_a_lost_phone_and_a_changed_clock_each_end_in_one_question() {
         page.forms().into_iter().find(|form| form.value("kit") == Some(door.text("kit"))).unwrap().send().is(303);
         assert_eq!(door.sends()["lost"], true);
         let page = join(&keeper, &meeting)
-            .says("还没说记完了")
-            .says("的钟变过")
+            .shows("kit-ask-unfinished")
+            .shows("kit-ask-clock")
             .says("报丢以后又送来1笔")
-            .says("没有哪部手机记了散会");
+            .shows("kit-ask-unclosed");
         let form = settled(&page, &["go_on", "unknown", "leave_out", "close"]);
         form.send().is(422).form_ending("/join").set("reason", "手机没找回来").send().is(303);
         let (held, came, counts, _) = stands(town, &meeting);
@@ -307,8 +307,11 @@ fn of_a_meeting_that_was_called_off_only_the_points_stay() {
             .is(303);
         phone.marks(0..3).says("沟要先清");
         phone.counts(3, 0).ends("close").sends();
-        let talk =
-            settled(&join(&keeper, &meeting).says("通知已经撤回"), &["as_talk"]).send().is(303).location().to_owned();
+        let talk = settled(&join(&keeper, &meeting).shows("kit-ask-off-hint"), &["as_talk"])
+            .send()
+            .is(303)
+            .location()
+            .to_owned();
         phone.says("还有井盖");
         phone.sends();
         assert_eq!(settled(&join(&keeper, &meeting), &["not_agreed"]).send().is(303).location(), talk);
@@ -339,7 +342,7 @@ fn a_blank_talk_comes_by_file_with_its_photo_and_passes_the_check_of_public_text
                 .upload("lifebelt", "kit.json", "application/json", bytes)
                 .send()
         };
-        upload(&photo).is(422).says("这不是手机存的那个文件");
+        upload(&photo).is(422).shows("kit-lifebelt-none");
         upload(file.to_string().as_bytes()).is(303);
         assert_eq!(phone.sends()["files"], json!([digest(&photo)]));
         phone.posts(&format!("files/{}", digest(&photo)), phone.text("pass"), photo.clone()).ok();
@@ -358,7 +361,7 @@ fn a_blank_talk_comes_by_file_with_its_photo_and_passes_the_check_of_public_text
         let form = join(&keeper, &meeting).click("13812345678").ok().form_ending("/correct");
         form.send().is(422);
         form.set("point", "塘边的灯坏了").send().is(303);
-        town.visitor().get(&talk).ok().says("村湾夜话").says("塘边的灯坏了").hides("13812345678");
+        town.visitor().get(&talk).ok().shows("talk-form-evening").says("塘边的灯坏了").hides("13812345678");
         let id = stands(town, &talk).0.id;
         assert!(town.read(move |tx| point::list_by_meeting(tx, id))[0].photo.is_some());
         let later = town.today().plus_days(31);
@@ -403,7 +406,7 @@ fn only_the_doubtful_point_waits_and_its_volunteer_agrees_in_one_tap() {
         assert_eq!(phone.ends("close").sends()["entered"], true);
         let talk = meeting.replace("/meetings/", "/talks/");
         let public = || town.visitor().get(&talk).ok();
-        public().says("罚款不合法").says("塘要清").says("核对后再公开").hides("柳建平");
+        public().says("罚款不合法").says("塘要清").shows("point-withheld").hides("柳建平");
         for path in [format!("/api/v1{meeting}"), "/search?q=水费".to_owned()] {
             town.visitor().get(&path).hides("柳建平");
         }
@@ -430,7 +433,7 @@ fn a_late_phones_yes_does_not_overrule_a_no_that_was_entered() {
         assert_eq!(one.notes(json!({ "what": "close", "agreed": false })).sends()["entered"], true);
         late.says("塘要清");
         assert_eq!(late.ends("close").sends()["entered"], false);
-        settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
+        settled(&join(&keeper, &talk).shows("kit-ask-agreed"), &["not_agreed"]).send().is(303);
         assert!(!stands(town, &talk).0.agreed);
     });
 }
@@ -448,7 +451,7 @@ fn one_phones_yes_does_not_overrule_the_other_phones_no() {
         other.says("路灯要修");
         assert_eq!(other.notes(json!({ "what": "close", "agreed": false })).sends()["entered"], false);
         public().hides(&agreed);
-        let page = join(&keeper, &talk).says("大家也说对吗");
+        let page = join(&keeper, &talk).shows("kit-ask-agreed");
         page.form_ending("/join").send().is(422);
         settled(&page, &["not_agreed"]).send().is(303);
         assert_eq!((stands(town, &talk).3.len(), stands(town, &talk).0.agreed), (2, false));
@@ -483,7 +486,7 @@ fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
         let id = civic::id::MeetingId::parse(talk.rsplit('/').next().unwrap()).unwrap();
         let points = town.read(move |tx| store::decide::point::list_by_meeting(tx, id));
         let slip = format!("/talks/{id}/point/{}/slip", points.iter().find(|one| one.need.is_some()).unwrap().id);
-        keeper.get(&slip).is(303).follow().says("谁拿着这张条");
+        keeper.get(&slip).is(303).follow().shows("need-slip-hold");
         town.visitor().get(&slip).ok().hides("谁拿着这张条");
         assert_eq!(town.verify().problems, []);
     });
@@ -506,7 +509,7 @@ fn a_phone_does_not_vouch_for_a_point_that_was_noted_online() {
         town.at("2026-05-10 9:00");
         crate::resolution::sweep(town);
         let keeper = crate::resolution::committee(town);
-        settled(&join(&keeper, &talk).says("大家也说对吗"), &["not_agreed"]).send().is(303);
+        settled(&join(&keeper, &talk).shows("kit-ask-agreed"), &["not_agreed"]).send().is(303);
         assert!(!stands(town, &talk).0.agreed);
     });
 }

@@ -43,7 +43,7 @@ fn what_came_before_the_acceptance_is_entered_until_the_final_account_is_posted(
             .says("石板8块")
             .hides("又有变动");
         for form in opened_earlier {
-            form.send().is(422).says("决算已经公示");
+            form.send().is(422).shows("refusal-closing-posted");
         }
         assert_eq!(town.verify().problems, []);
     });
@@ -59,17 +59,17 @@ fn an_account_is_not_posted_over_unconfirmed_or_later_entries() {
         let check = page().form_ending("/check");
         let late = cash(&who, &project).send().is(303);
         who.get(&format!("{project}/account/new")).says("还有1笔");
-        page().says("还有1笔").says("现在不能公示");
+        page().says("还有1笔").shows("final-account-blocked");
         check.send().is(422).says("还有1笔");
         confirm(&supervision, late.location());
-        check.send().is(422).says("又有变动");
+        check.send().is(422).shows("refusal-closing-overtaken");
         page().form_ending("/refuse").set("opinion", "少算一笔").send().is(303);
         account::form(&who, &project).send().is(303);
         page().form_ending("/check").send().follow().hides("又有变动");
         // Money can still go back. The posted account and its sheet then say that they are out of date.
         who.get(late.location()).form_ending("/return").set("reason", "多收了").send().is(303);
-        let shown = town.visitor().get(&page().path).says("又有变动");
-        town.visitor().get(&shown.links("打印决算表")[0]).says("又有变动");
+        let shown = town.visitor().get(&page().path).shows("refusal-closing-overtaken");
+        town.visitor().get(&shown.links("打印决算表")[0]).shows("refusal-closing-overtaken");
     });
 }
 
@@ -101,15 +101,15 @@ fn a_meeting_before_the_import_finds_its_people_and_its_frozen_roll_stays() {
         let (who, number) = meeting::topic(town);
         take(&import(&who, ROLL, ""));
         let called = meeting::call_form(&who, &number, "2026-04-01", "2026-04-05").tick("on_paper", "1").send().is(303);
-        called.follow().says("比开会的日期晚");
-        import(&who, ROLL, "2027-01-01").send().is(422).says("不能晚于");
+        called.follow().shows("refusal-roll-later");
+        import(&who, ROLL, "2027-01-01").send().is(422).shows("refusal-membership-since");
         import(&who, &format!("{ROLL}2027-01-01"), "").send().is(422).says("第3行第5列");
         take(&import(&who, &format!("{ROLL}2026-04-06\n柳塆,北巷3号,葛北三,是,"), "2026-04-05"));
         called.follow().says("2户").form_ending("/freeze").send().is(303);
 
         let home = || who.get("/roll?village=429990101201").click("北巷2号");
         let since = home().says("2026年4月6日").click("葛北二").form_ending("/since");
-        since.clone().set("since", "2027-01-01").send().is(422).says("不能晚于");
+        since.clone().set("since", "2027-01-01").send().is(422).shows("refusal-membership-since");
         since.set("since", "2025-03-01").send().is(303);
         home().says("2025年3月1日").hides("2026年4月6日");
         who.get(&format!("{}/sign-in", meeting::address(&called))).ok().says("北巷3号").hides("北巷2号");
@@ -124,6 +124,6 @@ fn an_import_does_not_date_a_person_back_into_two_households() {
         let moved = ROLL.replace("北巷2号", "北巷1号");
         take(&import(&who, ROLL, "2026-01-01"));
         take(&import(&who, &moved, "").set("extent", "whole").forge("same", "yes"));
-        import(&who, &moved, "2026-01-01").send().ok().says("葛北二换过户").hides("在册日期往前改的");
+        import(&who, &moved, "2026-01-01").send().ok().says("葛北二换过户").omits("import-backdated");
     });
 }

@@ -80,18 +80,18 @@ fn no_table_of_gifts_doubles_an_entry() {
             let [first, second] = [(); 2].map(|()| gifts(&who, &project, table).ok().form_ending("/import"));
             first.send().is(303);
             first.send().is(303);
-            second.send().is(422).says("账有了变动");
-            gifts(&who, &project, table).ok().says("没有新的内容");
+            second.send().is(422).shows("ledger-import-changed");
+            gifts(&who, &project, table).ok().shows("ledger-import-same");
         }
         paper(&who, &project, "cash").set("stage", "pledged").set("amount", "70").send().is(303);
         for page in ["book?ledger=cash&", "book?ledger=labour&", "book?ledger=thing&", "gifts?"] {
             for file in exports(town, &format!("{project}/{page}")) {
-                gifts(&who, &project, file).ok().says("没有新的内容");
+                gifts(&who, &project, file).ok().shows("ledger-import-same");
             }
         }
         let public = town.visitor().get(&format!("{project}/book?ledger=cash&as=csv")).html();
-        gifts(&who, &project, &public).ok().says("没有新的内容").hides("陈秀英");
-        gifts(&who, &project, public.replace("12500", "1250")).is(422).says("账里也没有这一笔");
+        gifts(&who, &project, &public).ok().shows("ledger-import-same").hides("陈秀英");
+        gifts(&who, &project, public.replace("12500", "1250")).is(422).shows("ledger-row-no-name");
         let longer = CASH.replace(";003", ";3").replace("合计;;56500.5", "4;匿名;9;34;2026-05-05");
         gifts(&who, &project, longer).ok().says("要记1笔：钱9元");
         gifts(&who, &project, CASH.replace("2026/5/4", "2026/5/3")).is(422).says("收据0031已经记过");
@@ -116,7 +116,7 @@ fn a_wrong_list_of_gifts_is_refused_with_its_row() {
         }
         gifts(&who, &project, WORK.repeat(2)).is(422).says("和第2行重复了");
         let priced = "日期,姓名,做什么,工日,金额\n2026-05-04,陈秀英,清淤,1,120\n";
-        let asked = gifts(&who, &project, priced).is(422).says("一次记一本");
+        let asked = gifts(&who, &project, priced).is(422).shows("ledger-row-mixed");
         asked.form_ending("/import").set("kind", "labour").send().ok().says("钱0元，工1个工日");
         receipted(paper(&who, &project, "cash")).set("amount", "12,50").send().is(422);
         who.get(&format!("{project}/gifts")).says("现在没有");
@@ -130,9 +130,15 @@ fn a_row_fulfils_a_pledge_and_does_not_revive_a_struck_entry() {
         let form =
             paper(&who, &project, "cash").set("stage", "pledged").set("amount", "4.4万").set("day", "2026-05-03");
         let pledge = form.set("giver_kind", "resident").set("giver", "葛长山").send().is(303).location().to_owned();
-        take(gifts(&who, &project, CASH).says("以前认过、现在到了的"));
-        who.get(&pledge).says("0032").says("不公开名字").form_ending("/strike").set("reason", "记错了").send().is(303);
-        gifts(&who, &project, CASH).ok().says("以前划掉了").says("没有新的内容");
+        take(gifts(&who, &project, CASH).shows("ledger-import-fulfilled"));
+        who.get(&pledge)
+            .says("0032")
+            .shows("gift-not-named")
+            .form_ending("/strike")
+            .set("reason", "记错了")
+            .send()
+            .is(303);
+        gifts(&who, &project, CASH).ok().shows("ledger-row-struck").shows("ledger-import-same");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -144,8 +150,8 @@ fn a_total_says_when_only_some_rows_are_listed() {
         let rows: String = (1..=21).map(|n| format!("\n2026-05-04,陈秀英,清第{n}段沟,1")).collect();
         take(gifts(&who, &project, format!("日期,姓名,做什么,工日{rows}")));
 
-        let book = town.visitor().get(&format!("{project}/book")).says("只列出部分");
-        book.click("查看全部明细").says("清第21段沟").hides("只列出部分");
+        let book = town.visitor().get(&format!("{project}/book")).shows("book-sum-with-unlisted");
+        book.open("/projects/{id}/book").says("清第21段沟").hides("只列出部分");
     });
 }
 
@@ -168,7 +174,7 @@ fn an_exported_budget_comes_back_unchanged() {
         let (files, path) = (exports(town, &format!("{project}?")), format!("{project}/budget/import"));
         assert_eq!(workbook::sum(&files[1], "多少"), "300028");
         for file in files {
-            upload(&who, &path, file).send().ok().says("没有新的内容");
+            upload(&who, &path, file).send().ok().shows("ledger-import-same");
         }
         let preview = upload(&who, &path, "名称,金额\n混凝土,11万\n").send().ok().says("存了就去掉了：边沟");
         preview.form_ending("/change").set("reason", "改短了").set("approved_by", "村民代表会议").send().is(303);
@@ -182,7 +188,7 @@ fn the_budget_of_an_office_fills_a_new_project_or_a_draft() {
         let (who, passed) = resolved(town);
         let table = "预算表\n单位：万元\n项目名称,单位,数量,金额,工日\n水泥,吨,20,1.25,\n清沟,米,300,0.2,两天\n合计,,,1.45,2\n村集体,,,1.45,\n";
         let path = format!("/m/{}/project/import", passed.number);
-        upload(&who, &path, table.replace("1.25", "1.2")).send().is(422).says("这个总数不对");
+        upload(&who, &path, table.replace("1.25", "1.2")).send().is(422).shows("ledger-row-sum");
         let form = upload(&who, &path, table).send().ok().form_ending("/project");
         let values =
             ["line-1-amount", "line-1-quantity", "line-3-cover", "source-1-kind"].map(|name| form.value(name).unwrap());
@@ -200,7 +206,7 @@ fn a_final_account_comes_from_a_table_and_from_its_own_export() {
         crate::award::accepted(&who, &supervision, &project, "150000");
         let path = format!("{project}/account/import");
         let table = "项目\t决算金额\t凭证号\n边 沟\t29,999.5\t007\n混凝土\t120000.5\t记2\n清淤搬料\t14\n石料\t20方\n合计\t15万\n";
-        upload(&who, &path, table.replace("15万", "16万")).send().is(422).says("这个总数不对");
+        upload(&who, &path, table.replace("15万", "16万")).send().is(422).shows("ledger-row-sum");
         upload(&who, &path, table.replace("混凝土", "钢筋")).send().is(422).says("预算里没有“钢筋”");
         upload(&who, &path, table).send().ok().form_ending("/account/new").send().is(303);
         let files = exports(town, &format!("{project}/account?"));
@@ -211,7 +217,7 @@ fn a_final_account_comes_from_a_table_and_from_its_own_export() {
                 ["amount-2", "voucher-2", "amount-3", "quantity-4"].map(|name| form.value(name).unwrap()),
                 ["29,999.50", "007", "14", "20方"]
             );
-            form.send().is(422).says("还有一份在等核对");
+            form.send().is(422).shows("refusal-final-account-waiting");
         }
     });
 }

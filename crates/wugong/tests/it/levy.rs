@@ -35,7 +35,7 @@ pub fn confirm_caps(town: &Town) {
         .ok()
         .form("/overlays/levy")
         .set("source", "省政府令第1号");
-    form.send().is(422).says("至少填一项");
+    form.send().is(422).shows("overlay-levy-no-cap");
     let form = form.set("cap", "20").set("cap-days", "10").set("price", "45").set("price-year", "2026");
     form.clone().set("men", "61").set("posting", "6").send().is(422).says("19到60").says("7到366");
     form.send().ok().says("每人最多20元").form("/overlays/levy").press("step", "adopt").is(303);
@@ -162,7 +162,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let ((who, number), anybody) = (crate::meeting::topic(town), town.visitor());
         let supervision = town.staff(StaffRole::Supervision, town.village);
         anybody.get(&format!("/m/{number}")).ok().hides("一事一议筹资筹劳");
-        who.get(&format!("/m/{number}")).ok().click("一事一议筹资筹劳").ok().says("农业法第73条").says("还没有确认");
+        who.get(&format!("/m/{number}")).ok().choose("levy-title").ok().says("农业法第73条").says("还没有确认");
         plan(&who, &number, "15").send().is(422).says("还没有确认筹资筹劳的上限");
         confirm_caps(town);
         plan(&who, &number, "20.01").send().is(422).says("每人一年最多20元").says("省政府令第1号");
@@ -213,7 +213,11 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         count(&who, &meeting, [9, 1, 0]).send().is(303);
         stale.set("opinion", "disagree").send().is(422).says("已经表决了");
         first.get(&mine).ok().says("会上已经表决").hides("代表我家签字");
-        town.staff(StaffRole::Supervision, town.village).get(&levy).click("核对各户的签字").ok().says("本户在网上签的");
+        town.staff(StaffRole::Supervision, town.village)
+            .get(&levy)
+            .choose("levy-signature-check")
+            .ok()
+            .says("本户在网上签的");
         who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "村委会").send().is(303);
         let waiting = || who.get(&format!("{levy}/keep")).ok();
         waiting().says("1条异议没有答复");
@@ -439,11 +443,11 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
         helper.get(&rows).ok().says("西巷3号");
         put_state(LevyState::Adopted);
         for path in [&rows, &ask] {
-            helper.get(path).ok().says("现在不是签字的时候").hides("西巷3号").hides("西巷5号");
+            helper.get(path).ok().shows("levy-signing-over").hides("西巷3号").hides("西巷5号");
         }
         put_state(LevyState::Posted);
 
-        let doubt = helper.get(&ask).ok().says("西巷5号").says("同意、不同意、其他");
+        let doubt = helper.get(&ask).ok().says("西巷5号").shows("levy-pile-columns");
         let form = doubt.forms().into_iter().find(|form| form.buttons().contains(&("mark", "other"))).unwrap();
         let page = form
             .press("mark", "ticked")
@@ -472,9 +476,9 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .is(303);
         keep(&who, &levy, "post").send().is(303).follow().says("方案改过：降到十元");
         helper.get(&format!("{levy}/households")).ok().says("纸上签的：同意0，不同意0，别的意见0。网上签的：0户");
-        send().is(422).says("改方案以前的签字表");
+        send().is(422).shows("levy-pile-older-plan");
 
-        keep(&who, &levy, "end").set("reason", "改由村集体出").send().is(303).follow().says("谁也不用交");
+        keep(&who, &levy, "end").set("reason", "改由村集体出").send().is(303).follow().shows("levy-now-ended");
         let (ended, dues): (Levy, _) = town.read(move |tx| Ok((tx.get(id)?, due::list_by_levy(tx, id)?)));
         assert!(ended.state == LevyState::Ended && dues.iter().all(|due| due.heads.is_empty()));
         assert_eq!(town.verify().problems, []);

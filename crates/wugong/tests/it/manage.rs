@@ -131,9 +131,9 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
 
         let anybody = town.visitor();
         let page = anybody.get(&facility).ok().says("柳塆理事会").says("0715-6300000").says("年管护费用").says("600元");
-        page.click("建设项目").ok().says("要150,000元");
-        page.click("当时的决议").ok();
-        page.click("相关事项").ok().says("登记成设施").click("查看这处设施").ok().says("西巷水泥路");
+        page.choose("facility-back-project").ok().says("要150,000元");
+        page.choose("facility-back-resolution").ok();
+        page.click("相关事项").ok().says("登记成设施").choose("facility-read").ok().says("西巷水泥路");
         let first = page.links("首次反映").remove(0);
         assert!(page.says(PUBLIC_TEXT).html().contains(&first));
         let (matter, anchor) = first.split_once('#').unwrap();
@@ -176,7 +176,7 @@ fn what_stood_there_before_is_entered_with_its_reason_and_the_register_shows_eac
         let anybody = town.visitor();
         anybody.get(&facility).ok().says("1998年修的");
         let list = |query: &str| anybody.get(&format!("/facilities?at=429990101201{query}")).ok();
-        list("").says("西巷水泥路").says("正常使用");
+        list("").says("西巷水泥路").shows("facility-state-in_service");
         list("&kind=bridge").hides("西巷水泥路");
         anybody.get("/facilities?at=429990101202").ok().hides("西巷水泥路");
         anybody.get("/facilities").ok().says("西巷水泥路");
@@ -186,10 +186,11 @@ fn what_stood_there_before_is_entered_with_its_reason_and_the_register_shows_eac
         anybody.get(&facility).ok().says("西巷小组");
         let photos = || edit().form_ending("/photos");
         photos().send().is(422);
-        let kept = photos().upload("photo", "x.jpg", "image/jpeg", b"no picture").send().is(422).says("这不是照片");
+        let kept =
+            photos().upload("photo", "x.jpg", "image/jpeg", b"no picture").send().is(422).shows("scan-no-picture");
         assert_eq!(kept.form_ending("/edit").value("manager"), Some("西巷小组"));
         // A file of a few bytes that claims to be a picture of 50,000 by 50,000 points is never unpacked.
-        photos().upload("photo", "x.png", "image/png", &bomb()).send().is(422).says("照片太大了");
+        photos().upload("photo", "x.png", "image/png", &bomb()).send().is(422).shows("scan-too-large");
         photos().upload("photo", "road.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{facility}/photo/1")).ok();
         anybody.get(&format!("{facility}/photo/2")).is(404);
@@ -200,11 +201,11 @@ fn what_stood_there_before_is_entered_with_its_reason_and_the_register_shows_eac
         edit().form_ending("/reopen").send().is(303);
         let left_open = told(edit().form_ending("/edit"));
         edit().form_ending("/remove").set("reason", "并入新路").send().is(303);
-        anybody.get(&facility).ok().says("已拆除").says("并入新路").hides("看到它好不好");
+        anybody.get(&facility).ok().shows("facility-state-removed").says("并入新路").hides("看到它好不好");
         list("").hides("西巷水泥路");
         list("&state=removed").says("西巷水泥路");
         left_open.send().is(422).says("不能这样做");
-        let forged = who.get(&format!("{facility}/report")).ok().says("这处设施已经拆除");
+        let forged = who.get(&format!("{facility}/report")).ok().shows("inspection-gone");
         assert!(forged.forms().iter().all(|form| !form.action.ends_with("/report")));
         assert!(town.verify().problems.is_empty());
     });
@@ -248,7 +249,7 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
         // It is corrected by another one; both stay, each leads to the other.
         let second = draft(&who, &facility);
         who.get(&second).ok().form_ending("/force").send().is(422).says("已经有一份正在用");
-        let correct = || who.get(&page).ok().click("修订公约").ok().form_ending("/convention");
+        let correct = || who.get(&page).ok().choose("convention-correct").ok().form_ending("/convention");
         correct().set("how_often", "每月两次").send().is(422).says("请填写这一项");
         let sent = correct().set("how_often", "每月两次").set("reason", "夏天长草快").send().is(303);
         let next = sent.location().split("/edit").next().unwrap().to_owned();
@@ -258,11 +259,11 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
             .ok()
             .says("每月两次")
             .says("夏天长草快")
-            .click("查看上一版")
+            .choose("convention-before")
             .ok()
             .says("每周一次")
             .says("已废止");
-        anybody.get(&page).ok().click("查看新版公约").ok().says("每月两次");
+        anybody.get(&page).ok().choose("convention-next").ok().says("每月两次");
         who.get(&format!("{next}/end")).ok().form_ending("/end").send().is(422).says("请填写这一项");
         let stale = who.get(&format!("{next}/end")).ok().form_ending("/end");
         who.get(&format!("{next}/end")).ok().form_ending("/end").set("reason", "路改道了").send().is(303);
@@ -293,11 +294,23 @@ fn a_correction_comes_into_force_although_its_predecessor_has_ended() {
         assert_eq!(count_desk_rows(), 2);
 
         adopt(&second);
-        town.visitor().get(&second).ok().says("生效中").click("查看上一版").ok().says("路改道了");
+        town.visitor()
+            .get(&second)
+            .ok()
+            .shows("convention-state-in_force")
+            .open("/conventions/{id}")
+            .ok()
+            .says("路改道了");
 
         // The last draft replaces the agreement that has come into force since.
         adopt(&third);
-        town.visitor().get(&second).ok().says("已废止").click("查看新版公约").ok().says("冬天要扫雪");
+        town.visitor()
+            .get(&second)
+            .ok()
+            .shows("convention-state-ended")
+            .open("/conventions/{id}")
+            .ok()
+            .says("冬天要扫雪");
         assert_eq!(count_desk_rows(), 0);
         assert_eq!(town.verify().problems, []);
     });
@@ -316,10 +329,16 @@ fn a_meeting_of_the_matter_adopts_a_convention_and_the_matter_shows_it() {
         who.get(&edit).ok().form_ending("/force").send().is(303);
         let page = town.visitor().get(edit.trim_end_matches("/edit")).ok();
         assert!(page.html().contains(&format!("/meetings/{meeting}")));
-        town.visitor().get(&format!("/m/{number}")).ok().says("有了管护公约").click("查看公约").ok().says("每周一次");
+        town.visitor()
+            .get(&format!("/m/{number}"))
+            .ok()
+            .shows("convention-say")
+            .open("/conventions/{id}")
+            .ok()
+            .shows("interval-week");
         // Soon before its last day it stands in the committee's list.
         town.at("2028-04-25 9:00");
-        committee(town).get("/work?tab=soon").ok().says("管护公约快到期");
+        committee(town).get("/work?tab=soon").ok().shows("work-kind-convention_end");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -365,7 +384,7 @@ fn people_take_turns_by_choice_swap_them_and_step_back_without_a_trace() {
         two.get(&page).ok().says("正在找人换班");
         turn(&three.get(&page).ok(), "/over").send().is(303);
         three.get(&page).ok().says("李国平").hides("葛长山");
-        two.get(&page).ok().hides("您报了名");
+        two.get(&page).ok().omits("roster-mine");
         // Stepping back needs no reason and leaves nothing behind.
         turn(&three.get(&page).ok(), "/leave").send().is(303);
         anybody.get(&page).ok().says("要2个人，还差1个");
@@ -432,7 +451,7 @@ fn turns_are_made_called_off_and_closed_and_their_names_go_after_ninety_days() {
         };
         form().set("times", "0").send().is(422).says("请写1到60次");
         form().set("people", "51").send().is(422).says("请写1到50个人");
-        form().set("from", "2026-01-01").send().is(422).says("不能早于今天");
+        form().set("from", "2026-01-01").send().is(422).shows("refusal-roster-day-past");
         form().set("title", "").send().is(422).says("请填写这一项");
         let page = roster(town, &who, &facility, "2");
         let more = || who.get(&format!("{page}/slots")).ok().form_ending("/slots");
@@ -454,9 +473,9 @@ fn turns_are_made_called_off_and_closed_and_their_names_go_after_ninety_days() {
         assert!(said[0].contains("扫路") && said[0].contains("西巷口到祠堂"), "{said:?}");
         let off = turn(&who.get(&page).ok(), "/off");
         off.send().is(303);
-        town.visitor().get(&page).ok().says("本次已取消");
+        town.visitor().get(&page).ok().shows("slot-state-called_off");
         turn(&who.get(&page).ok(), "/close").send().is(303);
-        town.visitor().get(&page).ok().says("报名已结束");
+        town.visitor().get(&page).ok().shows("roster-state-closed");
         let last = town.today().plus_days(1 + 6);
         town.at(&format!("{} 9:00", last.plus_days(90)));
         worker.delete_expired_rows_and_files().unwrap();
@@ -489,20 +508,20 @@ fn anybody_reports_a_defect_and_the_clock_runs_on_the_side_of_who_looks_after_it
         let (who, number, facility) = road(town);
         let anybody = town.visitor();
         let form = || anybody.get(&format!("{facility}/report")).ok().form_ending("/report");
-        form().send().is(422).says("拍照、录音");
-        form().set("finding", "defect").send().is(422).says("请写明哪里坏了");
+        form().send().is(422).shows("inspection-say-or-choose");
+        form().set("finding", "defect").send().is(422).shows("refusal-inspection-nothing-said");
         form().set("finding", "defect").upload("photo", "x.jpg", "image/jpeg", b"no").send().is(422);
         form().set("finding", "well").send().is(303);
-        anybody.get(&facility).ok().says("上次巡查").says("正常使用");
+        anybody.get(&facility).ok().shows("fact-inspected").shows("facility-state-in_service");
         let sent = form().set("finding", "defect").set("words", "边沟盖板断了，差点崴了脚");
         let sent = sent.upload("photo", "lid.jpg", "image/jpeg", &photo(9)).send().is(303);
         let slip = sent.location().split('?').next().unwrap().to_owned();
         // Everybody reads that something is broken; words, photo and who it was are for those who handle it.
-        let page = anybody.get(&facility).ok().says("待维修").says("待答复").hides("崴了脚");
+        let page = anybody.get(&facility).ok().shows("facility-state-faulty").says("待答复").hides("崴了脚");
         assert!(!page.html().contains("/faults/"));
         anybody.get(&slip).ok().says("崴了脚").says("待答复");
         let handle = fault(&who, &facility);
-        who.get(&handle).ok().says("崴了脚").says("没有留名");
+        who.get(&handle).ok().says("崴了脚").shows("inspection-who-unnamed");
         who.get(&format!("{handle}/photo")).ok();
         for other in [town.staff(StaffRole::Township, town.village_2), town.staff(StaffRole::Auditor, town.root)] {
             other.get(&handle).is(404);
@@ -524,14 +543,19 @@ fn anybody_reports_a_defect_and_the_clock_runs_on_the_side_of_who_looks_after_it
         // Answered, with a day; then mended.
         let act = |end: &str| who.get(&handle).ok().form_ending(end);
         act("/answer").send().is(422).says("请填写这一项");
-        act("/answer").set("answer", "换盖板").set("promised", "2026-06-01").send().is(422).says("已经过了");
+        act("/answer")
+            .set("answer", "换盖板")
+            .set("promised", "2026-06-01")
+            .send()
+            .is(422)
+            .shows("refusal-inspection-promise-past");
         act("/answer").set("answer", "盖板断了，换新的").set("promised", "2026-07-05").send().is(303);
         anybody.get(&slip).ok().says("盖板断了，换新的").says("7月5日以前");
         act("/mend").set("answer", "换好了").set("day", "2026-07-09").send().is(422).says("还没有到");
         let mend = act("/mend").set("answer", "换好了").set("day", "2026-06-30");
         mend.send().is(303);
         mend.send().is(303);
-        anybody.get(&facility).ok().says("正常使用").says("6月30日修好了").says("换好了");
+        anybody.get(&facility).ok().shows("facility-state-in_service").says("6月30日修好了").says("换好了");
         anybody.get(&format!("/m/{number}")).ok().says("“西巷水泥路”修好了");
         let list = who.get("/work?tab=all").ok().html();
         assert!(!list.split("<tbody>").nth(1).unwrap().contains("处理报修"));
@@ -648,7 +672,7 @@ fn an_answered_fault_is_not_offered_as_a_danger() {
             .send()
             .is(303);
 
-        who.get(&referral).ok().says("不能再改按危险办").offers_no("/danger");
+        who.get(&referral).ok().shows("danger-mark-answered").offers_no("/danger");
         left_open.send().is(422).says("已经答复");
     });
 }

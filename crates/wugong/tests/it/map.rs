@@ -60,7 +60,7 @@ fn the_county_uploads_replaces_and_removes_a_layer_and_learns_why_a_file_is_refu
         let outlines = pieces(town);
         let first = upload(&county, "road", ROAD).send().is(303).follow().ok().says("竹溪路").hides("葛长山");
         let (id, shifted) = (first.form("/layers/remove").value("layer").unwrap().to_owned(), anybody.get(MAP).html());
-        upload(&county, "water", ROAD).set("replaces", &id).send().is(422).says("同类图层");
+        upload(&county, "water", ROAD).set("replaces", &id).send().is(422).shows("refusal-layer-other-kind");
         let second = upload(&county, "road", ROAD).set("datum", "gcj02").set("replaces", &id).send().is(303).follow();
         assert_eq!(county.get("/layers").links("道路").len(), 1);
         assert_ne!(anybody.get(MAP).ok().says("竹溪路").html(), shifted);
@@ -110,20 +110,20 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
     on_both(|town| {
         surveyed(town);
         let (anybody, who) = (town.visitor(), committee(town));
-        filled(&anybody, "", "").press("map_go", "open").is(422).says("在图上点一下").hides("要改");
+        filled(&anybody, "", "").press("map_go", "open").is(422).shows("map-pick-tap").hides("要改");
         let form = opened(filled(&anybody, "护栏断了", "塘边").tick("show_media", "1").upload(
             "photo",
             "a.jpg",
             "image/jpeg",
             &photo(3),
         ));
-        let coarse = tap(form, "144", "160").says("标好了").need_form();
+        let coarse = tap(form, "144", "160").shows("agency-ties-go").need_form();
         let first = GeoPoint::parse(coarse.value("map_point").unwrap()).unwrap();
         assert!((first.lon - MIDDLE.lon).abs() < 5 && (first.lat - MIDDLE.lat).abs() < 5, "{first}");
         let fine = tap(coarse.press("map_go", "east").need_form(), "144", "100").need_form();
         assert_eq!(fine.clone().press("map_go", "clear").need_form().value("map_point"), Some(""));
         for far in ["114.06,22.54", "2.35,48.85", "NaN"] {
-            fine.clone().forge("map_point", far).send().is(422).says("离本县太远");
+            fine.clone().forge("map_point", far).send().is(422).shows("map-pick-far");
         }
         let need = row(town, code_of(&fine.send().is(303)));
         let point = need.point.unwrap();
@@ -151,10 +151,10 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
 fn without_map_files_handlers_type_a_point_and_residents_pick_beside_it() {
     on_both(|town| {
         let ((who, facility), anybody) = (manage::old(town), town.visitor());
-        let point = |page: &str| who.get(page).ok().click("标位置").ok().form_ending("/point");
+        let point = |page: &str| who.get(page).ok().choose("map-set").ok().form_ending("/point");
         point(&facility).forge("map_point", "").send().is(303);
-        anybody.get(MAP).ok().says("县里还没传地图");
-        filled(&anybody, "", "").press("map_go", "open").says("这里还没有地图");
+        anybody.get(MAP).ok().shows("map-nothing");
+        filled(&anybody, "", "").press("map_go", "open").shows("map-pick-none");
         point(&facility).set("numbers", "东头").send().is(422);
         point(&facility)
             .set("numbers", "113.915, 29.9725")
@@ -166,7 +166,7 @@ fn without_map_files_handlers_type_a_point_and_residents_pick_beside_it() {
 
         let matter = format!("/m/{}", town.public_matter(town.hamlet, "巷口的灯不亮"));
         tap(point(&matter), "40", "60").form_ending("/point").send().is(303);
-        anybody.get(MAP).ok().says("只画方位和远近").says("巷口的灯不亮");
+        anybody.get(MAP).ok().shows("map-bare").says("巷口的灯不亮");
         let short = anybody.get(&matter).ok();
         assert!(!short.html().contains("map-small") && short.open("/m/{number}").ok().html().contains("map-small"));
 
@@ -250,7 +250,7 @@ fn a_map_page_stays_under_14_kib_with_a_detailed_file_and_more_matters_than_fit_
             });
         }
     }
-    assert!(who.get(MAP).ok().says("只标了最近的").html().matches("m-pin").count() > 25);
+    assert!(who.get(MAP).ok().shows("map-more").html().matches("m-pin").count() > 25);
     let matter = who.get(MAP).html().split("href=\"/m/").nth(1).unwrap().split('"').next().unwrap().to_owned();
     for path in [
         MAP,

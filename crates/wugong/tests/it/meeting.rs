@@ -56,7 +56,8 @@ pub fn draft_of_a_failed_one(town: &Town, committee: &Visitor, number: &str) -> 
     let day = |back: i32| town.today().plus_days(-back).to_string();
     let form = call_form(committee, number, &day(4), &day(3)).tick("on_paper", "1").tick("short", "1");
     let failed = address(&form.send().is(303));
-    let again = committee.get(&failed).ok().says("会议无效").form_ending("/reconvene").send().is(303);
+    let again =
+        committee.get(&failed).ok().shows("meeting-state-failed_notice").form_ending("/reconvene").send().is(303);
     again.location().strip_suffix("/call").unwrap().to_owned()
 }
 
@@ -77,7 +78,7 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
         // The demo county's overlay asks for three days in a group, the law for ten in an assembly.
         asked.says("村民小组会议最早4月16日").says("村民会议最早4月23日").says("户").says("2/3");
         let early = call_form(&committee, &number, "2026-04-12", "2026-04-15").send().is(422);
-        early.says("要隔满3天，最早4月16日").says("葛家院子");
+        early.says("要隔满3天，最早4月16日").shows("call-venue-hint");
         let called = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().is(303);
         let id = address(&called);
         let freeze = called.follow().ok().says("48户");
@@ -85,12 +86,12 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
         freeze.form_ending("/freeze").send().is(303).follow().ok();
 
         let visitor = town.visitor();
-        let page = visitor.get(&id).ok().says("4月16日周四19:30").says("葛家院子").says("每户来一个满18岁的人");
-        page.says("还有4天").says("村委会召集").says("贴在公示栏").says("说情况").says("西巷一下雨就淹");
+        let page = visitor.get(&id).ok().says("4月16日周四19:30").says("葛家院子").shows("meeting-who-household");
+        page.says("还有4天").says("村委会召集").shows("notice-channel-board").says("说情况").says("西巷一下雨就淹");
         visitor.get(&id).ok().says("第1版").says("各户要有2/3以上").is(200);
         visitor.get("/meetings?at=429990101201-H01").ok().says("4月16日周四19:30");
         visitor.get("/p/429990101201-H01").ok().says("葛家院子").says("要开");
-        visitor.get("/meetings?at=429990101202").ok().says("没有要开的会");
+        visitor.get("/meetings?at=429990101202").ok().shows("meetings-to-come-none");
         visitor.set_cookie("lang", "en");
         visitor.get(&id).ok().says("16 Apr, 19:30").says("One adult of each household");
 
@@ -99,7 +100,7 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
         let visitor = town.visitor();
         visitor.get("/p/429990101201-H01").ok().hides("葛家院子");
         visitor.get("/meetings?at=429990101201-H01").ok().says("待召开 0");
-        visitor.get("/meetings?at=429990101201-H01&past=1").ok().says("葛家院子").says("已过期");
+        visitor.get("/meetings?at=429990101201-H01&past=1").ok().says("葛家院子").shows("meeting-day-over");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -109,14 +110,14 @@ fn whom_a_roll_leaves_out_is_shown_before_it_is_fixed() {
     on_both(|town| {
         let (committee, number) = topic(town);
         let empty = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().follow().ok();
-        let empty = empty.says("名册是空的");
+        let empty = empty.shows("refusal-roll-empty");
         assert!(empty.forms().iter().all(|form| !form.action.ends_with("/freeze")), "an empty roll cannot be fixed");
         let id = empty.path.strip_suffix("/freeze").unwrap().to_owned();
         lane(town, 3);
         let gone = town.household(town.hamlet, "老屋9号");
         let who = town.villager(town.hamlet, gone, "葛远行");
         leaves(town, who, "2026-04-10");
-        let form = committee.get(&format!("{id}/freeze")).ok().says("3户").says("老屋9号").says("没有人还在村里");
+        let form = committee.get(&format!("{id}/freeze")).ok().says("3户").says("老屋9号").shows("roll-left-out-gone");
         let form = form.form_ending("/freeze");
         let first = form.send().is(303);
         // The same press again has one effect.
@@ -151,7 +152,7 @@ fn a_meeting_is_put_off_called_anew_with_a_whole_notice_and_called_off() {
         let off = committee.get(&format!("{id}/off")).ok().form_ending("/off");
         off.set("way", "cancel").set("reason", "镇里统一修").send().is(303);
         town.visitor().get(&id).ok().says("已取消").says("镇里统一修");
-        committee.get(&format!("{id}/off")).ok().says("改不了了");
+        committee.get(&format!("{id}/off")).ok().shows("off-none");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -163,7 +164,7 @@ fn a_meeting_whose_notice_failed_is_taken_up_once_and_its_draft_is_seen_by_its_p
         let id = call_for_the_next_days(&committee, &number);
         let off = committee.get(&format!("{id}/off")).ok().form_ending("/off");
         off.set("way", "fail_notice").set("reason", "公示栏没有贴").send().is(303);
-        let failed = committee.get(&id).ok().says("会议无效").says("公示栏没有贴");
+        let failed = committee.get(&id).ok().shows("meeting-state-failed_notice").says("公示栏没有贴");
         let (one, two) = (failed.form_ending("/reconvene"), committee.get(&id).form_ending("/reconvene"));
         let draft = one.send().is(303).location().strip_suffix("/call").unwrap().to_owned();
         two.send().is(409);
@@ -176,7 +177,7 @@ fn a_meeting_whose_notice_failed_is_taken_up_once_and_its_draft_is_seen_by_its_p
         committee.get("/meetings?at=429990101201").ok().says("筹备中（未公开） 1");
         let form = committee.get(&format!("{draft}/call")).ok().form_ending("/call");
         form.set("held_on", "2026-04-20").set("venue", "祠堂").set("convener", "group_head").send().is(303);
-        town.visitor().get(&id).ok().open("/meetings/{id}").ok().says("祠堂").click("上一次没开成的那次").ok();
+        town.visitor().get(&id).ok().open("/meetings/{id}").ok().says("祠堂").open("/meetings/{id}").ok();
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -187,14 +188,14 @@ fn a_meeting_held_on_paper_last_week_is_entered_with_its_true_dates() {
         lane(town, 4);
         let (committee, number) = topic(town);
         let form = |notice, held| call_form(&committee, &number, notice, held);
-        form("2026-04-01", "2026-04-05").send().is(422).says("已经过了");
-        form("2026-04-01", "2026-04-13").tick("on_paper", "1").send().is(422).says("今天以后");
+        form("2026-04-01", "2026-04-05").send().is(422).shows("refusal-convocation-day-passed");
+        form("2026-04-01", "2026-04-13").tick("on_paper", "1").send().is(422).shows("refusal-convocation-day-to-come");
         form("2026-04-04", "2026-04-05").tick("on_paper", "1").send().is(422).says("最早4月8日");
         let id = address(&form("2026-04-01", "2026-04-05").tick("on_paper", "1").send().is(303));
         committee.get(&format!("{id}/freeze")).ok().says("4月5日").form_ending("/freeze").send().is(303);
-        town.visitor().get(&id).ok().says("4月5日周日").says("后来补录");
+        town.visitor().get(&id).ok().says("4月5日周日").shows("meeting-on-paper");
         let failed = form("2026-04-04", "2026-04-05").tick("on_paper", "1").tick("short", "1").send().is(303);
-        town.visitor().get(&address(&failed)).ok().says("会议无效");
+        town.visitor().get(&address(&failed)).ok().shows("meeting-state-failed_notice");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -221,11 +222,16 @@ fn what_cannot_be_called_is_said_beside_its_field_and_nothing_typed_is_lost() {
         let kept = nonsense.form("/meetings/new");
         assert_eq!((kept.value("held_on"), kept.value("minute")), (Some("2026-02-30"), Some("晚上")));
         form().set("held_on", "２０２６年４月１６日").set("minute", "７点半").send().is(303);
-        form().set("notice_on", "2026-04-13").set("held_on", "2026-04-20").send().is(422).says("通知的日期还没到");
+        form()
+            .set("notice_on", "2026-04-13")
+            .set("held_on", "2026-04-20")
+            .send()
+            .is(422)
+            .shows("refusal-convocation-notice-to-come");
         let few = form().set("mode", "villagers_assembly.household").set("held_on", "2026-04-23");
         let few = few.set("petition_by", "members").set("petition_asked", "9").set("petition_of", "100");
         few.clone().send().is(422).says("有9人，要10人");
-        few.clone().set("petition_asked", "101").send().is(422).says("比总人数还多");
+        few.clone().set("petition_asked", "101").send().is(422).shows("refusal-convocation-more-asked");
         few.set("petition_asked", "10").send().is(303);
         form()
             .set("mode", "villagers_assembly.household")
@@ -238,7 +244,7 @@ fn what_cannot_be_called_is_said_beside_its_field_and_nothing_typed_is_lost() {
         let urgent = urgent.set("ad_hoc_reason", "塘埂要垮");
         let id = address(&urgent.send().is(303));
         town.visitor().get(&id).ok().says("塘埂要垮");
-        committee.get("/meetings/new").ok().says("选择议题");
+        committee.get("/meetings/new").ok().shows("agenda-choose");
         committee.get("/meetings/new?matter=ZX-2026-999999").is(404);
         town.visitor().get("/meetings/00000000-0000-7000-8000-000000000000").is(404);
         town.visitor().get("/meetings/none").is(303);
@@ -285,20 +291,20 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         let visitor = town.visitor();
         // What is to be printed: the notice names nobody, the sheet to sign on names every household of the roll and is the keeper's.
         let notice =
-            visitor.get(&format!("{id}/notice")).ok().says("开会通知").says("4月16日周四19:30").says("应到48户");
+            visitor.get(&format!("{id}/notice")).ok().shows("notice-title").says("4月16日周四19:30").says("应到48户");
         notice.leads(&id);
         notice.says("到32户才能表决").hides("西巷7号").hides("葛长");
         visitor.get(&format!("{id}/sign-in")).is(303);
-        let sheet = committee.get(&format!("{id}/sign-in")).ok().says("签到表").says("应到48户").text();
+        let sheet = committee.get(&format!("{id}/sign-in")).ok().shows("signing-title").says("应到48户").text();
         let at = |label: &str| sheet.find(&format!(" {label} ")).unwrap_or_else(|| panic!("no {label}: {sheet}"));
         assert!(
             at("西巷2号") < at("西巷10号") && at("西巷10号") < at("西巷48号"),
             "in the order in which people count"
         );
-        committee.get(&format!("{id}/tally")).ok().says("计票表").says("表决的事");
+        committee.get(&format!("{id}/tally")).ok().shows("tally-title").shows("tally-blank");
 
         town.at("2026-04-16 19:20");
-        let page = committee.get(&id).ok().says("就在今天");
+        let page = committee.get(&id).ok().shows("meeting-today");
         let room = page.open("/meetings/{id}/roll").ok();
         room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
         visitor.get(&id).ok().says("进行中").says("到了0户").says("还差32户");
@@ -306,27 +312,28 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         visitor.get(&id).ok().says("到了39户").says("够了").hides("西巷7号").hides("葛长");
         committee.get(&id).ok().open("/meetings/{id}/motions").ok();
         motion(&committee, &id);
-        visitor.get(&id).ok().says("换大管，每户自愿出一半").says("待表决").says("举手表决");
+        visitor.get(&id).ok().says("换大管，每户自愿出一半").shows("motion-state-put").shows("ballot-mode-hands");
         count_form(&committee, &id, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);
         let result = visitor.get(&id).ok().says("到场要32户").says("到了39户").says("赞成要20户").says("有35户");
-        result.says("通过").says("怕水排到后墙").says("村民委员会组织法第三十二条").says("R-VG-1-decision");
+        result.shows("outcome-passed").says("怕水排到后墙").says("村民委员会组织法第三十二条").says("R-VG-1-decision");
         committee.get(&format!("{id}/roll")).ok().form_ending("/close").send().is(303);
-        committee.get(&id).ok().says("把通过的写成决议");
+        committee.get(&id).ok().shows("meeting-step-resolve");
         // The minutes to print and sign: every number and who counted, for who keeps the meeting.
-        let minutes = committee.get(&format!("{id}/minutes")).ok().says("会议记录").says("葛家老大主持，柳会计记录");
+        let minutes =
+            committee.get(&format!("{id}/minutes")).ok().shows("minutes-title").says("葛家老大主持，柳会计记录");
         minutes.says("到了39户").says("35户").says("熊家计票，杜家监票").says("怕水排到后墙");
         visitor.get(&format!("{id}/minutes")).is(303);
         visitor.get(&id).ok().says("已结束").hides("西巷7号").hides("葛长").hides("/resolve");
         let chain = visitor.get(&format!("/m/{number}")).ok().says("通知4月16日开村民小组会议").says("35户赞成");
-        chain.says("村民小组会议定了：换大管").says("赞成要20户").click("查看这次会").ok();
+        chain.says("村民小组会议定了：换大管").says("赞成要20户").open("/talks/{id}").ok();
 
         // Two days later somebody finds that a hand was counted twice.
         town.at("2026-04-18 9:00");
         let again = count_form(&committee, &id, ["34", "3", "2"]).set("reason", "后排一只手数了两回");
         again.send().is(303);
-        let result = visitor.get(&id).ok().says("有34户").says("后排一只手数了两回").says("以前的计票");
+        let result = visitor.get(&id).ok().says("有34户").says("后排一只手数了两回").shows("meeting-counts-before");
         result.says("有35户");
-        let chain = visitor.get(&format!("/m/{number}")).ok().says("票重新数过").says("赞成原来是35户，改成34户");
+        let chain = visitor.get(&format!("/m/{number}")).ok().shows("chain-recount").says("赞成原来是35户，改成34户");
         chain.says("34户赞成");
         visitor.set_cookie("lang", "en");
         visitor.get(&id).ok().says("34 households");
@@ -351,7 +358,7 @@ fn a_meeting_on_paper_is_opened_and_counted_afterwards_and_shows_no_time_at_whic
         motion(&committee, &id);
         count_form(&committee, &id, ["3", "1", "1"]).send().is(303);
         committee.get(&format!("{id}/roll")).ok().form_ending("/close").send().is(303);
-        town.visitor().get(&id).ok().says("4月5日周日19:30").says("后来补录").says("通过");
+        town.visitor().get(&id).ok().says("4月5日周日19:30").shows("meeting-on-paper").shows("outcome-passed");
         town.visitor().get(&format!("/m/{number}")).ok().says("4月5日");
         let key = MeetingId::parse(id.rsplit('/').next().unwrap()).unwrap();
         let (meeting, came) = town.read(move |tx| {

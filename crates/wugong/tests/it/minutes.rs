@@ -68,7 +68,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         lane(town, 6);
         let (keeper, drain) = topic(town);
         let (lamps, shed) = (another(town, &keeper, "东头没有路灯"), another(town, &keeper, "晒场要搭棚"));
-        let choose = keeper.get("/meetings").ok().click("召集正式会议").ok().form("/meetings/new");
+        let choose = keeper.get("/meetings").ok().choose("meetings-call").ok().form("/meetings/new");
         choose.send().is(422).says("要写明议哪件事");
         let call = choose.tick("matter", &drain).tick("matter", &shed).send().ok().form("/meetings/new");
         let call = call.set("mode", "group_meeting.household").set("convener", "villagers_committee");
@@ -81,7 +81,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
 
         // Three full days are left: the lamps come, the shed goes, and the roll stays.
         town.at("2026-04-14 9:00");
-        let agenda = || keeper.get(&meeting).ok().click("调整议题").ok();
+        let agenda = || keeper.get(&meeting).ok().choose("meeting-step-agenda").ok();
         agenda().form_ending("/agenda").send().is(422).says("没有加也没有减");
         let stale = agenda().form_ending("/agenda").tick("matter", &lamps).send().ok().form_ending("/agenda");
         let seen = agenda().form_ending("/agenda").tick("matter", &lamps).untick("matter", &shed).send().ok();
@@ -172,7 +172,7 @@ fn a_hamlets_meeting_does_not_take_a_matter_of_another_hamlet() {
         assert!(both.values("mode").iter().all(|mode| !mode.starts_with("group_meeting")));
         let meeting = address(&call_form(&keeper, &number, "2026-04-12", "2026-04-20").send().is(303));
         let form = keeper.get(&format!("{meeting}/agenda")).ok().hides("石埠的桥").form_ending("/agenda");
-        form.forge("matter", &far).send().is(422).says("不是这里的事");
+        form.forge("matter", &far).send().is(422).shows("refusal-agenda-elsewhere");
     });
 }
 
@@ -214,10 +214,10 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
         };
         let early = count(&main, "6", "0");
         let amend = || form_of(&keeper, &meeting, &main, "amend");
-        amend().send().is(422).says("还没有改");
+        amend().send().is(422).shows("refusal-motion-unchanged");
         amend().set("text", "每户出三成").set("mover", "王五").set("seconder", "王 五").send().is(422).says("另一个人");
         let third = put(amend().set("text", "每户出三成").set("mover", "王五").set("seconder", "赵六").send());
-        early.send().is(422).says("先表决修改");
+        early.send().is(422).shows("refusal-motion-amendment-first");
         count(&third, "4", "2").send().is(303);
         assert_eq!(amend().value("text"), Some("每户出三成"));
         // A recount before the vote on the motion takes the change back, and another one restores it.
@@ -243,7 +243,7 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
             keeper.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").forge("who_acts", "理事会");
         assert_eq!(resolve.values("motion"), [main.as_str()]);
         assert!(resolve.page.text().contains("每户出三成"));
-        resolve.clone().forge("motion", &third).send().is(422).says("不单独写决议");
+        resolve.clone().forge("motion", &third).send().is(422).shows("refusal-resolution-amendment");
         resolve.send().is(303);
         let chain = town.visitor().get(&format!("/m/{number}")).ok().says("定了：每户出三成");
         chain.says("不同意改成：都不出").hides("定了：每户出一半");
@@ -262,27 +262,27 @@ fn the_minutes_hold_what_was_said_observers_dissent_and_signed_papers_and_only_k
         come(&keeper, &meeting, 6);
         motion(&keeper, &meeting);
         let notes = || keeper.get(&format!("{meeting}/notes")).ok();
-        notes().form_ending("/point").send().is(422).says("写一句，或者录一段");
+        notes().form_ending("/point").send().is(422).shows("refusal-point-nothing-said");
         notes().form_ending("/point").set("point", "管子要埋深一点").send().is(303);
         let spoken =
             notes().form_ending("/point").set("about", "").upload("say", "v.wav", "audio/wav", &crate::need::sound());
         spoken.send().is(303);
-        let voice = notes().says("还没有写成字").links("打开录音").remove(0);
+        let voice = notes().shows("notes-untyped").links("打开录音").remove(0);
         keeper.get(&voice).ok();
         notes().form(voice.strip_suffix("/voice").unwrap()).set("point", "下回早点通知").send().is(303);
         notes().form_ending("/observer").set("observer", "镇政府王干事").send().is(303);
-        notes().form_ending("/observer").set("observer", "镇政府 王干事").send().is(422).says("已经记上了");
+        notes().form_ending("/observer").set("observer", "镇政府 王干事").send().is(422).shows("refusal-annex-twice");
 
         count_form(&keeper, &meeting, ["5", "1", "0"]).send().is(303);
         let dissent = |name: &str| notes().form_ending("/dissenter").set("dissenter", name);
-        dissent("杜老三").send().is(422).says("本人自己要求");
+        dissent("杜老三").send().is(422).shows("refusal-annex-not-asked");
         dissent("杜老三").tick("own_wish", "1").send().is(303);
-        dissent("杜老四").tick("own_wish", "1").send().is(422).says("名字不能比票多");
+        dissent("杜老四").tick("own_wish", "1").send().is(422).shows("refusal-annex-more-than-against");
         let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
         let secret = put(form.set("text", "请外村的人来修").set("ballot_mode", "secret").send());
         hands(form_of(&keeper, &meeting, &secret, "count"), "4", "2").tick("on_paper_ballots", "1").send().is(303);
         assert!(!dissent("杜老四").values("against").contains(&secret.as_str()));
-        dissent("杜老四").tick("own_wish", "1").forge("against", &secret).send().is(422).says("不能记谁反对");
+        dissent("杜老四").tick("own_wish", "1").forge("against", &secret).send().is(422).shows("refusal-annex-secret");
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
 
         let paper = || notes().form_ending("/signed-paper").set("paper", "minutes");
@@ -291,7 +291,7 @@ fn the_minutes_hold_what_was_said_observers_dissent_and_signed_papers_and_only_k
         let signed = notes().links("签了名的会议记录").remove(0);
         assert_eq!(keeper.get(&signed).ok().header("content-type"), Some("image/jpeg"));
         let minutes =
-            keeper.get(&format!("{meeting}/minutes")).ok().says("村民委员会组织法第三十二条").says("到的够数");
+            keeper.get(&format!("{meeting}/minutes")).ok().says("村民委员会组织法第三十二条").shows("minutes-quorum");
         let minutes =
             minutes.says("镇政府王干事").says("会上说的话 1. 下回早点通知").says("大家说： 1. 管子要埋深一点");
         minutes.says("自己要求记名的：杜老三").says("签了名的会议记录，照片1张").hides("手写");
@@ -372,7 +372,7 @@ fn the_door_guesses_nobody_refuses_online_with_the_clause_and_takes_a_signed_pag
         let form = first.says("30 西巷28号").hides("西巷29号").hides("东巷1号").form_ending("/signed-page");
         let absent = form.values("unit")[0].to_owned();
         form.send().is(422).says("数一数");
-        form.clone().set("signatures", "27").send().is(422).says("和勾上的不一样");
+        form.clone().set("signatures", "27").send().is(422).shows("signed-page-differs");
         let form = form.untick("unit", &absent).set("signatures", "27");
         let second = form.send().is(303).follow().ok().says("第2页").says("到了29户");
         form.send().is(303);

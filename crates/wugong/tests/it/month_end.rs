@@ -80,9 +80,14 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
 
         town.at("2026-06-02 9:00");
         let (reporter, supervisor) = (town.signed_in(cash.reporter), town.staff(StaffRole::Supervision, town.village));
-        assert!(reporter.get("/work?tab=all").ok().says("对账、结账").html().contains(&month));
-        let form = reporter.get(&month).ok().says("还没有填月底有多少").click("对账：").form_ending("/balance");
-        form.clone().set("balance", "17,03").send().is(422).says("请写金额");
+        assert!(reporter.get("/work?tab=all").ok().shows("work-kind-month_close").html().contains(&month));
+        let form = reporter
+            .get(&month)
+            .ok()
+            .shows("refusal-month-unstated")
+            .open("/month-ends/{id}/tills/{till}")
+            .form_ending("/balance");
+        form.clone().set("balance", "17,03").send().is(422).shows("refusal-month-balance");
         let page = form.set("balance", "17,035.17").send().follow().says("17,135.17").says("+100");
         let early = [
             ("form", reporter.get(&till).form_ending("/balance").value("form").unwrap().to_owned()),
@@ -101,18 +106,18 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         let name = page.open("/month-ends/{id}/tills/{till}/name").form_ending("/name").set("name", "支票还没进账");
         name.set("kind", "not_paid_in").send().is(303);
         let stale = reporter.get(&till).form_ending("/balance");
-        let close = reporter.get(&month).ok().says("可以结账").form_ending("/close");
+        let close = reporter.get(&month).ok().shows("month-ready").form_ending("/close");
         assert_eq!(close.send().is(303).location(), close.send().is(303).location());
-        stale.set("balance", "1").send().is(422).says("已经结账了");
+        stale.set("balance", "1").send().is(422).shows("refusal-month-closed");
 
         // Nothing hangs out before the check.
         let sheet = format!("{month}/sheet");
         anybody.get(&sheet).is(404);
         anybody.get(&format!("/api/v1{sheet}")).is(404);
-        supervisor.get(&sheet).ok().says("还不能贴出去");
+        supervisor.get(&sheet).ok().shows("month-sheet-unchecked");
         assert_eq!(Worker::new(town.app.clone()).create_due_disclosures().unwrap(), 1);
         let owed = || reporter.get("/disclosures?at=429990101201").ok().click("2026年5月财务公开").ok();
-        assert!(owed().says("监委会核对了，才能公开").forms().iter().all(|form| !form.action.ends_with("/hang-out")));
+        assert!(owed().shows("refusal-month-unchecked").forms().iter().all(|form| !form.action.ends_with("/hang-out")));
         assert!(supervisor.get("/work?tab=all").ok().html().contains(&month));
         assert!(crate::wind_up::list_tasks(&reporter, "disclose_finance").is_empty());
         let check = supervisor.get(&month).ok().form_ending("/check").set("verdict", "doubted");
@@ -143,7 +148,7 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
             .form_ending("/ask");
         let slip = ask.set("text", "我家门口的灯不亮，怎么还这么贵").send().follow();
         anybody.get(&sheet).says("有人问").hides("我家门口");
-        reporter.get("/work?tab=all").says("账上的一笔");
+        reporter.get("/work?tab=all").shows("work-title-line");
         let answer = reporter.get(&sheet).open("/questions/{id}").says("我家门口").forms();
         let answer = answer.into_iter().find(|form| form.action.starts_with("/questions/")).unwrap();
         let answer = answer.set("public_text", "电费怎么这么贵？").set("answer", "是三个月的。");
@@ -243,8 +248,10 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
             page
         };
         let turned = ICBC.replace("借方发生额,贷方发生额", "贷方发生额,借方发生额");
-        send(&reporter, &till, turned.as_bytes()).is(422).says("收和付反了");
-        send(&reporter, &till, ICBC.replace("2026-05", "2026-04").as_bytes()).is(422).says("没有这个月的行");
+        send(&reporter, &till, turned.as_bytes()).is(422).shows("ledger-row-turned");
+        send(&reporter, &till, ICBC.replace("2026-05", "2026-04").as_bytes())
+            .is(422)
+            .shows("refusal-month-other-month");
         send(&reporter, &till, &encoding_rs::GBK.encode(ICBC).0).follow().says("新的2行");
         send(&reporter, &till, &workbook(&ABC_B)).is(422).says("接不上");
         send(&reporter, &till, ABC_A.as_bytes()).follow().says("新的2行，以前交过的1行");
@@ -255,9 +262,9 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
             assert_eq!(form.value("item"), Some(item));
             let second = reporter.get(&page.links("入账")[0]).form_ending("/book");
             page = form.send().follow();
-            second.send().is(422).says("是否已经入账");
+            second.send().is(422).shows("refusal-month-no-line");
         }
-        let name = page.says("都对上了").click("写明原因").form_ending("/name");
+        let name = page.shows("month-all-matched").open("/month-ends/{id}/tills/{till}/name").form_ending("/name");
         assert_eq!((name.value("name"), name.value("kind")), (Some("水泵的电费"), Some("not_paid_out")));
         name.send().follow().says("−1,540").hides("未查明");
 
@@ -287,7 +294,7 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
             reporter.get(&format!("{month}/tills/{cash_box}")).form_ending("/balance").set("balance", "三百三十");
         let name = count.send().follow().open("/month-ends/{id}/tills/{till}/name").form_ending("/name");
         name.set("kind", "short").set("name", "找零找错了").send().is(303);
-        reporter.get(&month).form_ending("/close").send().follow().says("已结账，待监委会核对").says("14,708.25");
+        reporter.get(&month).form_ending("/close").send().follow().shows("month-end-state-closed").says("14,708.25");
         reporter.get(&format!("{month}/tills/{}", cash.id)).is(404);
 
         town.at("2026-07-02 9:00");
@@ -296,7 +303,7 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
         send(&reporter, &till, &workbook(&ABC_B))
             .follow()
             .says("银行的1行，都对上了")
-            .says("上个月就有")
+            .shows("month-carried")
             .says("340元")
             .says("水泵的电费 银行，6月3日");
         assert!(town.verify().problems.is_empty());

@@ -47,7 +47,7 @@ fn in_an_empty_county_every_link_of_every_menu_opens_and_marks_its_section() {
                         && entries.iter().all(|href| !href.contains("/bills") && !href.contains("/levies"))
                 );
                 for entry in entries {
-                    let help = open(&entry).click("帮助").ok();
+                    let help = open(&entry).choose("menu-entry-frame").ok();
                     assert!(help.path.starts_with("/help/") || help.html().contains("help-panel"), "{entry}");
                 }
             }
@@ -104,7 +104,7 @@ fn the_desk_has_one_row_for_a_matter_and_one_form_sorts_and_answers_a_need() {
         );
         town.at("2026-04-30 9:00");
         let clerk = committee(town);
-        let desk = clerk.get("/work").ok().says("还有1步").hides("办下一件");
+        let desk = clerk.get("/work").ok().says("还有1步").omits("desk-next");
         assert_eq!(desk.html().matches("<b>西巷水泥路</b>").count(), 1);
         assert_eq!(clerk.get("/work?next=1").location(), format!("/needs/{}", need.id));
         let form = desk.open("/needs/{id}").ok().form_ending("/sort");
@@ -132,7 +132,7 @@ fn an_empty_desk_names_the_next_step_of_setting_up() {
             .set("phone", "13900000003")
             .send()
             .is(303);
-        township.get("/work").ok().says("竹溪村还没有人任职").click("给干部开账号").ok();
+        township.get("/work").ok().says("竹溪村还没有人任职").open("/standings").ok();
         let clerk = committee(town);
         township.get("/work").ok().hides("竹溪村还没有人任职");
         clerk.get("/work").ok().open("/roll/import").ok();
@@ -165,7 +165,7 @@ fn search_finds_the_help_for_everyday_words() {
     on_both(|town| {
         for (query, answer) in [("投诉", "乡镇"), ("我要举报", "乡镇"), ("报修", "设施")] {
             let found = town.visitor().get("/help").ok().form("/search").set("q", query).send().ok();
-            found.hides("href=\"/complaints").click("使用手册").ok().says(answer);
+            found.hides("href=\"/complaints").open("/help/{task}").ok().says(answer);
         }
     });
 }
@@ -193,7 +193,7 @@ fn one_form_triages_several_needs_and_leaves_out_dangers_and_accusations() {
             |words| row(town, code_of(&filled(&town.visitor(), words, "").forge("asked", "staff").send().is(303)));
         let needs = ["村口的路灯不亮", "西巷的水沟堵了", "东头的路面破了", "柳主任不办事", "电线冒火花"].map(raise);
         let form = clerk.get("/needs/sort").ok().hides("不办事").hides("冒火花").form("/needs/sort");
-        form.send().is(422).says("您还没有选择");
+        form.send().is(422).shows("needs-batch-none-chosen");
         let field = |name: &str, n: usize| format!("{name}-{}", needs[n].id.uuid().as_u128());
         let form = form.set(&field("sorting", 0), "at_once").set(&field("sorting", 1), "at_once");
         form.clone().set(&field("title", 1), "不交钱的罚款一百元").send().is(422);
@@ -217,11 +217,25 @@ fn seals_are_tabs_help_opens_beside_a_page_and_a_newcomer_reads_what_the_site_is
     on_both(|town| {
         let (clerk, passed) = crate::project::resolved(town);
         let visitor = town.visitor();
-        let matter = visitor.get(&format!("/m/{}", passed.number)).ok().says("不登录也能看");
-        matter.click("共谋").ok().says("会上定的：").click("共评").ok().hides("会上定的：");
+        let matter = visitor.get(&format!("/m/{}", passed.number)).ok().shows("place-intro");
+        matter
+            .open("/m/{number}/stages/{stage}")
+            .ok()
+            .says("会上定的：")
+            .choose("stage-evaluate")
+            .ok()
+            .hides("会上定的：");
         visitor.get("/p/429990101201").ok();
         visitor.get(&matter.path).ok().hides("不登录也能看");
-        clerk.get("/work").ok().click("帮助").ok().says("别的问题").click("收起").ok().hides("别的问题");
+        clerk
+            .get("/work")
+            .ok()
+            .choose("menu-entry-frame")
+            .ok()
+            .shows("help-more")
+            .open("/work")
+            .ok()
+            .omits("help-more");
     });
 }
 

@@ -91,8 +91,8 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
     on_both(|town| {
         let visitor = town.visitor();
         crate::resolution::committee(town);
-        let form = visitor.get("/p/429990101201-H01").ok().click("说一件事").ok();
-        form.clone().says("4月17日前答复").says("只用来办这件事");
+        let form = visitor.get("/p/429990101201-H01").ok().open("/need").ok();
+        form.clone().says("4月17日前答复").shows("need-kept-why");
         let asked = form.need_form().asks().join(" ");
         assert_eq!(
             asked, "say what photo where concern name show_surname reply phone affected show_media",
@@ -118,7 +118,7 @@ fn anybody_raises_something_without_account_or_script_and_sees_it_by_the_slip() 
         paper
             .clone()
             .says(&code.to_string())
-            .says("竹溪村")
+            .shows("demo-text-village")
             .says("0715-6300000")
             .says("一下雨巷子就淹")
             .hides("西巷口");
@@ -150,7 +150,7 @@ fn a_code_is_found_as_people_type_it_and_what_is_wrong_is_said_beside_the_field(
         ] {
             look(typed).is(422).says(said);
         }
-        visitor.get(&format!("/s/{wrong_last}")).is(404).says("号码里有一位写错了");
+        visitor.get(&format!("/s/{wrong_last}")).is(404).shows("refusal-code-check");
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let small = number.to_lowercase().replace('-', " ");
         assert_eq!(look(&small).is(303).location(), format!("/m/{number}"));
@@ -167,7 +167,7 @@ fn codes_are_not_guessed_in_a_row() {
             visitor
                 .get(&format!("/s/{}", ReceiptCode::generate(&mut chance).to_digit_string()))
                 .is(404)
-                .says("没有这个号");
+                .shows("need-code-unknown");
         }
         visitor.get(&format!("/s/{}", ReceiptCode::generate(&mut chance).to_digit_string())).is(429);
         // Nor is a guess that happens to be right told apart.
@@ -214,7 +214,7 @@ fn a_form_sent_twice_or_with_other_words_has_one_effect_and_loses_nothing() {
         assert_eq!(form.send().is(303).location(), first.location(), "a second press");
         // The phone goes back and sends again, with more words.
         let other = form.set("what", "沟堵了，水进了屋").send().is(409);
-        other.clone().says("沟堵了，水进了屋").says("上次提交的内容已保存");
+        other.clone().says("沟堵了，水进了屋").shows("error-reused-text");
         assert_eq!(other.links("查看已提交的内容"), [first.location()]);
         assert_eq!(count(town), 1);
     });
@@ -226,7 +226,7 @@ fn everything_wrong_is_said_at_once_beside_its_field_and_what_was_typed_stays() 
         let visitor = town.visitor();
         let form = visitor.get(HERE).need_form();
         let page = form.clone().set("where", "西巷口").send().is(422);
-        page.clone().says("请写一下是什么事，或者说一段");
+        page.clone().shows("refusal-need-nothing-said");
         assert_eq!(page.need_form().value("where"), Some("西巷口"));
 
         let long = "长".repeat(1001);
@@ -249,7 +249,7 @@ fn everything_wrong_is_said_at_once_beside_its_field_and_what_was_typed_stays() 
 
         // The way that the answer goes has to lead somewhere.
         let page = form.set("what", "沟堵了").set("where", "西巷口").set("reply", "printed_list").send().is(422);
-        page.says("送到家需要知道收件人");
+        page.shows("refusal-need-reply-unnamed");
         assert_eq!(count(town), 0);
 
         let wide =
@@ -264,7 +264,7 @@ fn a_voice_note_is_enough_and_is_not_lost_when_something_else_is_wrong() {
         let visitor = town.visitor();
         let form = visitor.get(HERE).need_form();
         let page = form.clone().upload("say", "voice.wav", "audio/wav", &sound()).set("reply", "sms").send().is(422);
-        page.clone().says("录音已经收到，不用再录");
+        page.clone().shows("need-voice-kept");
         let sent = page.need_form().set("reply", "slip").send().is(303);
         let need = row(town, code_of(&sent));
         assert!(need.what.is_none() && need.audio.is_some());
@@ -277,7 +277,7 @@ fn a_voice_note_is_enough_and_is_not_lost_when_something_else_is_wrong() {
         }
         // A name for a file that is not there does no harm.
         let page = form.set("where", "塘边").forge("kept", &"ab".repeat(32)).send().is(422);
-        page.says("请写一下是什么事，或者说一段");
+        page.shows("refusal-need-nothing-said");
     });
 }
 
@@ -359,7 +359,7 @@ fn a_helper_records_for_somebody_only_with_that_persons_consent() {
         // The link for everybody leads a helper to the form that asks for the consent.
         let page = helper.get(HERE).is(303).follow().ok();
         let form = page.need_form().set("what", "西巷一下雨就淹").set("where", "西巷口").set("name", "葛婆婆");
-        form.send().is(422).says("本人同意了，才能代填");
+        form.send().is(422).shows("refusal-need-no-consent");
         let form = form.tick("helped", "1").set("via", "visit").set("raised", "2026-04-10");
         for (day, said) in [("2026-04-13", "之间的一天"), ("2026-02-30", "没有这个日期"), ("昨天", "没有这个日期")]
         {
@@ -392,7 +392,7 @@ fn what_nobody_has_looked_at_can_be_taken_back_with_everything_in_it() {
         let audio = row(town, code).audio.unwrap();
         let slip = sent.follow();
         let form = slip.form_ending("/withdraw");
-        form.send().is(422).says("请先勾上这一格");
+        form.send().is(422).shows("privacy-unsure");
         form.tick("sure", "1").send().is(303).follow().ok().says("撤回了");
         let need = row(town, code);
         assert_eq!(need.state, NeedState::Withdrawn);
@@ -409,8 +409,8 @@ fn what_nobody_has_looked_at_can_be_taken_back_with_everything_in_it() {
 fn a_place_is_chosen_on_the_way_down() {
     on_both(|town| {
         crate::resolution::committee(town);
-        let page = town.visitor().get("/need?door=need").ok().says("是哪里的事");
-        let page = page.open("/need?under").ok().click("竹溪村").ok();
+        let page = town.visitor().get("/need?door=need").ok().shows("proposal-place");
+        let page = page.open("/need?under").ok().open("/need").ok();
         page.need_form();
         let page = page.open("/need?under").ok();
         page.click("竹溪村全村的事").ok().need_form();
@@ -525,7 +525,7 @@ fn a_helper_asks_for_five_things_and_is_done_within_twelve_taps() {
         let form = taps.set(form, "affected", "few");
         let form = taps.tick(form, "helped");
         let slip = taps.send(&form).is(303).follow().ok();
-        taps.click(&slip, "打印查询条").says("竹溪村");
+        taps.click(&slip, "打印查询条").shows("demo-text-village");
         assert!(taps.0 <= 12, "{} taps", taps.0);
     });
 }

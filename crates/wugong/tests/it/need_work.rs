@@ -54,7 +54,8 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         let committee = town.staff(StaffRole::Committee, town.village);
         let one = row(town, first);
         let list = committee.get("/needs").ok().says("一下雨西巷就淹").says("还有5天");
-        let page = list.click("一下雨西巷就淹").ok().says("西巷口").says("葛婆婆").says("柳村官").says("上门听到的");
+        let page =
+            list.click("一下雨西巷就淹").ok().says("西巷口").says("葛婆婆").says("柳村官").shows("raised-via-visit");
         assert!(page.html().contains(&format!("<audio controls preload=\"none\" src=\"/needs/{}/voice\">", one.id)));
         let heard = committee.get(&format!("/needs/{}/voice", one.id)).ok();
         assert_eq!(
@@ -84,10 +85,10 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         let second = code_of(&sent);
         sent.follow().ok().says("您说和这件是同一回事：西巷雨天积水");
         let two = row(town, second);
-        let page = page_of(&committee, &two).ok().says("反映的人说是同一件");
-        page.form_ending("/merge").send().is(303).follow().ok().says("已合并");
+        let page = page_of(&committee, &two).ok().shows("needs-same-said");
+        page.form_ending("/merge").send().is(303).follow().ok().shows("need-state-merged");
         // Both stay credited, both codes work.
-        let public = visitor.get(&format!("/m/{number}")).ok().says("双方都算反映人");
+        let public = visitor.get(&format!("/m/{number}")).ok().shows("matter-merged-credit");
         assert_eq!(public.html().matches("class=\"entry").count(), 2);
         visitor.get(&format!("/s/{}", first.to_digit_string())).ok().says("还有3天");
         visitor
@@ -122,10 +123,10 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         // On paper, by somebody who carries the list round.
         let paper = committee.get("/needs/answers/print").ok();
         paper.says("葛婆婆").says("西巷口").says("四月底前清沟").hides("13900001234").hides("过不了人");
-        let list = committee.get("/needs/answers").ok().says("送纸到家");
+        let list = committee.get("/needs/answers").ok().shows("reply-channel-printed_list");
         let one_answer = arrival(town, &row(town, first));
         let form = list.forms().into_iter().find(|form| !form.values("how").is_empty()).unwrap();
-        form.clone().press("how", "handed").is(422).says("请先勾上送到的");
+        form.clone().press("how", "handed").is(422).shows("answers-none-ticked");
         let form = form.tick("one", &one_answer.id.to_string());
         form.clone().set("day", "2026-04-19").press("how", "handed").is(422).says("4月20日").says("葛婆婆");
         form.press("how", "handed").is(303).follow().ok().says("已保存").hides("葛婆婆");
@@ -194,7 +195,7 @@ fn a_message_that_was_sent_is_noted_and_one_that_failed_waits_for_somebody() {
             (arrival(town, &failed).state, failed.phone.as_deref()),
             (AnswerDeliveryState::Failed, Some("13900000002"))
         );
-        committee.get("/needs/answers").ok().says("短信没发出去").says("13900000002").hides("13900000001");
+        committee.get("/needs/answers").ok().shows("answers-failed").says("13900000002").hides("13900000001");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -288,10 +289,10 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let form = page.form_ending("/answer");
         form.send().is(422).says("请选择一项");
         let form = form.forge("adoption", "not_adopted").set("reply", "归水利站管。");
-        form.send().is(422).says("不办，就要说为什么");
+        form.send().is(422).shows("refusal-need-reason-missing");
         form.clone().forge("reason", "不是村里的沟").send().is(303).follow().ok().says("不办");
         let late = form.forge("reason", "晚了").forge("form", &town.id::<()>().to_string());
-        late.send().is(409).says("已经答复过了");
+        late.send().is(409).shows("refusal-need-already-answered");
         visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("归水利站管").says("不是村里的沟");
     });
 }
@@ -400,7 +401,7 @@ fn lists_show_what_is_late_first_page_after_page_and_as_a_table() {
         // The supervision committee reads along, a committee elsewhere sees its own.
         town.staff(StaffRole::Supervision, town.village).get("/needs").ok().says("第1天");
         let elsewhere = town.staff(StaffRole::Committee, town.village_2);
-        elsewhere.get("/needs").ok().says("暂无记录").hides("第1天");
+        elsewhere.get("/needs").ok().shows("needs-none").hides("第1天");
         elsewhere.get("/needs?v=429990101201").is(404);
         page_of(&elsewhere, &row(town, last.unwrap())).is(404);
     });
@@ -436,7 +437,7 @@ fn an_open_well_stays_first_on_the_desk_until_it_is_mended() {
             let desk = staff.get("/work").says("老井").text();
             desk.find("老井") < desk.find("凳子")
         };
-        let sort = staff.get("/work").click("受理").form_ending("/sort");
+        let sort = staff.get("/work").open("/needs/{id}").form_ending("/sort");
         let sorted = sort.clone().forge("sorting", "at_once").set("title", "老井没盖子").send().is(303).follow();
         assert!(is_first());
         sorted

@@ -117,7 +117,7 @@ fn course(place: &Place, url: &str, places: &str) {
     // The first officer gets in by the printed link, once, and appoints the committee; its member gets in by another.
     let officer = by_link(visitor(), &link);
     visitor().get(&link).is(409);
-    let page = officer.get("/standings").ok().click("官桥镇").ok().click("竹溪村").ok();
+    let page = officer.get("/standings").ok().choose("demo-text-town").ok().choose("demo-text-village").ok();
     page.says("现在没有人任职");
     let committee = by_link(visitor(), &appoint(&officer, VILLAGE, "committee", "王芳", &today));
     committee.get("/roll").is(303).follow().ok().says("在册0户，0人");
@@ -125,8 +125,8 @@ fn course(place: &Place, url: &str, places: &str) {
     // A local rule is taken into force by the county officer, from a day that is not past, and by nobody else.
     let rule = "/rules/zhejiang-2020?v=1";
     officer.get("/rules").ok().hides("/rules/demo-");
-    committee.get(rule).ok().hides("采用这一份");
-    visitor().get(rule).ok().says("未生效").hides("采用这一份");
+    committee.get(rule).ok().omits("rules-activate");
+    visitor().get(rule).ok().says("未生效").omits("rules-activate");
     let form = officer.get(rule).ok().form("/rules/zhejiang-2020");
     form.clone().set("from", &day.plus_days(-1).to_string()).send().is(422).says("不能从已经过去的日期起");
     let form = form.set("from", &today);
@@ -135,7 +135,7 @@ fn course(place: &Place, url: &str, places: &str) {
     taken.follow().ok().says("已采用").says("嘉禾县");
     let again = officer.get(rule).ok().form("/rules/zhejiang-2020").set("from", &today);
     again.send().is(422).says("这里已经采用了");
-    officer.get("/rules/national-2026").ok().hides("采用这一份");
+    officer.get("/rules/national-2026").ok().omits("rules-activate");
 
     // The roll: a household typed, a table pasted, files as spreadsheets save them, and one with faults that is refused by row.
     let form = committee.get(&format!("/roll?village={VILLAGE}")).ok().form("/roll/household");
@@ -209,7 +209,7 @@ fn course(place: &Place, url: &str, places: &str) {
     anybody.get(&resolution).ok().says("通过").hides("葛长");
     // From the slip forward to the resolution.
     let matter = anybody.get(&slip).ok().links("西巷雨天积水");
-    anybody.get(&matter[0]).ok().click("查看决议和票数").ok().says("换大管");
+    anybody.get(&matter[0]).ok().choose("resolution-read").ok().says("换大管");
     drop(db);
     let checked = place.run(&["verify", "--database", url]);
     assert_eq!(checked.code, 0, "{checked:?}");

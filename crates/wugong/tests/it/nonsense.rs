@@ -343,7 +343,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
         });
         pages.push(township.get(&format!("/claims/{id}")).ok());
     }
-    pages.push(keeper.get(&format!("{planned}/award")).ok().click("按这个办法申报").ok());
+    pages.push(keeper.get(&format!("{planned}/award")).ok().choose("claim-by-this").ok());
 
     // What was put right and waits to be looked at, and thanks that wait for a yes.
     let number = number_in("/m/{number}/honour/{id}/agreed");

@@ -537,13 +537,13 @@ fn feeds_calendars_and_maps_say_what_the_pages_say() {
         };
         assert_eq!(map("facilities")["features"][0]["geometry"], Value::Null);
         let edit = || who.get(&format!("{facility}/edit")).ok().form_ending("/edit");
-        edit().set("at", "巷口").send().is(422).says("不像在我国");
+        edit().set("at", "巷口").send().is(422).shows("refusal-facility-at");
         edit().set("at", "113.9123，29.97").send().is(422).says("请选择一项");
         // Copied from a map app it is put back to where it stands, some hundred metres away.
         edit().set("at", "113.9123，29.97").set("datum", "gcj02").send().is(303);
         let moved = map("facilities")["features"][0]["geometry"]["coordinates"][0].as_f64().unwrap();
         assert!((0.003..0.01).contains(&(113.9123 - moved)), "{moved}");
-        town.visitor().get(&facility).ok().says("真正的位置");
+        town.visitor().get(&facility).ok().shows("facility-at-is");
         edit().set("at", "113.9123，29.97").set("datum", "wgs84").send().is(303);
         let map = map("facilities");
         assert_eq!(map["features"][0]["geometry"]["coordinates"], serde_json::json!([113.9123, 29.97]));

@@ -162,7 +162,7 @@ fn the_published_post_is_taken_and_nothing_of_its_caller_is_kept() {
         for mark in ["smit333", "tt222111", "john", "smith", "13911111111", "photos.invalid", "COISL001"] {
             assert_eq!(town.tables_with(mark), [""; 0], "{mark}");
         }
-        committee(town).get("/needs").ok().click("A sinkhole").ok().says("县热线转来").says("没认出是哪个村");
+        committee(town).get("/needs").ok().click("A sinkhole").ok().says("县热线转来").shows("open311-not-located");
     });
 }
 
@@ -327,7 +327,7 @@ fn a_ticket_that_becomes_a_dispute_tells_its_sender_nothing_more() {
         let told = own(town, &id);
         assert!(told["status"] == "closed" && told["description"].is_null() && told["agency_responsible"].is_null());
         town.wait_minutes(60);
-        page_of(&keeper, &need).ok().says("答复不会回给他们");
+        page_of(&keeper, &need).ok().shows("open311-came-withheld");
         page_of(&keeper, &need).ok().form_ending("/answer").set("reply", "两家谈好了。").send().is(303);
         assert_eq!(own(town, &id), told);
         update(town, &id, "u1", "OPEN", "再问一下").is(400);
@@ -353,7 +353,7 @@ fn a_key_is_shown_once_opens_only_its_own_tickets_and_can_be_revoked() {
         let utility = town.put_organisation(OrganisationKind::Utility, "供电所", town.township);
         let ask = |key: &str| town.visitor().get(&format!("/open311/v2/requests.json?api_key={key}"));
         let first = issue(&county, utility);
-        let page = county.get("/partners").ok().click("供电所").ok().hides(&first);
+        let page = county.get("/partners").ok().open("/partners/{id}").ok().hides(&first);
         assert_eq!(
             (town.tables_with(&first), town.tables_with(&hash_api_key(&first))),
             (vec![], vec!["partner.key_digest".to_owned()])

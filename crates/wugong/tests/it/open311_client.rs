@@ -215,7 +215,7 @@ fn a_fault_goes_by_token_and_is_closed_by_an_update() {
         assert_eq!((link.after(0), link.after(1)), (1, 1));
         let sent = mock.got("POST requests.xml")[0].value("description").to_owned();
         assert!(sent.contains("西巷水泥路") && sent.contains("/referrals/") && !sent.contains("我家门口"), "{sent}");
-        link.page().says("还没给工单号");
+        link.page().shows("outbound-state-accepted");
         mock.on(
             "GET tokens/12345.xml",
             200,
@@ -262,7 +262,7 @@ fn a_failure_shows_to_staff_and_a_post_that_arrived_is_not_repeated() {
         let need = link.referred();
         assert_eq!((link.after(0), link.after(0)), (1, 0));
         link.county.get("/partners").says("1件出了问题");
-        link.page().says("不认这个密钥").says("HTTP 403 Bad key ****");
+        link.page().shows("endpoint-problem-key").says("HTTP 403 Bad key ****");
         let keeper = committee(town);
         page_of(&keeper, &need).ok().says("还没能送到水管站");
         keeper.get("/work?tab=all").ok().says("坡上停水");
@@ -278,7 +278,7 @@ fn a_failure_shows_to_staff_and_a_post_that_arrived_is_not_repeated() {
 
         mock.on("GET requests/638344.xml", 200, &state("closed", ""));
         link.after(10);
-        link.slip(&need).says("水管站转给村委会").says("没有写答复").says("村委会应在4月17日前答复");
+        link.slip(&need).says("水管站转给村委会").shows("open311-no-note").says("村委会应在4月17日前答复");
     });
 }
 
@@ -287,7 +287,7 @@ fn a_page_makes_the_server_call_only_a_listed_origin_and_takes_only_open311() {
     on_both(|town| {
         let ((mock, origin), (other, elsewhere)) = (Mock::start(town), Mock::start(town));
         let link = Link::new(town, &origin);
-        link.endpoint(&format!("{elsewhere}/v2")).send().is(422).says("不在允许的范围").hides(THEIR_KEY);
+        link.endpoint(&format!("{elsewhere}/v2")).send().is(422).shows("endpoint-problem-not_allowed").hides(THEIR_KEY);
         let large = format!("<services>{}</services>", " ".repeat(5 << 20));
         for (status, body, says) in
             [(302, "", "转到别的地址"), (200, "<html/>", "不是Open311"), (200, large.as_str(), "太大")]
@@ -301,13 +301,13 @@ fn a_page_makes_the_server_call_only_a_listed_origin_and_takes_only_open311() {
         link.endpoint(&format!("{origin}/v2")).send().is(303);
         link.referred();
         link.after(0);
-        link.page().says("还没选对方的哪一类");
+        link.page().shows("endpoint-problem-no_code");
         // A new address does not get the old key.
         link.endpoint(&format!("{origin}/v2/b")).set("api_key", "").send().is(303);
         assert_eq!(mock.got("GET b/services.xml")[0].value("api_key"), "");
         // The town's own settings allow no origin.
         Worker::new(town.app.clone()).sync_open311().unwrap();
-        link.page().says("不在允许的范围").form_ending("/disconnect").send().is(303);
+        link.page().shows("endpoint-problem-not_allowed").form_ending("/disconnect").send().is(303);
         assert_eq!((link.after(0), link.after(60), mock.got("POST requests.xml").len()), (1, 0, 0));
     });
 }
@@ -364,7 +364,7 @@ fn an_office_closes_its_request_by_posting_an_update() {
         mock.on("POST requests.xml", 200, "<service_requests/>");
         let (need, station) = (link.referred(), link.station);
         link.after(0);
-        link.slip(&need).says("查不到进展");
+        link.slip(&need).shows("open311-no-news");
         town.deed(move |deed| {
             let key = Some((civic::intake::open311::partner::hash_api_key(KEY), deed.today));
             store::intake::open311::partner::upsert_partner_settings(deed, station, |one| one.key = key)
@@ -373,7 +373,7 @@ fn an_office_closes_its_request_by_posting_an_update() {
         for _ in 0..2 {
             update(town, &id, "9", "NO_FURTHER_ACTION", "是计划停水，明天恢复。").ok();
         }
-        link.slip(&need).says("水管站答复了").says("明天恢复").says("决定不办");
+        link.slip(&need).says("水管站答复了").says("明天恢复").shows("open311-declined");
     });
 }
 

@@ -60,12 +60,12 @@ fn whoever_is_concerned_sees_day_and_post_of_every_opening_and_auditors_see_numb
         // Who lives in the same household sees what concerns that, and nothing about the other person.
         let hers = town.resident(wife).get("/mine/openings").ok();
         hers.says("看了户的资料").says("看了花名册").hides("看了个人资料").hides("提的事");
-        town.resident(stranger).get("/mine/openings").ok().says("没有人看过");
+        town.resident(stranger).get("/mine/openings").ok().shows("openings-none");
         // A helper does not look into it.
         town.visitor().get("/mine/openings").is(303);
 
         let numbers = town.staff(StaffRole::Auditor, town.root).get("/openings").ok();
-        numbers.says("个人资料").says("30天内").hides("葛长山").hides("西巷");
+        numbers.shows("opened-resident").says("30天内").hides("葛长山").hides("西巷");
         // The row names no account, and still answers whether it was a certain one.
         let actors =
             town.read(|tx| tx.fetch_all::<(Vec<u8>,)>("SELECT DISTINCT actor FROM opening WHERE county_id = $1", &[]));
@@ -96,7 +96,7 @@ fn what_somebody_gave_or_reported_is_noted_when_it_is_opened() {
         write_down(town);
         own.get("/mine/openings").ok().says("看了报修的内容，1次");
         let auditor = town.staff(StaffRole::Auditor, town.root);
-        auditor.get("/openings").ok().says("报修的内容").says("再往前30天").hides("葛长山");
+        auditor.get("/openings").ok().shows("opened-fault").says("再往前30天").hides("葛长山");
         let file = auditor.get("/openings?as=csv").ok();
         assert!(file.html().contains("报修的内容") && !file.html().contains("葛长山"));
     });
@@ -106,7 +106,7 @@ fn what_somebody_gave_or_reported_is_noted_when_it_is_opened() {
 fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() {
     on_both(|town| {
         let officer = town.staff(StaffRole::County, town.root);
-        officer.get("/operator").ok().says("还没有做过备份").says("没有。");
+        officer.get("/operator").ok().shows("operator-backups-none").says("没有。");
         town.staff(StaffRole::Committee, town.village).get("/operator").is(403);
 
         let now = town.now();
@@ -129,20 +129,20 @@ fn the_operator_sees_jobs_backups_and_slow_pages_and_lets_a_job_be_done_again() 
         let page = page
             .says("index.again")
             .says("no worker knows this kind of job")
-            .says("短信的内容已经删除")
+            .shows("operator-not-again")
             .hides("13900001234");
         let forms = page.form("/operator/again");
         let job = town.read(|tx| {
             let given_up = store::jobs::list_failed(tx, false, 10)?;
             Ok(given_up[0].id.to_string())
         });
-        forms.press("job", &job).is(303).follow().ok().says("已经重新排上");
+        forms.press("job", &job).is(303).follow().ok().shows("operator-done-again");
         let open = town.read(|tx| store::jobs::get_backlog(tx, Timestamp::from_millis(i64::MAX)));
         assert_eq!((open.waiting, open.failed), (1, 1));
         // A second press finds nothing to begin anew.
-        page.form("/operator/again").press("job", &job).is(303).follow().ok().says("已经在办");
+        page.form("/operator/again").press("job", &job).is(303).follow().ok().shows("operator-done-gone");
         town.wait_minutes(5);
-        town.staff(StaffRole::County, town.root).get("/operator").ok().says("到时间的任务没人办");
+        town.staff(StaffRole::County, town.root).get("/operator").ok().shows("operator-late");
 
         let row =
             store::backup::Backup { id: town.id(), at: town.now(), bytes_len: 7 << 20, files_missing: 2, sealed: 5 };

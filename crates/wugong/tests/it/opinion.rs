@@ -14,7 +14,8 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let visitor = town.visitor();
         let page = visitor.get(&format!("/m/{number}")).ok();
-        let form = page.open("/need?as").ok().says("答复会公开").says("村里看不到").need_form();
+        let form =
+            page.open("/need?as").ok().shows("need-opinion-lead").shows("complaint-readers-township").need_form();
         assert_eq!(
             form.value("where"),
             Some(format!("事项 {number}").as_str()),
@@ -25,8 +26,11 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
 
         let need = row(town, code_of(&sent));
         let committee = town.staff(StaffRole::Committee, town.village);
-        let page =
-            committee.get(&format!("/needs/{}", need.id)).ok().says("村务、意见").says(&format!("事项 {number}"));
+        let page = committee
+            .get(&format!("/needs/{}", need.id))
+            .ok()
+            .shows("category-affairs")
+            .says(&format!("事项 {number}"));
         let form = page.form_ending("/sort");
         assert_eq!(form.value("category"), Some("affairs"), "what it is about is ticked");
         let form = form.forge("sorting", "at_once").set("title", "办事进度没人说");
@@ -47,8 +51,8 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
 fn an_opinion_finds_its_village_and_its_helper_and_never_names_the_slip_that_it_came_from() {
     on_both(|town| {
         let visitor = town.visitor();
-        let choose = visitor.get("/look-up").ok().open("/need").ok().says("是哪里的事");
-        let form = choose.open("/need?under").ok().click("竹溪村").ok().says("提意见、投诉").need_form();
+        let choose = visitor.get("/look-up").ok().open("/need").ok().shows("proposal-place");
+        let form = choose.open("/need?under").ok().open("/need").ok().shows("need-opinion-title").need_form();
         assert_eq!(form.value("as"), Some("opinion"));
 
         let sent = filled(&visitor, "沟堵了", "巷口").send().is(303);
@@ -60,9 +64,9 @@ fn an_opinion_finds_its_village_and_its_helper_and_never_names_the_slip_that_it_
 
         let helper = town.staff(StaffRole::Facilitator, town.village);
         let led = helper.get("/need?as=opinion&at=429990101201-H01&about=rules").is(303).follow().ok();
-        let form = led.says("替人提意见").need_form();
+        let form = led.shows("need-help-opinion-title").need_form();
         assert_eq!((form.value("as"), form.value("where")), (Some("opinion"), Some("规则")));
         // A form that is wrong comes back as what it was.
-        form.set("what", "").send().is(422).says("替人提意见");
+        form.set("what", "").send().is(422).shows("need-help-opinion-title");
     });
 }

@@ -46,13 +46,17 @@ fn a_register_counts_by_kind_and_place_and_leads_down_to_each_one() {
         let (committee, whole, _) = association(town);
         enter(&committee, "429990101201-H01", "villagers_council", "柳塆理事会");
         let visitor = town.visitor();
-        let county = visitor.get("/organisations").ok().says("共3条").says("党外知识分子联谊会");
-        county.click("官桥镇").ok().says("竹溪村知联会分会").says("柳塆理事会").hides("嘉禾县知联会");
-        visitor.get("/organisations?at=429990101201&kind=intellectuals").ok().says("知联会分会").hides("柳塆理事会");
-        visitor.get("/organisations?state=preparing").ok().says("柳塆理事会").hides("知联会分会");
-        let hamlet = visitor.get("/organisations?at=429990101201-H02").ok().says("没有这样的组织");
-        hamlet.says("离这里最近的").says("竹溪村知联会分会").says("村部办公室");
-        visitor.get(&whole).ok().says("分会和下属组织").click("竹溪村知联会分会").ok().says("村部办公室");
+        let county = visitor.get("/organisations").ok().says("共3条").shows("organisation-kind-intellectuals");
+        county.choose("demo-text-town").ok().says("竹溪村知联会分会").shows("demo-text-council").hides("嘉禾县知联会");
+        visitor
+            .get("/organisations?at=429990101201&kind=intellectuals")
+            .ok()
+            .shows("demo-branch-title")
+            .omits("demo-text-council");
+        visitor.get("/organisations?state=preparing").ok().shows("demo-text-council").omits("demo-branch-title");
+        let hamlet = visitor.get("/organisations?at=429990101201-H02").ok().shows("organisations-none");
+        hamlet.shows("organisations-nearest").says("竹溪村知联会分会").says("村部办公室");
+        visitor.get(&whole).ok().shows("organisation-branches").click("竹溪村知联会分会").ok().says("村部办公室");
         // One below does not keep what is above, and one beside not what is here.
         committee.get(&format!("{whole}/keep")).is(403);
         committee.get("/organisations/new?at=429990101000").is(403);
@@ -68,18 +72,18 @@ fn an_organisation_goes_along_its_life_and_says_since_when() {
         let form = committee.get("/organisations/new?at=429990101201").ok().form("/organisations/new");
         form.clone().send().is(422).says("请填写这一项");
         let form = form.set("name", "帮一把小队").set("kind", "volunteer_team");
-        form.clone().tick("branch", "1").send().is(422).says("只有协会才有分会");
+        form.clone().tick("branch", "1").send().is(422).shows("refusal-organisation-branch");
         form.clone().forge("at", "429990101202").send().is(403);
         let page = form.send().is(303).location().to_owned();
         let keep = committee.get(&format!("{page}/keep")).ok().hides("开始运行");
-        keep.form_ending("/move").forge("state", "running").send().is(422).says("不能一步变成");
+        keep.form_ending("/move").forge("state", "running").send().is(422).shows("refusal-organisation-out-of-order");
         move_on(&committee, &page, "established", "2026-04-13").is(422).says("还没到");
         move_on(&committee, &page, "established", "2026-04-12").is(303);
         let change = committee.get(&format!("{page}/keep")).ok().form_ending("/change");
         change.clone().set("name", "").send().is(422);
         change.set("name", "帮一把志愿队").set("contact", "村部").send().is(303).follow().ok().says("帮一把志愿队");
         move_on(&committee, &page, "dissolved", "2026-04-12").is(303);
-        committee.get(&format!("{page}/keep")).ok().says("不再变了");
+        committee.get(&format!("{page}/keep")).ok().shows("organisation-move-none");
         town.visitor().get("/organisations").ok().hides("帮一把");
         town.visitor().get("/organisations?state=dissolved").ok().says("帮一把志愿队");
         assert!(town.verify().problems.is_empty());
@@ -91,8 +95,8 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
     on_both(|town| {
         let (committee, _, branch) = association(town);
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
-        activity(&committee, &branch, "matter_handled", "").is(422).says("哪件事的编号");
-        activity(&committee, &branch, "matter_handled", "ZX-2026-999999").is(422).says("没有公开的这个编号");
+        activity(&committee, &branch, "matter_handled", "").is(422).shows("refusal-activity-no-matter");
+        activity(&committee, &branch, "matter_handled", "ZX-2026-999999").is(422).shows("activity-matter-unknown");
         activity(&committee, &branch, "matter_handled", &number).is(303);
         let form = committee.get(&format!("{branch}/activity")).ok().form_ending("/activity");
         let form = form.set("kind", "study").set("purpose", "学看图纸").set("open_to", "everybody");
@@ -115,7 +119,7 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
             .says("来了14人，2个组织");
         page.click("柳塆巷子排水").ok().says(&number);
         page.hides("补记");
-        let keep = committee.get(&branch).open("/organisations/{id}?list=activities").click("补记、作废").ok();
+        let keep = committee.get(&branch).open("/organisations/{id}?list=activities").open("/activities/{id}").ok();
         keep.form_ending("/strike").send().is(422);
         town.at("2026-04-20 20:00");
         let path = keep.path.clone();
@@ -144,21 +148,21 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
             .forge("kind", "villagers_committee")
             .set("should", "yes")
             .set("reason", "x");
-        form.send().is(422).says("才判断该不该建");
+        form.send().is(422).shows("refusal-should-build-no-association");
         judge("intellectuals", "yes", "好几个老师住在村里").is(303);
         judge("chamber", "yes", "有十来家店").is(303);
         judge("chamber", "no", "店都搬到镇上去了").is(303);
         judge("worthies", "yes", "在外的人多").is(303);
         let visitor = town.visitor();
-        let page = visitor.get("/coverage?at=429990101201").ok().says("2个里有1个").says("尚未建立");
-        page.says("不用建：店都搬到镇上去了").says("统计口径").says("不排名次").says("嘉禾县");
+        let page = visitor.get("/coverage?at=429990101201").ok().says("2个里有1个").shows("coverage-gap");
+        page.says("不用建：店都搬到镇上去了").says("统计口径").shows("coverage-lead").says("嘉禾县");
         // Four activities, one of which carried a matter on to its answer.
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         for _ in 0..3 {
             activity(&committee, &branch, "service", "").is(303);
         }
         activity(&committee, &branch, "matter_handled", &number).is(303);
-        visitor.get("/coverage?at=429990101201").ok().says("未达到有效运转").says("1个里有0个");
+        visitor.get("/coverage?at=429990101201").ok().shows("coverage-works-not").says("1个里有0个");
         let answered = number.clone();
         town.deed(move |deed| {
             let number = civic::lifecycle::code::PublicNumber::parse(&answered).unwrap();
@@ -168,7 +172,7 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         visitor.get("/coverage?at=429990101201").ok().says("真在办事").says("1个里有1个");
         // A quarter later the past stands beside it, and what was done long ago counts no more after a year.
         town.at("2026-07-20 9:00");
-        visitor.get("/coverage?at=429990101201").ok().says("三个月前").says("1个里有1个");
+        visitor.get("/coverage?at=429990101201").ok().shows("coverage-quarter").says("1个里有1个");
         town.at("2027-05-20 9:00");
         visitor.get("/coverage?at=429990101201").ok().says("1个里有0个").says("一年前");
         move_on(&town.staff(StaffRole::County, town.root), &branch, "dissolved", "2027-05-20").is(303);

@@ -89,7 +89,7 @@ fn one_table_registers_the_branches_and_a_training_reaches_exactly_its_guests() 
         crate::organisation::activity(&host, &page, "service", "").is(303);
         guests[1].get(&format!("{page}/activity")).is(403);
         import(&town.staff(StaffRole::County, town.root), "/organisations/import", "名称,总会\n新分会,县商会")
-            .says("找不到同类的总会");
+            .shows("row-error-parent-association");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -98,7 +98,7 @@ fn one_table_registers_the_branches_and_a_training_reaches_exactly_its_guests() 
 fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_handed_back() {
     on_both(|town| {
         let ((id, chamber), staff) = (chamber(town), committee(town));
-        past_talk(&chamber, "村委会").send().is(422).says("只能替本单位答应");
+        past_talk(&chamber, "村委会").send().is(422).shows("talk-promises-for-itself");
         past_talk(&chamber, "商会")
             .set("form_name", "井台会")
             .send()
@@ -169,10 +169,10 @@ fn a_lead_prepares_the_matter_until_its_line_ends_and_an_adviser_writes_one_note
                 .set("verdict", "conditional")
                 .set("text", "要避开汛期")
         };
-        adviser.get("/work/organisation").says("说说方案行不行");
+        adviser.get("/work/organisation").shows("work-kind-option_advise");
         let (first, second, option) = (note(), note(), note().values("option")[0].to_owned());
         first.set("option", &option).send().is(303).follow().says("水管站的意见：有条件可行。要避开汛期");
-        second.set("option", &option).send().is(422).says("只写一次");
+        second.set("option", &option).send().is(422).shows("option-note-once");
         for (day, status) in [("2026-06-30 23:00", 200), ("2026-07-01 0:10", 403)] {
             town.at(day);
             town.signed_in(town.term_account(lead_id)).get(&format!("{page}/prepare")).is(status);
@@ -193,7 +193,7 @@ fn a_lead_is_not_offered_the_correction_of_a_published_case() {
 
         crate::survey::published(&staff, &number);
 
-        lead.get(&form).ok().says("要更正请找村委会").offers_no("/case");
+        lead.get(&form).ok().shows("case-committee-corrects").offers_no("/case");
         staff.get(&form).ok().form_ending("/case");
     });
 }
@@ -206,35 +206,35 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         assign(&county, &programme, "lead", group).is(303);
         let (group, path) = (town.signed_in(town.term_account(group)), format!("{programme}/tasks/import"));
         let table = |owner: &str, due: &str| format!("序号,工作任务,牵头单位,完成时限\n1,下村服务一次,{owner},{due}");
-        import(&group, &path, &table("商会", "2026-06-30")).says("登记的单位里没有");
+        import(&group, &path, &table("商会", "2026-06-30")).shows("task-ask-owner");
         import(&group, &path, &table("官桥镇商会", "尽快")).says("尽快”不能确定");
         confirm(&import(&group, &path, &table("官桥镇商会", "2026年6月底前")).ok()).is(303);
         import(&group, &path, &table("官桥镇商会", "2026-06-30")).ok().says("有1行已经有了");
         let close = county.get(&format!("{programme}/keep")).form_ending("/close").set("outcome", "办完了");
-        close.send().is(422).says("还有没办结的任务");
+        close.send().is(422).shows("programme-has-open-tasks");
         let promise = town
             .visitor()
             .get(&programme)
-            .click("工作方案")
+            .open("/programmes/{id}")
             .links("")
             .into_iter()
             .find(|href| href.starts_with("/promises/"))
             .unwrap();
         let done = format!("{promise}/done");
-        chamber.get(&done).says("要有依据");
+        chamber.get(&done).shows("task-evidence-first");
         let fields = [("note", "去过了"), ("csrf", &chamber.csrf()), ("form", &town.id::<()>().to_string())];
-        chamber.post(&done, &fields).is(422).says("要有依据");
+        chamber.post(&done, &fields).is(422).shows("task-evidence-first");
         crate::organisation::activity(&chamber, &format!("/organisations/{id}"), "service", "").is(303);
         let (show, number) = (
             chamber.get("/work/organisation").click("下村服务一次").form_ending("/show").set("way", "whole"),
             town.public_matter(town.village, "村口修桥"),
         );
-        show.clone().set("evidence", &number).send().is(422).says("都没有参加");
+        show.clone().set("evidence", &number).send().is(422).shows("task-evidence-unrelated");
         let base = committee(town).get("/bases/new?at=429990101201").form("/bases/new").set("host", &id.to_string());
         let base = base.set("name", "挂牌基地").set("theme", "care").set("services", "看护").send().is(303);
-        show.clone().set("evidence", base.location()).send().is(422).says("没在运转");
+        show.clone().set("evidence", base.location()).send().is(422).shows("task-evidence-unfinished");
         let talk = chamber.get("/talks/call?at=429990101201").form("/talks/call").set("venue", "晒谷场").send().is(303);
-        show.clone().set("evidence", talk.location().split('?').next().unwrap()).send().is(422).says("还没办");
+        show.clone().set("evidence", talk.location().split('?').next().unwrap()).send().is(422).shows("point-open");
         let record =
             |form: &Form| form.boxes().iter().find(|(_, href)| href.starts_with("/activities/")).unwrap().1.to_owned();
         show.clone()
@@ -255,7 +255,7 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
             .set("reason", "记错了")
             .send()
             .is(303);
-        close.send().is(422).says("还有没办结的任务");
+        close.send().is(422).shows("programme-has-open-tasks");
         crate::organisation::activity(&chamber, &format!("/organisations/{id}"), "service", "").is(303);
         let show = chamber.get("/work/organisation").click("下村服务一次").form_ending("/show").set("way", "whole");
         show.clone().tick("ticked_links", &record(&show)).forge("warns", "").send().is(303);
@@ -285,7 +285,7 @@ fn the_county_sets_what_counts_as_effective_coverage() {
             .set("source", "县统〔2026〕2号")
             .set("months", "6")
             .set("activities", "7");
-        form.clone().set("handled", "8").send().is(422).says("不能比活动的次数多");
+        form.clone().set("handled", "8").send().is(422).shows("overlay-coverage-more");
         form.set("handled", "2").send().ok().form("/overlays/coverage").press("step", "adopt").is(303);
         town.visitor().get("/rules").ok().says("县统〔2026〕2号");
         assert_eq!(town.verify().problems, []);
@@ -299,10 +299,10 @@ fn an_association_cannot_speak_as_the_village_and_reaches_an_invited_committee()
         town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山");
         let call = || chamber.get("/talks/call?at=429990101201").ok().form("/talks/call").set("venue", "晒谷场");
         for name in ["村民代表会", "村民大會", "小組會議"] {
-            call().set("form_name", name).send().is(422).says("像法定的会议");
+            call().set("form_name", name).send().is(422).shows("talk-name-is-formal");
         }
-        call().set("subject", "每户本周交200元").send().is(422).says("先看一遍");
-        call().set("subject", "村民代表会议：水塘承包").send().is(422).says("像法定的会议");
+        call().set("subject", "每户本周交200元").send().is(422).shows("wording-second-reader");
+        call().set("subject", "村民代表会议：水塘承包").send().is(422).shows("talk-name-is-formal");
         call().set("subject", "请石大山来").send().is(422);
         let talk = call().set("form_name", "井台会").send().is(303).location().split('?').next().unwrap().to_owned();
         town.visitor().get(&format!("{talk}/loud")).says("官桥镇商会约的");
@@ -330,7 +330,7 @@ fn while_a_levy_runs_a_second_body_reads_an_associations_announcement_with_a_giv
         };
         announce().is(303);
         crate::levy::laid(town);
-        announce().is(422).says("先看一遍");
+        announce().is(422).shows("wording-second-reader");
     });
 }
 
@@ -339,11 +339,14 @@ fn a_register_may_use_the_everyday_names_of_kinds() {
     on_both(|town| {
         let county = town.staff(StaffRole::County, town.root);
         let table = |kind| format!("名称,类别,所在乡镇,总会\n县知联会,{kind},,\n官桥分会,{kind},官桥镇,县知联会");
-        import(&county, "/organisations/import", &table("联谊")).is(422).says("那一行的类别");
+        import(&county, "/organisations/import", &table("联谊")).is(422).shows("row-error-parent-kind");
         let untidy = "名称,类别,成立时间,状态\n甲商会,商会,筹备中,正常\n乙商会,同上,,\n丙商会（已撤销）,同上,,\n丁商会,同上,2026-01-05,筹备中";
         answer_questions(import(&county, "/organisations/import", untidy), &["skip", "skip"]).ok().says("新增2条");
         confirm(
-            &import(&county, "/organisations/import", &table("知联会")).ok().says("党外知识分子联谊会").hides("不使用"),
+            &import(&county, "/organisations/import", &table("知联会"))
+                .ok()
+                .shows("organisation-kind-intellectuals")
+                .hides("不使用"),
         )
         .is(303);
     });

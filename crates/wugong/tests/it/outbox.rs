@@ -57,7 +57,7 @@ fn a_form_that_waited_counts_once_and_only_for_its_writer() {
         let again = town.session(account, Some(resident));
         assert!(writer(&again).0 == wrote && writer(&again).1 != token);
         assert_eq!(send(&again, &posting, &wrote, KEY).is(204).header("location"), first.header("location"));
-        send(&again, &posting, &wrote, &KEY.replace('6', "7")).is(422).says("已过期限");
+        send(&again, &posting, &wrote, &KEY.replace('6', "7")).is(422).shows("refusal-objection-too-late");
         town.visitor().get(&posting).ok().says("第1条").hides("第2条");
     });
 }

@@ -44,9 +44,9 @@ fn a_county_without_clocks_gets_a_proposal_that_counts_once_adopted() {
         town.staff(StaffRole::Committee, town.village).get("/work").ok().hides("建议的时限");
         let officer = town.staff(StaffRole::County, town.root);
         let form = officer.get("/work").ok().open("/overlays/clocks").ok().form(CLOCKS);
-        form.send().ok().says("5个工作日").says("还没有保存");
+        form.send().ok().says("5个工作日").shows("overlay-unsaved");
         assert_eq!(due(town), None);
-        adopt(&form).says("本县试行");
+        adopt(&form).shows("overlay-trial");
         assert_eq!(due(town).unwrap(), "2027-02-17", "4 February, then Sunday 14 February and three more days");
         officer.get("/work").ok().hides("建议的时限");
     });
@@ -144,7 +144,7 @@ fn a_changed_scheme_replaces_its_earlier_version_from_its_day() {
         }
         town.visitor().get("/awards?cash=80000&planned=100000").ok().says("40,000元");
         let second = second.set("cap-project", "70000").set("from", "2026-05-01");
-        second.send().ok().says("不再用的").says("90,000元");
+        second.send().ok().shows("overlay-replaced").says("90,000元");
         let page = adopt(&second);
         page.form("/rules/form-award-1").send().is(422).says("5月1日起才算数");
         adopt(&page.open("/overlays/award").ok().form(AWARD).set("place", &town.township.to_string()));

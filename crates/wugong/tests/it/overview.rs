@@ -37,7 +37,7 @@ fn read_village_row(who: &Visitor, path: &str) -> BTreeMap<String, String> {
 fn a_figure_equals_its_list_before_and_after_the_worker_has_counted() {
     on_both(|town| {
         let anybody = town.visitor();
-        anybody.get(COUNTY).ok().says("从一件小事开始").hides("需要协调").hides("上年");
+        anybody.get(COUNTY).ok().shows("board-first").omits("board-delays").hides("上年");
 
         for n in 1..=3 {
             town.public_matter(town.village_2, &format!("梨园第{n}件"));
@@ -52,7 +52,15 @@ fn a_figure_equals_its_list_before_and_after_the_worker_has_counted() {
             assert_eq!(read_figure(&anybody, COUNTY, "figures/matters"), Some(n));
         }
 
-        let table = anybody.get(COUNTY).ok().hides("竹溪村").click("官桥镇").ok().click("明细").ok().text();
+        let table = anybody
+            .get(COUNTY)
+            .ok()
+            .hides("竹溪村")
+            .choose("demo-text-town")
+            .ok()
+            .open("/p/{code}/overview?year=2026")
+            .ok()
+            .text();
         assert!(table.find("竹溪村").unwrap() < table.find("梨园村").unwrap(), "by code, though 梨园村 has more");
         anybody.get("/p/429990101201-H01/overview").is(303).follow().ok().says("竹溪村共同缔造概况");
         anybody.get("/p/429990000000").ok().open("/p/{code}/overview").ok().says("在办3件");
@@ -124,7 +132,7 @@ fn delays_go_by_kind_and_only_staff_learn_which_village_is_late() {
         let anybody = town.visitor();
 
         assert_eq!(read_figure(&anybody, TOWNSHIP, "overdue_steps"), Some(1));
-        let list = anybody.get(TOWNSHIP).says("1件超期").click("查看事项").ok().says("1件超期");
+        let list = anybody.get(TOWNSHIP).says("1件超期").open("/p/{code}/matters").ok().says("1件超期");
         check_figures(&anybody, &list);
         anybody.get(&format!("{TOWNSHIP}?view=places")).ok().hides("超期").hides("过期");
 
@@ -149,7 +157,8 @@ fn a_figure_of_private_needs_opens_its_list_for_staff_alone() {
 
         for outsider in [town.visitor(), town.staff(StaffRole::Committee, town.village_2)] {
             assert_eq!(read_figure(&outsider, VILLAGE, "late_private_duties"), None);
-            let definition = outsider.get(VILLAGE).says("少于5件").hides("最久的").click("未公开的反映超期").ok();
+            let definition =
+                outsider.get(VILLAGE).says("少于5件").hides("最久的").choose("annual-figure-late_private_duties").ok();
             assert!(!definition.says("统计口径").says("少于5件").html().contains("data-row"));
         }
 

@@ -43,7 +43,12 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
         answer_questions(unnamed.set("ask-column-2", "股数").send(), &["sum"]).ok().says("13股");
 
         let with_members = form("股权证号,户主,成员姓名,人头份\nB7,禾立秋,禾立秋,4\nB7,禾立秋,禾小满,9").send();
-        let chosen = with_members.is(422).says("股数").hides("两列").form_ending("/import").set("ask-column-3", "股数");
+        let chosen = with_members
+            .is(422)
+            .shows("shares-shares")
+            .hides("两列")
+            .form_ending("/import")
+            .set("ask-column-3", "股数");
         answer_questions(chosen.send(), &["add"]).ok().says("禾立秋，13股");
 
         let by_group = || form("组,股权证号,户主,股数\n一组,1,禾立秋,7\n二组,1,谷雨生,5").send();
@@ -66,7 +71,7 @@ fn a_households_total_and_a_repeated_sheet_count_once() {
 
         let repeated = "股权证号,户主,成员姓名,股数,户合计股数\nB7,禾立秋,禾立秋,7,13\nB7,禾立秋,禾小满,6,13";
         let asked = answer_questions(form(repeated).send().hides("加起来"), &["4"]);
-        answer_questions(asked.says("只算一次"), &["4", "once"]).ok().says("禾立秋，13股");
+        answer_questions(asked.shows("table-answer-once"), &["4", "once"]).ok().says("禾立秋，13股");
 
         let mut book = rust_xlsxwriter::Workbook::new();
         let rows = [["股权证号", "姓名", "股数", "土地股"], ["B7", "禾立秋", "7", ""], ["B7", "禾小满", "6", ""]];
@@ -118,7 +123,7 @@ fn staff_come_with_a_village_in_its_first_row_and_several_names_in_a_cell() {
         let without_column =
             send("序号,姓名,职务\n（一）竹溪村,,\n1,葛秋分,会计\n二、梨园村,,共1人\n2,,主任\n3,葛寒露,委员");
         answer_questions(without_column, &["above", "skip"]).ok().says("竹溪村 葛秋分").says("梨园村 葛寒露");
-        send("姓名,职务\n葛霜降,会计").is(422).says("看不出每个人在哪个村");
+        send("姓名,职务\n葛霜降,会计").is(422).shows("table-doubt-place");
 
         let mixed =
             send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("和上面一样");
@@ -179,7 +184,7 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
     on_both(|town| {
         let host = committee(town);
         let text = "赶集\n1. 常去吗？\n○常去 ○不去（跳过下题）\n2. 一月去__回\n3. 集上有残疾人厕位吗？[单选题]\n○有 ○没有\n4. 您信教吗？\n○信 ○不信\n5. 重病人数[填空题]\n6. 家中重病人几位[填空题]\n7. 家中有失能的人吗[填空题]";
-        let page = paste_form(&host).set("text", text).send().is(303).follow().says("看不懂这里的跳题");
+        let page = paste_form(&host).set("text", text).send().is(303).follow().shows("survey-finding-unread_branch");
         assert_eq!(page.text().matches("题型是猜的").count(), 1);
 
         let form = page.forms().into_iter().rfind(|form| form.action.ends_with("/questions")).unwrap();
@@ -191,7 +196,7 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
             .set(&format!("if-{}-0", keys[0]), "2")
             .tick(&format!("keep-{}", keys[2]), "1")
             .forge(&format!("keep-{}", keys[3]), "1");
-        form.send().is(303).follow().hides("题型是猜的").hides("看不懂").says("数字，按段统计");
+        form.send().is(303).follow().hides("题型是猜的").hides("看不懂").shows("survey-kind-number");
 
         let survey = page.path.trim_end_matches("/keep");
         let open = || host_form(&host, survey, "/open").set("coverage", "all");
@@ -212,7 +217,7 @@ fn tasks_come_with_unknown_helpers_and_everyday_deadlines() {
             "工作任务,牵头单位,配合单位,完成时限\n疏通水渠,县商会,有关部门,6月底前\n巡河,县商会,有关部门,长期坚持";
 
         let read = answer_questions(preview(&county, &path, table), &["none"]).ok();
-        read.form(&path).send().is(303).follow().says("疏通水渠").says("6月30日").says("长期坚持");
+        read.form(&path).send().is(303).follow().says("疏通水渠").says("6月30日").shows("task-standing");
     });
 }
 
@@ -233,7 +238,7 @@ fn no_total_ditto_or_unseen_remark_changes_who_gets_how_much() {
         send("B7,禾立秋,禾立秋,7\n,,集体股,99").is(422).says("第3行").hides("加起来");
 
         let asked = send("B7,禾立秋,禾小满,6\n,,禾立秋,7,去世");
-        answer_questions(asked, &["add", "skip"]).is(422).says("记在谁名下");
+        answer_questions(asked, &["add", "skip"]).is(422).shows("table-ask-next-holder");
 
         let many: Vec<_> = (1..80).map(|n| format!("B{n},禾立秋,禾立秋,7,见附表{n}")).collect();
         let asked = send(&(many.join("\n") + "\nC1,谷雨生,谷雨生,5,孙子迁出\nC2,麦冬青,麦冬青,5,归到B1"));

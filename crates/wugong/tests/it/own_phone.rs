@@ -234,7 +234,7 @@ fn password_and_second_factor_lead_on_to_the_page_and_keep_what_was_typed() {
 
         town.wait_minutes(3 * 60);
         let before = phone.cookie(web::SESSION_COOKIE).unwrap();
-        let form = phone.get("/work/digest").follow().ok().says("再输入一次密码").form("/sign-in/staff");
+        let form = phone.get("/work/digest").follow().ok().shows("sign-in-again").form("/sign-in/staff");
         assert_eq!(form.asks(), ["password"]);
         form.clone().set("password", "不是这个密码").send().is(422);
         let asked = form.set("password", PASSWORD).send();
@@ -276,7 +276,7 @@ fn she_the_township_a_new_password_an_ended_post_and_thirty_days_each_end_it() {
         });
         expect_end(&|clerk, _| {
             let page = township.get(&format!("/standings/account/{}", clerk.id)).ok();
-            page.form_ending("/own-phone").send().follow().ok().says("已结束保持登录");
+            page.form_ending("/own-phone").send().follow().ok().shows("own-phone-ended");
         });
         expect_end(&|_, phone| {
             let form = phone.get("/password").follow().form("/sign-in/staff").set("password", PASSWORD);

@@ -7,7 +7,7 @@ use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
 
 pub fn pass_second_reader(town: &Town, form: &Form) {
-    let asked = form.send().is(422).says("先看一遍").forms();
+    let asked = form.send().is(422).shows("wording-second-reader").forms();
     asked.into_iter().find(|form| !form.values("clearance").is_empty()).unwrap().press("clearance", "ask").is(303);
 
     let review = town.staff(StaffRole::Supervision, town.village).get("/work?next=1").follow().ok().forms().remove(0);
@@ -48,10 +48,18 @@ fn a_community_has_its_own_terms_and_law_and_typed_text_stays() {
 
         clerk.get(&format!("/m/{number}")).says("工人新村的灯");
         clerk.get("/disclosures?at=429990001001").says("居务公开").says("城市居民委员会组织法第三十四条");
-        let rules = clerk.get("/rules?at=429990001001").says("居民会议").hides("村民会议").hides("村民小组会议");
-        rules.says("居委会都要及时公布").says("出自农村的法律").hides("村务").hides("涉及村民利益");
-        clerk.get("/rules?at=429990000000").says("村民会议").says("居民会议").hides("出自农村的法律");
-        clerk.get("/rules?at=429990101201").says("村民小组会议").hides("居民会议");
+        let rules = clerk
+            .get("/rules?at=429990001001")
+            .shows("body-residents_assembly")
+            .omits("body-villagers_assembly")
+            .omits("body-group_meeting");
+        rules.says("居委会都要及时公布").shows("rules-borrowed").hides("村务").hides("涉及村民利益");
+        clerk
+            .get("/rules?at=429990000000")
+            .shows("body-villagers_assembly")
+            .shows("body-residents_assembly")
+            .hides("出自农村的法律");
+        clerk.get("/rules?at=429990101201").shows("body-group_meeting").omits("body-residents_assembly");
         clerk.get("/disclosures?at=429990101201").says("村务公开").says("村民委员会组织法第三十五条");
     });
 }

@@ -76,20 +76,25 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
             press(one, "/join").is(303);
         }
         press(&people[6], "/leave").is(303);
-        people[0].get(&panel).ok().says("您报了名").hides("我要报名");
+        people[0].get(&panel).ok().shows("roster-mine").omits("panel-join");
         let elsewhere = town.household(town.village_2, "外村1号");
-        town.resident(town.villager(town.village_2, elsewhere, "石大山")).get(&panel).ok().hides("我要报名");
+        town.resident(town.villager(town.village_2, elsewhere, "石大山")).get(&panel).ok().omits("panel-join");
         // By word of mouth: the committee notes it.
         let found = who.get(&format!("{panel}/keep?q=柳春8")).ok();
         found.form_ending("/volunteer").send().is(303);
         found.form_ending("/volunteer").send().is(303);
-        who.get(&format!("{panel}/keep?q=柳春8")).ok().form_ending("/volunteer").send().is(422).says("已经报过名");
+        who.get(&format!("{panel}/keep?q=柳春8"))
+            .ok()
+            .form_ending("/volunteer")
+            .send()
+            .is(422)
+            .shows("refusal-panel-joined");
         who.get(&format!("{panel}/keep")).ok().says("报名7人");
 
         // Lists come after the last day and before the draw.
         let hand = [("csrf", who.csrf()), ("form", town.id::<()>().to_string())];
         let hand = hand.each_ref().map(|(name, value)| (*name, value.as_str()));
-        who.post(&format!("{panel}/lists"), &hand).is(422).says("还可以报名");
+        who.post(&format!("{panel}/lists"), &hand).is(422).shows("refusal-panel-running");
         let last = town.today().plus_days(10);
         town.at(&format!("{} 9:00", last.plus_days(1)));
         let who = committee(town);
@@ -106,7 +111,7 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
             .ok()
             .open("/panels/{id}/print")
             .ok()
-            .says("找一找自己的编号")
+            .shows("panel-sheet-text")
             .hides("柳春")
             .html();
         let (list, book) =
@@ -125,16 +130,16 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
             let hand = [("csrf", who.csrf()), ("form", town.id::<()>().to_string()), ("number", typed.to_owned())];
             who.post(&format!("{panel}/draw"), &hand.each_ref().map(|(name, value)| (*name, value.as_str())))
         };
-        draw("417").is(422).says("说好了");
+        draw("417").is(422).shows("stage-agreed");
         town.at(&format!("{} 20:00", last.plus_days(5)));
-        draw("41").is(422).says("写三位数");
+        draw("41").is(422).shows("refusal-panel-number");
         draw("417").is(303);
-        town.visitor().get(&panel).ok().says("摸到417号").says("名字不公开").hides("柳春");
-        who.get(&format!("{panel}/keep")).ok().says("请上门或者打电话告诉他们").says("柳春");
+        town.visitor().get(&panel).ok().says("摸到417号").shows("panel-drawn-note").hides("柳春");
+        who.get(&format!("{panel}/keep")).ok().shows("panel-tell").says("柳春");
         assert_eq!(town.verify().problems, []);
         // Whoever was looked up, and whoever was told, sees that their name was read.
         crate::opening::write_down(town);
-        people[7].get("/mine/openings").ok().says("其他有姓名的页面");
+        people[7].get("/mine/openings").ok().shows("opened-other");
         // A form that comes back stands on its page again, with the names.
         let times = "SELECT CAST(SUM(times) AS BIGINT) FROM opening WHERE county_id = $1";
         let openings = || town.read(move |tx| tx.fetch_number(times, &[]));
@@ -145,8 +150,8 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
 
         // Somebody cannot come after all: the next by the lists does, and nobody chooses who.
         let gone = || who.get(&format!("{panel}/keep")).ok().form_ending("/gone");
-        gone().send().is(422).says("先问问本人");
-        gone().tick("asked", "1").forge("gone", "999").send().is(422).says("现在没有这个人");
+        gone().send().is(422).shows("panel-gone-ask");
+        gone().tick("asked", "1").forge("gone", "999").send().is(422).shows("refusal-panel-no-seat");
         let change = gone().tick("asked", "1");
         change.clone().send().is(303);
         change.send().is(303);
@@ -155,7 +160,7 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
         // Or they say so themselves, and no entry says whose words it was.
         let drawn = people.iter().find(|one| one.get(&panel).ok().html().contains("号，抽中了")).unwrap();
         drawn.get(&panel).ok().form_ending("/leave").send().is(303);
-        drawn.get(&panel).ok().says("没有抽中").hides("取消报名</button>");
+        drawn.get(&panel).ok().shows("panel-number-not-drawn").hides("取消报名</button>");
         changed(2);
         assert_eq!(town.verify().problems, []);
 
@@ -178,7 +183,7 @@ fn lists_that_missed_the_day_of_the_draw_wait_for_new_days() {
 
         let who = committee(town);
         who.get("/work?kind=panel_list").says("水沟评议小组");
-        let page = who.get(&keep).ok().says("请先在下面改期").hides("生成并公布");
+        let page = who.get(&keep).ok().shows("panel-lists-too-late").omits("panel-lists-go");
         page.form_ending("/put-off")
             .set("until", &today.to_string())
             .set("draw_on", &today.plus_days(3).to_string())
@@ -229,7 +234,7 @@ fn a_chance_is_told_by_the_hamlet_whose_seats_decide_it() {
         }
         town.at(&format!("{} 9:00", town.today().plus_days(11)));
         committee(town).get(&format!("{panel}/keep")).ok().form_ending("/lists").send().is(303);
-        few[0].get(&panel).ok().says("每一张名单上都有您").hides("000，");
+        few[0].get(&panel).ok().shows("panel-tickets-all").hides("000，");
         many[0]
             .get(&panel)
             .ok()

@@ -50,7 +50,10 @@ fn the_list_is_booked_only_with_the_townships_word_and_keeps_persons_private() {
         let (cash, month) = open_on_paper(town);
         let job = crate::doorstep::laid(town, &crate::doorstep::held(&committee(town)));
         assert!(list_tasks(&committee(town), "doorstep_bill").is_empty());
-        committee(town).get(&format!("{}/bills/new", cash.path())).says("不用在这里填").offers_no("/bills/new");
+        committee(town)
+            .get(&format!("{}/bills/new", cash.path()))
+            .shows("refusal-cash-on-paper")
+            .offers_no("/bills/new");
 
         town.at("2026-05-04 9:00");
         let rows = "4月20日,记1,鱼塘租金,600,,100600\n4月21日,记2,补台阶,,1100,99500\n\
@@ -65,8 +68,9 @@ fn the_list_is_booked_only_with_the_townships_word_and_keeps_persons_private() {
         fill_totals(town, "1600", "99000").send().is(303);
         assert_eq!(cash.free(town, FundPurpose::Own), yuan("99000"));
 
-        let sheet = check(town).says("抄自代理中心").says("鱼塘租金").says("本月合计").says("500");
-        let bill = town.visitor().get(&job).says("1,100元").click("补台阶，1,100元").says("没有核对签字").hides("未签");
+        let sheet = check(town).shows("cash-cause-agency").says("鱼塘租金").shows("drafts-month").says("500");
+        let bill =
+            town.visitor().get(&job).says("1,100元").click("补台阶，1,100元").shows("bill-way-agency").hides("未签");
         for page in
             [sheet, bill, town.visitor().get(&cash.path()), town.visitor().get(&format!("{}/bills", cash.path()))]
         {
@@ -92,7 +96,7 @@ fn a_broken_limit_and_a_missing_gift_are_booked_and_go_to_the_township() {
         tie(town).send().is(303);
 
         assert_eq!(works.cash.balances(town).total(), yuan("140100"));
-        town.staff(StaffRole::Supervision, town.village).get(&month).says("超限或缺手续，已交乡镇核查");
+        town.staff(StaffRole::Supervision, town.village).get(&month).shows("agency-doubt-over-limit");
         check(town).says("村部围墙施工（超限");
         take_task(&township(town), "month_gap").says("差了200元");
 
@@ -126,11 +130,11 @@ fn another_books_list_is_not_confirmed_by_its_upload_and_an_idle_month_needs_non
         let (cash, month) = open_on_paper(town);
         town.at("2026-05-04 9:00");
         upload(&township(town), &month, "3月2日,记1,电费,,50,950\n").is(422).says("表里没有2026-04");
-        upload(&township(town), &month, "4月20日,记1,电费,,50,950\n").is(303).follow().says("是不是传错了表");
+        upload(&township(town), &month, "4月20日,记1,电费,,50,950\n").is(303).follow().shows("agency-opening-differs");
 
         let stale = tie(town);
         upload(&township(town), &month, "4月20日,记1,电费,,50,99950\n").is(303);
-        stale.send().is(422).says("重新上传过");
+        stale.send().is(422).shows("refusal-agency-changed");
         tie(town).send().is(303);
 
         town.at("2026-06-04 9:00");
@@ -152,7 +156,7 @@ fn only_the_county_changes_a_books_way_and_only_from_the_next_month() {
 
         town.at("2026-05-04 9:00");
         assert!(takes_bills());
-        crate::bill::form(town, &committee(town), cash.id, "", "10").send().is(422).says("这个月的单据在代理中心签字");
+        crate::bill::form(town, &committee(town), cash.id, "", "10").send().is(422).shows("refusal-cash-day-on-paper");
         crate::month_end::closed(town, cash, true);
         assert!(!takes_bills());
     });
@@ -167,7 +171,7 @@ fn the_township_ends_an_empty_book_and_its_duties_stop() {
         end("end");
 
         town.at("2026-07-04 9:00");
-        town.visitor().get(&cash.path()).says("停用").hides("还没结账");
+        town.visitor().get(&cash.path()).shows("services-remove").hides("还没结账");
         assert!(list_tasks(&committee(town), "month_close").is_empty());
         assert!(list_tasks(&township(town), "cash_late").is_empty());
 
