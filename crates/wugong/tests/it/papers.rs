@@ -91,11 +91,11 @@ fn a_ledger_a_sheet_for_promises_and_an_acceptance_are_files() {
         assert!(!anybody.get(&format!("{project}/book")).ok().html().contains("as=pdf"), "nothing to print yet");
         contribution("#清淤 *沟* _底_ $3$ @人 \\ <b>");
         let book = anybody.get(&format!("{project}/book")).ok();
-        assert_eq!(pages(book.click("这本账存成 PDF")), 1);
+        assert_eq!(pages(book.choose("ledger-pdf")), 1);
         assert_eq!(pages(pdf(&anybody, &format!("{project}/pledge/print"))), 1);
         let (acceptance, _) = crate::acceptance::laid(town, &project);
         assert_eq!(pages(pdf(&anybody, &format!("{acceptance}/print"))), 1);
-        let contributions = who.get(&format!("{project}/gifts")).ok().click("下载 CSV").ok().html();
+        let contributions = who.get(&format!("{project}/gifts")).ok().choose("list-csv").ok().html();
         assert!(contributions.lines().count() == 2 && contributions.contains("#清淤"), "{contributions}");
         // A matter that is not public shows no paper of it either.
         anybody.get("/projects/01890000-0000-7000-8000-000000000000/book?ledger=labour&as=pdf").is(404);

@@ -18,17 +18,17 @@ pub fn helper_and_elder(town: &Town) -> (Visitor, ResidentId) {
 fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
     on_both(|town| {
         let (helper, elder) = helper_and_elder(town);
-        let page = helper.get("/helper").ok().says("当面问过");
+        let page = helper.get("/helper").ok().shows("helper-text");
         page.form("/helper").set("q", "没有这人").send().ok().says("没找到");
         let found = page.form("/helper").set("q", "西巷").send().ok().says("找到1人").says("柳塆 西巷3号");
-        let ask = found.click("葛长山").ok().says("行不行").says("不用经过您");
+        let ask = found.click("葛长山").ok().says("行不行").shows("helper-never-locked");
         let action = format!("/helper/{elder}");
         ask.form(&action).send().is(422).says("没有本人同意，不能替他办");
         let form = ask.form(&action).set("errand", "speak").set("agreed", "spoken").tick("lasting", "1");
         let begun = form.send().is(303);
         assert_eq!(begun.location(), "/");
         helper.get("/").ok().says("您正在替葛长山办事");
-        helper.get("/mine").ok().says("您正在替葛长山办事").says("由本人看和改");
+        helper.get("/mine").ok().says("您正在替葛长山办事").shows("mine-data-helper");
         // Sent twice, there is one consent.
         form.send().is(303);
         let consents = town.read(move |tx| store::people::consent::list_by_resident(tx, elder));
@@ -42,7 +42,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         assert_eq!(left.location(), "/helper");
         helper.get("/").ok().hides("您正在替");
         // The next time it is enough to press.
-        let again = helper.get(&action).ok().says("同意过您替他办");
+        let again = helper.get(&action).ok().shows("helper-since");
         again.form(&action).set("errand", "speak").send().is(303);
         helper.get("/").says("您正在替葛长山办事");
         assert!(town.verify().problems.is_empty());
@@ -58,7 +58,7 @@ fn the_elder_sees_who_helped_and_takes_it_back_with_the_next_page() {
         let own = town.visitor();
         let card = town.card(elder);
         own.get("/sign-in?by=card").form("/sign-in/card").set("card", &card).send().is(303);
-        let data = own.get("/mine/data").ok().says("让柳村官替我办事").says("纸上签的");
+        let data = own.get("/mine/data").ok().says("让柳村官替我办事").shows("consent-way-signed");
         let form = data.form("/mine/consent");
         let withdraw = |form: &crate::page::Form| {
             let id = form.values("consent")[0].to_owned();
@@ -204,7 +204,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         });
         helper.get(&ask).is(404);
         let again = with_card(town, elder);
-        again.get("/mine").ok().hides("一下雨巷子就淹").says("请凭查询号查");
+        again.get("/mine").ok().hides("一下雨巷子就淹").shows("mine-needs-this-sign-in");
         again.get(&format!("/s/{}", code.to_digit_string())).ok().says("月底前清沟");
         let phone = "13900004321";
         let person = committee.get(&format!("/roll/person/{elder}")).ok();

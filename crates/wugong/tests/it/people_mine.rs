@@ -56,7 +56,7 @@ fn a_name_is_corrected_by_the_committee_on_the_persons_wish() {
                 assert_eq!(again.form("/mine/name").value("name"), Some(typed));
             }
         }
-        form.set("name", "葛长川").send().is(303).follow().ok().says("已交给村委会").says("您要改成“葛长川”");
+        form.set("name", "葛长川").send().is(303).follow().ok().shows("mine-done-name").says("您要改成“葛长川”");
         let name = town.read(move |tx| tx.get(who)).name;
         assert_eq!(name, "葛长山", "until the committee has said yes");
     });
@@ -67,7 +67,7 @@ fn closing_the_sign_in_keeps_somebody_on_the_roll() {
     on_both(|town| {
         let (visitor, who) = somebody(town);
         let page = visitor.get("/mine/erase").ok().says("找不回来");
-        page.form("/mine/erase").send().is(422).says("请选择一项").says("想好了请勾上");
+        page.form("/mine/erase").send().is(422).says("请选择一项").shows("erase-sure-missing");
         let form = page.form("/mine/erase").set("what", "account").tick("sure", "1");
         form.send().is(303);
         assert_eq!(visitor.cookie(SESSION_COOKIE), None);
@@ -101,13 +101,13 @@ fn erasing_everything_leaves_nothing_of_the_person_in_any_table() {
 fn staff_in_office_keeps_its_account() {
     on_both(|town| {
         let staff = town.staff(StaffRole::Committee, town.village);
-        staff.get("/mine").ok().says("竹溪村 村委会").says("改密码").hides("我的反映");
+        staff.get("/mine").ok().says("竹溪村 村委会").says("改密码").omits("mine-needs");
         let data = staff.get("/mine/data").ok().says("柳村官").hides("/mine/erase");
-        staff.get("/mine/erase").ok().says("您还在任");
-        let csrf = data.click("我的").form("/sign-out").value("csrf").unwrap().to_owned();
+        staff.get("/mine/erase").ok().shows("erase-in-office");
+        let csrf = data.open("/mine").form("/sign-out").value("csrf").unwrap().to_owned();
         let key = town.id::<()>().to_string();
         let fields = [("csrf", csrf.as_str()), ("form", key.as_str()), ("what", "account"), ("sure", "1")];
-        staff.post("/mine/erase", &fields).is(409).says("您还在任");
+        staff.post("/mine/erase", &fields).is(409).shows("erase-in-office");
     });
 }
 
@@ -141,7 +141,7 @@ fn a_surname_and_a_number_are_taken_back_at_any_time_and_the_answer_is_still_bro
         let need = row(town, code).id;
         let given = town.read(move |tx| store::people::consent::list_by_need(tx, need));
         let of = |kind: ConsentKind| given.iter().find(|c| c.kind == kind).unwrap().id;
-        let data = visitor.get("/mine/data").ok().says("公开我的姓").says("留我的电话到答复为止");
+        let data = visitor.get("/mine/data").ok().shows("consent-kind-show_surname").shows("consent-kind-keep_phone");
 
         // The surname leaves public sight with the next page; the need stays what it was.
         let surname = take_back(&data, of(ConsentKind::ShowSurname));
@@ -150,7 +150,7 @@ fn a_surname_and_a_number_are_taken_back_at_any_time_and_the_answer_is_still_bro
         let again = surname
             .forge("form", &town.id::<()>().to_string())
             .forge("consent", &of(ConsentKind::ShowSurname).to_string());
-        again.send().is(409).says("已经收回过了");
+        again.send().is(409).shows("refusal-consent-withdrawn");
         town.visitor().get(&format!("/m/{public}")).ok().says("西巷口雨天积水").hides("葛家");
 
         // The number is nowhere any more, and nothing is sent to it.

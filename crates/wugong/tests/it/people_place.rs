@@ -17,10 +17,10 @@ fn a_forgotten_hamlet_is_added_by_the_village_and_its_people_are_taken_in() {
     on_both(|town| {
         let committee = town.staff(StaffRole::Committee, town.village);
         let page = committee.get("/roll?village=429990101201").ok().open("/places?at").ok();
-        let page = page.says("竹溪村的下级区划").says("柳塆").says("石埠");
+        let page = page.says("竹溪村的下级区划").shows("demo-text-hamlet").says("石埠");
         let add = page.form("/places");
         add.clone().set("name", " ").send().is(422).says("请填写这一项");
-        add.clone().set("name", "石埠").send().is(422).says("已经有一个叫这个名字的");
+        add.clone().set("name", "石埠").send().is(422).shows("refusal-place-name-taken");
         let done = add.set("name", "桥头塆").send().is(303).follow().ok().says("已保存").says("桥头塆");
         done.says("429990101201-H03");
         town.visitor().get("/p/429990101201-H03").ok().says("桥头塆");
@@ -49,7 +49,7 @@ fn a_hamlet_is_renamed_and_merged_and_old_links_lead_on() {
         town.at("2026-04-13 9:00");
         committee.get(VILLAGE).ok().hides("石埠头");
         let old = town.visitor().get("/p/429990101201-H02").ok();
-        old.says("柳塆");
+        old.shows("demo-text-hamlet");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -58,9 +58,9 @@ fn a_hamlet_is_renamed_and_merged_and_old_links_lead_on() {
 fn a_place_with_an_official_code_is_the_countys() {
     on_both(|town| {
         let township = town.staff(StaffRole::Township, town.township);
-        let page = township.get("/places").ok().says("官桥镇的下级区划").says("由县里来");
+        let page = township.get("/places").ok().says("官桥镇的下级区划").shows("places-lead-county");
         assert!(page.forms().iter().all(|form| form.action != "/places"));
-        page.click("竹溪村").ok().says("添加区划");
+        page.open("/places?at").ok().shows("places-add");
         township.get("/places?at=429990000000").is(404);
         let county = town.staff(StaffRole::County, town.root);
         let add = county.get("/places?at=429990101000").ok().form("/places").set("name", "桥头社区");

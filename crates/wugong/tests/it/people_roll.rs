@@ -20,32 +20,32 @@ fn list(visitor: &Visitor) -> Page {
 fn a_household_is_noted_with_its_people_and_ends_with_dates() {
     on_both(|town| {
         let visitor = committee(town);
-        let page = visitor.get("/roll").is(303).follow().ok().says("在册0户，0人").says("没有这样的户");
+        let page = visitor.get("/roll").is(303).follow().ok().says("在册0户，0人").shows("roll-none");
         let form = page.form("/roll/household").set("place", &town.hamlet.to_string());
-        form.clone().set("label", "").send().is(422).says("请填写这一项").says("请写日期");
+        form.clone().set("label", "").send().is(422).says("请填写这一项").shows("field-day-empty");
         let wrong = form.clone().set("label", "西巷\u{202e}3号").set("from", "2026-02-30").send().is(422);
-        wrong.clone().says("倒过来").says("没有这个日期");
+        wrong.clone().says("倒过来").shows("field-day");
         assert_eq!(wrong.form("/roll/household").value("from"), Some("2026-02-30"));
         form.clone().forge("place", &town.hamlet_2.to_string()).forge("village", "429990101202").send().is(404);
         let form = form.set("label", "西巷３号").set("from", "２０２６－０１－０１");
         let home = form.send().is(303);
         form.send().is(303);
         list(&visitor).says("在册1户");
-        let home = home.follow().ok().says("这一户还没有人");
+        let home = home.follow().ok().shows("roll-people-none");
         let second = list(&visitor).form("/roll/household");
         let second = second.set("place", &town.hamlet.to_string()).set("label", "西巷３号").set("from", "2026-01-01");
-        second.send().is(422).says("已经有这个户名了");
+        second.send().is(422).shows("refusal-household-label-taken");
 
         let add = home.form_ending("/person");
         add.clone().set("name", "").send().is(422).says("请填写这一项");
-        add.clone().set("name", "葛小").set("adult", "from").send().is(422).says("请写日期");
+        add.clone().set("name", "葛小").set("adult", "from").send().is(422).shows("field-day-empty");
         let child = add.clone().set("name", "葛小").set("adult", "from").set("adult_from", "2035-01-01").send();
-        child.is(422).says("14岁以下的不登记");
+        child.is(422).shows("roll-adult-hint");
         let add = add.set("name", "葛长山").set("from", "2026-01-01");
         add.send().is(303);
         add.send().is(303);
         list(&visitor).says("在册1户，1人").says("葛长山");
-        let person = home.visitor.get(&home.path).click("葛长山").ok().says("早已成年");
+        let person = home.visitor.get(&home.path).click("葛长山").ok().shows("roll-adult");
 
         let correct = person.form_ending("/correct");
         correct.clone().set("name", &"长".repeat(41)).send().is(422).says("最多40个字");
@@ -55,7 +55,7 @@ fn a_household_is_noted_with_its_people_and_ends_with_dates() {
         home.visitor.get(&home.path).says("还有1个人");
         person.form_ending("/leave").set("why", "died").set("until", "2025-12-31").send().is(422).says("不能早于");
         person.form_ending("/leave").set("why", "died").set("until", "2026-04-11").send().is(303);
-        visitor.get(&person.path).ok().says("到2026年4月11日").hides("确认转户");
+        visitor.get(&person.path).ok().says("到2026年4月11日").omits("roll-move-go");
         home.visitor.get(&home.path).form_ending("/end").set("until", "2026-04-10").send().is(422).says("还有1个人");
         visitor
             .get(&home.path)
@@ -80,7 +80,7 @@ fn somebody_who_marries_goes_to_another_household_and_stays_the_same_person() {
         let visitor = committee(town);
         let page = visitor.get(&format!("/roll/person/{who}")).ok();
         let form = page.form_ending("/move").set("place", &town.hamlet_2.to_string()).set("day", "2026-04-12");
-        form.clone().set("to", "没有这户").send().is(422).says("没有这样的户");
+        form.clone().set("to", "没有这户").send().is(422).shows("roll-move-none");
         form.set("to", "东头1号").send().is(303).follow().ok().says("转好了").says("东头1号").says("西巷3号");
         let home = visitor.get(&format!("/roll/household/{b}")).ok().says("葛小满").says("王伟");
         assert_eq!(home.links("葛小满"), [format!("/roll/person/{who}")]);
@@ -99,11 +99,11 @@ fn the_list_is_searched_filtered_and_paged() {
         let visitor = committee(town);
         let page = list(&visitor).ok().says("西巷00号").says("西巷19号").hides("西巷20号");
         let next = page.open("/roll?after").ok().says("西巷20号").says("东头1号").hides("西巷00号");
-        next.click("第一页").ok().says("西巷00号");
+        next.choose("pager-first").ok().says("西巷00号");
         let search = |q: &str| list(&visitor).form("/roll").set("q", q).send();
         search("长山").ok().says("东头1号").hides("西巷0");
         search("巷07").ok().says("西巷07号").hides("西巷08号");
-        search("100%").ok().says("没有找到");
+        search("100%").ok().shows("error-missing-title");
         let hamlet = list(&visitor).open(&format!("/roll?hamlet={}", town.hamlet_2));
         hamlet.ok().says("东头1号").hides("西巷00号");
         visitor.get(&format!("/roll?village={VILLAGE}&after=x")).ok();
@@ -123,8 +123,8 @@ fn a_roll_is_read_by_its_own_village_alone() {
         other.get(&format!("/roll/household/{home}")).is(404);
         other.get(&format!("/roll/person/{who}")).is(404);
         let watch = town.staff(StaffRole::Supervision, town.village);
-        list(&watch).ok().says("西巷3号").hides("添加一户").hides("导入户册");
-        let page = watch.get(&format!("/roll/household/{home}")).ok().says("葛长山").hides("添加成员");
+        list(&watch).ok().says("西巷3号").omits("roll-add-household").hides("导入户册");
+        let page = watch.get(&format!("/roll/household/{home}")).ok().says("葛长山").omits("roll-add-person");
         assert!(page.forms().iter().all(|f| !f.action.starts_with("/roll")));
         watch.get(&format!("/roll/person/{who}")).ok().hides("登录卡");
         watch.get(&format!("/roll/import?village={VILLAGE}")).is(403);
@@ -151,21 +151,21 @@ pub fn import(visitor: &Visitor, table: &str, extent: &str) -> Page {
 fn a_pasted_roll_is_shown_first_and_taken_in_whole() {
     on_both(|town| {
         let visitor = committee(town);
-        let shown = import(&visitor, ROLL, "whole").ok().says("导入前请核对").says("西巷3号").says("葛长山 李秀英");
+        let shown = import(&visitor, ROLL, "whole").ok().shows("import-preview").says("西巷3号").says("葛长山 李秀英");
         list(&visitor).says("在册0户");
         let take = shown.form("/roll/import/take");
         take.send().is(303);
         take.send().is(303);
         list(&visitor).says("在册2户，3人");
-        let again = import(&visitor, ROLL, "whole").ok().says("没有要存的");
+        let again = import(&visitor, ROLL, "whole").ok().shows("import-empty");
         assert!(again.forms().iter().all(|f| f.action != "/roll/import/take"));
         // The one who is not in the whole roll any more has left; what was before stays.
         let shorter = ROLL.replace("石埠,东头1号,王伟,2026年9月1日\n", "");
         town.at("2026-05-01 9:00");
-        let shown = import(&visitor, &shorter, "whole").ok().says("不再在册").says("王伟");
+        let shown = import(&visitor, &shorter, "whole").ok().shows("import-ended-who").says("王伟");
         shown.form("/roll/import/take").send().is(303);
         list(&visitor).says("在册1户，2人");
-        import(&visitor, &shorter, "additions").ok().says("没有要存的");
+        import(&visitor, &shorter, "additions").ok().shows("import-empty");
         assert!(town.verify().problems.is_empty(), "{:?}", town.verify().problems);
     });
 }
@@ -178,19 +178,19 @@ fn a_table_with_faults_is_refused_whole_with_row_and_column() {
         let page = import(&visitor, source, "additions").is(422).says("第4行：本村没有“张塆”");
         crate::uploads::answer(&page, "/roll/import", &["skip"])
             .is(422)
-            .says("没有导入")
+            .shows("import-faults")
             .says("第3行第3列：“也许”看不懂");
         let kept = page.form("/roll/import").value("table").unwrap().replace("\r\n", "\n");
         assert_eq!(kept, source);
         list(&visitor).says("在册0户");
-        import(&visitor, "", "additions").is(422).says("请选文件，或者把表贴进来");
+        import(&visitor, "", "additions").is(422).shows("import-nothing");
         import(&visitor, "姓名\n葛长山\n", "additions").is(422).says("表头里少了“户”");
-        import(&visitor, "户,姓名,成年\n1,葛\u{0}山,是\n", "additions").is(422).says("看不见的符号");
+        import(&visitor, "户,姓名,成年\n1,葛\u{0}山,是\n", "additions").is(422).shows("row-error-characters");
         import(&visitor, &format!("户,姓名,成年\n1,{},是\n", "长".repeat(201)), "additions").is(422).says("太长");
         let large = format!("户,姓名,成年\n{}", "1,葛长山,是\n".repeat(20_001));
         let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).form("/roll/import");
         let page = form.upload("file", "roll.csv", "text/csv", large.as_bytes()).send();
-        page.is(422).says("表太长了");
+        page.is(422).shows("row-error-too-many");
     });
 }
 
@@ -211,11 +211,11 @@ fn a_file_is_read_as_a_spreadsheet_saved_it() {
         }
         let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).form("/roll/import");
         let page = form.clone().upload("file", "a.xlsx", "application/zip", b"PK\x03\x04xxxx").send();
-        page.is(422).says("打不开，可能坏了");
+        page.is(422).shows("import-workbook");
         let old = form.clone().upload("file", "a.xls", "application/vnd.ms-excel", b"\xd0\xcf\x11\xe0\xa1\xb1").send();
         old.is(422).says("打不开");
         list(&visitor).says("在册0户");
-        form.upload("file", "a.csv", "text/csv", &[0xff, 0xff, 0xff, 0xff]).send().is(422).says("认不出来");
+        form.upload("file", "a.csv", "text/csv", &[0xff, 0xff, 0xff, 0xff]).send().is(422).shows("import-encoding");
     });
 }
 
@@ -243,7 +243,7 @@ fn a_workbook_with_faults_is_refused_whole_and_what_stood_in_it_can_be_put_right
                 ["008", "=1+1", "是", "柳塆"],
             ],
         );
-        let page = page.is(422).says("没有导入").says("第3行第3列：“也许”看不懂");
+        let page = page.is(422).shows("import-faults").says("第3行第3列：“也许”看不懂");
         let kept = page.form("/roll/import").value("table").unwrap().to_owned();
         assert!(kept.contains("007\t葛长山") && kept.contains("=1+1"), "{kept}");
         list(&visitor).says("在册0户");
@@ -268,7 +268,7 @@ fn a_roll_taken_out_as_a_file_and_taken_in_again_changes_nothing() {
             for extent in ["whole", "additions"] {
                 let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).form("/roll/import");
                 let page = form.set("extent", extent).upload("file", "roll", "text/csv", &file.bytes).send();
-                page.ok().says("没有要存的");
+                page.ok().shows("import-empty");
             }
         }
         let english = visitor.clone();
@@ -290,7 +290,7 @@ fn a_roll_that_changed_while_it_was_looked_at_is_shown_again() {
         let visitor = committee(town);
         let shown = import(&visitor, ROLL, "additions").ok();
         town.household(town.hamlet, "西巷3号");
-        let again = shown.form("/roll/import/take").send().is(422).says("户册被别人改过了");
+        let again = shown.form("/roll/import/take").send().is(422).shows("import-changed");
         list(&visitor).says("在册1户，0人");
         again.form("/roll/import/take").send().is(303);
         list(&visitor).says("在册2户，3人");
@@ -306,9 +306,9 @@ fn a_card_is_printed_once_signs_in_once_and_is_replaced() {
         let home = town.household(town.hamlet, "西巷3号");
         let who = town.villager(town.hamlet, home, "葛长山");
         let visitor = committee(town);
-        let person = visitor.get(&format!("/roll/person/{who}")).ok().says("发放登录卡");
+        let person = visitor.get(&format!("/roll/person/{who}")).ok().shows("roll-card-go");
         let form = person.form_ending("/card");
-        let slip = form.send().ok().says("葛长山").says("官桥镇竹溪村柳塆").says("用一次就作废");
+        let slip = form.send().ok().says("葛长山").says("官桥镇竹溪村柳塆").shows("card-until");
         assert!(slip.html().contains("<svg"));
         let code = |page: &Page| {
             let html = page.html();
@@ -320,18 +320,19 @@ fn a_card_is_printed_once_signs_in_once_and_is_replaced() {
         let first = code(&slip);
         assert_eq!(first.len(), 10);
         assert_eq!(town.tables_with(&first), Vec::<String>::new(), "the code stands nowhere");
-        form.send().is(303).follow().ok().says("刚才已经发过");
-        let again = visitor.get(&format!("/roll/person/{who}")).says("补发，旧卡作废").form_ending("/card").send().ok();
+        form.send().is(303).follow().ok().shows("roll-done-card");
+        let again =
+            visitor.get(&format!("/roll/person/{who}")).shows("roll-card-again").form_ending("/card").send().ok();
         let second = code(&again);
         let open = |code: &str| {
             let own = town.visitor();
             (own.clone(), own.get("/sign-in?by=card").form("/sign-in/card").set("card", code).send())
         };
-        open(&first).1.is(422).says("已经换成新卡");
+        open(&first).1.is(422).shows("refusal-card-replaced");
         let (own, signed) = open(&second);
         signed.is(303);
         own.get("/mine").ok().says("葛长山");
-        let visit = visitor.get(&format!("/roll/person/{who}")).ok().says("已使用");
+        let visit = visitor.get(&format!("/roll/person/{who}")).ok().shows("card-state-used");
         assert!(visit.text().contains("发放登录卡"));
         assert!(town.verify().problems.is_empty());
     });
@@ -347,10 +348,10 @@ fn a_phone_is_noted_shared_by_a_family_and_replaced() {
         let note = |who: civic::id::ResidentId, phone: &str| {
             visitor.get(&format!("/roll/person/{who}")).form_ending("/phone").set("phone", phone).send()
         };
-        note(old, "12").is(422).says("这不是手机号");
+        note(old, "12").is(422).shows("refusal-account-phone");
         note(old, "１３９ 0000 1234").is(303).follow().says("现在用139 **** 1234登录");
         note(young, PHONE).is(303);
-        note(young, PHONE).is(422).says("本来就归这个人用");
+        note(young, PHONE).is(422).shows("refusal-account-served");
         let serves = |phone: &'static str| {
             let day = town.today();
             town.read(move |tx| {
@@ -380,12 +381,12 @@ fn who_registered_alone_is_confirmed_by_the_committee_and_told() {
         let home = town.household(town.hamlet, "西巷3号");
         let who = town.villager(town.hamlet, home, "葛小满");
         let own = register(town, "葛小满", PHONE);
-        own.get("/mine").ok().says("村委会还没有核实您的身份");
+        own.get("/mine").ok().shows("mine-waiting");
         let visitor = committee(town);
         let page =
-            list(&visitor).says("等您确认的1件").click("等您确认的").ok().says(PHONE).says("葛小满 柳塆 西巷3号");
+            list(&visitor).says("等您确认的1件").open("/roll/waiting").ok().says(PHONE).says("葛小满 柳塆 西巷3号");
         let form = page.form("/roll/waiting/account");
-        form.clone().press("do", "yes").is(422).says("请选出是哪一位");
+        form.clone().press("do", "yes").is(422).shows("waiting-choose");
         // Somebody of another village is not offered, and not taken when forged.
         let far = town.household(town.village_2, "远处1号");
         let stranger = town.villager(town.village_2, far, "葛小满");
@@ -409,7 +410,7 @@ fn who_registered_alone_is_confirmed_by_the_committee_and_told() {
         assert!(town.messages().iter().any(|m| m.text.contains("村委会认了您")));
         // Who waited is signed in already, and known from now on without signing in anew.
         own.get("/mine").ok().hides("还没有核实您").says("官桥镇竹溪村柳塆");
-        own.get("/mine/data").ok().says("西巷3号").hides("登记的名字");
+        own.get("/mine/data").ok().says("西巷3号").omits("data-account-name");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -420,9 +421,9 @@ fn who_is_not_known_leaves_nothing_behind() {
         let own = register(town, "张生人", PHONE);
         let visitor = committee(town);
         let waiting = format!("/roll/waiting?village={VILLAGE}");
-        let page = visitor.get(&waiting).ok().says("户册上没有同名的人");
+        let page = visitor.get(&waiting).ok().shows("waiting-nobody");
         page.forms().iter().find(|f| f.action == "/roll/waiting").unwrap().clone().set("q", "没有").send().ok();
-        page.form("/roll/waiting/account").press("do", "no").is(303).follow().ok().says("信息删除了");
+        page.form("/roll/waiting/account").press("do", "no").is(303).follow().ok().shows("waiting-done-no");
         assert!(town.messages().iter().any(|m| m.text.contains("没认出您")));
         own.get("/mine").is(303);
         assert_eq!(town.tables_with("张生人"), Vec::<String>::new());
@@ -462,11 +463,11 @@ fn the_committee_erases_somebody_who_asked_on_paper() {
         let who = town.villager(town.hamlet, home, "葛长山");
         let visitor = committee(town);
         let form = visitor.get(&format!("/roll/person/{who}")).form_ending("/erase");
-        form.send().is(422).says("要本人要求才能删");
+        form.send().is(422).shows("roll-erase-wish-missing");
         form.tick("wished", "1").send().is(303);
         crate::departure::decide_departures(town, "confirm");
         assert_eq!(town.tables_with("葛长山"), Vec::<String>::new());
-        visitor.get(&format!("/roll/person/{who}")).ok().says("（已删除）").hides("登录卡");
+        visitor.get(&format!("/roll/person/{who}")).ok().shows("roll-erased").hides("登录卡");
         list(&visitor).says("在册0户，0人");
         assert!(town.verify().problems.is_empty());
     });

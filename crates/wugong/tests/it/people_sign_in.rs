@@ -31,10 +31,10 @@ fn a_phone_that_the_village_knows_signs_in_by_a_code_typed_in_any_digits() {
         let who = town.villager(town.hamlet, home, "葛长山");
         town.phone(PHONE, &[who]);
         let visitor = town.visitor();
-        let asked = visitor.get("/sign-in?back=/mine").ok().says("手机号").says("保存期限");
+        let asked = visitor.get("/sign-in?back=/mine").ok().says("手机号").shows("kept-until");
         let page =
             asked.form("/sign-in/phone").set("phone", &wide("139 0000-1234".replace(['-', ' '], "").as_str())).send();
-        page.clone().ok().says("139 **** 1234").says("演示：验证码是");
+        page.clone().ok().says("139 **** 1234").shows("sign-in-demo-code");
         assert_eq!(town.messages().len(), 1);
         assert_eq!(town.messages()[0].to, PHONE);
         let signed = page.form("/sign-in/code").set("code", &wide(&town.code())).send().is(303);
@@ -45,7 +45,7 @@ fn a_phone_that_the_village_knows_signs_in_by_a_code_typed_in_any_digits() {
         // The same code a second time opens nothing.
         let other = town.visitor();
         let twice = other.post("/sign-in/code", &[("phone", PHONE), ("code", &town.code())]).is(422);
-        twice.says("过期了或者用过了");
+        twice.shows("refusal-sign-in-code-gone");
         assert_eq!(other.cookie(SESSION_COOKIE), None);
         let out = visitor.get("/mine").form("/sign-out").send().is(303);
         assert_eq!(out.location(), "/");
@@ -59,7 +59,7 @@ fn what_is_no_number_is_said_beside_the_field_and_stays_typed() {
     on_both(|town| {
         for typed in ["12345", "", "139000012345678", "139\u{0}00001234", "\u{202e}13900001234", "abcdefghijk", "手机"]
         {
-            let page = ask_for_code(&town.visitor(), typed).is(422).says("这不是手机号");
+            let page = ask_for_code(&town.visitor(), typed).is(422).shows("refusal-account-phone");
             let html = page.html();
             assert!(html.contains("aria-invalid"), "{typed}");
             if typed == "12345" {
@@ -82,8 +82,8 @@ fn after_five_wrong_codes_the_right_one_opens_nothing() {
         for left in (1..5).rev() {
             page = page.form("/sign-in/code").set("code", wrong).send().is(422).says(&format!("还能试{left}次"));
         }
-        page = page.form("/sign-in/code").set("code", wrong).send().is(422).says("错太多次了");
-        page.form("/sign-in/code").set("code", &right).send().is(422).says("错太多次了");
+        page = page.form("/sign-in/code").set("code", wrong).send().is(422).shows("refusal-sign-in-too-many-tries");
+        page.form("/sign-in/code").set("code", &right).send().is(422).shows("refusal-sign-in-too-many-tries");
         assert_eq!(visitor.cookie(SESSION_COOKIE), None);
     });
 }
@@ -100,7 +100,7 @@ fn a_code_is_good_for_ten_minutes_and_another_is_sent_after_one() {
         town.wait_minutes(10);
         page.form("/sign-in/code").set("code", &first).send().is(422).says("过期了");
         let again = page.form("/sign-in/phone").send().ok();
-        again.form("/sign-in/code").set("code", &town.code()).send().ok().says("注册");
+        again.form("/sign-in/code").set("code", &town.code()).send().ok().shows("register-title");
     });
 }
 
@@ -111,7 +111,7 @@ fn one_number_is_sent_ten_codes_a_day_at_most() {
             ask_for_code(&town.visitor(), PHONE).ok();
             town.wait_minutes(2);
         }
-        ask_for_code(&town.visitor(), PHONE).is(429).says("操作太频繁");
+        ask_for_code(&town.visitor(), PHONE).is(429).shows("error-too-many-title");
         assert_eq!(town.messages().len(), 10);
         ask_for_code(&town.visitor(), "13900005555").ok();
     });
@@ -128,7 +128,7 @@ fn where_a_phone_serves_a_family_one_says_who_one_is() {
         let visitor = town.visitor();
         let signed = sign_in(town, &visitor, PHONE).is(303);
         assert_eq!(signed.location(), "/sign-in/who?back=%2F");
-        let who = signed.follow().ok().says("您是哪一位").says("葛长山").says("葛小满").hides("李秀英");
+        let who = signed.follow().ok().shows("who-title").says("葛长山").says("葛小满").hides("李秀英");
         let foreign = who.form("/sign-in/who").forge("resident", &stranger.to_string());
         foreign.send().is(404);
         let who = visitor.get("/sign-in/who?back=//elsewhere.example").ok();
@@ -143,7 +143,7 @@ fn where_a_phone_serves_a_family_one_says_who_one_is() {
 fn who_registers_alone_waits_for_the_villages_word() {
     on_both(|town| {
         let visitor = town.visitor();
-        let page = sign_in(town, &visitor, PHONE).ok().says("注册").says("只有您写的那个村的村委会");
+        let page = sign_in(town, &visitor, PHONE).ok().shows("register-title").shows("register-kept-who");
         let form = page.form("/sign-in/register");
         for (name, sentence) in [
             ("", "请填写这一项"),
@@ -161,7 +161,12 @@ fn who_registers_alone_waits_for_the_villages_word() {
             form.clone().set("name", "葛小满").forge("village", &place).send().is(422);
         }
         // A number that was not proved does not register.
-        form.clone().set("name", "葛小满").forge("phone", "13900009999").send().is(422).says("过期了或者用过了");
+        form.clone()
+            .set("name", "葛小满")
+            .forge("phone", "13900009999")
+            .send()
+            .is(422)
+            .shows("refusal-sign-in-code-gone");
         let form = form.set("name", "葛小满").set("village", &town.village.to_string());
         let sent = form.send().is(303);
         assert_eq!(sent.location(), "/mine");
@@ -199,14 +204,14 @@ fn a_card_opens_once_and_not_after_another_was_handed_out() {
             visitor.get("/sign-in?by=card").ok().form("/sign-in/card").set("card", code).send()
         };
         let visitor = town.visitor();
-        open(&visitor, &lost).is(422).says("已经换成新卡");
+        open(&visitor, &lost).is(422).shows("refusal-card-replaced");
         open(&visitor, "K7M2P").is(422).says("卡号是10位，您写了5位");
-        open(&visitor, "O0I1LABCDE").is(422).says("没有0、1");
+        open(&visitor, "O0I1LABCDE").is(422).shows("refusal-card-characters");
         open(&visitor, "").is(422);
         let typed = wide(&card.to_lowercase().replace('-', ""));
         let signed = open(&visitor, &typed).is(303);
         signed.follow().ok().says("葛长山");
-        open(&town.visitor(), &card).is(422).says("这张卡用过了");
+        open(&town.visitor(), &card).is(422).shows("refusal-card-used");
         // Another card for the same person opens the same account.
         let next = town.card(who);
         let other = town.visitor();
@@ -233,7 +238,7 @@ fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
         });
         let path = format!("/staff-link/{token}");
         let visitor = town.visitor();
-        visitor.get("/staff-link/0000").is(409).says("用过了或者过期了");
+        visitor.get("/staff-link/0000").is(409).shows("refusal-sign-in-link-gone");
         let form = visitor.get(&path).ok().says("用户名：wang.fang").form(&path);
         for (password, again, sentence) in [
             ("又短又好猜", "又短又好猜", "至少10个字"),
@@ -256,9 +261,9 @@ fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
             let page = other.get("/sign-in?by=staff&back=/password").ok().form("/sign-in/staff");
             (other, page.set("login", login).set("password", password).send())
         };
-        sign("wang.fang", "竹溪村的水很清很甜啊").1.is(422).says("用户名或密码不对").hides("很甜啊");
-        sign("nobody", good).1.is(422).says("用户名或密码不对");
-        sign("wang fang\u{0}", good).1.is(422).says("用户名或密码不对");
+        sign("wang.fang", "竹溪村的水很清很甜啊").1.is(422).shows("refusal-sign-in-name-or-password").hides("很甜啊");
+        sign("nobody", good).1.is(422).shows("refusal-sign-in-name-or-password");
+        sign("wang fang\u{0}", good).1.is(422).shows("refusal-sign-in-name-or-password");
         let (desk, signed) = sign("ＷＡＮＧ.fang", good);
         assert_eq!(signed.is(303).location(), "/password");
         let cookie = desk.cookie(SESSION_COOKIE).unwrap();
@@ -268,7 +273,7 @@ fn staff_sets_a_password_by_a_link_that_works_once_and_signs_in_with_it() {
         let form = desk.get("/password").ok().form("/password");
         let new = "槐树下面说话最凉快了";
         let form = form.set("password", new).set("again", new);
-        form.clone().set("old", "不是这个").send().is(422).says("原密码不对");
+        form.clone().set("old", "不是这个").send().is(422).shows("password-old-wrong");
         form.set("old", good).send().is(303);
         desk.get("/password").ok();
         assert_eq!(desk.cookie(SESSION_COOKIE).as_deref(), Some(cookie.as_str()));
@@ -369,7 +374,7 @@ fn a_cookie_of_another_county_is_nobody_here() {
 #[test]
 fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() {
     on_both(|town| {
-        town.visitor().get("/demo").ok().says("没有给演示用的人");
+        town.visitor().get("/demo").ok().shows("demo-none");
         let home = town.household(town.hamlet, "西巷3号");
         let elder = town.villager(town.hamlet, home, "葛长山");
         let mut account = law::create_account_for_sign_in_card(town.id(), town.village, town.today());
@@ -378,7 +383,7 @@ fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() 
         let staff = law::create_staff_account(town.id(), "demo-committee", "王芳", town.village, town.today()).unwrap();
         town.appoint(town.account(staff, &[]), StaffRole::Committee, town.village);
         let visitor = town.visitor();
-        let page = visitor.get("/demo").ok().says("老人，有人帮忙").says("葛长山").says("村委会").hides("审计");
+        let page = visitor.get("/demo").ok().shows("demo-elder-title").says("葛长山").says("村委会").hides("审计");
         page.form("/demo").press("role", "demo-elder").is(303);
         assert_eq!(visitor.cookie("look").as_deref(), Some("elder"));
         visitor.get("/").ok().says("葛长山");

@@ -27,8 +27,14 @@ fn set_password(town: &Town, path: &str) -> Visitor {
 fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
     on_both(|town| {
         let officer = town.staff(StaffRole::County, town.root);
-        let page = officer.get("/standings").ok().says("嘉禾县的任职").says("官桥镇");
-        let page = page.click("官桥镇").ok().click("竹溪村").ok().says("竹溪村的任职").says("现在没有人任职");
+        let page = officer.get("/standings").ok().says("嘉禾县的任职").shows("demo-text-town");
+        let page = page
+            .choose("demo-text-town")
+            .ok()
+            .choose("demo-text-village")
+            .ok()
+            .says("竹溪村的任职")
+            .shows("standing-none");
         let form = begin(&page, "committee", "王芳", "2026-04-01");
         for (name, value, sentence) in [
             ("name", "", "请填写这一项"),
@@ -42,7 +48,7 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
             assert_eq!(again.form("/standings").value("name"), Some(if name == "name" { value } else { "王芳" }));
         }
         // No such post at a village, and none that is none.
-        form.clone().forge("post", "county").send().is(422).says("没有这个职务");
+        form.clone().forge("post", "county").send().is(422).shows("refusal-standing-post-not-there");
         form.clone().forge("post", "king").send().is(422).says("请选择一项");
         let account = form.send().is(303);
         form.send().is(303);
@@ -53,9 +59,9 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
             .set("login", "王芳")
             .send()
             .is(422)
-            .says("已经在任");
+            .shows("refusal-standing-held");
 
-        let linked = account.form_ending("/link").send().ok().says("只显示这一次");
+        let linked = account.form_ending("/link").send().ok().shows("standing-link-text");
         let first = staff_link(&linked);
         let second = staff_link(&account.form_ending("/link").send().ok());
         town.visitor().get(&first).is(409);
@@ -75,7 +81,11 @@ fn a_township_gives_posts_of_its_villages_and_none_of_its_own() {
         township.get("/standings?at=429990000000").is(404);
         let page = township.get("/standings?at=429990101000").ok();
         assert!(page.form("/standings").values("post").iter().all(|p| *p == "facilitator"));
-        begin(&page, "facilitator", "李娟", "2026-04-01").forge("post", "township").send().is(422).says("要由县里来定");
+        begin(&page, "facilitator", "李娟", "2026-04-01")
+            .forge("post", "township")
+            .send()
+            .is(422)
+            .shows("refusal-standing-not-given");
         begin(&township.get(VILLAGE), "supervision", "赵勇", "2026-04-01").send().is(303);
         // A hand on the account of somebody above would open what is above.
         let officer = town.staff_account(StaffRole::County, town.root);
@@ -87,7 +97,7 @@ fn a_township_gives_posts_of_its_villages_and_none_of_its_own() {
         link.send().ok();
         let also = begin(&county.get("/standings?at=429990101000"), "township", "王芳", "2026-04-01");
         also.set("login", "王芳").send().is(303);
-        township.get(&path).ok().says("要由县里来定").offers_no("/link");
+        township.get(&path).ok().shows("refusal-standing-not-given").offers_no("/link");
         link.send().is(403);
         county.get(&path).ok().form_ending("/link").send().ok();
         for post in [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator, StaffRole::Auditor] {
@@ -108,7 +118,7 @@ fn a_post_ends_with_its_day_and_opens_nothing_on_the_next() {
         page.form_ending("/link").send().ok();
         let list = county.get(VILLAGE).ok();
         let end = list.form_ending("/end");
-        end.clone().set("until", "").send().is(422).says("请写日期");
+        end.clone().set("until", "").send().is(422).shows("field-day-empty");
         end.clone().set("until", "2026-03-31").send().is(422).says("不能早于");
         end.set("until", "2026-04-12").send().is(303).follow().ok().says("已保存");
         own.get("/roll").is(303);
@@ -118,7 +128,7 @@ fn a_post_ends_with_its_day_and_opens_nothing_on_the_next() {
         let page = county.get(&account).ok().says("到2026年4月12日");
         page.form_ending("/close").send().is(303);
         own.get("/mine").is(303);
-        county.get(&account).ok().says("账户已注销").hides("王芳");
+        county.get(&account).ok().shows("standing-closed").hides("王芳");
         assert_eq!(town.tables_with("王芳"), ["security_event.login"], "the law demands that log for a year");
         assert!(town.verify().problems.is_empty());
     });
@@ -135,10 +145,10 @@ fn nobody_ends_an_own_post_and_no_account_in_office_is_closed() {
         let csrf = county.csrf();
         let key = town.id::<()>().to_string();
         let fields = [("csrf", csrf.as_str()), ("form", key.as_str()), ("until", "2026-04-12")];
-        county.post(&format!("/standings/{own}/end"), &fields).is(422).says("要由别人来免");
+        county.post(&format!("/standings/{own}/end"), &fields).is(422).shows("refusal-standing-own");
         let other = town.staff_account(StaffRole::Committee, town.village);
         let fields = [("csrf", csrf.as_str()), ("form", key.as_str())];
-        county.post(&format!("/standings/account/{other}/close"), &fields).is(422).says("先办卸任");
+        county.post(&format!("/standings/account/{other}/close"), &fields).is(422).shows("standing-close-in-office");
     });
 }
 
@@ -158,7 +168,7 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         let stays = form(&page).values("stays").iter().map(|s| (*s).to_owned()).collect::<Vec<_>>();
         assert_eq!(stays.len(), 3);
         let new = form(&page).set("from", "2026-04-20").set("document", "第12届选举结果公告");
-        new.clone().send().is(422).says("一个人都没有");
+        new.clone().send().is(422).shows("standing-nobody");
         new.clone().set("people", "孙梅\r\na,b,c").send().is(422).says("第2行看不懂");
         let again = new.clone().set("people", "孙梅，a/b").send().is(422).says("第1行看不懂");
         assert_eq!(form(&again).value("people"), Some("孙梅，a/b"));
@@ -166,7 +176,7 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         assert_eq!(again.html().matches("class=\"err\"").count(), 1);
         assert_eq!(again.html().matches("<details open>").count(), 1);
         assert_eq!(again.form("/standings").value("from"), Some(town.today().to_string().as_str()));
-        new.clone().set("people", "孙梅").set("from", "2023-04-01").send().is(422).says("比这天还晚到任");
+        new.clone().set("people", "孙梅").set("from", "2023-04-01").send().is(422).shows("standing-too-early");
         // 王芳 may already stand in the list: whoever is named and stays is held twice, which is said.
         let names: Vec<(String, String)> = town.read({
             let (village, day) = (town.village, town.today());

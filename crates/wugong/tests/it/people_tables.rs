@@ -53,12 +53,13 @@ fn discreet(page: Page) -> Page {
 fn an_office_register_gives_households_and_days_of_coming_of_age() {
     on_both(|town| {
         let who = clerk(town);
-        let preview = upload(&who, &encoding_rs::GB18030.encode(OFFICE).0).says("是合计或说明").says("这些列用不上");
+        let preview =
+            upload(&who, &encoding_rs::GB18030.encode(OFFICE).0).shows("row-note-skipped").shows("table-unread");
         take(discreet(preview)).says("在册2户，3人").says("何川（2）").click("何川").says("2027年1月2日");
         // In another order, each of the two households under a 何川 keeps its people.
         let mut lines: Vec<&str> = OFFICE.lines().collect();
         lines.swap(3, 4);
-        paste(&who, &lines.join("\n")).ok().says("没有要存的");
+        paste(&who, &lines.join("\n")).ok().shows("import-empty");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -83,7 +84,7 @@ fn no_refusal_gives_back_an_identity_number_or_an_unused_column() {
             discreet(upload(&who, table.as_bytes())).is(422).says(sentence);
         }
         discreet(paste(&who, "户,姓名,成年,民族\n1,何川,也许,土家族")).is(422);
-        discreet(form(&who).set("table", OFFICE).forge("csrf", "stale").send()).hides("导入前请核对");
+        discreet(form(&who).set("table", OFFICE).forge("csrf", "stale").send()).omits("import-preview");
     });
 }
 
@@ -98,7 +99,7 @@ fn a_sheet_is_chosen_without_the_file_and_hidden_parts_are_named() {
         sheet(&mut book, "填表说明", "请如实填写");
         let asked = discreet(upload(&clerk(town), &book.save_to_buffer().unwrap())).is(422);
         assert!(!asked.text().contains("填表说明"));
-        let again = asked.form("/roll/import").send().is(422).says("请选一张");
+        let again = asked.form("/roll/import").send().is(422).shows("table-choose-sheet");
         let preview = again.form("/roll/import").set("sheet", "1").send();
         take(preview.says("第3行在文件里是隐藏的").says("底稿").says("柳塆 2号")).says("在册2户，2人");
     });
@@ -110,7 +111,7 @@ fn long_household_numbers_stay_apart_and_a_heads_identity_number_is_no_label() {
         let table = "户,姓名,成年\n990000197003041234,何川,是\n4299901012010001,何山,是\n4299901012010002,何水,是\n990000197003041234,杜梅,是";
         let who = clerk(town);
         discreet(take(discreet(paste(&who, table)).says("何川 杜梅"))).says("在册3户，4人");
-        paste(&who, table).says("没有要存的");
+        paste(&who, table).shows("import-empty");
     });
 }
 
@@ -118,7 +119,7 @@ fn long_household_numbers_stay_apart_and_a_heads_identity_number_is_no_label() {
 fn heads_alone_make_households() {
     on_both(|town| {
         let table = "姓名,与户主关系,出生年月\n何川,户主,1970.03\n杜梅,妻,197105\n何山,户主,01/02/1980";
-        take(paste(&clerk(town), table).says("何川 杜梅").says("每个户主和他下面")).says("在册2户，3人");
+        take(paste(&clerk(town), table).says("何川 杜梅").shows("row-note-by-relation")).says("在册2户，3人");
     });
 }
 
@@ -140,13 +141,13 @@ fn another_spelling_makes_no_second_person_household_or_place() {
         let padded = PLAIN.replace("何川", "何\u{3000}\u{200b}川").replace("A1", "ａ１ ").replace("柳塆", "柳 塆");
         for extent in ["additions", "whole"] {
             let preview = form(&who).set("table", &padded).set("extent", extent).send();
-            preview.ok().says("没有要存的").says("是同一个人吗").says("是同一户吗");
+            preview.ok().shows("import-empty").shows("row-note-same-person").shows("row-note-same-household");
         }
         paste(&who, &format!("{PLAIN}石埠,b2号,杜 梅,是")).is(422).says("在第4行已经有了");
         let home = who.get(LIST).form("/roll/household").set("place", &town.hamlet.to_string());
-        home.set("label", "ａ１ 号").set("from", "2026-01-01").send().is(422).says("已经有这个户名");
+        home.set("label", "ａ１ 号").set("from", "2026-01-01").send().is(422).shows("refusal-household-label-taken");
         let asked = who.get(LIST).click("A1号").form_ending("/person").set("name", "何 川").send().is(422);
-        asked.says("已经有这个名字").form_ending("/person").tick("namesake", "1").send().is(303);
+        asked.shows("refusal-resident-namesake").form_ending("/person").tick("namesake", "1").send().is(303);
         who.get(LIST).says("在册2户，4人");
         who.get("/places?at=429990101201").form("/places").set("name", "柳　塆").send().is(422);
     });
@@ -159,7 +160,7 @@ fn one_hamlet_as_the_whole_roll_warns_and_offers_to_keep_the_others() {
         take(paste(&who, PLAIN));
         town.at("2026-05-01 9:00");
         let one = form(&who).set("table", "塆,户,姓名,成年\n柳塆,A1号,何川,是").set("extent", "whole");
-        let warned = one.send().says("石埠：1人").says("去掉别的塆的人").hides("确认导入");
+        let warned = one.send().says("石埠：1人").shows("import-strike-others").omits("import-take");
         take(warned.form("/roll/import").send().hides("杜梅")).says("杜梅").hides("何小川");
         assert_eq!(town.verify().problems, []);
     });
@@ -195,11 +196,11 @@ fn the_county_adds_places_from_the_official_list() {
     on_both(|town| {
         let who = town.staff(StaffRole::County, town.read(store::people::place::get_root).id);
         let send = |table: &str| who.get("/places/import").form("/places/import").set("table", table).send();
-        send(&PLACES.replace("429990188201", "4.2999E+11")).is(422).says("第4行第3列").says("数字丢了");
-        send("代码,名称\n429990101201-H09,柳 塆").is(422).says("那里已经有");
+        send(&PLACES.replace("429990188201", "4.2999E+11")).is(422).says("第4行第3列").shows("row-error-lost-digits");
+        send("代码,名称\n429990101201-H09,柳 塆").is(422).shows("row-error-place-taken");
         let stale = send(PLACES).form_ending("/take");
         take(send(PLACES).says("新的地方：2个")).click("新河镇").says("新河村");
-        stale.send().is(422).says("请再看一遍").says("新的地方：0个");
+        stale.send().is(422).shows("places-import-changed").says("新的地方：0个");
         clerk(town).get("/places/import").is(403);
         assert_eq!(town.verify().problems, []);
     });
@@ -247,7 +248,7 @@ fn a_roll_in_other_spellings_keeps_its_hamlets_and_asks_about_its_names() {
 
         let asked = form(&clerk).set("table", "塆,户,姓名,成年\n柳灣,1号,陈丽云,是").set("extent", "whole").send();
 
-        asked.hides("本村没有").says("陳麗雲").says("是另一个人");
+        asked.hides("本村没有").says("陳麗雲").shows("table-answer-other");
     });
 }
 

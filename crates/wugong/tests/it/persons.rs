@@ -160,7 +160,7 @@ fn a_resident_who_used_everything_sees_every_kind_and_a_newer_sign_in_does_not()
             assert_eq!(shown(&chair, "withheld_if_earlier"), guarded);
             chair.get("/mine").ok().hides(OBJECTION);
             chair.get("/mine/data").hides(OBJECTION);
-            chair.get("/mine/openings").ok().hides("提的异议");
+            chair.get("/mine/openings").ok().omits("opened-objection");
         }
     });
 }
@@ -179,7 +179,7 @@ fn erasing_a_resident_who_used_everything_leaves_only_what_the_list_says() {
         assert_eq!(beyond(town, &ids, |_| true), [""; 0], "she stands where the list does not say");
         assert!(beyond(town, &ids, stays).len() >= 15, "{:?}", beyond(town, &ids, stays));
 
-        let page = she.browser.get("/mine/erase").says("您到过的会").hides("留了名的异议");
+        let page = she.browser.get("/mine/erase").shows("holding-attendance").omits("holding-objection");
         page.form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         assert_eq!(beyond(town, &ids, stays), ["revocation.note"], "the note of her erasure");
         // A backup has no sessions or waits, and volunteers share their column with the numbered lists.
@@ -215,9 +215,9 @@ fn a_ballot_shows_without_its_choice_and_not_to_a_card_from_the_drawer() {
         town.wait_minutes(60 * 24 * 2);
         let drawer = by_card(town, &card);
         assert!(!shown(&drawer, "holdings").contains(&PersonalDataKind::Ballot));
-        own.get("/mine").ok().says("参加过了");
+        own.get("/mine").ok().shows("duty-took-part");
         for path in ["/", "/mine"] {
-            drawer.get(path).ok().says("先办哪几件").hides("参加过了");
+            drawer.get(path).ok().shows("work-kind-poll_vote").hides("参加过了");
         }
     });
 }

@@ -84,7 +84,7 @@ fn a_picture_a_voice_or_a_sentence_is_enough_for_a_need_an_idea_and_a_fault() {
                 assert_eq!(sent(town, &form).door, door);
             }
         }
-        who.get("/needs").ok().says("（一张照片）");
+        who.get("/needs").ok().shows("need-pictured");
         for form in ways(&format!("{facility}/report"), "/report", "words") {
             form.send().is(303).follow().says("待答复");
         }
@@ -102,7 +102,7 @@ fn a_picture_a_voice_or_a_sentence_is_enough_for_a_need_an_idea_and_a_fault() {
 fn a_refused_form_keeps_its_photo_and_a_false_receipt_fetches_none() {
     on_both(|town| {
         let refused =
-            || with(blank(town), &photo(1)).set("reply", "phone").send().is(422).says("用刚才那张照片").need_form();
+            || with(blank(town), &photo(1)).set("reply", "phone").send().is(422).shows("picture-kept").need_form();
         let number = town.public_matter(town.hamlet, "塘边护栏");
         let twice = refused().forge("same", &number).send().is(422).need_form();
         let need = sent(town, &twice.set("reply", "slip"));
@@ -115,7 +115,7 @@ fn a_refused_form_keeps_its_photo_and_a_false_receipt_fetches_none() {
             .forge("photo_kept", &format!("{}.{}", &receipt[..64], "0".repeat(64)))
             .send()
             .is(422)
-            .says("再选一次");
+            .shows("picture-lost");
         with(blank(town).set("what", "路坏了"), b"no picture").send().is(422).says("路坏了");
     });
 }
@@ -217,7 +217,7 @@ fn my_data_names_photo_and_point_and_an_erasure_takes_them_off_the_matter() {
         let (need, page) = sorted(town, &who, filled(&own, "", ""));
         publishing(&who, &need).tick("show_photo", "1").tick("show_point", "1").send().is(303);
         add(&who, &page, "after", &photo(99));
-        own.get("/mine/data").ok().says("有照片").says("113.912000");
+        own.get("/mine/data").ok().shows("data-photo").says("113.912000");
         own.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         town.visitor().get(&format!("{page}/photo/1")).is(404);
         town.visitor().get(&format!("{page}/photo/2")).ok();

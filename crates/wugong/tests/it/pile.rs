@@ -90,9 +90,9 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
             .sign_row(6);
         let photo = pages[0].photo(&filled, 1);
         let taken = send(&keeper, &pile, &photo).is(303).follow().ok().says("收到1张").says("还缺第2页");
-        send(&keeper, &pile, &photo).is(422).says("已经收过了");
+        send(&keeper, &pile, &photo).is(422).shows("refusal-pile-again");
 
-        let early = taken.click("第1页").ok().says("还没看");
+        let early = taken.click("第1页").ok().shows("pile-open");
         assert!(early.forms().iter().all(|form| !form.action.ends_with("/confirm")));
         let first = taken.click("有2处看不准").ok().says("第1处，共2处");
         assert!(first.html().contains("data:image/jpeg;base64,"));
@@ -111,7 +111,7 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         // A row changes behind the page that is about to be confirmed.
         let stale = rows.form_ending("/confirm");
         let rows = press(&rows.click("西巷12号").ok(), "mark", "ticked").says("新记上4个");
-        stale.send().is(422).says("照片有变动");
+        stale.send().is(422).shows("refusal-pile-changed");
         let confirm = rows.form_ending("/confirm");
         confirm.send().is(303).follow().ok().says("记上了4个").says("第1页已经记上了").says("还缺第2页");
         confirm.send().is(303);
@@ -133,8 +133,8 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         keeper.get(&roll).ok().says("到了7户");
         assert_eq!(town.verify().problems, []);
 
-        assert!(!keeper.get(&roll).ok().says("还有拍了照的纸没确认").html().contains("/close\""));
-        close.send().is(409).says("还有拍了照的纸没确认");
+        assert!(!keeper.get(&roll).ok().shows("refusal-pile-waiting").html().contains("/close\""));
+        close.send().is(409).shows("refusal-pile-waiting");
 
         // Nobody confirms them.
         let sweep = |moment: &str| {
@@ -276,11 +276,11 @@ fn photos_of_a_polls_ballots_show_a_sheet_too_many_and_go_with_the_count() {
 
         send(&keeper, &pile, &pages[0].photo(&ballot(&[1], 1), 1)).is(303).follow().ok().says("第2页少1张");
         let whole = send(&keeper, &pile, &pages[1].photo(&ballot(&[1], 2), 2)).is(303).follow().ok();
-        whole.hides("第2段路").says("两遍数的一样");
+        whole.hides("第2段路").shows("pile-sums-agree");
         // The household that voted on the phone printed a ballot for itself as well.
         send(&keeper, &pile, &pages[0].photo(&ballot(&[2], 3), 3)).is(303);
         let extra = send(&keeper, &pile, &pages[1].photo(&ballot(&[], 3), 4)).is(303).follow().ok();
-        extra.says("发出去的纸票只有1张").says("两遍数的不一样").form_ending("/confirm").send().is(303);
+        extra.says("发出去的纸票只有1张").shows("pile-sums-differ").form_ending("/confirm").send().is(303);
 
         let id = Uuid::parse_str(poll.rsplit('/').next().unwrap()).unwrap();
         let second = move || town.read(move |tx| store::pile::find_scanned_ballot_count(tx, id));
@@ -320,7 +320,7 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         let both = paper.photo(&steps([1, 1, 1, 1], 3).mark_answer(0, 0, PenMarkKind::Tick), 3);
         send(&keeper, &pile, &both).is(303);
         // The first sheet's third item has no tick. A person sees its row, and finds a mark beside the second box.
-        let asked = keeper.get(&format!("{pile}?ask=next")).ok().says("光看格子定不下来");
+        let asked = keeper.get(&format!("{pile}?ask=next")).ok().shows("pile-why-unanswered");
         let page =
             asked.form_ending("/settle").press("mark", "step-2").is(303).follow().ok().says("有1份勾了“在手机上答过”");
         let sums = || crate::survey::sums(town, &survey);
@@ -331,13 +331,13 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         let form = form.set("sheets", "３");
         form.send().is(303).follow().ok().says("记上了2个");
         form.send().is(303);
-        send(&keeper, &pile, &first).is(422).says("已经收过了");
+        send(&keeper, &pile, &first).is(422).shows("refusal-pile-again");
         let boxes = ["gain", "happiness", "security", "own1"].map(|name| sums().counters[name].boxes.clone());
         assert_eq!(boxes, [[0, 0, 1, 0, 1], [0, 0, 1, 1, 0], [0, 1, 1, 0, 0], [1, 1, 0, 0, 0]]);
         assert_eq!(kept(town), (0, 0));
 
         let again = send(&keeper, &pile, &paper.photo(&beside, 9)).is(303).follow().ok();
-        press(&again.says("笔迹跟另一张一样"), "remove", "all");
+        press(&again.shows("pile-twin"), "remove", "all");
 
         // Starting again deletes what waits and nothing that was entered.
         let page = send(&keeper, &pile, &paper.photo(&steps([2, 2, 2, 2], 5), 5)).is(303).follow().ok();

@@ -35,10 +35,10 @@ fn an_office_network_is_told_why_and_keeps_its_link() {
         for (base_url, host) in [(HTTP, "wugong.lan"), (HTTP, "192.168.1.9:8080"), (HTTPS, "localhost.lan")] {
             let (clerk, origin) = (browser(town, base_url, false, host), format!("http://{host}"));
             let open = |from: &str| clerk.ask(Request::get("/sign-in").header("referer", from), Body::empty());
-            open(&origin).is(403).says("请改用 https://");
+            open(&origin).is(403).shows("error-plain-http-text");
             open("http://portal.example/").ok();
             for path in [link.as_str(), "/sign-in/staff", "/sign-in/card", "/sign-in/phone"] {
-                send(&clerk, &origin, path).is(403).says("这个网址不能登录");
+                send(&clerk, &origin, path).is(403).shows("error-plain-http-title");
             }
         }
         let clerk = browser(town, HTTP, false, "wugong.lan");

@@ -136,11 +136,11 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         let form = || who.get(&format!("/m/{number}/poll")).ok().form_ending("/poll");
         let typed = form().set("title", "先办哪几件").set("budget", "60000").set("decided_by", "塆会");
         typed.clone().set("options", "路灯，12000\n护栏").send().is(422).says("第2行看不懂");
-        typed.clone().set("options", "路灯，12000").send().is(422).says("至少要有两件");
+        typed.clone().set("options", "路灯，12000").send().is(422).shows("refusal-poll-options");
         typed.clone().set("options", "路灯，12000\nZX-2026-999，5").send().is(422).says("编号ZX-2026-999找不到");
-        typed.set("options", OPTIONS).set("budget", "很多").send().is(422).says("请写一共多少钱");
+        typed.set("options", OPTIONS).set("budget", "很多").send().is(422).shows("refusal-poll-budget");
         let poll = made(&who, &number);
-        town.visitor().get(&format!("/m/{number}")).ok().says("请大家投票");
+        town.visitor().get(&format!("/m/{number}")).ok().shows("poll-say-asked");
         let stage = people[0].get("/p/429990101201-H01/stages/decide").ok();
         stage.says("投票：今年6万元，先办哪几件");
 
@@ -150,11 +150,11 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         town.visitor().get(&format!("{poll}/ballot")).is(303);
 
         // Eight want the lamps, the well and the fence, two of them the threshing ground too; three want only the privy.
-        vote(&people[0], &poll, &[]).is(422).says("一件都没有勾");
+        vote(&people[0], &poll, &[]).is(422).shows("refusal-poll-nothing");
         vote(&people[0], &poll, &[5]).is(303);
         people[0].get(&format!("{poll}?voted=1")).ok().says("收到了");
         // A change of mind takes the place of the first ballot.
-        people[0].get(&format!("{poll}/ballot")).ok().says("您交过了");
+        people[0].get(&format!("{poll}/ballot")).ok().shows("poll-before");
         for one in &people[..6] {
             vote(one, &poll, &[1, 2, 3]).is(303);
         }
@@ -174,11 +174,11 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         ballot(10).form_ending("/withdraw").send().is(303).follow().says("撤回了");
         sheet("柳春11").is(303);
         sheet("柳春12").is(303);
-        sheet("柳春12").is(422).says("已经拿了纸票");
-        open_form.send().is(422).says("请填纸票");
+        sheet("柳春12").is(422).shows("refusal-poll-on-paper");
+        open_form.send().is(422).shows("refusal-poll-on-paper");
         crate::opening::write_down(town);
-        people[10].get("/mine/openings").ok().says("其他有姓名的页面");
-        town.visitor().get(&format!("{poll}/sheet")).ok().says("不写名字").says("塘边护栏");
+        people[10].get("/mine/openings").ok().shows("opened-other");
+        town.visitor().get(&format!("{poll}/sheet")).ok().shows("poll-sheet-how").says("塘边护栏");
         let typed_in = |lines: &str| who.get(&format!("{poll}/keep")).ok().form_ending("/sheets").set("sheets", lines);
         typed_in("1 2\n9").send().is(422).says("第2行看不懂");
         typed_in("1\n2\n3").send().is(422).says("只发了2张");
@@ -188,14 +188,14 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         // Nobody counts before the last day is over.
         let hand = [("csrf", who.csrf()), ("form", town.id::<()>().to_string())];
         let hand = hand.each_ref().map(|(name, value)| (*name, value.as_str()));
-        who.post(&format!("{poll}/close"), &hand).is(422).says("不能提前数");
+        who.post(&format!("{poll}/close"), &hand).is(422).shows("refusal-poll-running");
         town.at("2026-05-01 9:00");
         let who = committee(town);
         open_form.send().is(422).hides("可以改").says("已经截止了");
         who.get(&format!("{poll}/keep")).ok().form_ending("/close").send().is(303);
-        let shown = town.visitor().get(&poll).ok().says("入选").says("东头路灯").says("塆会定了才算数");
-        shown.says("户交了票").says("落选");
-        town.visitor().get(&format!("/m/{number}")).ok().says("投票结果已公布");
+        let shown = town.visitor().get(&poll).ok().shows("poll-stamp-in").says("东头路灯").says("塆会定了才算数");
+        shown.says("户交了票").shows("poll-stamp-out");
+        town.visitor().get(&format!("/m/{number}")).ok().shows("poll-say-counted");
 
         // Names and ballots have parted, and the files are enough to count again.
         assert!(ids(town, "SELECT voter_id FROM poll_ballot WHERE county_id = $1").is_empty());
@@ -232,11 +232,11 @@ fn equals_wait_for_a_number_that_everybody_saw() {
         town.at("2026-05-01 9:00");
         let who = committee(town);
         who.get(&format!("{poll}/keep")).ok().form_ending("/close").send().is(303);
-        town.visitor().get(&poll).ok().says("分不出先后").hides("办成1件");
+        town.visitor().get(&poll).ok().shows("poll-tied").hides("办成1件");
         // The ballots stand before the number is drawn.
         town.visitor().get(&format!("{poll}/ballots.pb")).ok();
         let lot = |drawn: &str| who.get(&format!("{poll}/keep")).ok().form_ending("/lot").set("lot", drawn).send();
-        lot("三个球").is(422).says("只写摸出的数字");
+        lot("三个球").is(422).shows("refusal-poll-lot");
         lot("417").is(303);
         town.visitor().get(&poll).ok().says("选出1件").says("当众摸出的号417");
         let (code, said) = recount(town, &poll);

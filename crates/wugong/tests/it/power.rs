@@ -120,7 +120,7 @@ fn a_residents_no_stands_until_she_or_the_township_lifts_it() {
             promise::judge(town, code, &path, "not");
             promise::done(&committee(town), &path).send().is(303);
 
-            town.visitor().get(&path).says("本人还没有改口");
+            town.visitor().get(&path).shows("promise-no-stands");
             assert!(town.visitor().get(&format!("/api/v1{path}")).html().contains("disputed_on"));
         };
 
@@ -131,7 +131,7 @@ fn a_residents_no_stands_until_she_or_the_township_lifts_it() {
 
         contest();
         take_task(&township(town), "promise_dispute").form_ending("/ruling").press("is", "done").is(303);
-        town.visitor().get(&path).says("核实已办好").hides("本人还没有改口");
+        town.visitor().get(&path).shows("promise-no-lifted").hides("本人还没有改口");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -162,9 +162,9 @@ fn an_objection_that_staff_enter_late_is_answered_above_the_village() {
         let slip = committee(town).get(&format!("{}/object-for", works.posting)).form_ending("/object-for");
         slip.set("channel", "phone").set("received_on", "2026-04-14").set("text", "不同意").send().is(303);
 
-        town.visitor().get(&works.posting).says("由上级答复");
+        town.visitor().get(&works.posting).shows("objection-owed-above");
         assert!(list_tasks(&committee(town), "objection_answer").is_empty());
-        let page = take_task(&township(town), "objection_late").says("公示期过后补记");
+        let page = take_task(&township(town), "objection_late").shows("objection-came-late");
 
         let answer = [("outcome", "to_meeting"), ("answer", "再议"), ("answered_on", "2026-04-15")];
         committee(town).force(&page.path, &answer).is(403);
@@ -184,11 +184,11 @@ fn an_adult_who_is_entered_as_a_minor_gets_his_vote_back_by_saying_no() {
 
         make_minor().is(303);
         assert!(!is_adult());
-        township(town).get("/departures").says("还没成年");
+        township(town).get("/departures").shows("departure-kind-minor");
 
         town.resident(who).get("/mine").form("/mine/departure").press("answer", "stay").is(303);
         assert!(is_adult());
-        make_minor().is(422).says("等乡镇核实");
+        make_minor().is(422).shows("refusal-resident-entry-waits");
 
         crate::departure::decide_departures(town, "confirm");
         assert!(!is_adult());
@@ -205,7 +205,7 @@ fn a_hamlet_with_households_is_merged_by_the_township() {
         let into = form.first("became");
 
         let papers = [("became", &*into), ("day", "2026-04-12"), ("document", "村两委研究")];
-        committee(town).get(&path).says("请乡镇来办").offers_no("/end");
+        committee(town).get(&path).shows("refusal-succession-needs-office").offers_no("/end");
         committee(town).force(&path, &papers).is(422);
         papers.iter().fold(form, |form, (name, value)| form.set(name, value)).send().is(303);
     });
@@ -219,14 +219,14 @@ fn a_known_name_is_asked_about_and_nobody_supervises_her_own_committee() {
         let page = page.visitor.get(&page.path);
         let form = page.form("/standings").set("name", "孔正华").set("post", "supervision").set("document", "选举结果");
 
-        let asked = form.send().is(422).says("是不是同一个人").form("/standings");
-        asked.clone().set("same_person", "yes").send().is(422).says("不能兼任");
+        let asked = form.send().is(422).shows("standing-is-same").form("/standings");
+        asked.clone().set("same_person", "yes").send().is(422).shows("refusal-standing-excluded");
         assert!(asked.set("same_person", "no").send().status.as_u16() < 400);
 
         let county = town.staff(StaffRole::County, town.root);
-        take_task(&county, "post_namesake").says("不是同一个人");
+        take_task(&county, "post_namesake").shows("standing-namesake");
         let above = county.get("/standings?at=429990101000").ok().form("/standings").set("name", "孔正华");
-        above.set("post", "township").set("document", "任职通知").send().is(422).says("是不是同一个人");
+        above.set("post", "township").set("document", "任职通知").send().is(422).shows("standing-is-same");
     });
 }
 
@@ -237,7 +237,7 @@ fn a_supervisor_whom_the_handler_notes_as_witness_can_still_return_the_bill() {
         let supervisor = supervision(town);
         let bill = bill::sent(&bill::form(town, &committee(town), cash.id, "", "800").set("witness", "柳监委"));
 
-        let form = supervisor.get(&bill).says("经手人代记").says("请退回").form_ending("/check");
+        let form = supervisor.get(&bill).shows("bill-on-paper").says("请退回").form_ending("/check");
         assert!(!form.has_plain_button());
         form.set("reason", "我没有签过").press("step", "back").is(303);
     });
@@ -277,7 +277,7 @@ fn a_job_that_is_dropped_after_its_payment_goes_to_the_township() {
         let form = clerk.get(&job).form_ending("/drop");
         let reason = form.typed()[0].to_owned();
         form.set(&reason, "不办了").send().is(303);
-        take_task(&township(town), "bill_doubt").says("钱付了，事情没办下去");
+        take_task(&township(town), "bill_doubt").shows("bill-doubt-dropped");
     });
 }
 
@@ -299,7 +299,7 @@ fn a_new_name_on_the_roll_takes_no_bill_back_from_the_township() {
             let renamed = Resident { name: "孟春夏".to_owned(), ..deed.get(wife)? };
             deed.update(&renamed, AuditVerb::Change).map(drop)
         });
-        step(&chair, &bill, "approve").send().is(422).says("村里不能再批");
+        step(&chair, &bill, "approve").send().is(422).shows("refusal-bill-referred");
         take_task(&township(town), "bill_approve");
     });
 }

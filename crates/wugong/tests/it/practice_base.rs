@@ -24,14 +24,14 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
             let form = committee.get(&format!("{page}/keep")).ok().form_ending("/move");
             form.set("state", "running").set("since", "2026-04-12").send()
         };
-        let early = committee.get(&format!("{page}/keep")).ok().says("才能登记为运行").form_ending("/move");
+        let early = committee.get(&format!("{page}/keep")).ok().shows("base-run-waits").form_ending("/move");
         assert_eq!(early.first("state"), "ended");
-        early.forge("state", "running").set("since", "2026-04-12").send().is(422).says("至少一件帮着办的事");
+        early.forge("state", "running").set("since", "2026-04-12").send().is(422).shows("refusal-base-serves-nobody");
         let number = town.public_matter(town.hamlet, "果树烂根");
         crate::topic::make_topic(&committee, &number);
         let talk = crate::topic::hold_talk(&committee, &number);
         let form = || committee.get(&format!("{page}/keep")).ok().form_ending("/change");
-        form().set("links", "我们帮了很多人").send().is(422).says("没有找到公开的");
+        form().set("links", "我们帮了很多人").send().is(422).shows("link-unknown");
         form().set("links", &format!("{number}\nhttps://wugong.test{talk}?x=1")).send().is(303);
         let shown = town.visitor().get(&page).ok().says("服务事项，1件").says("基地填报的议事会，1次");
         shown.click("果树烂根").ok().says(&number);
@@ -39,7 +39,7 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
         // What works goes on naming whom it serves, and what stands in the form stands there again.
         let typed = form();
         assert!(typed.value("links").unwrap().contains(&number), "{:?}", typed.value("links"));
-        typed.set("links", &number).send().is(422).says("至少一件帮着办的事");
+        typed.set("links", &number).send().is(422).shows("refusal-base-serves-nobody");
         form().set("results", "烂根的救活了三十棵，十棵没救活").send().is(303).follow().ok().says("十棵没救活");
         // Its organisation leads to it.
         town.visitor().get(&page).ok().click("竹溪村知联会分会").ok().click("柳塆实践创新基地").ok();
@@ -57,7 +57,7 @@ fn a_base_works_once_it_served_somebody_and_people_met_over_it() {
             .says("改到周四");
         crate::organisations_act::chamber(town).1.get(&format!("{page}/keep")).is(403);
         let end = committee.get(&format!("{page}/keep")).ok().form_ending("/move").set("state", "ended");
-        end.send().is(303).follow().ok().says("停办");
+        end.send().is(303).follow().ok().shows("base-to-ended");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -71,9 +71,14 @@ fn a_base_is_kept_by_an_organisation_that_is_there() {
         let form = committee.get("/bases/new?at=429990101201").ok().form("/bases/new").set("host", &host);
         let form = form.set("name", "竹溪基地").set("theme", "care");
         form.clone().send().is(422).says("请填写这一项");
-        form.clone().set("services", "看护").send().is(422).says("管不了基地");
+        form.clone().set("services", "看护").send().is(422).shows("refusal-base-host-not-at-work");
         crate::organisation::move_on(&committee, &council, "established", "2026-04-12").is(303);
-        form.clone().set("services", "看护").tick("partners", &host).send().is(422).says("不用再选");
+        form.clone()
+            .set("services", "看护")
+            .tick("partners", &host)
+            .send()
+            .is(422)
+            .shows("refusal-base-host-is-partner");
         form.set("services", "看护").send().is(303);
         assert!(town.verify().problems.is_empty());
     });

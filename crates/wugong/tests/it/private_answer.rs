@@ -143,7 +143,7 @@ fn a_marked_word_of_a_private_need_or_answer_reaches_no_public_route() {
         }
         println!("{} answers, and the public mark on {public:?}", seen.len());
 
-        slip(town, &answered).says(&marked("再带上病历")).says("这个答复不公开");
+        slip(town, &answered).says(&marked("再带上病历")).shows("need-answer-private");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -161,20 +161,25 @@ fn the_clerk_chooses_among_four_outcomes_and_only_a_public_one_needs_a_title() {
 
         form.send().is(422);
         let refusal = form.clone().set("outcome", "refused").set("title", "办证");
-        refusal.clone().set("reply", "不合条件").send().is(422).says("请选一项");
-        refusal.set("own_affair", "0").send().is(422).says("就要说为什么");
+        refusal.clone().set("reply", "不合条件").send().is(422).shows("needs-own-affair-missing");
+        refusal.set("own_affair", "0").send().is(422).shows("refusal-need-reason-missing");
         form.clone().set("outcome", "do").send().is(422).says("请填写这一项");
         form.set("outcome", "answered").set("reply", "中风的病历带来，电话13900001234").send().is(303);
 
         town.visitor().get(FIRST_MATTER).is(404);
-        town.visitor().get(&format!("/promises?at={VILLAGE}")).ok().says("还没有承诺事项");
+        town.visitor().get(&format!("/promises?at={VILLAGE}")).ok().shows("promises-none");
         committee(town).get("/work").ok().hides("残疾证");
         page_of(&supervision(town), &need).is(404);
 
         let refusal = outcome_form(town, &raise(town, "想建牌楼")).set("outcome", "refused");
         refusal.set("own_affair", "0").set("title", "建牌楼").set("reply", "村里没有这笔钱").send().is(303);
         town.visitor().get(FIRST_MATTER).ok().says("建牌楼").says("村里没有这笔钱");
-        town.visitor().get(&format!("/p/{VILLAGE}/results")).ok().says("没办成").says("村里没有这笔钱").says("共1件");
+        town.visitor()
+            .get(&format!("/p/{VILLAGE}/results"))
+            .ok()
+            .shows("result-outcome-failed")
+            .says("村里没有这笔钱")
+            .says("共1件");
         town.visitor().get(&format!("/p/{VILLAGE}/matters?state=open_matters")).ok().hides("建牌楼");
 
         let id = need.id;
@@ -191,12 +196,12 @@ fn a_danger_that_was_answered_privately_stays_listed_until_it_is_repaired() {
         answer(town, &need, "知道了").is(303);
 
         page_of(&committee(town), &need).form_ending("/progress").press("step", "received").is(303);
-        township.get("/dangers").ok().says("还没修好");
-        slip(town, &need).says("还没修好");
+        township.get("/dangers").ok().shows("danger-not-removed");
+        slip(town, &need).shows("danger-not-removed");
 
         let repair = page_of(&committee(town), &need).form_ending("/progress").set("note", "线接好了");
         repair.press("step", "repaired").is(303);
-        township.get("/dangers").ok().hides("还没修好");
+        township.get("/dangers").ok().omits("danger-not-removed");
     });
 }
 
@@ -275,14 +280,14 @@ fn what_is_settled_on_the_spot_is_one_form_and_supervision_hears_its_raiser_with
         let form = committee(town).get("/work").ok().open("/needs/spot").ok().form("/needs/spot");
         let form = form.set("name", "葛婆婆").set("what", "高龄津贴没到").set("outcome", "answered");
         form.clone().tick("helped", "1").send().is(422).says("高龄津贴没到");
-        form.set("reply", "月底到账").tick("helped", "1").send().is(303).follow().ok().says("查询号");
+        form.set("reply", "月底到账").tick("helped", "1").send().is(303).follow().ok().shows("need-code");
         committee(town).get("/work").ok().hides("高龄津贴");
 
         let search = supervision(town).get("/needs/private").ok().form("/needs/private");
-        search.clone().set("who", "葛").send().is(422).says("没有找到");
+        search.clone().set("who", "葛").send().is(422).shows("error-missing-title");
         let found = search.set("who", "葛婆婆").send().ok().hides("高龄津贴");
         let relay = found.form_ending("/back").set("comeback", "not_settled");
-        relay.send().is(422).says("当面");
+        relay.send().is(422).shows("objection-channel-said");
         relay.tick("heard", "1").send().is(303);
 
         committee(town).get("/work").ok().says("高龄津贴");
@@ -301,7 +306,7 @@ fn counts_by_subject_include_private_answers_from_five_on() {
         (1..5).for_each(answer_one);
         counts().hides("用水");
         answer_one(5);
-        counts().says("用水");
+        counts().shows("category-water");
     });
 }
 
@@ -317,7 +322,7 @@ fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_par
         form.send().is(422);
         form.tick("own_affair", "1").send().is(303);
 
-        town.visitor().get(FIRST_MATTER).says("不再公开").hides("低保");
+        town.visitor().get(FIRST_MATTER).shows("privacy-left").hides("低保");
         slip(town, &need).says("ZX-2026-001").says("4月30日");
         let desk = committee(town).get("/work").ok().says("ZX-2026-001");
         let report = desk.links("").into_iter().find(|link| link.ends_with("/done")).unwrap();
@@ -331,7 +336,7 @@ fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_par
 
         let talk = committee(town).get("/talks/new?matter=ZX-2026-001").ok().form("/talks/new");
         talk.set("point_0", "名单要贴出来").send().is(303);
-        township.get(&format!("{FIRST_MATTER}/private")).ok().says("不能改为不公开");
+        township.get(&format!("{FIRST_MATTER}/private")).ok().shows("refusal-privacy-common-business");
         let fields = [("csrf", &*township.csrf()), ("form", &*town.id::<()>().to_string()), ("own_affair", "1")];
         assert!(township.post(&format!("{FIRST_MATTER}/private"), &fields).status.is_client_error());
         assert_eq!(town.verify().problems, []);
@@ -348,7 +353,7 @@ fn her_newest_need_leads_her_home_and_nobody_elses() {
 
         answer(town, &need, "到村委会交").is(303);
         filled(&her, "路灯不亮", "").send().is(303);
-        her.get("/").ok().says("答复：到村委会交").click("医保怎么交").ok().says("这个答复不公开");
+        her.get("/").ok().says("答复：到村委会交").click("医保怎么交").ok().shows("need-answer-private");
         neighbour.get("/").ok().hides("医保");
 
         town.at("2026-05-20 9:00");

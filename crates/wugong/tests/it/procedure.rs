@@ -97,10 +97,10 @@ fn a_phase_two_of_nine_million_needs_a_new_decision_that_hangs_on_the_board() {
             committee(town),
             town.visitor(),
         );
-        resolve(&who, &passed, "很多").is(422).says("请写金额");
+        resolve(&who, &passed, "很多").is(422).shows("resolve-sum-wrong");
         let first = resolve(&who, &passed, "").is(303);
         post(&who, first.location().split('?').next().unwrap(), "2026-04-12");
-        who.get(&format!("/m/{}/project", passed.number)).ok().says("决议没有写金额").says("县里还没有定工程分档");
+        who.get(&format!("/m/{}/project", passed.number)).ok().shows("procedure-limit-open").shows("procedure-no-rule");
         let shed = publish(&who, &kept(&costing(&who, &passed.number, "充电棚", "2万")));
 
         // Change orders add up, and a second project counts with them.
@@ -110,8 +110,8 @@ fn a_phase_two_of_nine_million_needs_a_new_decision_that_hangs_on_the_board() {
         phase.clone().press("more", "outlook").ok().says("合起来要9,021,500元");
         let second = kept(&phase);
         let publishing = || who.get(&second).ok().form_ending("/publish").send();
-        publishing().is(422).says("请再开会定一个新的金额");
-        anybody.get(&format!("{shed}/procedure")).ok().says("照第一次公布的预算算").hides("二期");
+        publishing().is(422).shows("refusal-procedure-above");
+        anybody.get(&format!("{shed}/procedure")).ok().shows("limit-basis-first_budget").hides("二期");
 
         disclosed(town);
         crate::topic::make_topic(&who, &passed.number);
@@ -124,7 +124,7 @@ fn a_phase_two_of_nine_million_needs_a_new_decision_that_hangs_on_the_board() {
         anybody.get(&posting).ok().says("一共最多花9,050,000元");
         anybody.get(&format!("{posting}/print")).ok().says("9,050,000元");
         publishing().is(303);
-        anybody.get(&format!("{shed}/procedure")).ok().says("决议上写明了").says("别的项目已经用了9,000,000元");
+        anybody.get(&format!("{shed}/procedure")).ok().shows("limit-basis-named").says("别的项目已经用了9,000,000元");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -133,8 +133,8 @@ fn a_phase_two_of_nine_million_needs_a_new_decision_that_hangs_on_the_board() {
 fn a_large_project_waits_for_township_county_offers_and_contract() {
     on_both(|town| {
         let (who, passed) = resolved(town);
-        thresholds(town, &[]).send().is(422).says("至少填一档");
-        thresholds(town, &[("township", "5万"), ("county", "4万")]).send().is(422).says("不能比乡镇的小");
+        thresholds(town, &[]).send().is(422).shows("thresholds-nothing");
+        thresholds(town, &[("township", "5万"), ("county", "4万")]).send().is(422).shows("thresholds-disorder");
         adopt(
             town,
             &[("doorstep", "3000"), ("township", "5万"), ("tender", "10万"), ("county", "15万"), ("retention", "3")],
@@ -154,11 +154,11 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             let key = town.id::<()>().to_string();
             who.post(&format!("{project}/begin"), &[("csrf", &who.csrf()), ("form", &key), ("day", "2026-04-29")])
         };
-        begin().is(422).says("还没有审核同意");
+        begin().is(422).shows("refusal-procedure-unapproved");
 
         // The county has no form before the township agrees, and a returned request is asked again.
         assert!(county.get(&page).ok().forms().iter().all(|form| !form.action.ends_with("/approve")));
-        township.get("/work").ok().says("审核项目");
+        township.get("/work").ok().shows("work-kind-project_review");
         let stale = form(&township, &project, "/review");
         form(&township, &project, "/review").press("verdict", "return").is(422);
         form(&township, &project, "/review").set("opinion", "缺图纸").press("verdict", "return").is(303);
@@ -167,13 +167,13 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             .set("reason", "图纸补上了")
             .send()
             .is(422)
-            .says("大家同意的最多是");
+            .shows("refusal-procedure-above");
         form(&who, &project, "/appraisal").set("reason", "图纸补上了").send().is(303);
-        stale.press("verdict", "agree").is(422).says("已退回");
+        stale.press("verdict", "agree").is(422).shows("appraisal-state-returned");
         form(&township, &project, "/review").press("verdict", "agree").is(303);
-        county.get("/work").ok().says("批准项目");
+        county.get("/work").ok().shows("work-kind-project_approve");
         form(&county, &project, "/approve").press("verdict", "agree").is(303);
-        begin().is(422).says("签好合同");
+        begin().is(422).shows("refusal-procedure-no-contract");
 
         // Offers stay sealed until the choice.
         let bad = offer(&who, &project, "宏达建筑队", "很多")
@@ -183,7 +183,7 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             .is(422);
         assert_eq!(bad.form_ending("/offer").value("bidder"), Some("宏达建筑队"));
         offer(&who, &project, "宏达建筑队", "14.6万").send().is(303);
-        offer(&who, &project, "宏达 建筑队", "14万").send().is(422).says("已经报过价了");
+        offer(&who, &project, "宏达 建筑队", "14万").send().is(422).shows("refusal-tender-twice");
         offer(&who, &project, "=周家施工队", "141,234").send().is(303);
         for path in [page.clone(), format!("/api/v1{page}"), format!("{page}?as=csv"), "/record".to_owned()] {
             let text = anybody.get(&path).ok().html();
@@ -191,7 +191,7 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
         }
         township.get(&page).ok().says("141,234");
         offer(&who, &project, "路桥公司", "16万").send().is(303);
-        choice(&who, &project, "3").send().is(422).says("超过了预算");
+        choice(&who, &project, "3").send().is(422).shows("refusal-tender-above-budget");
         choice(&who, &project, "2").send().is(303);
         form(&who, &project, "/strike").set("struck_because", "不肯签").send().is(303);
         form(&township, &project, "/fewer").set("fewer", "全镇只有这几家").send().is(303);
@@ -200,12 +200,12 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
         contract().set("retention", "4380.01").send().is(422).says("质保金最多4,380元");
         contract().set("retention", "4380").send().is(303);
         let shown = anybody.get(&page).ok().says("和宏达建筑队签了合同，146,000元").says("已作废：不肯签");
-        shown.says("缺图纸").says("乡镇同意少几家").says("4,380元，验收以后留12个月");
+        shown.says("缺图纸").shows("tender-fewer-allowed").says("4,380元，验收以后留12个月");
         who.get(&state).ok().form_ending("/begin").send().is(303);
 
         // During the works the offices approve first, and the budget never falls below the contract.
         raise(&who, &project, "line-1-amount", "11万").is(422).says("合同签的是146,000元");
-        raise(&who, &project, "line-1-amount", "13万").is(422).says("要先报上级审核");
+        raise(&who, &project, "line-1-amount", "13万").is(422).shows("refusal-procedure-ask-first");
         form(&who, &project, "/appraisal").set("sum", "16万").set("reason", "加长").send().is(303);
         form(&township, &project, "/review").press("verdict", "agree").is(303);
         form(&county, &project, "/approve").press("verdict", "agree").is(303);
@@ -234,7 +234,7 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             let form = crate::bill::form(town, &who, book.id, &about, amount).set("payee", "丁建筑队");
             form.set("purse", &crate::bill::own(town, book).to_string()).set("witness", "任师傅")
         };
-        to_stranger("41000").send().is(422).says("合同款要留给").says("30,000元");
+        to_stranger("41000").send().is(422).shows("refusal-bill-reserved-for-contractor").says("30,000元");
 
         // Each half fits, so the approval must add them up.
         let halves = ["16000", "15000"].map(|amount| crate::bill::sent(&to_stranger(amount)));
@@ -257,9 +257,9 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             publish(&who, &kept(&costing(&who, &passed.number, title, "49999.99").set("spot", title)))
         };
         let first = part("东巷路一段");
-        anybody.get(&first).ok().says("不用等上级审核").hides("更高一档");
-        who.get(&format!("{first}/procedure")).ok().hides("追加金额");
-        who.get(&page).ok().says("重新报审或追加金额");
+        anybody.get(&first).ok().shows("procedure-plain").hides("更高一档");
+        who.get(&format!("{first}/procedure")).ok().omits("appraisal-ask-larger");
+        who.get(&page).ok().shows("appraisal-ask");
         part("东巷路二段");
         anybody.get(&first).ok().says("合起来是99,999.98元");
 

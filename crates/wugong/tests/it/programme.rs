@@ -41,7 +41,7 @@ fn a_programme_has_days_and_places_with_a_text_of_their_own() {
         let join = || county.get(&format!("{page}/keep")).ok().form_ending("/join");
         join().send().is(422);
         join().tick("at", "429990101201").forge("text", "一村一口井台，旧井边上说事").send().is(303);
-        join().tick("at", "429990101201").send().is(422).says("已经参加了");
+        join().tick("at", "429990101201").send().is(422).shows("refusal-programme-takes-part");
         join().tick("at", "429990101000").send().is(303);
         let shown = town.visitor().get("/programmes?skip=1").follow().ok().says("同心聚力，共同缔造");
         shown
@@ -72,32 +72,46 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         task_form(&county, &page, &office).set("due", "2028-01-01").send().is(422).says("之间");
         // Nothing is laid upon a village without saying who pays for it.
         let asked = task_form(&county, &page, &village);
-        asked.clone().send().is(422).says("要写清哪个部门出钱");
+        asked.clone().send().is(422).shows("refusal-task-unfunded");
         asked.set("funding", "县财政局").send().is(303).follow().ok().says("资金来源：县财政局");
         let helper = village.trim_start_matches("/organisations/").to_owned();
         let form = task_form(&county, &page, &office).set("goal", "修好十条巷子").set("due", "2026-04-20");
         form.tick("helpers", &helper).send().is(303);
-        let shown = town.visitor().get(&page).click("工作方案").says("路线图").says("2026年4月").says("2026年6月");
+        let shown = town
+            .visitor()
+            .get(&page)
+            .open("/programmes/{id}")
+            .shows("programme-road")
+            .says("2026年4月")
+            .says("2026年6月");
         shown.click("县共缔办").ok().says("修好十条巷子").says("牵头");
-        shown.hides("添加佐证记录");
+        shown.omits("task-keep");
 
         town.at("2026-04-25 9:00");
         town.visitor().get(&page).ok().says("已超5天");
-        let keep = county.get(&page).click("工作方案").click("添加佐证记录").ok().says("修好十条巷子");
+        let keep = county.get(&page).open("/programmes/{id}").open("/tasks/{id}").ok().says("修好十条巷子");
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         let show = keep.form_ending("/show");
-        show.clone().set("way", "whole").send().is(422).says("至少写一处");
-        show.clone().set("way", "whole").set("evidence", "修好了").send().is(422).says("没有找到公开的");
+        show.clone().set("way", "whole").send().is(422).shows("refusal-task-no-evidence");
+        show.clone().set("way", "whole").set("evidence", "修好了").send().is(422).shows("link-unknown");
         show.clone().set("way", "part").set("evidence", &number).send().is(303);
         let again = county.get(&keep.path).ok().form_ending("/show");
         assert_eq!(again.value("evidence"), Some(number.as_str()));
-        again.set("way", "whole").send().is(422).says("还没办成").form_ending("/show").tick("fits", "1").send().is(303);
+        again
+            .set("way", "whole")
+            .send()
+            .is(422)
+            .shows("task-evidence-doubtful")
+            .form_ending("/show")
+            .tick("fits", "1")
+            .send()
+            .is(303);
         let shown = town.visitor().get(&page).ok().says("已完成").hides("已超5天");
         shown.click("修好十条巷子").click("柳塆巷子排水").ok().says(&number);
-        let other = county.get(&page).click("工作方案").click("添加佐证记录").ok().form_ending("/drop");
+        let other = county.get(&page).open("/programmes/{id}").open("/tasks/{id}").ok().form_ending("/drop");
         other.clone().send().is(422);
         other.set("reason", "钱没有落实").send().is(303).follow().ok().says("已取消：钱没有落实");
-        county.get(&keep.path).is(303).follow().ok().says("工作方案").offers_no("/show");
+        county.get(&keep.path).is(303).follow().ok().shows("programme-work-plan").offers_no("/show");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -101,17 +101,18 @@ fn a_project_grows_out_of_a_resolution_and_shows_three_ledgers_that_are_never_ad
         town.visitor().get(&page).is(303);
         town.staff(StaffRole::Supervision, town.village_2).get(&page).is(404);
         town.visitor().get(&format!("/m/{}", passed.number)).ok().hides("方案和预算公布了");
-        let kept = who.get(&edit).ok().says("资金还有缺口").says("要150,000元，还差75,000元").says("75,000元还在申请");
+        let kept =
+            who.get(&edit).ok().shows("project-not-covered").says("要150,000元，还差75,000元").says("75,000元还在申请");
         assert_eq!(kept.form_ending("/edit").value("line-2-amount"), Some("30,000"));
 
         assert_eq!(publish(&who, &edit), page);
         let anybody = town.visitor();
         let shown =
             anybody.get(&page).ok().says("西巷水泥路").says("要150,000元").says("自愿出工14个工日").says("石料22方");
-        let shown = shown.says("三本账分开记，不折算，不相加").says("还在申请，没有落实").says("理事会轮流扫");
+        let shown = shown.shows("project-three-apart").shows("project-sought").says("理事会轮流扫");
         // Both ways along the chain: back to what was decided, and from the matter here.
         assert!(shown.html().contains("/r/"));
-        let matter = anybody.get(&format!("/m/{}", passed.number)).ok().says("方案和预算公布了");
+        let matter = anybody.get(&format!("/m/{}", passed.number)).ok().shows("project-say-published");
         matter.open("/projects/{id}").ok().says("西巷口到祠堂");
         // What was published is no draft any more.
         assert_eq!(who.get(&edit).is(303).location(), page);
@@ -126,12 +127,12 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         let who = committee(town);
         let gate = |number: &str| who.get(&format!("/m/{number}/stages/build")).ok();
         // Nothing is there: no resolution, and so no project either.
-        gate(&number).says("每项支出都有资金来源").says("未满足");
-        gate(&number).says("缺一样都不能开始");
+        gate(&number).shows("condition-funding").shows("condition-missing");
+        gate(&number).shows("gate-missing-note");
         let refused =
-            said(who.get(&format!("/m/{number}/project")).ok().says("还没有作数的决议").form_ending("/project"));
+            said(who.get(&format!("/m/{number}/project")).ok().shows("project-no-cause").form_ending("/project"));
         let refused = refused.set("line-1-name", "灯").set("line-1-amount", "100").send().is(422);
-        refused.says("不能立项目").says("还没有作数的决议");
+        refused.says("不能立项目").shows("project-no-cause");
 
         let (who, passed) = resolved(town);
         let open = || {
@@ -144,9 +145,9 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         // The notice is over, the money is not there: an award that was only asked for pays nothing.
         disclosed(town);
         let project = publish(&who, &draft(&who, &passed.number, ""));
-        open().is(422).says("还缺1个条件").says("每项支出都有资金来源");
+        open().is(422).says("还缺1个条件").shows("condition-funding");
         town.at("2026-05-06 8:00");
-        who.get(&format!("{project}/state")).ok().says("开工的条件还没有满足");
+        who.get(&format!("{project}/state")).ok().shows("project-gate-text");
         let forged = [("csrf", who.csrf()), ("form", town.id::<()>().to_string()), ("day", "2026-05-06".to_owned())];
         let forged: Vec<(&str, &str)> = forged.iter().map(|(name, value)| (*name, value.as_str())).collect();
         who.post(&format!("{project}/begin"), &forged).is(422);
@@ -172,7 +173,7 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
 fn a_written_promise_covers_what_a_hope_does_not() {
     on_both(|town| {
         let (_, passed, project) = building(town);
-        town.visitor().get(&project).ok().says("资金来源已列齐").says("同意文件：嘉财农〔2026〕8号");
+        town.visitor().get(&project).ok().shows("project-covered").says("同意文件：嘉财农〔2026〕8号");
         town.visitor().get(&format!("/m/{}", passed.number)).ok().says("进行中");
         assert!(town.verify().problems.is_empty());
     });
@@ -185,7 +186,7 @@ fn a_published_budget_changes_by_orders_that_everybody_reads() {
         town.at("2026-05-20 10:00");
         let form = || who.get(&format!("{project}/change")).ok().form_ending("/change");
         let said = |form: Form| form.set("reason", "暗沟加12米").set("approved_by", "村民代表会议");
-        said(form()).send().is(422).says("和改以前一样");
+        said(form()).send().is(422).shows("refusal-project-same");
         let silent = form().set("line-2-amount", "32040").send().is(422).says("请填写这一项");
         assert_eq!(silent.form_ending("/change").value("line-2-amount"), Some("32040"));
         said(form()).set("day", "2026-04-01").set("line-2-amount", "32040").send().is(422).says("不能早于");
@@ -219,12 +220,18 @@ fn amounts_that_make_no_sense_are_named_by_their_row_and_nothing_typed_is_lost()
             let sent = line(form(), 1, "混凝土", cover, amount).send().is(422).says(words);
             assert_eq!(sent.form_ending("/project").value("line-1-amount"), Some(amount));
         }
-        form().set("until", "2026-05-01").send().is(422).says("完工不能早于开工");
-        form().set("from", "2026-02-30").send().is(422).says("没有这个日期");
+        form().set("until", "2026-05-01").send().is(422).shows("refusal-project-ends");
+        form().set("from", "2026-02-30").send().is(422).shows("field-day");
         form().forge("line-1-cover", "gold").set("line-1-name", "金").send().is(422).says("请选择一项");
         // A draft without lines is kept, and is not published.
         let edit = form().send().is(303).location().split('?').next().unwrap().to_owned();
-        who.get(&edit).ok().form_ending("/publish").send().is(422).says("预算里一项也没有").says("来源里一项也没有");
+        who.get(&edit)
+            .ok()
+            .form_ending("/publish")
+            .send()
+            .is(422)
+            .shows("refusal-project-no-lines")
+            .shows("refusal-project-no-sources");
         // Sixty rows are enough; a sixty-first is not offered.
         let mut page = who.get(&format!("/m/{}/project", passed.number)).ok();
         for _ in 0..20 {
@@ -241,7 +248,7 @@ fn a_project_whose_resolution_fell_is_not_published_and_one_that_is_given_up_say
         let (who, passed) = resolved(town);
         let edit = draft(&who, &passed.number, "嘉财农〔2026〕8号");
         town.recounted(&passed, 10, "漏数了一排");
-        who.get(&edit).ok().form_ending("/publish").send().is(422).says("不能立项目");
+        who.get(&edit).ok().form_ending("/publish").send().is(422).shows("refusal-project-no-resolution");
     });
     on_both(|town| {
         let (who, passed, project) = building(town);

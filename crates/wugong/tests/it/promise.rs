@@ -94,7 +94,8 @@ fn late_work(town: &Town, words: &str) -> [usize; 2] {
 }
 
 fn cannot_confirm(who: &Visitor, code: ReceiptCode, promise: &str) {
-    let form = who.get(&format!("/s/{}", code.to_digit_string())).ok().says("不能给自己作证").form_ending(promise);
+    let form =
+        who.get(&format!("/s/{}", code.to_digit_string())).ok().shows("refusal-promise-own-work").form_ending(promise);
     assert_eq!(form.buttons(), [("is", "not")]);
     let key = form.value("form").unwrap();
     who.post(&form.action, &[("csrf", &who.csrf()), ("form", key), ("is", "done")]).is(403);
@@ -111,18 +112,22 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         let (anybody, who) = (town.visitor(), committee(town));
         let (code, promise) = gravel(town, &anybody);
         anybody.get(&format!("/s/{}", code.to_digit_string())).ok().says("期限：4月13日").hides("是不是好了");
-        done(&who, &promise).set("note", "").send().is(422).says("写一句，或者拍一张");
+        done(&who, &promise).set("note", "").send().is(422).shows("refusal-promise-nothing-shown");
         let stale = done(&who, &promise);
         done(&who, &promise).send().is(303).follow().ok().says("4月12日报告完成").hides("是不是好了");
-        stale.send().is(422).says("已经有了结果");
-        judge(town, code, &promise, "not").says("村民说还没好");
+        stale.send().is(422).shows("refusal-promise-not-open");
+        judge(town, code, &promise, "not").shows("promise-disputed");
         anybody.get(LIST).ok().says("超期 1");
         who.get("/work").ok().says(TITLE).hides(GRAVEL);
         assert_eq!(late_work(town, TITLE), [0, 0], "the promised day has not passed");
         done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{promise}/photo")).ok();
-        judge(town, code, &promise, "done").says("村民已确认").click("巷口的坑").ok().says("承诺事项，村民已确认");
-        anybody.get(LIST).ok().says("完成 1").click("下载 CSV").ok().says(TITLE).hides(GRAVEL);
+        judge(town, code, &promise, "done")
+            .shows("promise-state-confirmed")
+            .click("巷口的坑")
+            .ok()
+            .says("承诺事项，村民已确认");
+        anybody.get(LIST).ok().says("完成 1").open("/promises?as=csv").ok().says(TITLE).hides(GRAVEL);
         town.at("2026-06-12 9:00");
         anybody.get(&format!("/s/{}", code.to_digit_string())).ok().hides("还没好");
         verifies(town);
@@ -138,17 +143,17 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
         let forged =
             |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
         for stranger in [&other, &committee(town)] {
-            stranger.get(HOME).ok().hides("已报告完成，请您确认");
+            stranger.get(HOME).ok().omits("work-kind-promise_judge");
             stranger.get(LIST).ok().hides("是不是好了");
             forged(stranger, format!("{promise}/verdict")).is(403);
         }
         forged(&other, format!("/s/{}{promise}", raised(town, &other).to_digit_string())).is(404);
-        assert!(she.get(HOME).ok().says("已报告完成，请您确认").html().contains(&promise));
+        assert!(she.get(HOME).ok().shows("work-kind-promise_judge").html().contains(&promise));
         verifies(town);
-        she.get(LIST).ok().says("是不是好了").form_ending("/verdict").press("is", "done").is(303);
-        she.get(HOME).ok().hides("已报告完成，请您确认");
+        she.get(LIST).ok().shows("promise-ask").form_ending("/verdict").press("is", "done").is(303);
+        she.get(HOME).ok().omits("work-kind-promise_judge");
         she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
-        committee(town).get(&promise).ok().says("村民说还没好").hides("李秀英");
+        committee(town).get(&promise).ok().shows("promise-disputed").hides("李秀英");
         assert_eq!(
             count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND actor IS NULL"),
             2
@@ -176,7 +181,7 @@ fn a_slip_that_staff_typed_says_not_yet_but_cannot_confirm() {
         let need = row(town, code);
         town.deed(move |deed| store::people::erasure::erase_need(deed, &need));
         cannot_confirm(&town.visitor(), code, &promise);
-        judge(town, code, &promise, "not").says("村民说还没好");
+        judge(town, code, &promise, "not").shows("promise-disputed");
     });
 }
 
@@ -204,7 +209,7 @@ fn works_that_an_older_release_finished_get_no_promise() {
             let resolution = deed.get(id)?;
             deed.save_erased_entity(&resolution)
         });
-        town.visitor().get(LIST).ok().says("还没有承诺事项");
+        town.visitor().get(LIST).ok().shows("promises-none");
     });
 }
 
@@ -220,7 +225,7 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             .forge("reason", "没有钱")
             .send()
             .is(422)
-            .says("不用写日期");
+            .shows("refusal-promise-not-adopted");
         answer(town, code, "").send().is(303);
         let (who, need) =
             (committee(town), row(town, code_of(&filled(&town.visitor(), "隔壁占了檐沟", "东头").send())));
@@ -231,8 +236,8 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             .forge("referred_to", "调解委员会")
             .send()
             .is(303);
-        let form = page_of(&who, &need).ok().hides("承诺完成日期").form_ending("/answer");
-        form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).says("这件事不公开");
+        let form = page_of(&who, &need).ok().omits("promise-answer-day").form_ending("/answer");
+        form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).shows("refusal-promise-private");
         town.visitor().get(LIST).ok().says("在办 1").hides("调解");
     });
 }
@@ -251,12 +256,20 @@ fn a_reminder_counts_once_a_day_and_leaves_only_a_number() {
         let traces = "SELECT (SELECT COUNT(*) FROM entry WHERE county_id = $1) + (SELECT COUNT(*) FROM form_key WHERE county_id = $1)
             + (SELECT COUNT(*) FROM rate_limit WHERE county_id = $1)";
         let before = count(town, traces);
-        she.get(LIST).ok().form_ending("/remind").send().is(303).follow().ok().says("您催过了");
+        she.get(LIST).ok().form_ending("/remind").send().is(303).follow().ok().shows("promise-reminded");
         // Another sign-in in her name learns nothing, and counts nothing.
-        card.get(LIST).ok().hides("您催过了").form_ending("/remind").send().is(303).follow().ok().says("您催过了");
+        card.get(LIST)
+            .ok()
+            .hides("您催过了")
+            .form_ending("/remind")
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .shows("promise-reminded");
         assert_eq!((counted(), count(town, traces)), (1, before));
         press(&township).is(403);
-        township.get("/promises?at=429990101000").ok().says("竹溪村").says("已超1天").says("不到5次");
+        township.get("/promises?at=429990101000").ok().shows("demo-text-village").says("已超1天").says("不到5次");
         assert!(api(town, &promise)["reminders"].is_null());
         town.at("2026-04-15 0:05");
         for one in people {
@@ -286,7 +299,14 @@ fn a_later_day_hides_nothing_and_the_quarter_lists_what_was_not_kept() {
             .click("4月到6月村务公开")
             .ok()
             .form_ending("/hang-out");
-        sheet.send().is(303).follow().ok().says("有3件，做到了1件").says("超期未完成").says("未完成，已终止");
+        sheet
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .says("有3件，做到了1件")
+            .shows("disclosure-promise-late")
+            .shows("promise-state-given_up");
     });
 }
 
@@ -295,7 +315,7 @@ fn a_resolution_that_does_not_hold_is_not_owed() {
     for recount in [true, false] {
         on_both(|town| {
             let (who, passed, resolution, posting) = resolved_and_posted(town);
-            who.get(&resolution).ok().says("期限：6月30日").click("报告进展").ok();
+            who.get(&resolution).ok().says("期限：6月30日").open("/promises/{id}/done").ok();
             if recount {
                 town.recounted(&passed, 19, "有几只手数了两遍");
             } else {
@@ -303,7 +323,7 @@ fn a_resolution_that_does_not_hold_is_not_owed() {
                 let page = who.get(&posting).ok().open("/objections/{id}").ok();
                 page.form(&page.path).set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
             }
-            who.get(&resolution).ok().says("无需办理").hides("报告进展");
+            who.get(&resolution).ok().shows("promise-state-void").omits("promise-report");
             verifies(town);
         });
     }
@@ -362,7 +382,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         crate::programme::task_form(&county, &page, &owner).set("funding", "县财政局").send().is(303);
         let promise = newest(town);
         county.get(&format!("{promise}/done")).is(403);
-        who.get(&format!("{promise}/done")).ok().says("要有依据").hides("或者文字说明");
+        who.get(&format!("{promise}/done")).ok().shows("task-evidence-first").omits("promise-note");
         let show = who.get(&format!("{promise}/done")).open("/tasks/{id}").ok().form_ending("/show");
         show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
         done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
@@ -370,7 +390,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
             .get(&page)
             .ok()
             .says("已完成")
-            .click("工作方案")
+            .open("/programmes/{id}")
             .open("/promises/{id}")
             .ok()
             .form_ending("/verdict")
@@ -380,7 +400,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         assert_eq!(late_work(town, "每个乡镇办出一个样子"), [1, 1]);
         verifies(town);
         let county = town.staff(StaffRole::County, town.root);
-        let show = county.get(&page).click("工作方案").click("添加佐证记录").ok().form_ending("/show");
+        let show = county.get(&page).open("/programmes/{id}").open("/tasks/{id}").ok().form_ending("/show");
         let asked =
             show.set("way", "whole").set("evidence", &town.public_matter(town.hamlet, "巷子排水")).send().is(422);
         asked.form_ending("/show").tick("fits", "1").send().is(303);

@@ -54,7 +54,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .forge("referred_to", "调解委员会")
             .send()
             .is(422)
-            .says("不能按私事办");
+            .shows("refusal-proposal-public");
         crate::need_work::sort(
             &staff,
             &crate::need::row(town, civic::lifecycle::code::ReceiptCode::parse(&slip[3..15]).unwrap()),
@@ -70,13 +70,13 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             assert!(!staff.get(&need).html().contains(&path));
             staff
                 .post(&path, &[("form", &key), ("csrf", &csrf), ("number", &other), ("desk", "township")])
-                .says("不能并到");
+                .shows("proposal-stays");
         }
         people[..4].iter().for_each(|who| support(who, &page));
         pass_night(town);
         people[4..9].iter().for_each(|who| support(who, &page));
         crate::resolution::sweep(town);
-        anybody.get(&page).ok().says("还不到5户").says("够10户");
+        anybody.get(&page).ok().shows("proposal-few-option").says("够10户");
         let stranger =
             town.resident(town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山"));
         stranger.post(&format!("{page}/support"), &[("csrf", &stranger.csrf())]).is(403);
@@ -90,7 +90,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         staff
             .get(&format!("/meetings/new?matter={}", town.public_matter(town.village, "修桥")))
             .ok()
-            .says("还没有列为方案");
+            .shows("proposal-missing");
         let form =
             staff.get("/work?kind=proposal_take_up").click("公开水塘承包款").form_ending("/option").set("cost", "0");
         let options = ["benefits", "pays", "upkeep", "feasibility"]
@@ -99,27 +99,30 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .send()
             .is(303)
             .follow()
-            .says("标题是村民的提议")
+            .shows("option-is-proposed")
             .hides("户支持");
-        let twin = staff.get(&options.path.replace("options", "prepare")).hides("撤回这个方案").form_ending("/option");
-        twin.set("option_title", "公开水塘承包款。").send().is(422).says("另起一个");
+        let twin =
+            staff.get(&options.path.replace("options", "prepare")).omits("option-withdraw").form_ending("/option");
+        twin.set("option_title", "公开水塘承包款。").send().is(422).shows("refusal-option-proposal-title");
         let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0];
         let withdraw = options.path.replace("options", &format!("option/{option}/withdraw"));
-        staff.post(&withdraw, &[("form", &town.id::<()>().to_string()), ("csrf", &csrf)]).says("要由会议来定");
+        staff
+            .post(&withdraw, &[("form", &town.id::<()>().to_string()), ("csrf", &csrf)])
+            .shows("refusal-proposal-backed");
         staff
             .get(&options.path.replace("options", "prepare"))
             .form_ending("/topic")
             .set("title", "不必公开")
             .send()
             .is(422)
-            .says("提议的原话");
-        anybody.get(&slip).ok().says("照原话公开").hides("交给乡镇").says("已经列为方案").hides("还没答复您的主意");
+            .shows("proposal-not-correctable");
+        anybody.get(&slip).ok().shows("proposal-show").hides("交给乡镇").says("已经列为方案").hides("还没答复您的主意");
         let (_, variant) = shown(
             town,
             &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次")
                 .set("words", "每季度贴一次。"),
         );
-        anybody.get(&variant).says("还不到5户").says("公开水塘承包款");
+        anybody.get(&variant).shows("proposal-few-option").says("公开水塘承包款");
         anybody.get(&page).says("每季度公开一次");
         town.at("2026-10-09 9:00");
         pass_night(town);
@@ -138,8 +141,8 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         let form = || proposal_form(&author, "", "公开水塘承包款");
         form().set("words", &"长".repeat(301)).send().is(422);
 
-        form().set("words", "村主任不公开").tick("named", "1").send().is(422).says("去掉这个勾");
-        form().set("words", "村主任不公开").send().is(422).click("改向乡镇反映").ok();
+        form().set("words", "村主任不公开").tick("named", "1").send().is(422).shows("proposal-names-staff");
+        form().set("words", "村主任不公开").send().is(422).open("/need?door=staff").ok();
         let slip = form().set("words", "喻红霞包的塘").send().is(303).location().to_owned();
         let (supervision, township) =
             (town.staff(StaffRole::Supervision, town.village), town.staff(StaffRole::Township, town.township));
@@ -152,15 +155,22 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         town.at("2026-04-18 9:00");
         anybody.get("/ideas?at=429990101201").says("1条等着公开").hides("承包款");
         let decline = township.get("/work").open("/ideas/{id}/review").form_ending("/review");
-        decline.clone().set("find", "twice").send().is(422).says("就不算重复");
+        decline.clone().set("find", "twice").send().is(422).shows("refusal-proposal-no-twin");
         decline.set("find", "person").send().is(303);
-        anybody.get(&slip).says("点了人名").form_ending("/appeal").send().is(303);
-        township.get(&review.action).says("要由上一级来定");
+        anybody.get(&slip).shows("statement-fault-person").form_ending("/appeal").send().is(303);
+        township.get(&review.action).shows("refusal-proposal-level");
         review_form(&town.staff(StaffRole::County, town.root)).set("find", "person").send().is(303);
-        anybody.get(&slip).says("没让公开").hides("再看一次");
+        anybody.get(&slip).shows("proposal-declined").hides("再看一次");
         let forms = [(); 3].map(|()| form().set("title", "停发招待费"));
         assert_eq!(forms.map(|form| form.send().status.as_u16()), [303, 303, 422]);
-        assert!(author.get("/ideas/new").says("一天最多提两条").forms().iter().all(|form| form.action != "/ideas/new"));
+        assert!(
+            author
+                .get("/ideas/new")
+                .shows("proposal-enough-today")
+                .forms()
+                .iter()
+                .all(|form| form.action != "/ideas/new")
+        );
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -209,7 +219,7 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
         town.visitor().get(&page).says("应在");
         town.visitor().get(&format!("{}/notice", crate::meeting::address(&far))).says("2位村民联名");
         form.forge("form", &town.id::<()>().to_string()).send().is(303);
-        town.visitor().get(&page).says("村民会议已经召集").hides("应在");
+        town.visitor().get(&page).shows("petition-called").hides("应在");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -229,14 +239,14 @@ fn a_meeting_votes_on_the_proposers_own_words() {
         crate::room::come(&staff, &meeting, 6);
         let option = ids(town, "SELECT id FROM topic_option WHERE county_id = $1 AND is_proposed")[0].to_string();
         let motion = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
-        motion.clone().set("text", "不修了").send().is(422).says("照原话表决");
+        motion.clone().set("text", "不修了").send().is(422).shows("proposal-vote-own-words");
         motion
             .set("text", "")
             .send()
             .is(303)
             .follow()
             .says("贴出来。）。村委会估算最多花900元")
-            .says("由系统照村民提议")
+            .shows("proposal-motion-verbatim")
             .hides("会议组织者写的")
             .hides("谁出钱：村集体");
         crate::room::count_form(&staff, &meeting, ["6", "0", "0"]).send().is(303);
@@ -247,7 +257,7 @@ fn a_meeting_votes_on_the_proposers_own_words() {
             .set("text", "村民的提 议：每户交钱")
             .send()
             .is(303);
-        town.visitor().get(&meeting).says("会议组织者写的");
+        town.visitor().get(&meeting).shows("proposal-motion-typed");
     });
 }
 
@@ -263,13 +273,13 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         let called = crate::meeting::call_form(&staff, &number, &town.today().to_string(), "2026-04-26").send().is(303);
         let meeting = crate::meeting::address(&called);
         called.follow().form_ending("/freeze").send().is(303);
-        town.visitor().get(&meeting).says("还没有列为方案");
+        town.visitor().get(&meeting).shows("proposal-missing");
         town.at("2026-04-26 19:30");
         let room = || staff.get(&format!("{meeting}/roll")).ok();
         room().form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
         crate::room::come(&staff, &meeting, 5);
         let close = room().form_ending("/close");
-        let motions = staff.get(&format!("{meeting}/motions")).says("先在待办里");
+        let motions = staff.get(&format!("{meeting}/motions")).shows("proposal-list-first");
         assert!(motions.forms().iter().all(|form| !form.action.ends_with("/motions")));
         let form = staff.get(&format!("{page}/option")).ok().form_ending("/option").set("cost", "0");
         ["benefits", "pays", "upkeep", "feasibility"]
@@ -279,11 +289,11 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
             .is(303);
         assert_eq!(ids(town, "SELECT id FROM matter WHERE county_id = $1 AND merged_into IS NULL").len(), 1);
         town.visitor().get(&slip).says("已经列为方案").hides(" 采纳");
-        town.visitor().get(&format!("{meeting}/notice")).ok().says("要交会议表决");
+        town.visitor().get(&format!("{meeting}/notice")).ok().shows("proposal-unvoted");
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);
-        assert!(room().says("村民提议没有表决").forms().iter().all(|form| !form.action.ends_with("/close")));
-        close.send().is(409).says("村民提议没有表决");
+        assert!(room().shows("proposal-vote-first").forms().iter().all(|form| !form.action.ends_with("/close")));
+        close.send().is(409).shows("proposal-vote-first");
         assert_eq!(town.verify().problems, []);
         let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0].to_string();
         let form = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);

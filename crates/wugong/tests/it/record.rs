@@ -18,7 +18,7 @@ fn the_page_of_the_record_shows_how_much_is_sealed_and_the_last_seal() {
         visitor.get("/record").ok().says("还没有记录");
         town.at("2026-04-13 0:01");
         let head = town.verify().head.unwrap();
-        let page = visitor.get("/record").ok().says("已封存8笔").says("可以向他们要");
+        let page = visitor.get("/record").ok().says("已封存8笔").shows("record-ask");
         assert!(page.text().replace(' ', "").contains(&head), "{}", page.text());
         visitor.get("/set?lang=en").is(303);
         visitor.get("/record").ok().says("8 lines sealed");
@@ -74,14 +74,14 @@ fn a_local_pack_is_ended_after_a_last_day_with_a_reason_and_what_was_decided_kee
         let hung = || town.read(move |tx| tx.get(id));
         let before = hung();
         let pack = "/rules/demo-county?v=1";
-        committee.get(pack).ok().hides("不再采用");
-        town.visitor().get(pack).ok().hides("不再采用");
+        committee.get(pack).ok().omits("rules-end");
+        town.visitor().get(pack).ok().omits("rules-end");
         let officer = town.staff(StaffRole::County, town.root);
         let form = officer.get(pack).ok().form("/rules/demo-county/end");
         let wrong = form.clone().set("until", "2026-04-12").send().is(422);
         wrong.says("请填写这一项");
         let form = form.set("reason", "县里出了新的规定");
-        form.clone().set("until", "2026-04-12").send().is(422).says("最后一天不能早于今天");
+        form.clone().set("until", "2026-04-12").send().is(422).shows("refusal-rules-end-past");
         let other = officer.get(pack).ok().form("/rules/demo-county/end").forge("v", "7").set("reason", "不对");
         other.send().is(404);
         let form = form.set("until", "2026-04-14");
@@ -94,7 +94,7 @@ fn a_local_pack_is_ended_after_a_last_day_with_a_reason_and_what_was_decided_kee
         town.visitor().get("/rules").ok().says("演示县规则").says("5天以内");
 
         town.at("2026-04-15 9:00");
-        town.visitor().get(pack).ok().says("未生效");
+        town.visitor().get(pack).ok().shows("rules-not-in-force");
         let after = hung();
         assert_eq!(after, before, "what hangs keeps its days and the rules that they rest on");
         town.visitor().get(&posting).ok().says("4月28日");
@@ -110,16 +110,20 @@ fn the_rules_in_force_are_shown_with_value_source_evidence_version_and_digest() 
         let visitor = town.visitor();
         let page = visitor.get("/rules?at=429990101201").ok();
         // National law with its source, the overlay labelled as what it is, examples apart.
-        let page = page.says("村民会议").says("至少提前10天通知").says("村民委员会组织法第二十五条").says("原文核对过");
-        let page = page.says("演示县规则").says("5天以内").says("自己拟的，不是法规").says("没有采用的");
+        let page = page
+            .shows("body-villagers_assembly")
+            .says("至少提前10天通知")
+            .says("村民委员会组织法第二十五条")
+            .shows("evidence-V1");
+        let page = page.says("演示县规则").says("5天以内").shows("evidence-D").shows("rules-packs-other");
         assert!(page.text().find("没有采用的") < page.text().rfind("例子"), "examples stand apart");
-        let pack = page.click("国家规则2026版").ok().says("国家法律");
+        let pack = page.click("国家规则2026版").ok().shows("rules-national-note");
         let packs = installation::packs::load_embedded_rule_packs().unwrap();
         let shown =
             packs.iter().find(|known| pack.text().contains(&civic::record::SealHash(known.digest).to_hex())).unwrap();
         pack.says(&format!("第{}版", shown.version));
-        visitor.get("/rules/zhejiang-2020").ok().says("未生效").says("例子，不是本县的规定");
-        visitor.get("/rules/four-deliberations").ok().says("没有核对").says("第1步：党支部提议");
+        visitor.get("/rules/zhejiang-2020").ok().shows("rules-not-in-force").shows("rules-example-note");
+        visitor.get("/rules/four-deliberations").ok().shows("evidence-V2").says("第1步：党支部提议");
         visitor.get("/rules/demo-county").ok().says("嘉禾县：1月1日起采用");
         visitor.get("/rules/no-such-pack").is(404);
         visitor.get("/rules/demo-county?v=9").is(404);

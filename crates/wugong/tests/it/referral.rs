@@ -126,12 +126,12 @@ fn the_county_edits_the_table_and_the_nearest_row_wins() {
         let county = town.staff(StaffRole::County, town.root);
         let form = |page: &str| county.get(page).ok().form("/remits").set("category", "water");
         let village = "/remits?at=429990101201";
-        let read = || town.visitor().get("/remits?at=429990101201-H01").ok().hides("修改分工");
+        let read = || town.visitor().get("/remits?at=429990101201-H01").ok().omits("remits-edit");
         read().hides("用水：");
         form("/remits").set("office", &bureau).send().is(303);
         read().says("用水：水利局");
         form(village).send().is(422);
-        form(village).set("office", "above").send().is(422).says("本来就没有另定");
+        form(village).set("office", "above").send().is(422).shows("refusal-remit-no-own-row");
         for (office, shown) in
             [(near.as_str(), "用水：水管站"), ("committee", "用水：村委会"), ("above", "用水：水利局")]
         {
@@ -187,7 +187,7 @@ fn a_need_is_handed_on_and_back_with_a_reason_under_the_same_clock() {
         let stale = reply(&open(&water, &need));
         let form = open(&water, &need).ok().form_ending("/hand-on").set("office", &to.to_string());
         form.send().is(422);
-        form.set("why", "是泵房断了电").send().is(303).follow().ok().says("不在您手里");
+        form.set("why", "是泵房断了电").send().is(303).follow().ok().shows("referral-not-yours");
         stale.send().is(403);
         water.get("/work/organisation").ok().hides("坡上停水");
         power.get("/work/organisation").ok().says("坡上停水");
@@ -206,7 +206,11 @@ fn an_office_that_keeps_silent_is_seen_climbing() {
         let (need, number) = referred(town);
         let list = |who: &Visitor| who.get("/work?tab=all&kind=step_in").ok();
         assert_eq!(climbs_on(town, "04-17"), 0);
-        page_of(&town.staff(StaffRole::Township, town.township), &need).is(303).follow().ok().says("不在您手里");
+        page_of(&town.staff(StaffRole::Township, town.township), &need)
+            .is(303)
+            .follow()
+            .ok()
+            .shows("referral-not-yours");
         assert_eq!((climbs_on(town, "04-18"), climbs_on(town, "04-18")), (1, 0));
         slip(town, &need).says("水管站到期没办，报到乡镇");
         let township = town.staff(StaffRole::Township, town.township);
@@ -297,7 +301,7 @@ fn a_typed_name_replaces_the_preset_office() {
         let (_, office) = station(town);
         let need = raised(town, NeedEntryPoint::Need);
         sorting(town, &need).forge("sorting", "government").forge("referred_to", "市水务集团").send().is(303);
-        slip(town, &need).says("转给了市水务集团").says("村委会应在");
+        slip(town, &need).says("转给了市水务集团").shows("place-answer-due");
         open(&office, &need).is(404);
     });
 }
@@ -322,7 +326,7 @@ fn an_empty_or_dissolved_office_loses_nothing() {
             .untick("share_answer", "1")
             .send()
             .is(303);
-        slip(town, &later).says("村委会应在");
+        slip(town, &later).shows("place-answer-due");
     });
 }
 
@@ -355,7 +359,7 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         page_of(&committee(town), &need).says("可能归水管站");
 
         sorting(town, &need).send().is(422);
-        let form = page_of(&committee(town), &need).click("转其他单位办理").ok().form_ending("/hand-on");
+        let form = page_of(&committee(town), &need).choose("referral-hand").ok().form_ending("/hand-on");
         form.send().is(422);
         open(&office, &need).is(404);
 

@@ -45,7 +45,7 @@ fn a_follower_gets_one_message_when_the_matter_moves_and_none_after_stopping() {
     on_both(|town| {
         let code = crate::promise::raised(town, &town.visitor());
         let son = town.session(town.phone(SON, &[]), None);
-        let page = son.get("/p/429990101201/matters").click("巷口的坑").click("有进展发短信给我").ok();
+        let page = son.get("/p/429990101201/matters").click("巷口的坑").open("/m/{number}/follow").ok();
         page.form_ending("/follow").send().is(303);
         son.get("/mine").ok().says("巷口的坑");
         let count_on = |moment| {

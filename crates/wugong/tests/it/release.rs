@@ -310,7 +310,7 @@ fn the_programme_table_of_06a37b19_gives_the_following_programme_on_sqlite() {
 
     let form = town.staff(StaffRole::County, town.root).get("/programmes/import").ok().form("/programmes/import");
     let draft = form.upload("file", "programme.xlsx", "application/zip", &table).send().ok().form("/programmes/new");
-    draft.send().is(303).follow().ok().says("同心行动").says("开展大调研").says("常开屋场会").says("长期坚持");
+    draft.send().is(303).follow().ok().says("同心行动").says("开展大调研").says("常开屋场会").shows("task-standing");
 }
 
 #[test]

@@ -101,7 +101,7 @@ fn a_passed_motion_becomes_a_resolution_that_says_why_and_leads_back_to_the_firs
         let matter = anybody.get(back.first().unwrap()).ok();
         assert!(matter.html().contains(back[0].split_once('#').unwrap().1), "the link leads to the slip on the chain");
         // And forward again, from the matter to the resolution.
-        matter.says("会上形成了决议").click("查看决议和票数").ok().says(MOTION);
+        matter.shows("resolution-say").open("/r/{id}").ok().says(MOTION);
         // From the slip itself it is two steps as well.
         let slip = anybody.get(&format!("/s/{}", passed.code)).ok();
         let matter = slip.links("西巷水泥路");
@@ -146,7 +146,7 @@ fn a_form_sent_twice_makes_one_resolution_and_two_officers_make_one() {
         let (once, twice) = (form.send().is(303), form.send().is(303));
         assert_eq!(once.location(), twice.location());
         theirs.forge("who_acts", "理事会").send().is(409);
-        first.get(&format!("/m/{}/resolve", passed.number)).ok().says("这件事没有已表决通过、待形成决议的内容");
+        first.get(&format!("/m/{}/resolve", passed.number)).ok().shows("resolve-none");
     });
 }
 
@@ -158,24 +158,24 @@ fn without_the_signed_paper_it_is_recorded_and_not_certified() {
         let who = committee(town);
         let path = resolve(&who, &passed);
         let anybody = town.visitor();
-        anybody.get(&path).ok().says("已记录，未核实原件").hides("看得清名字");
+        anybody.get(&path).ok().shows("resolution-state-recorded").hides("看得清名字");
 
         let form = || who.get(&format!("{path}/certify")).ok().form_ending("/certify");
-        form().send().is(422).says("请选照片");
-        form().upload("photo", "a.jpg", "image/jpeg", b"no picture").send().is(422).says("这不是照片");
+        form().send().is(422).shows("scan-missing");
+        form().upload("photo", "a.jpg", "image/jpeg", b"no picture").send().is(422).shows("scan-no-picture");
         let cut = photo(9);
-        form().upload("photo", "a.jpg", "image/jpeg", &cut[..cut.len() / 2]).send().is(422).says("没有传完整");
+        form().upload("photo", "a.jpg", "image/jpeg", &cut[..cut.len() / 2]).send().is(422).shows("scan-broken");
         let mut many = form();
         for n in 0..7 {
             many = many.upload("photo", "a.jpg", "image/jpeg", &photo(n));
         }
         many.send().is(422).says("最多交6张");
-        anybody.get(&path).ok().says("已记录，未核实原件");
+        anybody.get(&path).ok().shows("resolution-state-recorded");
 
         let pages =
             form().upload("photo", "1.jpg", "image/jpeg", &photo(1)).upload("photo", "2.jpg", "image/jpeg", &photo(2));
         pages.send().is(303);
-        anybody.get(&path).ok().says("已上传原件").hides("未核实原件").hides("/scan/");
+        anybody.get(&path).ok().shows("resolution-state-certified").hides("未核实原件").hides("/scan/");
         // The sheet bears names: those who keep meetings there see it, and nobody else.
         let seen = who.get(&path).ok().says("第2页").click("第2页").ok();
         assert_eq!(seen.header("content-type"), Some("image/jpeg"));
@@ -228,7 +228,7 @@ fn a_resolution_hangs_fifteen_full_days_and_nobody_can_take_it_down_before() {
         who.post(&posting, &[]).is(404);
 
         town.at("2026-04-28 23:59");
-        who.get(&format!("{posting}/take-down")).ok().says("还没有贴满");
+        who.get(&format!("{posting}/take-down")).ok().shows("take-down-not-yet");
         assert_eq!(sweep(town), 0);
 
         town.at("2026-04-29 8:00");
@@ -255,7 +255,7 @@ fn a_sheet_hung_before_it_is_entered_keeps_its_true_day() {
         let form = who.get(&format!("{resolution}/post")).ok().form_ending("/post").set("hangs_at", "祠堂");
         form.clone().set("posted_on", "2026-04-11").send().is(422).says("4月12日才开的会");
         form.clone().set("posted_on", "2026-04-21").send().is(422).says("这一天还没有到");
-        form.clone().set("posted_on", "4月13").send().is(422).says("没有这个日期");
+        form.clone().set("posted_on", "4月13").send().is(422).shows("field-day");
         let posting = form.set("posted_on", "2026年4月13日").send().is(303).location().to_owned();
         town.visitor().get(&posting).ok().says("4月13日到4月28日").says("还剩8天");
         // It hangs once: the form leads to it from now on.
@@ -269,7 +269,7 @@ fn a_posting_is_corrected_with_both_texts_in_public_and_a_correction_of_substanc
         let (who, _, _, posting) = resolved_and_posted(town);
         town.at("2026-04-20 10:00");
         let form = || who.get(&format!("{posting}/correct")).ok().form_ending("/correct");
-        form().set("reason", "错字").set("substantial", "no").send().is(422).says("和原来写的一样");
+        form().set("reason", "错字").set("substantial", "no").send().is(422).shows("refusal-posting-same-text");
         let shorter = form().set("text", &MOTION.replace("180米", "160米")).set("reason", "长度写错了");
         shorter.set("substantial", "yes").send().is(422).says("得重新表决");
         let other = MOTION.replace("西巷", "西项");
@@ -283,12 +283,13 @@ fn a_posting_is_corrected_with_both_texts_in_public_and_a_correction_of_substanc
         anybody.get(&posting).ok().says("4月13日到4月28日").says("漏了一个字");
 
         form().set("text", &changed).set("reason", "地名写错了").set("substantial", "yes").send().is(303);
-        let page = anybody.get(&posting).ok().says("4月13日到5月5日").says("地名写错了").says("天数从头算");
+        let page =
+            anybody.get(&posting).ok().says("4月13日到5月5日").says("地名写错了").shows("posting-corrected-anew");
         let html = page.html();
         assert!(html.contains("<del>巷</del><ins>项</ins>"), "both spellings can be seen");
         assert!(html.contains("<ins>的</ins>"), "the first correction too");
         let number = page.links_to("/m/{number}");
-        anybody.get(&number[0]).ok().says("公示更正过一次").says("地名写错了");
+        anybody.get(&number[0]).ok().shows("posting-corrected").says("地名写错了");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -314,7 +315,13 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         form.clone().set("outcome", "stays").send().is(422).says("请填写这一项");
         let answer = "有人担心水排到后墙。沟底加深到四十公分，水往东塘走。";
         form.set("outcome", "stays").set("answer", answer).send().is(303);
-        anybody.get(&posting).ok().says(answer).says("维持原决定").says("超过了期限").hides("墙要垮");
+        anybody
+            .get(&posting)
+            .ok()
+            .says(answer)
+            .shows("objection-outcome-stays")
+            .shows("objection-answered-late")
+            .hides("墙要垮");
         anybody.get(&format!("{posting}/answers")).ok().says(answer).says("第1条");
 
         // The last minute counts, the next one does not.
@@ -344,7 +351,7 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         assert_eq!(sweep(town), 0);
         assert_eq!(plan(town, &passed), DecisionStageState::Posted);
         for _ in 0..2 {
-            let page = who.get(&posting).ok().click("去答复").ok();
+            let page = who.get(&posting).ok().open("/objections/{id}").ok();
             let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
             form.set("outcome", "stays").set("answer", "看过了，照原来的办。").send().is(303);
         }
@@ -453,11 +460,11 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
             .get(&resolution)
             .ok()
             .says("作废")
-            .says("重新计票以后，这件事没有通过")
+            .shows("resolution-note-void")
             .says("有几只手数了两遍")
             .says("没有通过，19户赞成");
-        anybody.get(&posting).ok().says("作废").says("觉得重新点票不对").hides("og:title");
-        anybody.get("/postings").ok().says("已失效");
+        anybody.get(&posting).ok().says("作废").shows("posting-object-recount").hides("og:title");
+        anybody.get("/postings").ok().shows("resolution-overturned");
         for path in [resolution.clone(), format!("/m/{}", passed.number), "/p/429990101201-H01".to_owned()] {
             anybody.get(&path).ok().hides("有意见可以提").hides(&format!("{posting}/object"));
         }
@@ -467,13 +474,13 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
             .upload("photo", "a.jpg", "image/jpeg", &photo(1))
             .send()
             .is(422)
-            .says("已经作废");
+            .shows("refusal-resolution-void");
         // Of substance whatever anybody says: nothing to choose.
-        let page = who.get(&format!("{posting}/correct")).ok().says("重新点过票");
+        let page = who.get(&format!("{posting}/correct")).ok().shows("correct-forced");
         let form = page.form_ending("/correct");
         assert_eq!(form.value("substantial"), None);
         form.forge("text", "每户交一百元").set("reason", "重新点票").send().is(303);
-        anybody.get(&posting).ok().says("这项决议作废").hides("一百元").says("4月13日到5月1日");
+        anybody.get(&posting).ok().shows("correct-recounted-void").hides("一百元").says("4月13日到5月1日");
         town.at("2026-05-02 9:00");
         assert_eq!(sweep(town), 0, "a void resolution is never disclosed");
         assert!(town.verify().problems.is_empty());
@@ -548,12 +555,12 @@ fn postings_of_a_place_stand_in_a_list_the_open_ones_first() {
         for at in ["429990101201-H01", "429990101201", "429990101000", "429990000000"] {
             anybody.get(&format!("/postings?at={at}")).ok().says("正在公示").says("西巷水泥路").says("还有15天");
         }
-        anybody.get("/postings?at=429990101201-H02").ok().says("这里还没有公示");
-        anybody.get("/postings?at=429990101202").ok().says("这里还没有公示");
+        anybody.get("/postings?at=429990101201-H02").ok().shows("postings-none");
+        anybody.get("/postings?at=429990101202").ok().shows("postings-none");
         anybody.get("/p/429990101201-H01").ok().says("等您").says("西巷水泥路");
         town.at("2026-05-01 9:00");
         anybody.get("/postings?at=429990101201").ok().says("正在公示 0").says("公示结束 1");
-        anybody.get("/p/429990101201-H01").ok().says("现在没有需要您参与的事");
+        anybody.get("/p/429990101201-H01").ok().shows("place-act-none");
         let _ = posting;
     });
 }
@@ -617,7 +624,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         }
         for typed in NO_DAYS {
             for field in ["deadline", "effective_on"] {
-                let wrong = form().set(field, typed).send().is(422).says("没有这个日期");
+                let wrong = form().set(field, typed).send().is(422).shows("field-day");
                 assert_eq!(wrong.form_ending("/resolve").value(field), Some(typed), "{field}");
             }
         }
@@ -646,7 +653,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
             }
         }
         for typed in NO_DAYS {
-            let wrong = hang().set("posted_on", typed).send().is(422).says("没有这个日期");
+            let wrong = hang().set("posted_on", typed).send().is(422).shows("field-day");
             assert_eq!(wrong.form_ending("/post").value("posted_on"), Some(typed));
         }
         let form = hang().set("posted_on", "２０２６-０４-１２");
@@ -664,7 +671,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         town.at("2026-04-29 9:00");
         for typed in NO_DAYS {
             let down = who.get(&format!("{posting}/take-down")).ok().form_ending("/take-down");
-            down.set("on", typed).send().is(422).says("没有这个日期");
+            down.set("on", typed).send().is(422).shows("field-day");
         }
         for path in ["/postings?after=%00", "/postings?after=o.2026-04-01.x", "/work?after=%00~2026-01-01~post~x"] {
             who.get(path).ok();
@@ -705,7 +712,7 @@ fn nonsense_in_an_objection_or_its_answer_is_said_beside_its_field_and_nothing_t
             assert_eq!(wrong.form_ending("/object-for").value("text"), Some(typed.as_str()));
         }
         for typed in NO_DAYS {
-            let wrong = record().set("text", "纸条").set("received_on", typed).send().is(422).says("没有这个日期");
+            let wrong = record().set("text", "纸条").set("received_on", typed).send().is(422).shows("field-day");
             assert_eq!(wrong.form_ending("/object-for").value("text"), Some("纸条"));
         }
         let answer = || {
@@ -717,7 +724,7 @@ fn nonsense_in_an_objection_or_its_answer_is_said_beside_its_field_and_nothing_t
             answer().set("answer", &typed).send().is(422).says(sentence);
         }
         for typed in NO_DAYS {
-            let wrong = answer().set("answered_on", typed).send().is(422).says("没有这个日期");
+            let wrong = answer().set("answered_on", typed).send().is(422).shows("field-day");
             let form = wrong.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
             assert_eq!(form.value("answer"), Some("沟加深。"));
         }
@@ -725,7 +732,7 @@ fn nonsense_in_an_objection_or_its_answer_is_said_beside_its_field_and_nothing_t
         let (one, old) = (answer(), answer().set("answer", "换一句。"));
         assert_eq!(one.send().is(303).location(), one.send().is(303).location());
         let late = old.send().is(422);
-        late.says("已经答复过了");
+        late.shows("refusal-need-already-answered");
         anybody.get(&posting).ok().says("沟加深。").hides("换一句。");
         assert!(town.verify().problems.is_empty());
     });
@@ -738,8 +745,8 @@ fn a_resolution_has_the_words_and_the_sum_that_were_voted() {
         let passed = town.passed(DecisionBody::GroupMeeting, DAY, 35);
         let form = committee(town).get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
         let form = form.set("who_acts", "村委会");
-        form.clone().forge("text", "修两条路，每户交一百元").send().is(422).says("不是大家表决的原话");
-        form.clone().set("sum", "180").send().is(422).says("没有这个金额");
+        form.clone().forge("text", "修两条路，每户交一百元").send().is(422).shows("refusal-resolution-other-words");
+        form.clone().set("sum", "180").send().is(422).shows("refusal-resolution-other-sum");
         form.forge("text", MOTION).set("sum", "200万").send().is(303).follow().ok().says(MOTION);
     });
 }
@@ -752,13 +759,13 @@ fn no_other_field_and_no_correction_adds_to_what_was_voted() {
         let form = chair.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
         let extras = ["每户交一百元", "另买二十副", "各户必须出工"];
         for extra in extras {
-            form.clone().forge("who_acts", &format!("村委会，{extra}")).send().is(422).says("只写谁来办");
+            form.clone().forge("who_acts", &format!("村委会，{extra}")).send().is(422).shows("resolve-who-no-sum");
         }
         let made = form.set("who_acts", "村委会").send().is(303);
         made.follow().ok().says("2,000,000");
         let form = chair.get(&format!("{}/post", made.location().split('?').next().unwrap())).ok().form_ending("/post");
         for extra in extras {
-            form.clone().set("hangs_at", &format!("祠堂，{extra}")).send().is(422).says("只写贴在什么地方");
+            form.clone().set("hangs_at", &format!("祠堂，{extra}")).send().is(422).shows("post-hangs-at-only");
         }
         let form = form.set("hangs_at", "祠堂");
         form.clone().set("text", &MOTION.replace("200", "20.0")).send().is(422).says("原话");

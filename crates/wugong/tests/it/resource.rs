@@ -52,13 +52,13 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         offer(&chamber, "excavator", "4").send().is(303);
         let lines =
             terms(staff.get(&project).open("/offers/want").hides("混凝土").form("/offers/want"), "excavator", "1");
-        lines.clone().set("target", lines.values("target")[2]).send().is(422).says("不是这一类");
+        lines.clone().set("target", lines.values("target")[2]).send().is(422).shows("refusal-resource-line");
         let (road, pond) = (want(&staff, "project", "excavator", "6"), want(&staff, "matter", "excavator", "2"));
         town.visitor().get(&project).click("挖掘机6天").says("官桥镇商会出3天").says("还差3天：再多，就要从“清塘”");
         staff.get(&pond).says("商会出1天");
-        staff.get(&want(&staff, "project", "masonry", "3")).says("没有人能");
+        staff.get(&want(&staff, "project", "masonry", "3")).shows("resource-why-nobody");
         introduce(&staff, &pond, "1").is(303);
-        chamber.get("/work/organisation").says("想请您帮忙");
+        chamber.get("/work/organisation").shows("work-kind-offer_answer");
         answer(&chamber, "no").is(303);
         staff.get(&pond).hides("商会");
         staff.get(&road).says("商会出4天");
@@ -66,14 +66,14 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         introduce(&chamber, &road, "4").is(303);
         introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
         answer(&chamber, "yes").is(303);
-        chamber.get("/offers/own").hides("行，我答应");
+        chamber.get("/offers/own").omits("offer-yes");
         chamber.get("/work/organisation").hides("想请您帮忙");
-        staff.get("/work").says("有人答应帮忙了");
-        let pledge = staff.get(&format!("{project}/book")).open("/projects/{id}/gifts").click("挖掘机");
+        staff.get("/work").shows("work-kind-offer_agreed");
+        let pledge = staff.get(&format!("{project}/book")).open("/projects/{id}/gifts").open("/gifts/{id}");
         let gift = pledge.form_ending("/receive").send().is(303);
         crate::contribution::confirm(&town.staff(StaffRole::Supervision, town.village), gift.location());
-        staff.get("/work").hides("有人答应帮忙了");
-        town.staff(StaffRole::Committee, town.village_2).get(&road).says("已对接 4天").hides("从清单上撤下");
+        staff.get("/work").omits("work-kind-offer_agreed");
+        town.staff(StaffRole::Committee, town.village_2).get(&road).says("已对接 4天").omits("resource-withdraw");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -92,10 +92,10 @@ fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
         );
         introduce(&staff, &silent, "1").is(303);
         town.at("2026-05-14 9:00");
-        staff.get(&silent).says("没有人能");
+        staff.get(&silent).shows("resource-why-nobody");
         for (want, units) in [(&lamps, "1"), (&road, "2")] {
             introduce(&staff, want, units).is(303).follow().hides("喻红霞");
-            electrician.get("/mine").says("想请您帮忙");
+            electrician.get("/mine").shows("work-kind-offer_answer");
             answer(&electrician, "yes").is(303).follow().says("约日子");
         }
         assert_eq!(
@@ -108,10 +108,10 @@ fn a_residents_name_appears_only_after_the_yes_and_goes_with_the_offer() {
         let before = count_notices();
         staff.get(&lamps).says("喻红霞").form(&lamps).press("step", "delivered").is(303);
         assert_eq!(count_notices(), before - 1);
-        town.visitor().get(&lamps).says("已经到位").hides("喻红霞");
+        town.visitor().get(&lamps).shows("introduction-state-delivered").hides("喻红霞");
         town.at("2026-07-31 9:00");
         crate::proposal::pass_night(town);
-        committee(town).get(&lamps).says("已经到位").hides("喻红霞");
+        committee(town).get(&lamps).shows("introduction-state-delivered").hides("喻红霞");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -162,7 +162,7 @@ fn only_an_organisation_offers_a_buyer_or_words_of_its_own() {
             .says("收购商2家，收购莲藕");
 
         let resident = crate::survey::households(town, 1).remove(0);
-        offer(&resident, "labour", "1").forge("trade", "investor").send().is(422).says("由组织来登记");
+        offer(&resident, "labour", "1").forge("trade", "investor").send().is(422).shows("resource-not-for-residents");
         offer(&resident, "labour", "1").forge("description", "找我").send().is(303).follow().hides("找我");
         assert_eq!(town.verify().problems, []);
     });

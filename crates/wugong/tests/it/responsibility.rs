@@ -56,7 +56,7 @@ fn a_matrix_is_edited_handed_over_and_read_by_everybody() {
         let ((council, _), (firm, _)) = (council(town), town.office("顺达工程队", town.township));
         town.visitor().get(&page).ok().hides("责任分工");
         assign(&staff, &page, "lead", "committee").is(303);
-        assign(&staff, &page, "lead", firm).is(422).says("牵头的只能有一个");
+        assign(&staff, &page, "lead", firm).is(422).shows("refusal-responsibility-led");
         assign(&staff, &page, "do", council).is(303);
         assign(&staff, &page, "check", council).is(422).says("不能检查自己");
         town.visitor().get(&format!("/organisations/{council}")).ok().says("村口修桥").says("承办");
@@ -70,9 +70,10 @@ fn a_matrix_is_edited_handed_over_and_read_by_everybody() {
 
         town.at("2026-05-01 8:00");
         let reader = town.visitor();
-        let matrix = reader.get(&page).ok().says("顺达工程队").hides("柳塆理事会").click("查看分工和交接").ok();
-        let matrix = matrix.says("接替柳塆理事会").says("以前的分工").hides("添加分工").hides(CLERK);
-        matrix.open("/matrix/{kind}/{key}/print").ok().says("顺达工程队").says("2026年4月12日到2026年4月30日");
+        let matrix =
+            reader.get(&page).ok().shows("demo-text-firm").omits("demo-text-council").open("/matrix/{kind}/{key}").ok();
+        let matrix = matrix.says("接替柳塆理事会").shows("matrix-history").omits("matrix-add").hides(CLERK);
+        matrix.open("/matrix/{kind}/{key}/print").ok().shows("demo-text-firm").says("2026年4月12日到2026年4月30日");
         reader.get(&format!("/organisations/{council}")).ok().hides("村口修桥");
         let now = states(town, &page);
         assert!(has(&now, "-", "holds") && has(&now, "顺达工程队", "holds") && has(&now, "柳塆理事会", "over"));
@@ -92,15 +93,15 @@ fn a_fault_goes_to_the_keeper_before_the_routing_table() {
         assign(&staff, &facility, "lead", "committee").is(303);
         slip("路面裂了").says("养护站");
         assign(&staff, &facility, "do", council).is(303);
-        slip("盖板翘了").says("柳塆理事会").hides("养护站");
+        slip("盖板翘了").shows("demo-text-council").hides("养护站");
         let fault = list(&keeper).says("设施，承办").html();
         let fault: String = fault[fault.find("/referrals/").unwrap()..].chars().take_while(|c| *c != '"').collect();
         office.get(&fault).is(404);
         let form = keeper.get(&fault).ok().says("盖板翘了").form_ending("/answer");
         form.set("outcome", "mended").set("answer", "换了盖板").send().is(303);
-        list(&keeper).says("没有要办的事");
+        list(&keeper).shows("work-none");
         line(&staff, &facility, 1, "/hand-over").set("office", "committee").send().is(303);
-        slip("又裂了").hides("养护站").hides("柳塆理事会");
+        slip("又裂了").hides("养护站").omits("demo-text-council");
     });
 }
 
@@ -120,7 +121,7 @@ fn a_keeper_plans_the_upkeep_and_reads_no_name() {
         crate::manage::turn(&keeper.get(&roster).ok().hides("春兰"), "/off").send().is(303);
 
         let draft = crate::manage::draft(&keeper, &facility);
-        keeper.get(&draft).ok().says("村委会确认以后才生效");
+        keeper.get(&draft).ok().shows("office-convention-waits");
         staff.get(&draft).ok().form_ending("/force").send().is(303);
         let upkeep = keeper.get(&facility).ok().open("/f/{number}/edit").ok();
         assert_eq!(upkeep.forms().iter().filter(|form| form.action.starts_with("/f/")).count(), 2);
@@ -160,7 +161,7 @@ fn the_lead_of_a_matter_reports_on_its_promises_and_gives_none_up() {
         let page = format!("/m/{}", town.read(move |tx| tx.fetch_one::<(String,)>(sql, &[])).0);
         let (council, lead) = council(town);
         assign(&committee(town), &page, "do", council).is(303);
-        list(&lead).says("没有要办的事");
+        list(&lead).shows("work-none");
         lead.get(&format!("{promise}/done")).is(403);
         assign(&committee(town), &page, "lead", council).is(303);
         assert!(list(&lead).html().contains(&format!("{promise}/done")));
@@ -182,7 +183,7 @@ fn a_dissolved_organisation_leaves_a_vacancy_that_the_committee_must_fill() {
         assert!(has(&states(town, &facility), "柳塆理事会", "vacant"));
         let work = staff.get("/work").ok();
         work.open("/responsibilities/{id}").ok().form_ending("/hand-over").set("office", "committee").send().is(303);
-        staff.get("/work").ok().hides("柳塆理事会");
+        staff.get("/work").ok().omits("demo-text-council");
         town.visitor().get(&facility).ok().hides("空缺");
     });
 }

@@ -84,7 +84,7 @@ fn search_follows_a_correction_and_a_bad_one_is_refused() {
     on_both(|town| {
         let (who, _, page) = answered(town);
         let form = || correction(&who, &page, "事项：标题");
-        form().send().is(422).says("和原来写的一样");
+        form().send().is(422).shows("refusal-revision-same");
         let wrong = form()
             .set("text", &"桥".repeat(41))
             .set("reason", "")
@@ -101,8 +101,8 @@ fn search_follows_a_correction_and_a_bad_one_is_refused() {
         {
             other.get(&form().action).is(403);
         }
-        history(&who, &page).says("还没有改过");
-        form().set("text", "涵洞疏通").send().follow().says("改好了");
+        history(&who, &page).shows("revision-none");
+        form().set("text", "涵洞疏通").send().follow().shows("rectification-right-yes");
         town.visitor().get("/search?q=涵洞").ok().says("疏通");
         assert!(!town.visitor().get("/search?q=石桥").ok().html().contains(&page));
     });
@@ -128,7 +128,7 @@ fn the_history_masks_names_can_be_taken_down_and_goes_with_an_erasure() {
             let one = deed.get(id)?;
             store::people::erasure::erase_need(deed, &one)
         });
-        history(&who, &page).says("已经删除");
+        history(&who, &page).shows("revision-erased");
         assert_eq!((town.tables_with("桥下的沟堵了"), town.verify().problems), (vec![], vec![]));
     });
 }
@@ -170,11 +170,11 @@ fn wording_that_went_to_a_vote_stays() {
         let put = who.get(&format!("{meeting}/motions")).form_ending("/motions");
         put.set("option", &options[0].id.to_string()).set("text", "照第一种办法修").send().is(303);
         for form in early {
-            form.send().is(422).says("文字不能再改");
+            form.send().is(422).shows("refusal-revision-voted");
         }
-        who.get(&format!("{page}/prepare")).says("文字不能再改");
-        topic.set("title", "Q").send().is(422).says("文字不能再改");
-        history(&who, &page).says("还没有改过").says("事项：标题").hides("方案：").hides("议题：");
+        who.get(&format!("{page}/prepare")).shows("refusal-revision-voted");
+        topic.set("title", "Q").send().is(422).shows("refusal-revision-voted");
+        history(&who, &page).shows("revision-none").says("事项：标题").hides("方案：").hides("议题：");
     });
 }
 
@@ -195,7 +195,7 @@ fn a_photo_is_replaced_or_withdrawn_and_then_no_longer_served() {
             assert_ne!(served().ok().bytes, old);
             let withdraw = form().set("how", "withdrawn");
             withdraw.send().is(303);
-            withdraw.send().follow().says("换了一张照片").says("撤下了一张照片");
+            withdraw.send().follow().shows("revision-kind-replaced").shows("revision-kind-withdrawn");
             served().is(404);
         }
         assert_eq!(

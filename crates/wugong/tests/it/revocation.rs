@@ -128,7 +128,7 @@ fn list_consent_grants(town: &Town) -> Vec<Grant<'_>> {
 fn list_money_grants(town: &Town) -> Vec<Grant<'_>> {
     let (_, _, project) = crate::project::building(town);
     let (_, giver) = settle(town, "陈秀英", "13977000005");
-    let pledge = giver.get(&format!("{project}/pledge")).click("出钱").form_ending("/pledge");
+    let pledge = giver.get(&format!("{project}/pledge")).choose("gift-cash").form_ending("/pledge");
     pledge.set("amount", "300").send().is(303);
     let name = move |value| giver.get("/mine/gifts").form_ending("/name").press("named", value);
     name("1").is(303);

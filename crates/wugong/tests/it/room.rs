@@ -64,7 +64,7 @@ fn a_motion_passes_when_over_half_of_those_who_came_raise_their_hands() {
         count.send().is(303);
         count.send().is(303);
         let page = keeper.get(&format!("{meeting}/motions")).ok();
-        page.says("通过").says("35户").says("怕水排到后墙");
+        page.shows("outcome-passed").says("35户").says("怕水排到后墙");
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
         town.visitor().get(&format!("/m/{number}")).ok().says("议过了");
         town.visitor().get(&meeting).ok().hides("葛长");
@@ -79,10 +79,10 @@ fn nobody_but_an_adult_of_the_household_stands_in_for_it() {
         let doors = doors(&keeper, &meeting);
         let neighbour = doors[1].values("resident")[1].to_owned();
         let refused = doors[0].clone().forge("resident", &neighbour).send().is(422);
-        refused.says("不是这一户的人");
+        refused.shows("refusal-attendance-not-of-household");
         doors[0].send().is(303);
         let again = doors[0].clone().forge("form", &town.id::<()>().to_string()).send();
-        again.is(422).says("已经到了");
+        again.is(422).shows("refusal-attendance-already-there");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -94,12 +94,16 @@ fn as_many_for_as_against_is_not_passed_and_a_recount_puts_it_right_with_its_rea
         come(&keeper, &meeting, 6);
         motion(&keeper, &meeting);
         count_form(&keeper, &meeting, ["3", "3", "0"]).send().is(303);
-        keeper.get(&format!("{meeting}/motions")).ok().says("没有通过");
-        count_form(&keeper, &meeting, ["4", "2", "0"]).send().is(422).says("重数要写为什么");
-        count_form(&keeper, &meeting, ["3", "3", "0"]).set("reason", "再数一遍").send().is(422).says("跟上次的数一样");
+        keeper.get(&format!("{meeting}/motions")).ok().shows("outcome-not_passed");
+        count_form(&keeper, &meeting, ["4", "2", "0"]).send().is(422).shows("refusal-motion-no-reason");
+        count_form(&keeper, &meeting, ["3", "3", "0"])
+            .set("reason", "再数一遍")
+            .send()
+            .is(422)
+            .shows("refusal-motion-same-numbers");
         count_form(&keeper, &meeting, ["4", "2", "0"]).set("reason", "后排漏数一只手").send().is(303);
         let page = keeper.get(&format!("{meeting}/motions")).ok();
-        page.says("通过").says("后排漏数一只手").says("3户");
+        page.shows("outcome-passed").says("后排漏数一只手").says("3户");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -113,7 +117,7 @@ fn a_household_that_is_concerned_stands_back_and_still_counts_as_come() {
         keeper.get(&format!("{meeting}/motions")).ok().form_ending("/recuse").send().is(303);
         count_form(&keeper, &meeting, ["6", "0", "0"]).send().is(422).says("回避");
         count_form(&keeper, &meeting, ["5", "0", "0"]).send().is(303);
-        keeper.get(&format!("{meeting}/motions")).ok().says("通过");
+        keeper.get(&format!("{meeting}/motions")).ok().shows("outcome-passed");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -251,7 +255,7 @@ fn the_keeper_sees_who_is_still_missing_and_stays_on_the_page_where_a_household_
         let (keeper, meeting, _) = opened(town, 65);
         let room = format!("{meeting}/roll");
         come(&keeper, &meeting, 2);
-        let missing = keeper.get(&room).ok().says("未到 63").says("已到 2").click("未到").ok();
+        let missing = keeper.get(&room).ok().says("未到 63").says("已到 2").open("/meetings/{id}/roll?show").ok();
         let missing = missing.says("西巷3号").hides("西巷1号<");
         keeper.get(&format!("{room}?show=came")).ok().says("西巷1号").hides("西巷3号");
         // The sixty-third household of the missing stands on the second page, and marking it leads back there.

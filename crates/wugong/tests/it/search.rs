@@ -33,7 +33,7 @@ fn a_matter_is_found_by_words_of_its_title_and_of_its_text_and_leads_to_its_page
     on_both(|town| {
         let number = raised(town, "我家门口的水没过脚背", "西巷口下雨积水", "西巷口一下雨就积水，老人出不了门。");
         let visitor = town.visitor();
-        let home = visitor.get("/p/429990101201").ok().click("查找");
+        let home = visitor.get("/p/429990101201").ok().choose("nav-search");
         let form = home.form("/search").set("q", "积水 老人");
         let found = form.send().ok().says("找到1条").says("西巷口下雨积水").says(&number);
         assert!(found.html().contains("<mark>积水</mark>") && found.html().contains("<mark>老人</mark>"));
@@ -44,7 +44,7 @@ fn a_matter_is_found_by_words_of_its_title_and_of_its_text_and_leads_to_its_page
         // The raiser's own words are nobody's.
         look(&visitor, &[("q", "脚背")]).ok().says("没有找到“脚背”").hides("西巷口下雨积水");
         // What has only some of the words is shown as that.
-        look(&visitor, &[("q", "积水 路灯")]).ok().says("没有完全符合").says("西巷口下雨积水");
+        look(&visitor, &[("q", "积水 路灯")]).ok().shows("search-some").says("西巷口下雨积水");
         // In English the page says the same.
         visitor.get("/set?lang=en&back=%2F").is(303);
         look(&visitor, &[("q", "积水")]).ok().says("With “积水”: 1").says("西巷口下雨积水");
@@ -71,7 +71,7 @@ fn hits_are_narrowed_by_place_by_stage_and_by_kind() {
         look(&visitor, &[("q", "路灯"), ("kind", "announcement")]).ok().says("找到1条").hides("柳塆修路灯");
         look(&visitor, &[("q", "路灯"), ("stage", "decide")]).ok().says("找到2条").hides("周三路灯检修");
         let none = look(&visitor, &[("q", "路灯"), ("stage", "share"), ("at", "429990101201")]).ok();
-        none.says("没有找到“路灯”").click("全县再找一次").ok().says("找到3条");
+        none.says("没有找到“路灯”").open("/search?q").ok().says("找到3条");
         look(&visitor, &[("q", "路灯"), ("at", "000000000000")]).is(404);
         look(&visitor, &[("q", "路灯"), ("kind", "nonsense"), ("stage", "x"), ("after", "y.z")]).ok().says("找到3条");
     });
@@ -83,7 +83,7 @@ fn what_is_not_public_is_never_found_and_what_went_under_another_matter_no_more(
         let visitor = town.visitor();
         let committee = town.staff(StaffRole::Committee, town.village);
         let code = code_of(&filled(&visitor, "隔壁占了我家滴水檐沟", "东头").send());
-        look(&visitor, &[("q", "檐沟")]).ok().says("没有找到");
+        look(&visitor, &[("q", "檐沟")]).ok().shows("error-missing-title");
         let need = row(town, code);
         let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
         form.forge("sorting", "mediation")
@@ -93,7 +93,7 @@ fn what_is_not_public_is_never_found_and_what_went_under_another_matter_no_more(
             .send()
             .is(303);
         for who in [&visitor, &committee] {
-            look(who, &[("q", "檐沟")]).ok().says("没有找到").hides("滴水");
+            look(who, &[("q", "檐沟")]).ok().shows("error-missing-title").hides("滴水");
         }
         let stays = raised(town, "水深", "西巷积水", "西巷积水。");
         let goes = raised(town, "水大", "东头淹水", "水漫过路面了。");
@@ -106,7 +106,7 @@ fn what_is_not_public_is_never_found_and_what_went_under_another_matter_no_more(
         let form = committee.get(&format!("/needs/{id}")).ok().form_ending("/merge").set("number", &stays);
         form.send().is(303);
         // Its title is gone; what was raised in it is read in the other one from now on.
-        look(&visitor, &[("q", "淹水")]).ok().says("没有找到").hides("东头淹水");
+        look(&visitor, &[("q", "淹水")]).ok().shows("error-missing-title").hides("东头淹水");
         let found = look(&visitor, &[("q", "漫过")]).ok().says("找到1条").says("西巷积水");
         found.click("西巷积水").ok().says(&stays);
         look(&visitor, &[("q", &goes)]).ok().hides("东头淹水");
@@ -119,12 +119,12 @@ fn a_question_of_signs_gets_a_sentence_and_no_sign_has_a_meaning() {
     on_both(|town| {
         raised(town, "路坏了", "修<b>路</b>&桥", "路上有\"坑\"，<script>alert(1)</script> 3.5 公里");
         let visitor = town.visitor();
-        visitor.get("/search").ok().says("写一两个词就行");
-        visitor.get("/search?q=").ok().says("写一两个词就行");
+        visitor.get("/search").ok().shows("search-lead");
+        visitor.get("/search?q=").ok().shows("search-lead");
         for signs in ["\"", "*", "()", "，。！", "' OR '", "-", "^", "\\", "\u{0}'", "%"] {
             look(&visitor, &[("q", signs)]).ok();
         }
-        look(&visitor, &[("q", "\"*\"")]).ok().says("请输入文字或数字");
+        look(&visitor, &[("q", "\"*\"")]).ok().shows("search-signs");
         for nonsense in
             ["NEAR(", "words:x", "a AND", "NOT", "x*", "{y}:z", "';DROP TABLE matter;--", "<->", "!", "\u{e001}matter"]
         {
@@ -174,8 +174,8 @@ fn somebody_is_found_on_the_roll_by_the_sound_of_the_name_and_no_more_once_erase
         }
         committee.get("/roll?village=429990101201&q=zzz").ok().hides("王秀英");
         // Names are on the roll alone.
-        look(&town.visitor(), &[("q", "王秀英")]).ok().says("没有找到");
-        look(&committee, &[("q", "wangxiuying")]).ok().says("没有找到");
+        look(&town.visitor(), &[("q", "王秀英")]).ok().shows("error-missing-title");
+        look(&committee, &[("q", "wangxiuying")]).ok().shows("error-missing-title");
         town.phone("13900001234", &[who]);
         let signed = town.resident(who);
         signed.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);

@@ -44,7 +44,7 @@ fn a_hamlet_finds_the_open_ballot_of_its_village_by_everyday_words() {
             let found = look(&town.visitor(), &[("q", asked), ("at", "429990101201-H01")]).ok().says("找到1条");
             assert!(found.html().contains(marked), "{asked}");
             assert_eq!(found.links("今年6万元"), [poll.as_str()]);
-            look(&town.visitor(), &[("q", asked), ("at", "429990101202")]).ok().says("没有找到");
+            look(&town.visitor(), &[("q", asked), ("at", "429990101202")]).ok().shows("error-missing-title");
         }
     });
 }

@@ -31,11 +31,11 @@ fn a_second_file_shows_its_balance_and_waits_for_a_lone_name() {
 
         let preview = import(&clerk, BY_NUMBER, "additions").ok().says("第7行：竹寒露").offers_no("/roll/import/take");
         let unanswered = [("village", "429990101201"), ("extent", "additions"), ("table", BY_NUMBER)];
-        clerk.force("/roll/import/take", &unanswered).is(422).says("没有回答");
+        clerk.force("/roll/import/take", &unanswered).is(422).shows("import-names-unanswered");
 
         let answered = answer_same(&preview).ok().says("石埠 2 2 3 4").says("合计 3 3 5 6").says("改户名 3");
         take(answered).says("在册3户，6人");
-        import(&clerk, BY_NUMBER, "whole").ok().says("没有要存的");
+        import(&clerk, BY_NUMBER, "whole").ok().shows("import-empty");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -53,7 +53,7 @@ fn a_file_of_the_roll_has_only_the_households_that_the_list_shows() {
 fn an_import_is_taken_back_whole() {
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village);
-        assert_round_trip(town, &clerk, || drop(take(import(&clerk, FIRST, "whole")).says("撤回这一步")));
+        assert_round_trip(town, &clerk, || drop(take(import(&clerk, FIRST, "whole")).shows("revision-taken-back")));
         take(import(&clerk, FIRST, "whole"));
 
         // One leaves, one moves, one becomes a minor, one comes, and a label changes.

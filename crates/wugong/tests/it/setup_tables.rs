@@ -25,7 +25,7 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
             preview(&officer, path, table).ok().says("监委会主任 → 村务监督委员会").says("孟霞，村委会主任 → 村委会");
         assert!(!shown.html().contains("党员"));
         shown.form(path).send().is(303).follow().ok().form("/standings/links").send().ok().says("孟霞");
-        preview(&officer, path, table).ok().says("已经有的").hides("新开账号");
+        preview(&officer, path, table).ok().shows("setup-import-existing").hides("新开账号");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -91,10 +91,10 @@ fn a_title_gives_a_post_only_if_every_word_of_it_is_known() {
             |title: &str| preview(&officer, "/standings/import", &format!("村,姓名,职务\n竹溪村,任兰,{title}\n"));
         for title in "卫生室主任 村主任助理 原村主任 村委委员、监委会委员 村主任兼监委".split(' ')
         {
-            read(title).is(422).says("是什么身份");
+            read(title).is(422).shows("table-ask-post");
         }
         for title in "支书兼主任 村委委员 村民委员会副主任 村务监督委员会委员".split(' ') {
-            read(title).says("新开账号");
+            read(title).shows("staff-import-new");
         }
     });
 }

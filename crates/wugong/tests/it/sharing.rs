@@ -153,7 +153,13 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     crate::topic::make_topic(&committee(town), number);
     town.at("2027-01-05 9:00");
     let open_call = || committee(town).get(&format!("/meetings/new?matter={number}")).ok();
-    assert!(open_call().says("要先公示").forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
+    assert!(
+        open_call()
+            .shows("refusal-sharing-not-shown")
+            .forms()
+            .iter()
+            .all(|form| !form.action.starts_with("/meetings/new"))
+    );
     show(town, plan);
 
     let call = open_call()
@@ -165,7 +171,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         .set("minute", "19:30")
         .set("venue", "村部");
     let call = call.set("accounts_on", "2027-01-02");
-    call.clone().set("held_on", "2027-01-14").send().is(422).says("公示期没满");
+    call.clone().set("held_on", "2027-01-14").send().is(422).shows("refusal-sharing-too-early");
     let called = call.send().is(303);
     called.follow().form_ending("/freeze").send().is(303);
     town.at("2027-01-15 19:30");
@@ -181,7 +187,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     ] {
         motion().set("text", &text).send().is(303).follow().says(why).form_ending("/withdraw").send().is(303);
     }
-    motion().send().is(303).follow().says("就照公示的方案发分红");
+    motion().send().is(303).follow().shows("sharing-motion-adopts");
     bodies::count(&who, &meeting, [in_favour, 0, 0]).send().is(303);
     who.get(&format!("/m/{number}/resolve"))
         .ok()
@@ -204,7 +210,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
         format!("不同意{prepared}"),
         format!("原来{prepared}，改成3元"),
     ] {
-        adopt_with_words(text).is(422).says("方案以外的话");
+        adopt_with_words(text).is(422).shows("refusal-sharing-other-words");
     }
     adopt_with_words(prepared).is(303);
     motion().set("text", "春节前发完").send().is(303);
@@ -218,8 +224,8 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let file = step(&town.staff(StaffRole::Township, town.township), plan, "file");
     file.send().is(422).says("春节前发完");
     file.tick("others", "1").send().is(303);
-    let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").says("还没有机会提异议");
-    signing.open("/bills/{id}").says("还没有机会提异议").says("春节前发完");
+    let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").shows("posting-caution-unposted");
+    signing.open("/bills/{id}").shows("posting-caution-unposted").says("春节前发完");
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
 
@@ -239,14 +245,14 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         let file = who.get(&format!("{plan}/lines?bank=1&as=csv")).ok().html();
         let amounts: Vec<_> = file.lines().skip(1).map(|row| row.split(',').nth(3).unwrap()).collect();
         assert_eq!(amounts, ["14518.52", "29037.04", "36296.30", "43555.55", "72592.59"]);
-        town.resident(people[1].1).get("/mine/data").ok().says("您家在集体的股份");
+        town.resident(people[1].1).get("/mine/data").ok().shows("holding-shares");
         town.resident(people[1].1)
             .get("/mine/shares")
             .says("29,037.04")
             .hides("14,518")
             .open("/need?at")
             .ok()
-            .says("我对收益分配有异议");
+            .shows("sharing-objection-text");
 
         let send = |amount, reference| {
             step(&who, &plan, "send")
@@ -259,8 +265,8 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         // After a restore nothing leaves before a look at the bank.
         let opened_before = step(&who, &plan, "send").set("till", &cash.bank.to_string()).set("amount", "196000");
         crate::taken_back::declare_restore(town, &town.db, 300);
-        opened_before.set("reference", "DF1").send().says("可能已经付过");
-        assert_ne!(who.get(&format!("{plan}/lines?bank=1&as=csv")).says("可能已经付过").status, 200);
+        opened_before.set("reference", "DF1").send().shows("refusal-bill-bank-unchecked");
+        assert_ne!(who.get(&format!("{plan}/lines?bank=1&as=csv")).shows("refusal-bill-bank-unchecked").status, 200);
         who.get(&format!("{plan}/keep")).ok().hides("记一批").form_ending("/bank").send().is(303);
 
         send("195000", "DF1").is(422).says("加起来是196,000元");
@@ -268,22 +274,22 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         let table = "序号,账号,金额,结果\n1,6222000011112222333,14518.52,成功\n2,,29037.04,成功\n3,,36296.30,成功\n4,,43555.55,不成功\n5,,72592.59,成功";
         let first = step(&who, &plan, "answer").first("batch");
         let answer = |table: &str| step(&who, &plan, "answer").set("batch", &first).set("table", table).send();
-        answer(&table.replace("不成功", "处理中")).is(422).says("钱到账了没有");
+        answer(&table.replace("不成功", "处理中")).is(422).shows("table-ask-result");
         answer(table).is(303);
-        answer(table).is(422).says("没有改动");
+        answer(table).is(422).shows("refusal-announcement-same");
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 4_355_555);
         town.visitor().get(&plan).says("152,444.45").hides("江远城").hides("葛长");
         let promise = crate::survey::ids(town, "SELECT id FROM promise WHERE county_id = $1")[0];
         let report = || who.get(&format!("/promises/{promise}/done")).ok();
-        report().says("还没有发完").hides("或者文字说明");
+        report().shows("sharing-not-paid").omits("promise-note");
 
-        step(&who, &plan, "answer").set("numbers", "3").send().is(422).says("先请乡镇把它记为在查");
+        step(&who, &plan, "answer").set("numbers", "3").send().is(422).shows("refusal-sharing-confirmed");
         send("43555.55", "DF1").is(422);
         send("43555.55", "DF2").is(303);
-        answer(table).is(422).says("没有改动");
+        answer(table).is(422).shows("refusal-announcement-same");
         let last = step(&who, &plan, "answer");
         let batch = last.values("batch").into_iter().find(|it| *it != first).unwrap();
-        last.clone().set("batch", batch).tick("others", "1").send().is(303).follow().says("向大家报告办好了");
+        last.clone().set("batch", batch).tick("others", "1").send().is(303).follow().shows("sharing-report-done");
         town.visitor().get(&format!("/m/{number}")).says("分红发完了：5户，196,000元").hides("一户说");
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 0);
         report().form_ending("/done").set("note", "发了").send().is(303);
@@ -312,7 +318,7 @@ fn representatives_decide_where_the_charter_says_so_and_cash_is_read_from_the_si
         };
         list("collective").tick("strangers", "1").send().is(303);
         list("collective_rep").send().is(303);
-        import_form(town, cash, REGISTER).set("ground", "成员代表大会决议").send().is(422).says("不能决定");
+        import_form(town, cash, REGISTER).set("ground", "成员代表大会决议").send().is(422).shows("shares-not-by-reps");
         let (plan, number) = begin(town, cash, REGISTER, ("9000", "0"));
         plan_form(town, &plan, "100").set("base", "share").set("charter", "第十八条").send().is(303);
         decide(town, (&plan, &number), "collective_rep_meeting", 21);
@@ -424,7 +430,7 @@ fn only_the_township_ends_its_inquiry() {
         }
         step(&who, &plan, "answer").tick("others", "1").send().is(303);
         step(&township, &plan, "dispute").set("numbers", "2").send().is(303);
-        step(&who, &plan, "answer").set("numbers", "2").send().is(422).says("乡镇核查中");
+        step(&who, &plan, "answer").set("numbers", "2").send().is(422).shows("payout-line-disputed");
         step(&township, &plan, "dispute")
             .set("numbers", "2")
             .press("settled", "missing")
@@ -442,7 +448,12 @@ fn only_the_township_ends_its_inquiry() {
             .is(303)
             .follow()
             .hides("已发放");
-        step(&township, &plan, "dispute").set("numbers", "2").press("settled", "1").is(303).follow().says("已发放");
+        step(&township, &plan, "dispute")
+            .set("numbers", "2")
+            .press("settled", "1")
+            .is(303)
+            .follow()
+            .shows("distribution-state-closed");
     });
 }
 
@@ -477,9 +488,9 @@ fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
             (committee(town), town.staff(StaffRole::Township, town.township), format!("{plan}/keep"));
         let resolution = crate::survey::ids(town, "SELECT id FROM resolution WHERE county_id = $1")[0];
         let posting = crate::resolution::post(&who, &format!("/r/{resolution}"), "2027-01-15");
-        who.get(&keep).says("还可以提异议").click("取出分红的现金").ok();
+        who.get(&keep).shows("posting-caution-open").open("/cashbooks/{id}/enter").ok();
         crate::resolution::object(&town.visitor(), &posting, "没有通知东头的人").is(303);
-        who.get(&keep).says("还没有答复");
+        who.get(&keep).shows("refusal-answer-none-yet");
         let answer = who
             .get(&posting)
             .open("/objections/{id}")
@@ -494,12 +505,12 @@ fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
             .send()
             .is(303);
         answer.set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
-        town.visitor().get(&plan).says("账上仍然欠着");
+        town.visitor().get(&plan).shows("sharing-stays-owed");
         step(&who, &plan, "answer").set("numbers", "1-5").send().is(303);
-        who.get(&keep).says("先不要发钱").hides("记一批").click("报账单和签字").says("已失效");
+        who.get(&keep).shows("sharing-next-annul").hides("记一批").open("/bills/{id}").shows("resolution-overturned");
         who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
         who.get(&format!("{plan}/signatures")).is(303);
-        township.get("/work").says("处理分红的异议");
+        township.get("/work").shows("work-kind-distribution_dispute");
         let id = civic::id::BillId::from(crate::survey::ids(town, "SELECT id FROM bill WHERE county_id = $1")[0]);
         let today = town.today();
         let (signed, facing) = town.read(move |tx| {
@@ -539,14 +550,14 @@ fn a_bank_that_numbers_its_rows_anew_returns_the_named_households_and_the_rest_i
         assert_eq!(list_owed(), "丙三 丁四");
 
         for name in ["路人", "*五", "*五*"] {
-            send(&format!("序号,户名,金额,结果\n1,{name},1,失败")).is(422).says("是哪一户");
+            send(&format!("序号,户名,金额,结果\n1,{name},1,失败")).is(422).shows("table-ask-payee");
         }
         let nameless = send("序号,金额,结果\n1,1,失败").is(422).says("照序号是甲一");
         answer_question(&answer_question(&nameless, "other").is(422), "2").is(303);
         assert_eq!(list_owed(), "乙二 丙三 丁四");
 
         answer_question(&send("序号,户名,金额,结果\n1,甲一,1,S").is(422), "paid").is(303);
-        send("序号,户名,金额,结果\n1,甲一,1,成功").is(422).says("没有改动");
+        send("序号,户名,金额,结果\n1,甲一,1,成功").is(422).shows("refusal-announcement-same");
 
         // The empty account in C2 has the format of the name beside it.
         let workbook = who.get(&format!("{plan}/lines?bank=1&as=xlsx")).ok().bytes.to_vec();
@@ -579,7 +590,7 @@ fn a_begun_dividend_waits_for_the_townships_word_after_an_overturn() {
         first.send().is(303);
         crate::wind_up::uphold(town, &posting);
 
-        second.send().is(422).says("乡镇答复“照付”以后");
+        second.send().is(422).shows("sharing-next-ask-township");
         crate::wind_up::rule(town, "hold");
         second.send().is(422);
         who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
@@ -600,13 +611,13 @@ fn an_unpaid_line_passes_to_an_heir_and_a_mover_keeps_the_line_of_the_key_day() 
         decide(town, (&plan, &number), "collective_assembly", 4);
 
         let heir = || step(&town.staff(StaffRole::Township, town.township), &plan, "heir").set("numbers", "4");
-        heir().tick("paper", "1").send().is(422).says("没有改到别人名下");
+        heir().tick("paper", "1").send().is(422).shows("refusal-sharing-no-heir");
         let register = import_form(town, cash, &REGISTER.replace("江远城", "江小城"))
             .set("from", "2027-01-15")
             .set("ground", "继承公证书");
         register.send().ok().form_ending("/import").send().is(303);
         let township = town.staff(StaffRole::Township, town.township);
-        crate::wind_up::take_task(&township, "distribution_heir").says("改发给继承人");
+        crate::wind_up::take_task(&township, "distribution_heir").shows("sharing-heir");
         heir().send().is(422).says("继承证明");
         heir().tick("paper", "1").send().is(303);
         assert!(crate::wind_up::list_tasks(&township, "distribution_heir").is_empty());

@@ -107,7 +107,7 @@ fn an_app_is_enrolled_after_a_confirmation_and_each_code_works_once() {
         let elsewhere = town.visitor();
         assert_eq!(she.password_in(&elsewhere).is(303).location(), "/work", "without a factor, nothing changes");
         let asked = she.browser.get("/factors/app").follow().ok().hides("otpauth").form("/factors/confirm");
-        asked.clone().set("password", "不是这个密码").send().is(422).says("密码不对");
+        asked.clone().set("password", "不是这个密码").send().is(422).shows("factor-password-wrong");
         let page = asked.set("password", PASSWORD).send().follow().ok();
         let key = secrets(&page).remove(0);
         assert_eq!(secrets(&she.browser.get("/factors/app")), [key.as_str()], "a reload keeps the key");
@@ -131,18 +131,21 @@ fn an_app_is_enrolled_after_a_confirmation_and_each_code_works_once() {
 
         let third = town.visitor();
         let replayed = |proof: &str, typed: &str| third.post("/sign-in/factor", &[("proof", proof), ("code", typed)]);
-        replayed(step.value("proof").unwrap(), &sheet[0]).is(422).says("从头再来");
+        replayed(step.value("proof").unwrap(), &sheet[0]).is(422).shows("refusal-credential-expired");
         let step = second_step(&she.password_in(&third));
         step.clone().set("code", &code(town, &key, 1)).send().is(422).says("用过了");
         town.wait_minutes(10);
-        step.set("code", &code(town, &key, 0)).send().is(422).says("从头再来");
+        step.set("code", &code(town, &key, 0)).send().is(422).shows("refusal-credential-expired");
         assert!(!is_signed_in(&third));
 
         // The confirmation has run out, too.
-        she.browser.post("/factors/recovery", &[("csrf", &she.browser.csrf())]).is(422).says("请先确认");
+        she.browser
+            .post("/factors/recovery", &[("csrf", &she.browser.csrf())])
+            .is(422)
+            .shows("refusal-credential-unconfirmed");
         let by_code = she.browser.get("/factors").forms().into_iter().find(|form| form.asks() == ["code"]).unwrap();
         by_code.set("code", &code(town, &key, 0)).send().is(303);
-        she.remove_first().follow().says("还没有开两步验证");
+        she.remove_first().follow().shows("factor-none");
         assert!(!is_signed_in(&elsewhere));
         assert_eq!(town.read(|tx| tx.fetch_number("SELECT COUNT(*) FROM credential_key WHERE county_id = $1", &[])), 0);
         she.password_in(&third).is(303);
@@ -182,10 +185,10 @@ fn guessing_stops_and_a_recovery_code_still_works_once() {
             for _ in 0..5 {
                 step.clone().set("code", &code(town, &key, 9)).send().is(422).says("不对");
             }
-            step.set("code", &code(town, &key, 0)).send().is(422).says("次数太多");
+            step.set("code", &code(town, &key, 0)).send().is(422).shows("refusal-credential-too-many-tries");
         }
         town.wait_minutes(15);
-        try_code(&code(town, &key, 0)).is(422).says("次数太多");
+        try_code(&code(town, &key, 0)).is(422).shows("refusal-credential-too-many-tries");
         try_code(&sheet[3]).follow().says("还剩9个");
         try_code(&sheet[3]).is(422).says("不对");
 
@@ -216,7 +219,7 @@ fn a_link_and_a_phone_code_lead_to_the_second_step_too() {
         let browser = town.visitor();
         let step = second_step(&set_password(&browser, &one_time_link(town, she.id)).ok());
         assert!(!is_signed_in(&browser));
-        earlier.set("code", &code(town, &key, 1)).send().is(422).says("从头再来");
+        earlier.set("code", &code(town, &key, 1)).send().is(422).shows("refusal-credential-expired");
         step.set("code", &code(town, &key, 1)).send().is(303);
 
         // No page gives a staff account a phone. If one ever does, the factor holds.
@@ -256,17 +259,17 @@ fn the_county_requires_a_factor_and_who_owes_one_can_only_enrol() {
         let resident = town.resident(town.villager(town.hamlet, home, "柳南二"));
         let owes = |browser: &Visitor| browser.get("/mine").header("location") == Some("/factors");
 
-        officer.browser.get("/work").says("建议要求工作人员");
-        officer.require("persons").is(422).says("请先确认");
+        officer.browser.get("/work").shows("factor-rule-advice");
+        officer.require("persons").is(422).shows("refusal-credential-unconfirmed");
         officer.confirm();
-        officer.require("persons").is(422).says("自己先开");
+        officer.require("persons").is(422).shows("refusal-factor-rule-own-first");
         officer.add_app(town);
         assert!(!owes(&clerk.browser));
         officer.require("persons").follow().says("起：能看到个人资料的人");
         officer.browser.get("/work").ok().hides("建议要求工作人员");
         assert!(posts.iter().chain([&clerk.browser, &office]).all(owes));
         assert!(!owes(&auditor) && !owes(&resident));
-        officer.remove_first().is(422).says("请先添加新的");
+        officer.remove_first().is(422).shows("refusal-credential-last-factor");
 
         // Every route but those of signing in and enrolling is closed.
         for route in site::routes().iter().filter(|route| !route.path.starts_with("/factors")) {
@@ -283,7 +286,7 @@ fn the_county_requires_a_factor_and_who_owes_one_can_only_enrol() {
         }
         // Who has just given the password is not asked for it again.
         let fresh = town.visitor();
-        clerk.password_in(&fresh).follow().follow().ok().says("县里规定").click("添加验证器").ok();
+        clerk.password_in(&fresh).follow().follow().ok().shows("factor-owed").open("/factors/app").ok();
         clerk.add_app(town);
         clerk.browser.get("/work").ok();
 
@@ -310,8 +313,8 @@ fn who_may_reset_a_password_resets_the_factors_on_the_record() {
             )
         };
         reset(&township, chief.id).is(404);
-        reset(&chief.browser, chief.id).is(409).says("自己的两步验证");
-        chief.browser.get("/operator/factors?login=nobody").ok().says("没有这个工作用户名");
+        reset(&chief.browser, chief.id).is(409).shows("refusal-credential-own-reset");
+        chief.browser.get("/operator/factors?login=nobody").ok().shows("factor-rule-unknown");
         assert!(
             chief
                 .browser
@@ -320,11 +323,12 @@ fn who_may_reset_a_password_resets_the_factors_on_the_record() {
                 .contains(&clerk.id.to_string())
         );
 
-        let page = township.get(&format!("/standings/account/{}", clerk.id)).says("验证器").hides("我的<b>手机");
-        page.form_ending("/reset").send().follow().says("重置好了").says("还没有开两步验证");
+        let page =
+            township.get(&format!("/standings/account/{}", clerk.id)).shows("credential-kind-app").hides("我的<b>手机");
+        page.form_ending("/reset").send().follow().shows("factor-reset-done").shows("factor-none");
         assert!(!is_signed_in(&clerk.browser));
         clerk.password_in(&clerk.browser).is(303);
-        clerk.browser.get("/factors").says("管理人员重置了");
+        clerk.browser.get("/factors").shows("factor-was-reset");
         let recorded = "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'credential' AND verb = 'end' AND post = 'township'";
         assert_eq!(town.read(move |tx| tx.fetch_number(recorded, &[])), 2);
 
@@ -332,7 +336,7 @@ fn who_may_reset_a_password_resets_the_factors_on_the_record() {
         let agent = Member::in_browser(town, town.term_account(office), town.visitor());
         agent.add_app(town);
         let found = chief.browser.get(&format!("/operator/factors?login={}", agent.login));
-        township.get(found.location()).ok().form(found.location()).send().follow().says("重置好了");
+        township.get(found.location()).ok().form(found.location()).send().follow().shows("factor-reset-done");
         assert!(!is_signed_in(&agent.browser));
 
         let (county, id) = (installation::select_county(&town.db, None).unwrap(), chief.id);

@@ -96,31 +96,31 @@ fn a_passkey_is_checked_for_origin_party_challenge_presence_signature_and_counte
         she.confirm();
         let page = she.browser.get("/factors").ok();
         for slip in SLIPS {
-            create(&page, &key, slip).send().is(422).says("没有通过核对");
+            create(&page, &key, slip).send().is(422).shows("refusal-credential-passkey");
         }
         for odd in [json!(null), json!({ "client": "%%", "attestation": "gYGB" }), json!("长".repeat(20_000))] {
             with_answer(&page, &odd).send().is(422);
         }
         create(&page, &key, |_| {}).set("name", "葛\u{0}山").send().is(422);
-        create(&page, &key, |_| {}).send().ok().says("只显示这一次");
-        create(&page, &key, |c| c.id = [8; 16]).send().is(422).says("已经办过了");
-        create(&she.browser.get("/factors"), &key, |_| {}).send().is(422).says("已经绑在");
+        create(&page, &key, |_| {}).send().ok().shows("factor-recovery-once");
+        create(&page, &key, |c| c.id = [8; 16]).send().is(422).shows("refusal-credential-expired");
+        create(&she.browser.get("/factors"), &key, |_| {}).send().is(422).shows("refusal-credential-taken");
 
         let browser = town.visitor();
         let step = she.password_in(&browser).ok();
         for slip in SLIPS {
-            sign(&step, &key, slip).send().is(422).says("没有通过核对");
+            sign(&step, &key, slip).send().is(422).shows("refusal-credential-passkey");
         }
         sign(&step, &key_pair(&ECDSA_P256_SHA256_ASN1_SIGNING), |_| {}).send().is(422);
         assert!(!is_signed_in(&browser));
         let right = sign(&step, &key, |_| {});
         right.send().is(303);
         let again = [("proof", right.value("proof").unwrap()), ("answer", right.value("answer").unwrap())];
-        town.visitor().post("/sign-in/factor", &again).is(422).says("从头再来");
+        town.visitor().post("/sign-in/factor", &again).is(422).shows("refusal-credential-expired");
         for (counter, status) in [(5, 303), (5, 422), (0, 422), (6, 303)] {
             sign(&she.password_in(&town.visitor()), &key, |c| c.counter = counter).send().is(status);
         }
-        sign(&browser.get("/factors"), &key, |c| c.counter = 7).send().follow().says("添加验证器");
+        sign(&browser.get("/factors"), &key, |c| c.counter = 7).send().follow().shows("factor-app-add");
 
         // Her passkey is no factor of a colleague.
         let colleague = Member::new(town, StaffRole::Committee, town.village);
@@ -150,7 +150,7 @@ fn the_page_says_where_the_address_allows_no_passkey_on_sqlite() {
         let page = she.browser.get("/factors").ok();
         match party {
             Some(party) => assert!(page.html().contains(&format!("data-passkey=\"{party}\"")), "{base}"),
-            None => drop(page.says("这个网址用不了通行密钥")),
+            None => drop(page.shows("factor-passkey-no-address")),
         }
     }
 }

@@ -135,9 +135,9 @@ impl<'t> Site<'t> {
             self.browser(),
         );
         assert!(she.browser.get("/factors").links("绑定").is_empty(), "linking needs a confirmation");
-        self.sign_in(&self.browser(), |_, claims| claims["name"] = json!("柳村官")).is(403).says("还没有绑定");
+        self.sign_in(&self.browser(), |_, claims| claims["name"] = json!("柳村官")).is(403).shows("provider-unlinked");
         she.confirm();
-        self.by_link(&she.browser, "/factors", "绑定政务账号", |_, _| {}).follow().says("绑定好了");
+        self.by_link(&she.browser, "/factors", "绑定政务账号", |_, _| {}).follow().shows("factor-done-linked");
         she
     }
 }
@@ -165,11 +165,11 @@ fn a_bad_token_or_another_browser_signs_nobody_in() {
             |_, claims| claims["sub"] = json!(""),
         ];
         for change in bad {
-            site.sign_in(&browser, change).is(403).says("没能确认是您");
+            site.sign_in(&browser, change).is(403).shows("provider-refused");
         }
         let leave = || site.authenticate(&browser.get("/sign-in/provider?back=//other.test"), |_, _| {});
         browser.get(&format!("{}&iss=https://other.test", leave())).is(403);
-        browser.get(&leave().replace("code=c", "error=access_denied")).is(403).says("没能确认是您");
+        browser.get(&leave().replace("code=c", "error=access_denied")).is(403).shows("provider-refused");
         // A key that was withdrawn signs nothing; its successor works at once.
         let back = leave();
         site.mock.0.lock().unwrap().key = key_pair(&ECDSA_P256_SHA256_FIXED_SIGNING);
@@ -177,9 +177,9 @@ fn a_bad_token_or_another_browser_signs_nobody_in() {
         assert!(!is_signed_in(&browser));
 
         let (back, other) = (leave(), site.browser());
-        other.get(&back).is(403).says("从头再来");
+        other.get(&back).is(403).shows("refusal-credential-expired");
         other.get("/sign-in/provider").is(303);
-        other.get(&back).is(403).says("从头再来");
+        other.get(&back).is(403).shows("refusal-credential-expired");
         assert_eq!(browser.get(&back).is(303).location(), "/");
         browser.get(&back).is(403);
         browser.get("/work").ok();
@@ -195,7 +195,7 @@ fn a_bad_token_or_another_browser_signs_nobody_in() {
         town.deed(move |deed| store::people::erasure::close_account(deed, id));
         site.mock.0.lock().unwrap().down = false;
         site.mock.0.lock().unwrap().configuration["token_endpoint"] = json!(format!("{ISSUER}/token"));
-        site.sign_in(&site.browser(), |_, _| {}).is(403).says("还没有绑定");
+        site.sign_in(&site.browser(), |_, _| {}).is(403).shows("provider-unlinked");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -232,7 +232,9 @@ fn the_providers_factor_counts_only_as_the_settings_say() {
         let colleague =
             Member::in_browser(town, town.staff_account(StaffRole::Committee, town.village), site.browser());
         colleague.confirm();
-        site.by_link(&colleague.browser, "/factors", "绑定政务账号", |_, _| {}).is(422).says("已经绑在");
+        site.by_link(&colleague.browser, "/factors", "绑定政务账号", |_, _| {})
+            .is(422)
+            .shows("refusal-credential-taken");
     });
 }
 
@@ -244,7 +246,7 @@ fn a_one_time_link_links_an_account_that_needs_no_password() {
             (one_time_link(town, town.staff_account(StaffRole::Committee, town.village)), site.browser());
         // A provider that ignores `max_age` answers with whoever signed in there earlier.
         let earlier: Change = |_, claims| claims["auth_time"] = json!(claims["iat"].as_i64().unwrap() - 180);
-        site.by_link(&browser, &link, "绑定政务账号", earlier).is(403).says("早先的登录");
+        site.by_link(&browser, &link, "绑定政务账号", earlier).is(403).shows("provider-stale");
         site.by_link(&browser, &link, "绑定政务账号", |_, claims| claims["auth_time"] = json!(null))
             .is(403)
             .says("auth_time");
@@ -258,15 +260,15 @@ fn a_one_time_link_links_an_account_that_needs_no_password() {
 
         let set_password =
             || browser.post("/password", &[("csrf", &browser.csrf()), ("password", PASSWORD), ("again", PASSWORD)]);
-        set_password().is(422).says("还没有设过密码");
+        set_password().is(422).shows("provider-no-password");
         let confirm = |change: Change| site.by_link(&browser, "/factors", "用政务账号确认", change);
         confirm(|_, claims| claims["auth_time"] = json!(1)).is(422);
         confirm(|_, claims| claims["sub"] = json!("u-1")).is(422);
         confirm(|_, _| {}).is(303);
         let she = Member { id: town.id(), login: String::new(), browser: browser.clone() };
-        she.remove_first().is(422).says("设一个密码");
+        she.remove_first().is(422).shows("refusal-credential-last-way-in");
         set_password().is(303);
-        she.remove_first().follow().says("还没有绑定");
+        she.remove_first().follow().shows("provider-not-linked");
         let id = town.staff_account(StaffRole::Committee, town.village);
         let forgetful = Member::in_browser(town, id, site.browser());
         site.by_link(&site.browser(), &one_time_link(town, id), "绑定政务账号", |_, _| {}).is(303);
@@ -292,12 +294,12 @@ fn a_provider_that_ignores_max_age_links_only_after_its_old_session_has_ended() 
             let again = browser.get(&format!("/sign-in/provider/back?state={}", parameter(sent.location(), "state")));
             browser.get(&site.authenticate(&again, after))
         };
-        link_after_logout(&site.browser(), colleague, colleague).is(403).says("早先的登录");
+        link_after_logout(&site.browser(), colleague, colleague).is(403).shows("provider-stale");
         let browser = site.browser();
         assert_eq!(link_after_logout(&browser, colleague, silent).is(303).location(), "/factors");
         browser.get("/factors/app").ok();
-        site.sign_in(&site.browser(), colleague).is(403).says("还没有绑定");
+        site.sign_in(&site.browser(), colleague).is(403).shows("provider-unlinked");
         town.wait_minutes(30);
-        site.by_link(&browser, "/factors", "用政务账号确认", silent).is(422).says("发一个链接");
+        site.by_link(&browser, "/factors", "用政务账号确认", silent).is(422).shows("provider-cannot-confirm");
     });
 }

@@ -69,7 +69,7 @@ impl<'t> Road<'t> {
             values: Cell::new(0),
         };
 
-        let form = town.visitor().get(HOME).ok().click("说一件事").ok().need_form();
+        let form = town.visitor().get(HOME).ok().open("/need").ok().need_form();
         road.slip = road.send(form, &[("what", "塘边的东西坏了")]).path;
 
         let form = take_task(&road.clerk, "/needs/5").form_ending("/sort").set("outcome", outcome);
@@ -134,7 +134,7 @@ impl<'t> Road<'t> {
     fn supervise(&self, acts: &[&str]) {
         acts.iter()
             .fold(take_task(&self.supervisor, "-001/check"), |page, act| self.send(page.form_ending(act), &[]))
-            .says("现在没有等您签字的");
+            .shows("job-check-none");
     }
 
     fn verdict_form(page: &Page) -> Option<Form> {
@@ -169,11 +169,11 @@ impl<'t> Road<'t> {
     /// The raiser says that it is done. Returns the forms and the typed values of all people together.
     fn finish(&self, name: &str) -> (usize, usize) {
         assert_eq!(self.stages()[2], Ahead, "silence is no praise");
-        let slip = self.public(&self.slip).says("您说的事办好了");
+        let slip = self.public(&self.slip).shows("need-slip-done");
         assert!(slip.html().contains("/photo"));
         self.send(Self::verdict_form(&slip).unwrap().pressed("is", "done"), &[]);
 
-        self.public(MATTER).says("办好了").says("有村民说“是好了”").says("受益的是塘边12户").hides("未开始");
+        self.public(MATTER).says("办好了").shows("summary-confirmed").says("受益的是塘边12户").hides("未开始");
         self.public(HOME).click("办好了1件").ok().says("塘边要修");
         self.public("/p/429990101201/overview").says("全部1件");
         self.public(&format!("{HOME}/week")).says("办好了");
@@ -197,7 +197,7 @@ fn a_lamp_is_mended_without_money() {
 
         assert_eq!(road.finish("a lamp"), (4, 4));
         assert_eq!(road.stages(), [Done, Ahead, Done, Done]);
-        road.public(MATTER).says("不用开会").says("不涉及");
+        road.public(MATTER).shows("summary-no-meeting").shows("stage-not-needed");
         road.clerk.get("/work").ok().hides("塘边要修");
     });
 }
@@ -230,13 +230,13 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
             .set("due", "2026-04-30")
             .send()
             .is(422)
-            .says("要开会表决");
+            .shows("refusal-job-needs-vote");
         road.vote();
 
         let chosen = |page: Page| {
             attach(page.form_ending("/job"), "before", 1).set("source", "collective").set("nature", "repair")
         };
-        chosen(road.job_page()).send().is(422).says("公示期满以后");
+        chosen(road.job_page()).send().is(422).shows("refusal-job-needs-notice");
         town.at("2026-05-14 9:00");
         sweep(town);
         let form = chosen(take_task(&road.clerk, "/stages/build").open("/m/{number}/job").ok());
@@ -277,7 +277,7 @@ fn jobs_of_one_matter_count_together_and_a_vote_brings_the_gates_back() {
                 .set("estimate", "600")
                 .send()
         };
-        more().is(422).says("花钱要大家先同意");
+        more().is(422).shows("refusal-job-needs-talk");
         road.arrange("村委会");
         more().is(422).says("合计3,100元");
 
@@ -294,7 +294,7 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
         road.arrange(COUNCIL);
         let job = follow(&road.council, &road.council.get("/work/organisation").ok(), "/doorstep/");
         road.send(attach(job.form_ending("/done"), "after", 2), &[]);
-        road.clerk.get("/work").ok().says("给办完的小事写报账单");
+        road.clerk.get("/work").ok().shows("work-kind-doorstep_bill");
         assert_eq!(road.stages(), [Done, Ahead, Ahead, Ahead]);
 
         let promise = road.public(MATTER).links("还没有人评").remove(0);
@@ -310,7 +310,7 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead]);
         road.public(&road.slip).hides("办好了");
         road.public(MATTER).hides("已超");
-        road.public(&job.path).says("村民说还没好");
+        road.public(&job.path).shows("promise-disputed");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -330,7 +330,7 @@ fn a_job_that_a_release_finished_shows_as_finished_after_the_upgrade() {
             deed.derive_stages()
         });
         assert_eq!(road.stages(), [Done, Ahead, Ahead, Ahead]);
-        road.public(&road.slip).says("您说的事办好了");
+        road.public(&road.slip).shows("need-slip-done");
     });
 }
 
@@ -356,7 +356,7 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
             .press("verdict", "query")
             .is(303);
         road.send(road.clerk.get(&job.path).form_ending("/done"), &[("note", "已整改")]);
-        approval.send().is(422).says("等监委会再看过");
+        approval.send().is(422).shows("refusal-bill-job-doubted");
         road.public(MATTER).says("根本没做").hides("办好了");
 
         road.supervise(&["/look"]);
@@ -430,7 +430,7 @@ fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays()
             assert_eq!(road.count_open_promises(), i64::from(is_unticked));
 
             let supervisor = town.staff(StaffRole::Supervision, town.village);
-            take_task(&supervisor, "-001/check").says("还没有报账单").form_ending("/look").send().is(303);
+            take_task(&supervisor, "-001/check").shows("job-unbilled").form_ending("/look").send().is(303);
             assert_eq!(road.count_open_promises(), 0);
             let verdicts =
                 road.public(&road.slip).forms().into_iter().filter(|form| form.action.contains("/promises/"));
@@ -438,7 +438,7 @@ fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays()
             road.public(&format!("/promises/{other}")).says("4月18日报告完成").says("超期3天");
 
             let clerk = town.staff(StaffRole::Committee, town.village);
-            take_task(&clerk, "#bill").says("还没有报账单").form_ending("/free").send().is(303);
+            take_task(&clerk, "#bill").shows("job-unbilled").form_ending("/free").send().is(303);
             assert!(!clerk.get("/work").ok().html().contains("#bill"));
             assert_eq!(town.verify().problems, []);
         });
@@ -459,7 +459,7 @@ fn no_result_settles_a_promise_with_a_residents_no() {
         assert_eq!(form.values("also"), [""; 0]);
         form.forge("also", other.trim_start_matches("/promises/")).send().is(303);
 
-        road.public(&other).says("村民说还没好");
+        road.public(&other).shows("promise-disputed");
         assert_eq!(road.count_open_promises(), 1);
     });
 }

@@ -23,25 +23,31 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         let gate = format!("{matter}/stages/build");
 
         // Nothing is decided in writing yet: everything is missing, nobody can begin, everybody can read why.
-        town.visitor().get(&matter).ok().click("共建").ok().says("有一份生效的决议").says("未满足");
-        committee.get(&gate).ok().says("缺一样都不能开始");
+        town.visitor()
+            .get(&matter)
+            .ok()
+            .choose("stage-build")
+            .ok()
+            .shows("condition-resolution")
+            .shows("condition-missing");
+        committee.get(&gate).ok().shows("gate-missing-note");
         crate::resolution::resolve(&committee, &passed);
         let refused = by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422);
-        refused.says("还缺2个条件").says("公示期满");
+        refused.says("还缺2个条件").shows("condition-notice");
 
         // The committee is held by the gate; the township lets pass, each condition by itself and with its reason.
         by_hand(town, &committee, &format!("{gate}/waive"), &[("condition", "notice")]).is(403);
         let waive = || township.get(&gate).ok().form(&format!("{gate}/waive"));
         let empty = waive().set("condition", "notice").set("name", " ").send().is(422);
-        empty.says("未满足");
+        empty.shows("condition-missing");
         let notice = waive().set("condition", "notice").set("name", "李国平 副镇长").set("reason", "汛期到了");
         notice.send().is(303);
         notice.send().is(303);
         waive().set("condition", "funding").set("name", "李国平 副镇长").set("reason", "镇里先垫").send().is(303);
         let late = [("condition", "notice"), ("name", "李国平"), ("reason", "再来一次")];
-        by_hand(town, &township, &format!("{gate}/waive"), &late).is(422).says("已经特批了");
+        by_hand(town, &township, &format!("{gate}/waive"), &late).is(422).shows("refusal-stage-waived");
         let needless = [("condition", "resolution"), ("name", "李国平"), ("reason", "不用等")];
-        by_hand(town, &township, &format!("{gate}/waive"), &needless).is(422).says("不用特批");
+        by_hand(town, &township, &format!("{gate}/waive"), &needless).is(422).shows("refusal-stage-holds");
 
         let register = town.visitor().get("/waivers").ok().says("李国平 副镇长").says("镇里先垫");
         assert_eq!(register.text().matches("汛期到了").count(), 1, "one form, one waiver");
@@ -71,7 +77,7 @@ fn the_later_stages_stay_shut_for_a_form_sent_by_hand_and_nothing_of_it_is_kept(
         let before = kept();
         for (stage, missing) in [("manage", 1), ("evaluate", 1), ("share", 2)] {
             let gate = format!("/m/{}/stages/{stage}", passed.number);
-            committee.get(&gate).ok().says("未开始").says("工程验收合格");
+            committee.get(&gate).ok().says("未开始").shows("condition-acceptance");
             let refused = by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422);
             refused.says(&format!("还缺{missing}个条件，头一个是：工程验收合格")).says("未开始");
         }
@@ -104,7 +110,7 @@ fn the_register_of_waivers_is_filtered_paged_and_taken_as_a_file() {
         let village = anybody.get("/waivers?at=429990101202").ok().says("井塌了").hides("汛期到了");
         village.click("梨园水井").ok().says("梨园水井");
         anybody.get("/waivers?until=2026-04-30").ok().hides("井塌了").says("汛期到了");
-        anybody.get("/waivers?condition=notice").ok().says("没有符合条件的");
+        anybody.get("/waivers?condition=notice").ok().shows("waivers-none");
         let wrong = anybody.get("/waivers?from=昨天").is(422).says("日期");
         assert!(wrong.html().contains("昨天"), "what was typed stays");
         anybody.get("/waivers?at=429990101999").is(404);

@@ -64,7 +64,7 @@ impl<'t> Walk<'t> {
             .set("reason", "请不到人")
             .send()
             .is(303);
-        walk.page("").says("村委会表示定下的事办不成了").hides("定下来了，正在办");
+        walk.page("").shows("matter-given-up").hides("定下来了，正在办");
         walk.shut("manage", "决议里答应的事都办到了");
         assert_eq!(walk.matter().stages.build, StageState::Open);
         walk
@@ -178,7 +178,7 @@ impl<'t> Walk<'t> {
         self.says_nothing_of_works();
         let done = StageState::Done;
         assert_eq!(self.matter().stages, StageStates { build: done, manage, evaluate: done, share: done });
-        self.town.visitor().get("/waivers").ok().says("没有符合条件的特批记录");
+        self.town.visitor().get("/waivers").ok().shows("waivers-none");
         assert_eq!(self.town.verify().problems, []);
     }
 }
@@ -187,7 +187,11 @@ impl<'t> Walk<'t> {
 fn a_service_that_was_given_up_is_carried_out_after_all() {
     on_both(|town| {
         let walk = Walk::given_up(town);
-        walk.page("/stages/build").open("/promises/{id}/done").ok().hides("记为未完成").hides("预计完成日期");
+        walk.page("/stages/build")
+            .open("/promises/{id}/done")
+            .ok()
+            .omits("promise-give-up-send")
+            .omits("promise-later-day");
         walk.keep_promise();
         assert_eq!(walk.matter().stages.build, StageState::Done);
         walk.open("manage");
@@ -201,7 +205,7 @@ fn a_waiver_ends_the_building_of_a_service_that_was_given_up() {
         let walk = Walk::given_up(town);
         walk.waive_promises();
         assert_eq!(walk.matter().stages.build, StageState::Done);
-        walk.page("").says("没照原样办成").says("未完成，已终止");
+        walk.page("").shows("matter-given-up-waived").shows("promise-state-given_up");
         walk.open("manage");
         assert_eq!(town.verify().problems, []);
     });
@@ -250,7 +254,7 @@ fn a_rule_is_tried_for_thirty_days_and_shared_without_a_waiver() {
         town.at("2026-05-12 23:00");
         walk.shut("evaluate", "试行期满了");
         walk.page("/stages/evaluate").says("要等到5月13日");
-        walk.page("").says("规矩立下了");
+        walk.page("").shows("matter-now-rule-manage");
         assert!(walk.next().is_empty());
         town.at("2026-05-13 0:10");
         walk.surveyed();
@@ -290,7 +294,7 @@ fn works_with_a_project_stay_works_whoever_asks() {
         let (who, passed, _) = crate::project::building(town);
         for who in [who, town.staff(StaffRole::Township, town.township)] {
             who.get(&format!("/m/{}/stages/manage", passed.number)).ok().hides("类别不对");
-            change_kind(town, &who, &passed.number, "service").is(422).says("只能按工程办");
+            change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-project");
         }
     });
 }
@@ -301,11 +305,11 @@ fn after_a_resolution_only_the_township_drops_the_conditions_of_works_and_no_pro
         let (who, passed, ..) = resolved_and_posted(town);
         let draft = crate::project::draft(&who, &passed.number, "青农财〔2026〕15号");
         let another = who.get(&format!("/m/{}/project", passed.number)).ok().form_ending("/project");
-        change_kind(town, &who, &passed.number, "service").is(422).says("请乡镇或者县里");
+        change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-decided");
         change_kind(town, &town.staff(StaffRole::Township, town.township), &passed.number, "service").is(303);
         town.visitor().get(&format!("/m/{}", passed.number)).ok().says("按“服务”来办");
-        who.get(&draft).ok().form_ending("/publish").send().says("只有工程才立项目");
-        crate::project::road(crate::project::said(another), "").send().is(422).says("只有工程才立项目");
+        who.get(&draft).ok().form_ending("/publish").send().shows("refusal-project-not-works");
+        crate::project::road(crate::project::said(another), "").send().is(422).shows("refusal-project-not-works");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -395,7 +399,7 @@ fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
             }
             crate::stage::open(town, &who, &gate);
         }
-        let html = town.visitor().get(&matter).says("工程还没有验收合格").hides("用上了").hides("建好了").html();
+        let html = town.visitor().get(&matter).shows("matter-now-not-accepted").hides("用上了").hides("建好了").html();
         let later = html.split_once("<li id=\"build\"").unwrap().1;
         assert!(later.matches("id=\"waiver-").count() > 2 && !later.contains("class=\"fold\""), "{later}");
     });

@@ -20,7 +20,7 @@ fn stage(who: &Visitor, stage: &str) -> Page {
 fn in_the_first_stage_anybody_says_what_troubles_them() {
     on_both(|town| {
         crate::resolution::committee(town);
-        let form = stage(&town.visitor(), "decide").click("说一件事").ok().need_form();
+        let form = stage(&town.visitor(), "decide").open("/need").ok().need_form();
         form.set("what", "路灯不亮").set("where", "村口").send().is(303);
     });
 }
@@ -29,7 +29,7 @@ fn in_the_first_stage_anybody_says_what_troubles_them() {
 fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
     on_both(|town| {
         crate::resolution::committee(town);
-        stage(&town.visitor(), "build").click("说一件事").ok().need_form();
+        stage(&town.visitor(), "build").open("/need").ok().need_form();
         let (_, _, project) = crate::project::building(town);
         let kinds = stage(&neighbour(town), "build").click("给“西巷水泥路”出一份").ok();
         kinds.open("/projects/{id}/pledge?kind=cash").ok().form_ending("/pledge").set("amount", "300").send().is(303);
@@ -41,7 +41,7 @@ fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
 fn in_the_third_anybody_says_what_is_broken_and_a_neighbour_takes_a_turn() {
     on_both(|town| {
         crate::resolution::committee(town);
-        stage(&town.visitor(), "manage").click("说一件事").ok().need_form();
+        stage(&town.visitor(), "manage").open("/need").ok().need_form();
         let (keeper, facility) = crate::manage::old(town);
         let report = stage(&town.visitor(), "manage").click("报修：西巷水泥路").ok().form_ending("/report");
         report.set("finding", "defect").set("words", "盖板断了").send().is(303);

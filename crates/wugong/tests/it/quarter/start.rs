@@ -31,7 +31,7 @@ pub fn set_up(day: &str, signing: SigningWay) -> Village {
     start_village(&clerk);
     import_roll(&clerk);
 
-    clerk.desk().says("都准备好了");
+    clerk.desk().shows("setup-leaflet-text");
     village
 }
 

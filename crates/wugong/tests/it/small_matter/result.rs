@@ -25,7 +25,7 @@ fn a_job_has_one_result_with_its_name_doer_cost_and_verdict() {
     on_both(|town| {
         let road = Road::begin(town, "discuss");
         road.arrange(COUNCIL);
-        road.public(GALLERY).says("还没有办完的事");
+        road.public(GALLERY).shows("results-none");
 
         let job = follow(&road.council, &road.council.get("/work/organisation").ok(), "/doorstep/");
         road.report(&road.clerk.get(&job.path).ok(), &[("result_name", "六级石台阶")]);
@@ -70,7 +70,7 @@ fn the_gallery_of_results_is_narrowed_by_place_period_and_words() {
             "category=care",
             "after=2026-01-01_ZX-2026-001",
         ] {
-            road.public(&format!("{GALLERY}?{query}")).hides("六盏").says("没有找到");
+            road.public(&format!("{GALLERY}?{query}")).hides("六盏").shows("error-missing-title");
         }
     });
 }
@@ -89,11 +89,11 @@ fn a_residents_no_stays_on_the_result_until_a_resident_confirms() {
         let form = take_task(&road.clerk, "/done").form_ending("/done");
         assert_eq!(form.value("result_name"), None, "the name is asked once");
         road.send(form, &[("note", "又换了一盏")]);
-        road.public(GALLERY).says("六盏<b>路灯").says("还有异议");
-        road.public(MATTER).says("有群众说还没办好").hides("还没有人评价");
+        road.public(GALLERY).says("六盏<b>路灯").shows("result-disputed");
+        road.public(MATTER).shows("result-no-resident").hides("还没有人评价");
 
         judge("done");
-        road.public(GALLERY).says("六盏<b>路灯").hides("还有异议");
+        road.public(GALLERY).says("六盏<b>路灯").omits("result-disputed");
     });
 }
 
@@ -103,7 +103,11 @@ fn a_failure_stays_in_the_gallery_with_its_reason() {
         let road = Road::begin(town, "do");
         road.send(take_task(&road.clerk, "/done").form_ending("/give-up"), &[("reason", "那块地是基本农田")]);
 
-        road.public(GALLERY).says("一起办成0件事").says("没办成").says("那块地是基本农田").says("4月停办");
+        road.public(GALLERY)
+            .says("一起办成0件事")
+            .shows("result-outcome-failed")
+            .says("那块地是基本农田")
+            .says("4月停办");
         road.public(&format!("{GALLERY}?outcome=done")).hides("基本农田");
         assert_eq!(town.verify().problems, []);
     });
@@ -156,15 +160,7 @@ fn verify_finds_a_changed_outcome() {
 fn an_answer_that_says_done_names_the_result() {
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village);
-        town.visitor()
-            .get(super::HOME)
-            .ok()
-            .click("说一件事")
-            .ok()
-            .need_form()
-            .set("what", "桥头的灯不亮")
-            .send()
-            .is(303);
+        town.visitor().get(super::HOME).ok().open("/need").ok().need_form().set("what", "桥头的灯不亮").send().is(303);
         let form = take_task(&clerk, "/needs/5")
             .form_ending("/sort")
             .set("outcome", "do")
