@@ -80,7 +80,7 @@ fn the_steps_of_many_nouns_leave_no_row_and_no_duty_behind() {
         let slip = || town.visitor().get(&format!("/s/{}", code.to_digit_string()));
         slip().hides("撤回了对这件事");
         assert_round_trip(town, answer.visitor(), || drop(answer.send().is(303)));
-        slip().says("撤回了对这件事");
+        slip().shows("step-slip-notice");
 
         let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "路灯不亮", "村口").send()));
         assert_round_trip(town, &clerk, || drop(need_work::sort(&clerk, &raised, "村口路灯", "路灯不亮").is(303)));
@@ -117,7 +117,7 @@ fn a_struck_bill_says_so_keeps_its_number_and_reopens_for_its_author_alone() {
         town.staff(StaffRole::Supervision, town.village).get("/steps").says("多写了一个零");
         assert_eq!(count_copies(town), 0);
 
-        let reopened = done.form_ending("/bills/new").send().is(422).says("还没有保存").form_ending("/bills/new");
+        let reopened = done.form_ending("/bills/new").send().is(422).shows("step-reopened").form_ending("/bills/new");
         assert_eq!(reopened.value("amount"), Some("4000"));
 
         let second = bill::id_of(write().location());
@@ -149,7 +149,7 @@ fn a_step_is_closed_to_other_bodies_by_a_later_entry_and_after_thirty_days() {
         ];
         for other in others {
             assert_closed(&other, &refusal, "不能撤回");
-            other.get("/steps").says("没有能撤回的");
+            other.get("/steps").shows("steps-none");
         }
         open_form(&supervisor, &refusal);
 
@@ -182,7 +182,7 @@ fn stopped_works_go_on_only_when_supervision_agrees() {
         works.stop();
 
         let stop = find_latest(&clerk);
-        take_back(&clerk).says("已经提出申请").offers_no(&stop);
+        take_back(&clerk).shows("step-asked").offers_no(&stop);
         clerk.force(&stop, &[("verdict", "agree")]).is(422);
         assert!(before.list_changed_tables(&StoredRows::read(town)).contains("project"));
 
@@ -192,9 +192,9 @@ fn stopped_works_go_on_only_when_supervision_agrees() {
         assert_eq!(before.list_changed_tables(&StoredRows::read(town)), [].into());
         assert!(list_tasks(&supervisor, "correction_agree").is_empty());
 
-        clerk.get(&stop).says("已经撤回");
+        clerk.get(&stop).shows("refusal-step-done");
         clerk.get("/steps").hides("重新填写");
-        works.clerk.get("/steps").open("/steps/{id}").form_ending("/stop").send().is(422).says("还没有保存");
+        works.clerk.get("/steps").open("/steps/{id}").form_ending("/stop").send().is(422).shows("step-reopened");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -253,7 +253,7 @@ fn a_giver_is_told_again_and_the_dossier_of_her_struck_gift_verifies() {
         let step = find_latest(&clerk);
         take_back(&clerk);
         town.staff(StaffRole::Supervision, town.village).get(&step).form(&step).set("verdict", "agree").send().is(303);
-        town.resident(giver).get("/mine").says("撤回了先前通知过您的一条记录");
+        town.resident(giver).get("/mine").shows("notification-deed-taken_back");
         town.visitor().get(&format!("/history/matter/{}", works.number)).says("手滑了").says("同意");
 
         let archive = dossier::taken(town, &town.staff(StaffRole::Auditor, town.root), &works.number);

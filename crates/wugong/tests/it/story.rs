@@ -90,8 +90,8 @@ fn from_the_first_slip_to_what_everybody_shares_and_back() {
 
 fn a_woman_without_a_phone_tells_a_helper(here: &Village<'_>) -> ReceiptCode {
     let first = need_work::helped(here.town);
-    let paper = here.anybody.get(&slip(first)).ok().says("收到了").says("还有5天").click("打印查询条").ok();
-    paper.says(&first.to_string()).says("竹溪村").hides("葛婆婆");
+    let paper = here.anybody.get(&slip(first)).ok().says("收到了").says("还有5天").open("/s/{code}/slip").ok();
+    paper.says(&first.to_string()).shows("demo-text-village").hides("葛婆婆");
     first
 }
 
@@ -107,12 +107,12 @@ fn a_neighbour_says_the_same_and_both_become_one(here: &Village<'_>, first: Rece
     let form = filled(&neighbour, "西巷口雨天积水走不过去", "西巷").set("reply", "sms").set("phone", "13900001234");
     let sent = form.send().is(303);
     let second = code_of(&sent);
-    let alike = sent.follow().ok().says("是不是同一件事").form_ending("/same").set("same", &number);
+    let alike = sent.follow().ok().shows("need-alike-title").form_ending("/same").set("same", &number);
     alike.send().is(303).follow().ok().says(&format!("您说和这件是同一回事：{TITLE}"));
 
-    let asked = need_work::page_of(&here.committee, &row(here.town, second)).ok().says("反映的人说是同一件");
-    asked.form_ending("/merge").send().is(303).follow().ok().says("已合并");
-    here.anybody.get(&matter).ok().says(PUBLIC_TEXT).says("双方都算反映人");
+    let asked = need_work::page_of(&here.committee, &row(here.town, second)).ok().shows("needs-same-said");
+    asked.form_ending("/merge").send().is(303).follow().ok().shows("need-state-merged");
+    here.anybody.get(&matter).ok().says(PUBLIC_TEXT).shows("matter-merged-credit");
     (number, second)
 }
 
@@ -138,7 +138,7 @@ fn the_yard_talks_it_over(here: &Village<'_>, number: &str) {
     here.town.at("2026-04-16 19:00");
     topic::make_topic(&here.committee, number);
     let talk = topic::hold_talk(&here.town.staff(StaffRole::Facilitator, here.town.village), number);
-    here.anybody.get(&talk).ok().says("路要高出门前沟").hides("未定承办方");
+    here.anybody.get(&talk).ok().says("路要高出门前沟").omits("point-nobody");
     let matter = here.anybody.get(&format!("/m/{number}")).ok();
     matter.says("西巷排水怎么修").says("150,000元").says("3,000元").says("屋场会上大家发了言");
 }
@@ -155,7 +155,7 @@ fn those_who_are_heard_before_the_village_agree(here: &Village<'_>, number: &str
         let counted = ["eligible", "present", "in_favour", "against"].into_iter().zip(counts);
         counted.fold(form, |form, (name, n)| form.set(name, n)).send().is(303);
     }
-    here.committee.get(&path).ok().says("规则要求的会前程序都登记了").hides("还没有：");
+    here.committee.get(&path).ok().shows("prepare-steps-whole").hides("还没有：");
 }
 
 /// The address of the meeting.
@@ -181,7 +181,7 @@ fn the_village_raises_its_hands(here: &Village<'_>, meeting: &str) {
     let (son, neighbour) = (here.son.to_string(), here.households[1].1.to_string());
     let doors = doors(&here.committee, meeting);
     let door = doors.iter().find(|door| door.values("resident").contains(&son.as_str())).unwrap();
-    door.clone().forge("resident", &neighbour).send().is(422).says("不是这一户的人");
+    door.clone().forge("resident", &neighbour).send().is(422).shows("refusal-attendance-not-of-household");
     door.clone().set("resident", &son).send().is(303);
     come(&here.committee, meeting, 38);
     here.committee.get(&roll).ok().says("葛小川到了").says("到了39户").says("够了");
@@ -191,7 +191,8 @@ fn the_village_raises_its_hands(here: &Village<'_>, meeting: &str) {
     put.set("option", &larger_pipe).set("text", MOTION).set("ballot_mode", "hands").send().is(303);
     count_form(&here.committee, meeting, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);
     here.committee.get(&roll).ok().form_ending("/close").send().is(303);
-    let result = here.anybody.get(meeting).ok().says("赞成要20户").says("有35户").says("通过").says("怕水排到后墙");
+    let result =
+        here.anybody.get(meeting).ok().says("赞成要20户").says("有35户").shows("outcome-passed").says("怕水排到后墙");
     result.hides("葛小川").hides("西巷7号");
 }
 
@@ -201,10 +202,10 @@ fn the_decision_hangs_out(here: &Village<'_>, number: &str) -> String {
     let form = here.committee.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve");
     let made = form.forge("who_acts", "村委会牵头，理事会施工").set("deadline", "2026-07-31").send().is(303);
     let resolution = made.location().split('?').next().unwrap();
-    here.anybody.get(resolution).ok().says("已记录，未核实原件");
+    here.anybody.get(resolution).ok().shows("resolution-state-recorded");
     let sheet = here.committee.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(5)).send().is(303);
-    let page = here.anybody.get(resolution).ok().says("已上传原件").hides("未核实原件").says(MOTION);
+    let page = here.anybody.get(resolution).ok().shows("resolution-state-certified").hides("未核实原件").says(MOTION);
     page.says("党员大会审议：12人，到9人，同意8人");
     let posting = post(&here.committee, resolution, "2026-04-28");
     here.anybody.get(&posting).ok().says("4月28日到5月13日");
@@ -218,7 +219,7 @@ fn somebody_objects_and_is_answered(here: &Village<'_>, posting: &str) {
     let asked = here.committee.get(posting).ok().open("/objections/{id}").ok().says("墙要垮");
     let answer = "沟底加深到四十公分，水往东塘走。";
     asked.form(&asked.path).set("outcome", "stays").set("answer", answer).send().is(303);
-    here.anybody.get(posting).ok().says(answer).says("维持原决定").hides("墙要垮");
+    here.anybody.get(posting).ok().says(answer).shows("objection-outcome-stays").hides("墙要垮");
 }
 
 /// The address of the project.
@@ -228,7 +229,7 @@ fn a_road_is_planned_while_the_decision_still_hangs(here: &Village<'_>, number: 
     let form = form.set("from", "2026-05-18").set("until", "2026-07-31");
     let draft = project::road(form, "嘉财农〔2026〕8号").send().is(303);
     let project = project::publish(&here.committee, draft.location().split('?').next().unwrap());
-    here.anybody.get(&project).ok().says("要150,000元").says("来源已落实").says("自愿出工14个工日");
+    here.anybody.get(&project).ok().says("要150,000元").shows("project-money-covered").says("自愿出工14个工日");
     here.refuses(number, "build", "决议公示期满，异议都答复了");
     project
 }
@@ -251,7 +252,7 @@ fn people_give_money_work_and_stones(here: &Village<'_>, project: &str) {
     here.town.belongs(account, here.households[1].1);
     let form = receipted(paper(&here.committee, project, "cash")).set("amount", "1000");
     let own = form.set("giver_kind", "household").set("giver", "西巷2号").send().is(303);
-    here.town.signed_in(account).get(own.location()).ok().says("不是给的人").offers_no("/confirm");
+    here.town.signed_in(account).get(own.location()).ok().shows("gift-not-you").offers_no("/confirm");
 
     let others = entered(&here.committee, project, "74000");
     let work = paper(&here.committee, project, "labour").set("task", "清淤").set("people", "11").set("days", "14");
@@ -318,11 +319,15 @@ fn the_road_gets_a_plate_and_people_who_keep_it(here: &Village<'_>, number: &str
     let made = manage::told(form).send().is(303);
     let facility = made.location().split('?').next().unwrap().to_owned();
     let plate = here.anybody.get(&format!("{facility}/plate")).ok();
-    plate.says(facility.trim_start_matches("/f/")).says("柳塆理事会");
+    plate.says(facility.trim_start_matches("/f/")).shows("demo-text-council");
 
     let convention = manage::draft(&here.committee, &facility);
     here.committee.get(&convention).ok().form_ending("/force").send().is(303);
-    here.anybody.get(convention.trim_end_matches("/edit")).ok().says("生效中").says("每周一次");
+    here.anybody
+        .get(convention.trim_end_matches("/edit"))
+        .ok()
+        .shows("convention-state-in_force")
+        .shows("interval-week");
 
     let roster = manage::roster(here.town, &here.committee, &facility, "2");
     let volunteer = here.town.resident(here.households[20].1);
@@ -369,10 +374,10 @@ fn everybody_reads_what_came_of_it(here: &Village<'_>, number: &str) {
     let form = form.set("households", "48").set("persons", "49").set("gave_nothing", "9");
     form.set("basis", "按户册数的").send().is(303);
     let case = survey::published(&here.committee, number);
-    here.anybody.get(&case).ok().says("不足和提醒").says("头一批沟盖板太薄");
+    here.anybody.get(&case).ok().shows("case-lesson").says("头一批沟盖板太薄");
 
     honour::written(&here.committee, number, ("resident", "葛长7", "连着三天帮着抬石头"));
-    here.anybody.get(&matter).ok().says("没出钱没出力的户").hides("葛长7");
+    here.anybody.get(&matter).ok().shows("benefit-gave-nothing").hides("葛长7");
     let thanked = here.town.resident(here.households[6].1);
     thanked.get("/mine/honours").ok().form_ending("/agree").send().is(303);
     here.anybody.get(&matter).ok().says("谢谢葛长7");

@@ -53,7 +53,7 @@ pub fn published(who: &Visitor, number: &str) -> String {
     let told = told.set("money", "花了15万元").set("result", "不淹了").set("contact", "竹溪村委会");
     told.clone().set("failed", " ").send().is(422).says("请填写这一项");
     told.set("failed", "头一批沟盖板太薄，换过一回").send().is(303);
-    let page = who.get(&format!("/m/{number}/case")).ok().says("只有村委会看得到");
+    let page = who.get(&format!("/m/{number}/case")).ok().shows("case-draft-kept");
     page.form_ending("/publish").send().is(303).location().to_owned()
 }
 
@@ -113,15 +113,15 @@ fn a_household_answers_on_the_phone_or_on_paper_and_never_on_both() {
             found.form_ending("/hand-out").send().is(303).follow().ok()
         };
         answer(&people[1], &survey, [5; 4]).is(303);
-        note("柳春2").says("已经在手机上答过了").says("记下了0份");
+        note("柳春2").shows("survey-hand-answered").says("记下了0份");
         note("柳春3").says("记下了1份");
-        note("柳春3").says("已经记过一份了").says("记下了1份");
+        note("柳春3").shows("survey-hand-has").says("记下了1份");
         assert_eq!(["没发成", "领了一份纸质问卷"].map(|words| crate::harm_helper::told(town, words)), [1, 1]);
-        people[2].get(&format!("{survey}/answer")).follow().says("您家已经问过了");
+        people[2].get(&format!("{survey}/answer")).follow().shows("survey-own-entered");
         people[2]
             .post(&format!("{survey}/answer"), &[("csrf", &people[2].csrf()), ("pick-1", "5")])
             .is(422)
-            .says("只按纸上的算");
+            .shows("refusal-survey-has-sheet");
         let typed =
             |lines| keeper.get(&format!("{survey}/keep")).ok().form_ending("/paper").set("sheets", lines).send();
         typed("1111\n2222").is(422).says("多了1份");
@@ -151,7 +151,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         crate::stage::by_hand(town, &who, &path, &early).is(422).says("还缺1个条件");
         town.at("2026-04-20 9:00");
         let survey = made(town, &who, &passed.number);
-        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("问大家满意不满意");
+        town.visitor().get(&format!("/m/{}", passed.number)).ok().shows("survey-say-asked");
 
         // Who lives elsewhere is not asked, and who is nobody yet is asked to sign in.
         let elsewhere = town.household(town.village_2, "外村1号");
@@ -159,26 +159,32 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         stranger.get(&format!("{survey}/answer")).is(403);
         town.visitor().get(&format!("{survey}/answer")).is(303);
         let first = &people[0];
-        first.get(&format!("{survey}/answer")).ok().form_ending("/answer").send().is(422).says("一道题都没有选");
+        first
+            .get(&format!("{survey}/answer"))
+            .ok()
+            .form_ending("/answer")
+            .send()
+            .is(422)
+            .shows("refusal-survey-nothing");
         let left_open = people[9].get(&format!("{survey}/answer")).ok().form_ending("/answer");
         for one in &people[..8] {
             answer(one, &survey, [5, 4, 4, 2]).is(303);
         }
-        first.get(&format!("{survey}?answered=1")).ok().says("收到了").says("截止日期过后才统计");
+        first.get(&format!("{survey}?answered=1")).ok().says("收到了").shows("survey-not-counted");
         // Final once cast, and once a household.
-        answer(first, &survey, [1, 1, 1, 1]).is(422).says("已经答过了");
+        answer(first, &survey, [1, 1, 1, 1]).is(422).shows("refusal-survey-answered");
         town.visitor().get(&survey).ok().hides("收回");
         // On paper: the same answer, typed in as sheets.
-        town.visitor().get(&format!("{survey}/sheet")).ok().says("不写名字").says("路好不好走");
+        town.visitor().get(&format!("{survey}/sheet")).ok().shows("survey-paper-box").says("路好不好走");
         let paper = || who.get(&format!("{survey}/keep")).ok().form_ending("/paper");
         paper().set("sheets", "5544\n559").send().is(422).says("第2行看不懂");
         let batch = paper().set("sheets", "5 5 4 4\n３３３０").set("words", "路灯还暗");
         batch.send().is(303);
         batch.send().is(303);
-        paper().set("sheets", &"5555\n".repeat(150)).send().is(422).says("比问的份数多了");
+        paper().set("sheets", &"5555\n".repeat(150)).send().is(422).shows("refusal-survey-too-many");
         let hand = [("csrf", who.csrf()), ("form", town.id::<()>().to_string())];
         let hand = hand.each_ref().map(|(name, value)| (*name, value.as_str()));
-        who.post(&format!("{survey}/close"), &hand).is(422).says("不能提前数");
+        who.post(&format!("{survey}/close"), &hand).is(422).shows("refusal-survey-running");
 
         town.at("2026-05-01 9:00");
         who.get(&format!("{survey}/words")).ok().hides("路灯还暗");
@@ -274,9 +280,9 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
             .set("content", "3")
             .send()
             .is(422)
-            .says("满意人数多于被问人数");
+            .shows("refusal-rectification-numbers");
         look().set("finding", "还有一块翘").set("right", "no").send().is(303);
-        town.visitor().get(&one).ok().says("待整改").says("退回过");
+        town.visitor().get(&one).ok().says("待整改").shows("rectification-reopened");
         who.get(&one).ok().form_ending("/done").set("evidence", "又换了一块").send().is(303);
         look().set("finding", "踩上去不动").set("right", "yes").set("asked", "3").set("content", "3").send().is(303);
         town.visitor().get(&one).ok().says("复查合格").says("答的不到10人");
@@ -285,7 +291,7 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
         let late = noted(&who, &passed.number);
         town.visitor().get(&stage).ok().says("进行中");
         town.at("2027-01-01 9:00");
-        town.visitor().get(&late).ok().says("超期未整改");
+        town.visitor().get(&late).ok().shows("rectification-late");
         town.visitor().get(&stage).ok().says("（已超1天）");
         assert_eq!(town.verify().problems, []);
     });
@@ -298,11 +304,11 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         let who = committee(town);
         let case = written(town, &who, &passed.number);
         let matter = format!("/m/{}", passed.number);
-        town.visitor().get(&case).ok().says("不足和提醒").says("头一批沟盖板太薄");
+        town.visitor().get(&case).ok().shows("case-lesson").says("头一批沟盖板太薄");
         town.visitor().get(&matter).ok().says("写成了案例：西巷不淹了");
         town.visitor().get(&format!("{matter}/stages/share")).ok().says("已完成");
         town.visitor().get("/cases?q=%E6%B2%9F%E7%9B%96%E6%9D%BF").ok().says("西巷不淹了");
-        town.visitor().get("/cases?q=%E6%B2%A1%E6%9C%89%E7%9A%84").ok().says("没有找到");
+        town.visitor().get("/cases?q=%E6%B2%A1%E6%9C%89%E7%9A%84").ok().shows("error-missing-title");
         town.visitor().get("/cases?at=429990101201").ok().says("西巷不淹了");
 
         let count = || who.get(&format!("{matter}/benefit")).ok().form_ending("/benefit");
@@ -311,15 +317,15 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
             form.set("disabled", "3").set("gave_nothing", "9").set("basis", "按户册数的")
         };
         town.villager(town.hamlet, town.household(town.hamlet, "塘边"), "江远城");
-        count("38").send().is(422).says("户册上只有");
+        count("38").send().is(422).shows("benefit-above-roll");
         crate::bodies::people(town, town.hamlet_2, civic::people::membership::MembershipKind::Villager, 171);
-        count("172").send().is(422).says("比总数还多");
+        count("172").send().is(422).shows("refusal-benefit-more-than-all");
         count("38").send().is(303);
-        let shown = town.visitor().get(&matter).ok().says("没出钱没出力的户").says("不到5，不写出来").says("38");
+        let shown = town.visitor().get(&matter).ok().shows("benefit-gave-nothing").shows("benefit-few").says("38");
         shown.hides("更正了");
         count("40").send().is(422);
         count("40").set("reason", "漏了两位").send().is(303);
-        town.visitor().get(&matter).ok().says("更正了哪些人家受益").says("漏了两位");
+        town.visitor().get(&matter).ok().shows("benefit-say-corrected").says("漏了两位");
 
         // A correction is another edition; the one before can still be read.
         let form = who.get(&format!("{matter}/case")).ok().form_ending("/case");
@@ -327,7 +333,7 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         corrected.send().is(422);
         let next = corrected.set("reason", "花费写错了").send().is(303);
         town.visitor().get(next.location()).ok().says("花费写错了").says("15万2千元").says("第1版");
-        town.visitor().get(&case).ok().says("后来更正了");
+        town.visitor().get(&case).ok().shows("case-state-corrected");
 
         let word = town.visitor().get(next.location()).open("/cases/{id}?as=docx").ok();
         assert!(crate::annual_report::read_word(&word.bytes).contains("花了15万2千元"));
@@ -352,12 +358,19 @@ fn typed_sheets_never_outnumber_the_households_and_supervision_checks_them() {
                 type_sheets(11);
             }
             town.at("2026-04-23 9:00");
-            let result = manage().form_ending("/close").send().follow().ok().hides("13份").says("还没有核对");
+            let result =
+                manage().form_ending("/close").send().follow().ok().hides("13份").shows("survey-entries-unchecked");
             result.says(if types_anew { "其中11份由村委会代录" } else { "12份纸卷没有算" });
 
             let supervisor = town.staff(StaffRole::Supervision, town.village);
             supervisor.get("/work?kind=survey_check&tab=all").says("修沟");
-            supervisor.get(&survey).form_ending("/confirm").set("agrees", "false").send().follow().says("结果不可信");
+            supervisor
+                .get(&survey)
+                .form_ending("/confirm")
+                .set("agrees", "false")
+                .send()
+                .follow()
+                .shows("survey-entries-differ");
             assert_eq!(town.verify().problems, []);
         });
     }
@@ -400,6 +413,6 @@ fn one_tick_asks_about_belonging_and_achievement() {
         let form = who.get(&format!("/m/{number}/survey")).form_ending("/survey").tick("belonging", "1");
         let sent =
             form.set("agreed_by", "柳塆塆会").set("agreed_on", "2026-04-01").set("frame", "household").send().is(303);
-        people[0].get(&format!("{}/answer", sent.location())).says("自己的家").says("一份功劳");
+        people[0].get(&format!("{}/answer", sent.location())).shows("survey-belonging").shows("survey-achievement");
     });
 }

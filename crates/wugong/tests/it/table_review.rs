@@ -23,7 +23,7 @@ fn a_state_is_found_by_its_shape_and_its_meaning_is_remembered() {
 
         let dismissed = send("村,姓名,职务,任职状态\n竹溪村,桑守田,主任,已免职\n竹溪村,桑建舟,主任,在职");
         answer_questions(dismissed, &["skip"]).ok().says("桑建舟").hides("桑守田");
-        send("村,姓名,职务\n竹溪村,\"桑守田\n禾建舟\",委员").is(422).says("像是几个人");
+        send("村,姓名,职务\n竹溪村,\"桑守田\n禾建舟\",委员").is(422).shows("table-ask-two");
 
         let unknown =
             "村,姓名,职务,性别,换届\n竹溪村,桑守田,主任,男,落选\n竹溪村,桑建舟,主任,男,连任\n竹溪村,任兰,会计,女,连任";
@@ -47,10 +47,10 @@ fn a_register_of_shares_is_asked_about_its_remarks_its_numbers_and_its_village()
             "股权证号,户主,股数,是否分红\nA1,沙守田,3,是\nA2,麦满仓,2,否",
             "股权证号,户主,股数\nA1,沙守田,3\n注：A1不享受分红,,",
         ] {
-            send(untidy).is(422).says("请选一个");
+            send(untidy).is(422).shows("table-answer-missing");
         }
         send("股权证号,村,户主,股数\nA1,石鼓村,沙守田,3").is(422).says("别的村");
-        send("股权证号,户主,股数,备注\nA1,沙守田,3,信教").is(422).says("涉及个人情况");
+        send("股权证号,户主,股数,备注\nA1,沙守田,3,信教").is(422).shows("table-ask-private-remark");
         send("股权证号,户主,股数,是否分红\nA1,沙守田,3,否").is(422).says("是否分红：否");
     });
 }

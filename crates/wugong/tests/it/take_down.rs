@@ -65,9 +65,9 @@ fn the_reason_of_a_point_leaves_its_void_promise() {
         let form = who.get(&talk).ok().forms().into_iter().find(|form| form.action.contains("/point/")).unwrap();
         form.set("outcome", "not_adopted").set("reason", reason).send().is(303);
         let page = promise::newest(town);
-        town.visitor().get(&page).ok().says("无需办理").says(reason);
+        town.visitor().get(&page).ok().shows("promise-state-void").says(reason);
         take_down(town, &talk, reason);
-        town.visitor().get(&page).ok().says("无需办理").says(REMOVED);
+        town.visitor().get(&page).ok().shows("promise-state-void").says(REMOVED);
     });
 }
 
@@ -83,6 +83,6 @@ fn the_reason_of_a_countys_task_leaves_the_void_promise_of_a_village() {
         let page = promise::newest(town);
         town.visitor().get(&page).ok().says(reason);
         take_down(town, &programme, reason);
-        town.visitor().get(&page).ok().says("无需办理").says(REMOVED);
+        town.visitor().get(&page).ok().shows("promise-state-void").says(REMOVED);
     });
 }

@@ -134,7 +134,13 @@ fn after_a_countys_restore_the_desks_hear_what_it_took_back_and_the_dead_stay_ou
         enter_departure(town, &committee, dead, "died");
         own_phone.get("/mine").form("/mine/departure").press("answer", "stay").is(303);
         set_phone("0715-6311111");
-        committee.get(&notice).click("提前撤销").form_ending("/end").set("reason", "提前修好了").send().is(303);
+        committee
+            .get(&notice)
+            .choose("announcement-end")
+            .form_ending("/end")
+            .set("reason", "提前修好了")
+            .send()
+            .is(303);
         let strike = committee.get(&format!("/activities/{activity}")).ok().form_ending("/strike");
         strike.set("reason", "老人不想上照片").send().is(303);
         bill::step(&committee, &bill, "pay").set("reference", "ZZ1").send().is(303);
@@ -177,7 +183,7 @@ fn after_a_countys_restore_the_desks_hear_what_it_took_back_and_the_dead_stay_ou
         try_card(town, &cards[1]).is(303);
 
         let committee = town.signed_in(clerk);
-        committee.get("/work").ok().says("先查银行流水").click("恢复备份以后要重办的事").ok();
+        committee.get("/work").ok().says("先查银行流水").choose("taken-back-title").ok();
         let page = committee.get(&bill).ok().says(BANK_FIRST);
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/pay")));
 

@@ -121,7 +121,7 @@ fn a_point_becomes_a_need_an_option_or_a_statement_in_one_tap() {
         let pass = || committee.get(&format!("{talk}/note")).form(&format!("{idea}/pass"));
         let (first, second) = (pass(), pass());
         first.press("kind", "option").is(303);
-        second.press("kind", "need").is(422).says("已经转过去了");
+        second.press("kind", "need").is(422).shows("refusal-point-passed-on");
         committee.get("/needs").ok().hides("用竹管引水");
         note(&committee, &talk, "埋铁管，花900元").set("kind", "option").send().is(303);
         let option = committee
@@ -148,12 +148,12 @@ fn a_recording_alone_is_a_point_that_only_keepers_hear_and_that_goes_after_ninet
     on_both(|town| {
         let keeper = town.staff(StaffRole::Facilitator, town.village);
         let talk = page_of(call_form(&keeper, &format!("at={HAMLET}")).send());
-        note(&keeper, &talk, "").send().is(422).says("写一句，或者录一段");
+        note(&keeper, &talk, "").send().is(422).shows("refusal-point-nothing-said");
         note(&keeper, &talk, "").upload("say", "a.wav", "audio/wav", b"no sound").send().is(422);
         let spoken = note(&keeper, &talk, "").upload("say", "a.wav", "audio/wav", &sound());
         let point = point_of(&talk, spoken.upload("photo", "a.jpg", "image/jpeg", &photo(5)).send());
         ending(&keeper, &talk).set("kept_by", "小熊").press("agreed", "0").is(303);
-        town.visitor().get(&talk).ok().says("还没写成字").hides("大家说对");
+        town.visitor().get(&talk).ok().shows("point-unwritten").hides("大家说对");
         for file in ["voice", "photo"] {
             let path = format!("{point}/{file}");
             keeper.get(&path).ok();
@@ -223,7 +223,7 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
         let (she, he) = (town.resident(person(town, "李秀英")), town.resident(person(town, "葛长山")));
         let committee = town.staff(StaffRole::Committee, town.village);
         let form =
-            she.get("/").menu(&["事情", "会议"]).click("发起屋场会").ok().form("/talks/call").set("venue", "晒谷场");
+            she.get("/").menu(&["事情", "会议"]).open("/talks/call").ok().form("/talks/call").set("venue", "晒谷场");
         form.clone().set("subject", "说说葛长山占路的事").send().is(422);
         let talk = page_of(form.set("subject", "说说垃圾桶").send());
         he.get(&format!("{talk}/note")).is(403);
@@ -234,7 +234,7 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
         for page in [talk.clone(), format!("{talk}/wall"), format!("/api/v1/meetings/{}", &talk["/talks/".len()..])] {
             committee.get(&page).ok().says("多放两个桶").hides("李秀英");
         }
-        committee.get(&talk).says("乡亲们自己约的");
+        committee.get(&talk).shows("talk-caller-residents");
         committee.get("/work").ok().hides("多放两个桶");
         assert_eq!(count(town, "SELECT COUNT(*) FROM promise WHERE county_id = $1"), 0);
         let signed = "SELECT COUNT(*) FROM entry e JOIN entry_salt s ON s.county_id = $1 AND s.entry_id = e.id
@@ -245,7 +245,7 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
         afterwards.set("point_0", "前天坐着说的").send().is(303).follow().ok().says("2026年4月10日");
         call_form(&she, "").send().is(303);
         call_form(&she, "").set("subject", "第四回").send().is(422).says("最多3次会");
-        call_form(&he, "").send().is(422).says("已经约过几回了");
+        call_form(&he, "").send().is(422).shows("refusal-talk-often");
         call_form(&committee, &format!("at={HAMLET}")).send().is(303);
 
         town.at("2026-05-13 9:00");
@@ -262,7 +262,12 @@ fn a_council_keeps_the_talks_that_it_called_and_no_others() {
         let council = town.signed_in(town.term_account(council));
         let talk = page_of(call_form(&council, "").send());
         note(&council, &talk, "清一次沟").forge("taken_by", "理事会").send().is(303);
-        ending(&council, &talk).set("kept_by", "理事长").press("agreed", "1").is(303).follow().says("理事会约的");
+        ending(&council, &talk)
+            .set("kept_by", "理事长")
+            .press("agreed", "1")
+            .is(303)
+            .follow()
+            .shows("talk-caller-organisation");
         council.get("/talks/call?at=429990101201").is(403);
         let (other, _) = called(town, &town.staff(StaffRole::Facilitator, town.village));
         council.get(&format!("{other}/note")).is(403);
@@ -281,8 +286,8 @@ fn a_talk_that_nobody_ended_is_held_by_its_points_or_lapses() {
         note(&committee, &held, "沟要挖深").send().is(303);
         let anybody = town.visitor();
         sweep(town, "2026-04-13 8:00");
-        anybody.get(&held).says("还没念给大家听");
-        anybody.get(&format!("/m/{pond}")).says("没有人记下开没开").hides("要开屋场会");
+        anybody.get(&held).shows("talk-is-unended");
+        anybody.get(&format!("/m/{pond}")).shows("talk-unrecorded").hides("要开屋场会");
         sweep(town, "2026-04-13 9:01");
         anybody.get(&held).says("开完了").hides("大家说对");
         anybody.get(&format!("/m/{drain}")).says("议过了");
@@ -306,7 +311,7 @@ fn a_yard_bears_its_hosts_name_after_one_tap_and_he_is_told() {
         let agrees = |form: &Form| form.buttons().contains(&("named_agreed", "1"));
         let talk = page_of(stopped.forms().into_iter().find(agrees).unwrap().press("named_agreed", "1"));
         town.visitor().get(&talk).ok().says("柳建平家稻场");
-        town.resident(host).get("/mine").ok().says("当面同意公开名字");
+        town.resident(host).get("/mine").ok().shows("notification-deed-named");
         note(&keeper, &talk, "不能罚款，罚款不合法").send().is(303);
         let blamed = note(&keeper, &talk, "柳建平最懒").forge("named_agreed", "1").send().is(422);
         assert!(!blamed.forms().iter().any(agrees));
@@ -339,7 +344,7 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
             "{talk}/point/{}",
             crate::survey::ids(town, "SELECT point_id FROM point_keeper WHERE county_id = $1")[0]
         );
-        keeper.get(&format!("{point}/slip")).is(303).follow().says("查询");
+        keeper.get(&format!("{point}/slip")).is(303).follow().shows("need-look-up-send");
         clerk.get(&format!("{point}/slip")).ok().hides("查询号");
         let form = clerk.get(&point).open("/needs/{id}").form_ending("/sort").forge("sorting", "project");
         form.forge("adoption", "adopted").set("reply", "周五换灯泡").send().is(303);
@@ -348,7 +353,7 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
         keeper
             .post(&point, &[("csrf", &csrf), ("form", &key), ("outcome", "not_adopted"), ("reason", "没有经费")])
             .is(422)
-            .says("在那件事里答复");
+            .shows("point-settled-as-need");
     });
 }
 

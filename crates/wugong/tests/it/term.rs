@@ -54,7 +54,7 @@ fn every_kind_of_organisation_is_registered_and_gets_a_term() {
         let form = giving(&staff, &enter(&staff, VILLAGE, "intellectuals", "知联会"));
         assert!(!form.asks().contains(&"name"));
         let term = form.forge("name", "葛长山").send().is(303).follow().ok().hides("葛长山");
-        opened(town, &term).1.says("您代表知联会办事").says("没有要办的事");
+        opened(town, &term).1.says("您代表知联会办事").shows("work-none");
         assert_eq!(rows(town, "SELECT COUNT(*) FROM account WHERE county_id = $1 AND name = '葛长山'"), 0);
     });
 }
@@ -68,13 +68,13 @@ fn a_term_is_prolonged_reminded_of_and_closed_with_its_sessions() {
         giving(&staff, &station).set("name", CLERK).set("until", "2040-01-01").send().is(422).says("2031年");
         let term = given(&staff, &station, "2026-05-01");
         let (clerk, list) = opened(town, &term);
-        list.says("账号快到期");
+        list.shows("office-term-ends");
         staff.get(work).ok().click(REMINDER).ok().says("有效期至");
         clerk.post("/mine/erase", &[("csrf", &clerk.csrf())]).is(409);
 
         let longer = given(&staff, &station, "2026-09-01");
         staff.get(work).ok().hides(REMINDER);
-        longer.form_ending("/end").send().is(303).follow().ok().says("账号停用了");
+        longer.form_ending("/end").send().is(303).follow().ok().shows("term-done-ended");
         staff.get(work).ok().says(REMINDER);
         term.form_ending("/until").set("until", "2026-04-01").send().is(422);
         term.form_ending("/until").set("until", "2026-05-20").send().is(303);
@@ -97,7 +97,7 @@ fn a_term_is_prolonged_reminded_of_and_closed_with_its_sessions() {
         assert_eq!((rows(town, named), rows(town, sessions)), (1, 1));
         Worker::new(town.app.clone()).delete_expired_rows_and_files().unwrap();
         assert_eq!((rows(town, named), rows(town, sessions)), (0, 0));
-        committee(town).get(&format!("{station}/terms")).ok().says("现在没有人").hides(CLERK);
+        committee(town).get(&format!("{station}/terms")).ok().shows("terms-none").hides(CLERK);
     });
 }
 
@@ -115,7 +115,7 @@ fn a_successor_acts_from_the_day_of_the_hand_over() {
         town.at("2026-04-12 23:50");
         let ids = crate::survey::ids(town, "SELECT account_id FROM term WHERE county_id = $1 ORDER BY from_day");
         let [old, new] = [ids[0], ids[1]].map(|id| town.signed_in(id.into()));
-        new.get("/work").is(303).follow().ok().says("今天不在任期里");
+        new.get("/work").is(303).follow().ok().shows("term-mine-outside");
         let acts = || [&old, &new].map(|who| who.get("/work/organisation").status.as_u16());
         assert_eq!(acts(), [200, 403]);
         town.wait_minutes(15);
@@ -162,7 +162,7 @@ fn an_organisation_keeps_its_contact_activities_and_tasks_in_its_own_name() {
         town.office("供电所", town.township).1.get(&format!("{promise}/done")).is(403);
         crate::promise::done(&clerk, &promise).set("note", "三个村都办了").send().is(303);
         town.visitor().get(&promise).ok().says("水管站写的").hides(CLERK);
-        clerk.get("/work").follow().ok().says("没有要办的事");
+        clerk.get("/work").follow().ok().shows("work-none");
 
         let sql = "SELECT noun, facts FROM entry WHERE county_id = $1 AND post = 'organisation'";
         let entries = town.read(move |tx| tx.fetch_all::<(String, String)>(sql, &[]));

@@ -104,7 +104,7 @@ fn a_milestone_is_reached_by_voice_and_photo_sent_back_by_the_monitors_and_told_
         let plan = |what: &str, day: &str| who.get(&page).ok().form(&page).set("what", what).set("day", day).send();
         plan("路基", "2026-05-08").is(303);
         plan("路面", "2026-05-20").is(303);
-        plan("路基", "2026-05-09").is(422).says("已经有这一步了");
+        plan("路基", "2026-05-09").is(422).shows("refusal-milestone-twice");
         plan("护栏", "2026-05-01").is(422).says("之间的日期");
         anybody.get(&matter).ok().says("2步做完了0步，下一步是“路基”");
         let (group, monitor) = town.office("西巷监督小组", town.village);
@@ -112,8 +112,13 @@ fn a_milestone_is_reached_by_voice_and_photo_sent_back_by_the_monitors_and_told_
 
         town.at("2026-05-10 18:00");
         anybody.get(&page).ok().says("已超2天").says("西巷监督小组");
-        let diary =
-            || who.get(&first(&who, &page, "完成或调整")).ok().click("拍照，登记完成").ok().form_ending("/works/new");
+        let diary = || {
+            who.get(&first(&who, &page, "完成或调整"))
+                .ok()
+                .open("/projects/{id}/works/new")
+                .ok()
+                .form_ending("/works/new")
+        };
         diary().send().is(422).says("请填写这一项");
         let spoken = diary().upload("say", "v.wav", "audio/wav", &crate::need::sound()).upload(
             "photo",
@@ -126,7 +131,7 @@ fn a_milestone_is_reached_by_voice_and_photo_sent_back_by_the_monitors_and_told_
         assert!(anybody.get(&page).ok().html().contains("/photo/1?size=thumb"));
 
         // Only the diary's keepers hear the recording. Its words pass the check of public texts, and then it goes.
-        anybody.get(&format!("{project}/works")).ok().says("还没记成文字");
+        anybody.get(&format!("{project}/works")).ok().shows("works-spoken");
         let note = first(&who, &format!("{project}/works"), "把录音整理成文字");
         anybody.get(&format!("{note}/voice")).is(303);
         who.get(&format!("{note}/voice")).ok();

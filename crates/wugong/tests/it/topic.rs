@@ -78,7 +78,7 @@ fn an_option_without_a_price_comes_back_with_all_that_was_typed() {
             .set("benefits", "大家")
             .send()
             .is(422)
-            .says("请写多少元");
+            .shows("refusal-option-cost");
         let form = back.form(&format!("/m/{number}/option"));
         assert_eq!(
             (form.value("option_title"), form.value("cost"), form.value("benefits")),
@@ -113,14 +113,18 @@ fn steps_that_the_county_asks_for_are_named_until_they_are_taken() {
             names.iter().zip(counts).fold(form, |form, (name, n)| form.set(name, n)).send()
         };
         step("branch", "2026-04-13", ["", "", "", ""]).is(422).says("这一天还没到");
-        step("branch", "2026-02-30", ["", "", "", ""]).is(422).says("没有这个日期");
-        step("members_meeting", "2026-04-11", ["10", "11", "9", "0"]).is(422).says("比应到的还多");
+        step("branch", "2026-02-30", ["", "", "", ""]).is(422).shows("field-day");
+        step("members_meeting", "2026-04-11", ["10", "11", "9", "0"]).is(422).shows("refusal-prior-step-more-present");
         step("branch", "2026-04-09", ["", "", "", ""]).is(303);
         step("two_committees", "2026-04-10", ["", "", "", ""]).is(303);
         step("members_meeting", "2026-04-11", ["９", "６", "５", "1"]).is(303);
         let page = committee.get(&path).ok();
-        page.says("规则要求的会前程序都登记了").hides("还没有：");
-        town.visitor().get(&format!("/m/{number}")).ok().says("党员大会审议").says("人同意");
+        page.shows("prepare-steps-whole").hides("还没有：");
+        town.visitor()
+            .get(&format!("/m/{number}"))
+            .ok()
+            .shows("step-body-members_meeting")
+            .shows("step-unit-in-favour");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -24,7 +24,7 @@ fn two(town: &Town) -> (Visitor, Posted, Posted) {
 
 fn uphold(town: &Town, who: &Visitor, one: &Posted) {
     object(&town.visitor(), &one.posting, "没有通知东头的人").is(303);
-    let page = who.get(&one.posting).ok().click("去答复").ok();
+    let page = who.get(&one.posting).ok().open("/objections/{id}").ok();
     let form = page.forms().into_iter().find(|form| form.action.starts_with("/objections/")).unwrap();
     form.set("outcome", "to_meeting").set("answer", "通知确实漏了，再开一次会。").send().is(303);
 }
@@ -76,15 +76,20 @@ fn no_page_vouches_for_an_overturned_resolution() {
             check_api(true);
             who.get("/resolutions").ok().says(label);
             for path in pages {
-                who.get(&path).ok().says("这一页留着").hides("照样有效").hides("有意见可以提").hides("生效日期");
+                who.get(&path)
+                    .ok()
+                    .says("这一页留着")
+                    .hides("照样有效")
+                    .hides("有意见可以提")
+                    .omits("resolution-effective");
             }
-            who.get("/postings").ok().says("已失效");
-            who.get(&format!("{}/answers", one.posting)).ok().says("已失效");
-            who.get(&format!("{}/object", one.posting)).ok().says("已失效");
+            who.get("/postings").ok().shows("resolution-overturned");
+            who.get(&format!("{}/answers", one.posting)).ok().shows("resolution-overturned");
+            who.get(&format!("{}/object", one.posting)).ok().shows("resolution-overturned");
             let words =
                 town.read(|tx| tx.fetch_one::<(String,)>("SELECT text FROM resolution WHERE county_id = $1", &[])).0;
             let query: String = words.bytes().map(|byte| format!("%{byte:02X}")).collect();
-            who.get(&format!("/search?q={query}")).ok().says("已失效");
+            who.get(&format!("/search?q={query}")).ok().shows("resolution-overturned");
             assert_eq!(town.verify().problems, []);
         });
     }
@@ -97,8 +102,8 @@ fn a_later_answer_cannot_say_that_an_overturned_resolution_stays() {
         object(&town.visitor(), &first.posting, "钱数也不对").is(303);
         let correction = who.get(&format!("{}/correct", first.posting)).ok().form_ending("/correct");
         uphold(town, &who, &first);
-        correction.set("reason", "错字").set("substantial", "yes").send().is(422).says("这一页留着");
-        let forms = who.get(&first.posting).ok().hides("有异议，").click("去答复").ok().forms();
+        correction.set("reason", "错字").set("substantial", "yes").send().is(422).shows("resolution-note-reopened");
+        let forms = who.get(&first.posting).ok().hides("有异议，").open("/objections/{id}").ok().forms();
         let form = forms
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"))
@@ -106,7 +111,7 @@ fn a_later_answer_cannot_say_that_an_overturned_resolution_stays() {
             .set("answer", "开会时一起说。");
 
         assert!(!who.get(&form.action).html().contains("value=\"stays\""));
-        form.clone().forge("outcome", "stays").send().is(422).says("已失效");
+        form.clone().forge("outcome", "stays").send().is(422).shows("resolution-overturned");
         form.set("outcome", "to_meeting").send().is(303);
     });
 }
@@ -141,31 +146,31 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
                 })
             };
             let tasks = count_tasks();
-            award().hides("要有生效的决议");
+            award().omits("award-requirement-resolution");
             let change = who.get(&project).open("/projects/{id}/change").ok().form_ending("/change");
             overturn(town, &who, &first);
-            who.get(&project).ok().hides("变更预算");
+            who.get(&project).ok().omits("project-order-title");
             let cut = change.set("reason", "改短了").set("approved_by", "村委会").set("line-1-amount", "1000");
-            cut.send().is(422).says("要等以后的会再通过");
+            cut.send().is(422).shows("project-overturned");
             assert!(tasks > 1 && count_tasks() == 1);
-            who.get("/work").ok().says("要再开会定");
+            who.get("/work").ok().shows("work-kind-project_decide_again");
             for path in [
                 format!("/m/{}", first.passed.number),
                 format!("/m/{}/card", first.passed.number),
                 format!("{project}/book"),
                 format!("{project}/bridge"),
             ] {
-                who.get(&path).ok().says("决议已失效");
+                who.get(&path).ok().shows("ground-overturned");
             }
             assert_eq!(town.verify().problems, []);
-            who.get(&format!("{project}/pledge")).ok().says("已失效");
+            who.get(&format!("{project}/pledge")).ok().shows("resolution-overturned");
             let state = || who.get(&project).ok().open("/projects/{id}/state").ok();
-            state().says("已失效").hides("换成这份决议");
+            state().shows("resolution-overturned").omits("project-replace");
             town.at("2026-04-25 21:00");
             town.passed_again(&first.passed, town.today(), "西巷的路照修。");
             let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
             form.set("who_acts", "村委会").set("sum", "").send().is(303);
-            state().hides("换成这份决议");
+            state().omits("project-replace");
             town.passed_again(&first.passed, town.today(), "西巷的路照修，最多花1000元。");
             let form = who.get(&format!("/m/{}/resolve", first.passed.number)).ok().form_ending("/resolve");
             let low = form.set("who_acts", "村委会").set("sum", "1000").send().is(303);
@@ -175,10 +180,10 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
                 .set("resolution", &low.location()[3..39])
                 .send()
                 .is(422)
-                .says("比预算少");
+                .shows("project-replace-above");
             let later = resolve(&who, &town.passed_again(&first.passed, town.today(), crate::passed::MOTION));
             post(&who, &later, "2026-04-25");
-            award().says("要有生效的决议");
+            award().shows("award-requirement-resolution");
             let id = civic::id::ProjectId::parse(project.trim_start_matches("/projects/")).unwrap();
             let (matter, today) = (first.passed.matter, town.today());
             let check_begin = || {
@@ -194,14 +199,14 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
                 .form_ending("/change")
                 .set("reason", "涨价了")
                 .set("approved_by", "村委会");
-            raise.set("line-1-amount", "160000").send().is(422).says("已失效");
+            raise.set("line-1-amount", "160000").send().is(422).shows("resolution-overturned");
             let (form, second_tab) = (state().form_ending("/resolution"), state().form_ending("/resolution"));
             form.send().is(422);
             for wrong in [&same_day, &first.resolution] {
                 form.clone().forge("resolution", &wrong[3..]).send().is(422);
             }
             form.set("resolution", &later[3..]).send().is(303).follow().hides("已失效");
-            award().hides("要有生效的决议");
+            award().omits("award-requirement-resolution");
             assert_eq!(count_tasks(), tasks);
             who.get(&format!("/m/{}", first.passed.number)).ok().hides("再开会定").hides("重新开会决定前");
             assert_eq!(check_begin(), Ok(()));
@@ -230,12 +235,12 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
             let count = count.set("in_favour", "9").set("against", "1").set("abstained", "0");
             count.set("teller", "熊家").set("scrutineer", "杜家").send().is(303);
         }
-        who.get(&meeting).ok().click("散会").ok().form_ending("/close").send().is(303);
+        who.get(&meeting).ok().open("/meetings/{id}/roll").ok().form_ending("/close").send().is(303);
         let parsed = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
         let matter = town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &parsed)).id;
         let resolutions = || town.read(move |tx| store::decide::resolution::list_by_matter(tx, matter));
         let form = who.get(&meeting).ok().open("/meetings/{id}/resolve").ok().form_ending("/resolve");
-        form.send().is(422).says("至少给一条");
+        form.send().is(422).shows("resolve-all-empty");
         let form = form.set("who_acts0", "村委会").forge("who_acts1", "理事会").set("hangs_at", "村部公开栏");
         let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1));
         for (name, wrong) in [("who_acts1", "村委会，每户交一百元"), ("deadline1", "2020-01-01")] {
@@ -248,7 +253,7 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         assert!(
             who.get(&format!("/m/{number}"))
                 .ok()
-                .says("决议贴出来了")
+                .shows("matter-now-posted")
                 .html()
                 .contains("会上定的：修西巷的路\n装两盏路灯")
         );

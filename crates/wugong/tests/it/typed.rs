@@ -51,7 +51,7 @@ fn another_text_under_the_same_key_can_be_sent_as_another_form() {
             .set("where", "西巷")
             .set("reply", "slip");
         let first = form.clone().set("what", "路灯不亮").send().is(303);
-        let page = form.set("what", TEXT).send().is(409).says("这张表已经提交过").says("老人出不了门");
+        let page = form.set("what", TEXT).send().is(409).shows("error-reused-title").says("老人出不了门");
         assert_eq!(page.links("查看已提交的内容"), [first.location()]);
         let second = page.need_form().send().is(303);
         assert_ne!(second.location(), first.location());
@@ -100,7 +100,7 @@ fn what_was_typed_while_the_program_could_not_take_it_is_sent_again_with_one_pre
             part("csrf", "", &csrf) + &part("text", "", "有张照片") + &part("photo", "; filename=\"a.jpg\"", "xyz");
         let request = Request::post("/busy").header("content-type", "multipart/form-data; boundary=b");
         let page = visitor.ask(request, Body::from(body + "--b--\r\n")).is(503);
-        page.says("有张照片").says("重新选一次").hides("xyz");
+        page.says("有张照片").shows("error-files").hides("xyz");
         // Nor does a password.
         let sent = [("csrf", csrf.as_str()), ("password", "hush-hush"), ("login", "某人")];
         visitor.post("/secret", &sent).is(503).hides("hush-hush").hides("某人");
@@ -142,8 +142,13 @@ fn a_form_waits_while_its_sender_signs_in_again() {
         let page = card.form("/sign-in").press("by", "phone").ok();
         let page = page.form("/sign-in/phone").set("phone", PHONE).send().ok();
         let page = page.form("/sign-in/code").set("code", "000000").send().is(422);
-        let who = page.form("/sign-in/code").set("code", &town.code()).send().ok().says("您是哪一位");
-        let page = who.form("/sign-in/who").press("resident", &old.to_string()).ok().says("葛常山").says("请继续提交");
+        let who = page.form("/sign-in/code").set("code", &town.code()).send().ok().shows("who-title");
+        let page = who
+            .form("/sign-in/who")
+            .press("resident", &old.to_string())
+            .ok()
+            .says("葛常山")
+            .shows("sent-waiting-title");
         page.form("/mine/name").send().is(303);
         let asked = town.read(|tx| tx.fetch_number("SELECT COUNT(*) FROM name_request WHERE county_id = $1", &[]));
         assert_eq!(asked, 1);

@@ -48,12 +48,12 @@ fn a_fault_gets_a_work_order_with_its_cost_and_a_no_from_its_reporter_opens_it_a
         let order = ordered(town, &who, &give, "换盖板");
         anybody.get(&slip).ok().says("已经派人去做：换盖板");
         let again = who.get(&give).ok().form_ending("/work-order").set("what", "再换").set("doer", "别人");
-        again.set("day", &town.today().to_string()).send().is(422).says("已经派了人");
+        again.set("day", &town.today().to_string()).send().is(422).shows("refusal-work-order-ordered");
         // The report's own line is the one duty.
         assert!(!who.get("/work").ok().html().contains(&order));
         let done =
             |cost: &str| who.get(&order).ok().form_ending("/done").set("result", "换了新盖板").set("cost", cost).send();
-        done("").is(422).says("没花钱就写0").says("换了新盖板");
+        done("").is(422).shows("work-order-cost-hint").says("换了新盖板");
         done("180.5").is(303);
         anybody
             .get(&upkeep)
@@ -62,13 +62,13 @@ fn a_fault_gets_a_work_order_with_its_cost_and_a_no_from_its_reporter_opens_it_a
             .says("费用180.50元")
             .says("600元")
             .hides("盖板断了一块")
-            .hides("上年结余");
+            .omits("upkeep-carried");
         assert!(anybody.get(&format!("{upkeep}?as=csv")).ok().html().contains("180.50"));
 
         town.at(&format!("{} 9:00", town.today().plus_days(14)));
         Worker::new(town.app.clone()).send_follow_up_questions().unwrap();
         anybody.get(&slip).ok().form_ending("/mended").press("is", "not").is(303);
-        anybody.get(&upkeep).ok().says("报修的人说还没好");
+        anybody.get(&upkeep).ok().shows("work-order-back");
 
         // The keeping organisation inspects and orders by itself. A defect that it finds is a fault like any other.
         let (council, keeper) = town.office("柳塆理事会", town.village);
@@ -87,7 +87,16 @@ fn a_fault_gets_a_work_order_with_its_cost_and_a_no_from_its_reporter_opens_it_a
         assert_eq!(who.get(&facility).ok().links("处理报修").len(), 2);
         keeper.get(&paint).ok().form_ending("/cancel").set("reason", "等天晴").send().is(303);
         assert!(!list().contains(&line) && !list().contains(&paint));
-        keeper.get(&line).ok().form_ending("/end").send().is(303).follow().ok().says("还没有安排").says("等天晴");
+        keeper
+            .get(&line)
+            .ok()
+            .form_ending("/end")
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .shows("inspection-plan-none")
+            .says("等天晴");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -113,7 +122,7 @@ fn a_facility_has_its_own_money_and_carries_it_into_the_next_year() {
         let order = ordered(town, &who, &format!("{facility}/work-order"), "换盖板");
         anybody.get(&order).ok().says("村施工队").hides("完成情况");
         let done = who.get(&order).ok().form_ending("/done").set("result", "换好了").set("cost", "180").send().is(303);
-        done.follow().ok().says("还有180元没有报账").click("去报账").ok().says("换盖板");
+        done.follow().ok().says("还有180元没有报账").open("/cashbooks/{id}/bills/new").ok().says("换盖板");
         let earmark = civic::cash::purse::FundPurpose::Upkeep(id);
         let purse = town.read(move |tx| store::cash::purse::find_fund_by_earmark(tx, cash.id, earmark)).unwrap().id;
         let bill = crate::bill::paid(town, cash.id, &order.replace("/work-orders/", "work_order="), purse, "180");
@@ -171,11 +180,17 @@ fn a_room_is_booked_once_by_many_at_once_and_its_calendar_names_nobody() {
         wish(town, other, &room, 1, ("15:30", "17:00"))
             .set("purpose", "排练")
             .send()
-            .says("已经有人订了")
+            .shows("refusal-booking-taken")
             .says("14:00到16:00");
         wish(town, other, &room, 1, ("16:00", "22:00")).send().is(422).says("8:00到21:00");
-        wish(town, other, &room, 1, ("傍晚", "18:00")).send().is(422).says("请写几点");
-        wish(town, other, &room, 1, ("16:00", "18:00")).send().is(303).follow().ok().says("已预约").hides("商量办寿酒");
+        wish(town, other, &room, 1, ("傍晚", "18:00")).send().is(422).shows("booking-no-time");
+        wish(town, other, &room, 1, ("16:00", "18:00"))
+            .send()
+            .is(303)
+            .follow()
+            .ok()
+            .shows("booking-state-booked")
+            .hides("商量办寿酒");
         for reader in [&town.visitor(), &who] {
             reader.get(&room).ok().says("14:00到16:00").says("村委会值班员").hides(names[won]).hides("商量办寿酒");
         }
@@ -190,12 +205,12 @@ fn a_room_is_booked_once_by_many_at_once_and_its_calendar_names_nobody() {
             |nth: usize| who.get(&keep).ok().forms().into_iter().filter(|form| form.action == keep).nth(nth).unwrap();
         who.get(&keep).ok().says(names[won]).says("商量办寿酒");
         line(0).press("is", "out").is(303);
-        line(1).press("is", "out").says("钥匙还在别人手里");
-        town.visitor().get(&room).ok().says("钥匙现在借出去了");
+        line(1).press("is", "out").shows("refusal-booking-key-away");
+        town.visitor().get(&room).ok().shows("booking-key-away");
         leave.press("booking", &id).is(409);
         line(0).press("is", "back").is(303);
         line(0).press("is", "off").is(303);
-        other.get("/mine").ok().says("管理员已取消");
+        other.get("/mine").ok().shows("booking-state-called_off");
         let gone = other.get(&room).ok().hides("已预约").form_ending("/leave");
         let id = gone.buttons()[0].1.to_owned();
         gone.press("booking", &id).is(303);
@@ -209,7 +224,7 @@ fn a_room_is_booked_once_by_many_at_once_and_its_calendar_names_nobody() {
         town.staff(StaffRole::Township, town.township).get(&keep).is(403);
         let late = wish(town, other, &room, 4, ("09:00", "10:00"));
         keeper.get(&format!("{room}/edit")).ok().form_ending("/edit").tick("shut", "1").send().is(303);
-        late.send().says("现在不能订");
+        late.send().shows("refusal-booking-shut");
         for (days, gone) in [(90, 0), (95, 2)] {
             let now = town.now().plus_seconds(days * 86_400);
             let forget = town.write(move |tx| {

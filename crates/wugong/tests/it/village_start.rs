@@ -15,7 +15,7 @@ fn a_village_shows_its_own_number_on_its_pages_and_papers() {
     on_both(|town| {
         let (who, anybody) = (crate::resolution::committee(town), town.visitor());
         let form = || who.get("/work").ok().menu(&["名册", "联系方式", "村里的电话"]).ok().form("/places/phone");
-        form().set("office", "问村长").send().is(422).says("请写一个电话号码");
+        form().set("office", "问村长").send().is(422).shows("refusal-place-no-phone");
         form().set("office", "13900001234").send().is(422);
         form().forge("at", "429990101202").set("office", "12345").send().is(404);
         form().set("office", "\u{202d}（０７１５） 6312345\u{202c}").send().is(303);
@@ -39,7 +39,11 @@ fn a_village_shows_its_own_number_on_its_pages_and_papers() {
             anybody.get(&format!("/s/{}{end}", complaint.to_digit_string())).ok().hides("6312345");
         }
         anybody.get("/p/429990101202").ok().hides("6312345");
-        town.staff(StaffRole::Township, town.township).get("/places/phone").ok().says("0715-6312345").says("还没有填");
+        town.staff(StaffRole::Township, town.township)
+            .get("/places/phone")
+            .ok()
+            .says("0715-6312345")
+            .shows("office-phone-none");
         assert_eq!(town.verify().problems, []);
         form().set("office", "").send().is(303);
         anybody.get(&home).ok().hides("6312345");
@@ -83,7 +87,7 @@ fn a_village_is_not_publicly_late_for_the_time_before_its_first_account() {
             }
         };
         not_late();
-        town.staff(StaffRole::Township, town.township).get("/work?tab=all").ok().says("竹溪村").says("超");
+        town.staff(StaffRole::Township, town.township).get("/work?tab=all").ok().shows("demo-text-village").says("超");
         // The post dates from January, the account from today.
         town.staff_account(StaffRole::Committee, town.village);
         not_late();
@@ -138,7 +142,7 @@ fn a_township_prints_one_slip_for_each_officer_without_a_password() {
         let first = links(&sheet);
         assert_eq!(first.len(), 3);
         sheet.leads(&first[0]);
-        form.send().ok().says("没有人需要新纸条");
+        form.send().ok().shows("links-nobody");
         let password = "竹溪村的水很清很甜呀";
         town.visitor()
             .get(&first[0])
@@ -164,16 +168,21 @@ fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_o
         let clerk = town.staff(StaffRole::Committee, town.village_2);
         let desk = || clerk.get("/work").ok();
         let form = desk().open("/p/{code}/start").ok().form_ending("/start");
-        form.send().is(422).says("还没有填写");
+        form.send().is(422).shows("start-nothing");
 
         let faulty = form.clone().set("hamlets", &"长".repeat(99)).set("office", "问村长").set("phone", "6312345");
-        let shown =
-            faulty.set("name", "农商银行").send().is(422).says("太长").says("请写一个电话号码").says("请写金额");
+        let shown = faulty
+            .set("name", "农商银行")
+            .send()
+            .is(422)
+            .says("太长")
+            .shows("refusal-place-no-phone")
+            .shows("cash-open-amount-wrong");
         assert_eq!(shown.form_ending("/start").value("phone"), Some("6312345"));
 
         let form = form.set("hamlets", "上塆、下塆\r\n上塆").set("office", "0715-6312345").set("phone", "13900001234");
         let with_book = form.clone().set("body", "committee").set("name", "农商银行").set("amount", "100");
-        with_book.clone().tick("no_book", "1").send().is(422).says("请去掉这个勾");
+        with_book.clone().tick("no_book", "1").send().is(422).shows("start-book-or-none");
         with_book.set("digits", "6222021234567890").send().is(422).says("最后4位");
         town.visitor().get("/p/429990101202").ok().hides("上塆").hides("6312345");
 
@@ -183,9 +192,10 @@ fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_o
         town.visitor().get("/p/429990101202-H03").is(404);
 
         town.household(town.village_2, "北巷1号");
-        let book = desk().says("还没有建账").hides("都准备好了").click("建账").ok().form_ending("/start");
+        let book =
+            desk().shows("setup-book-text").hides("都准备好了").open("/p/{code}/start").ok().form_ending("/start");
         assert!(!book.asks().contains(&"office"));
-        book.tick("no_book", "1").send().is(303).follow().says("都准备好了");
+        book.tick("no_book", "1").send().is(303).follow().shows("setup-leaflet-text");
         assert_eq!(town.verify().problems, []);
 
         let again = || desk().menu(&["名册", "区划、制度", "开通本村"]).ok();
@@ -196,8 +206,8 @@ fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_o
             .send()
             .is(303)
             .follow()
-            .says("都准备好了");
-        again().says("已经建账");
+            .shows("setup-leaflet-text");
+        again().shows("start-over");
         town.visitor().get("/cashbooks?at=429990101202").follow().ok().says("100元");
         assert_eq!(town.verify().problems, []);
     });
@@ -228,14 +238,15 @@ fn a_new_county_adopts_its_sums_with_its_deadlines_or_later_on_sqlite() {
         let mut form = officer.get("/work").ok().open("/overlays/clocks").ok().form("/overlays/clocks");
 
         if has_sums {
-            let refused = form.set("doorstep", "3000").set("township", "2000").send().is(422).says("要比门口小事的大");
+            let refused =
+                form.set("doorstep", "3000").set("township", "2000").send().is(422).shows("thresholds-disorder");
             form = refused.form("/overlays/clocks").set("township", "50000");
         }
         let preview = form.send().ok();
         assert_eq!(preview.text().contains("不超过3,000元"), has_sums);
 
         preview.form("/overlays/clocks").press("step", "adopt").is(303);
-        let desk = officer.get("/work").ok().hides("查看建议的时限");
+        let desk = officer.get("/work").ok().omits("overlay-lacking-go");
         assert_eq!(desk.text().contains("还没有定花多少钱"), !has_sums);
         assert_eq!(town.verify().problems, []);
     }

@@ -30,7 +30,7 @@ fn a_note_has_two_readers_and_is_gone_on_its_day() {
         let (own, author) = (town.resident(she), town.staff(StaffRole::Facilitator, town.village));
         let until = town.today().plus_days(1).to_string();
         form(&author, she).set("until", &until).send().is(303).follow().ok().says(WORDS).says("葛春兰");
-        own.get("/mine").says(WORDS).says("替您说了一件事");
+        own.get("/mine").says(WORDS).shows("notification-deed-speak");
         own.get("/mine/data").says(WORDS);
         for post in [StaffRole::Committee, StaffRole::Supervision, StaffRole::Facilitator] {
             town.staff(post, town.village).get("/visits").ok().hides(WORDS).hides("葛春兰");
@@ -56,10 +56,10 @@ fn no_note_is_kept_without_the_yes_or_with_a_mark_on_the_person() {
         help(&author, she, "speak");
         send(town, &author, "/visits/new", ("words", WORDS)).is(403);
         let form = form(&author, she);
-        form.clone().untick("agreed", "1").send().is(422).says("请先念给本人听").says(WORDS);
+        form.clone().untick("agreed", "1").send().is(422).shows("refusal-visit-note-not-agreed").says(WORDS);
         form.clone().set("until", &town.today().plus_days(181).to_string()).send().is(422).says("之间的一天");
         for mark in ["信基督教，每周做礼拜", "去年到县里上访过"] {
-            form.clone().set("words", mark).send().is(422).says("这些不能记");
+            form.clone().set("words", mark).send().is(422).shows("refusal-visit-note-marks");
         }
         form.forge("for", &person(town, "杜三").to_string()).send().is(422).says(WORDS);
         assert_eq!(notes(town), 0);

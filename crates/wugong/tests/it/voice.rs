@@ -44,7 +44,7 @@ fn a_need_and_a_fault_are_a_recording_alone() {
 
         let (_, facility) = crate::manage::old(town);
         let sent = spoken(&anybody, &format!("{facility}/report")).send().is(303);
-        sent.follow().ok().says("（一段录音）");
+        sent.follow().ok().shows("need-spoken");
         write_down(town, &who, &crate::manage::fault(&who, &facility));
         sent.follow().ok().says("沟堵了");
         anybody.get(&facility).ok().hides("沟堵了");
@@ -59,14 +59,14 @@ fn an_objection_is_a_recording_alone_and_goes_with_its_author() {
         let resident = town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "葛婆婆");
         let she = town.resident(resident);
         let noise = she.get(&path).ok().form(&path).set("who", "named").upload("say", "v.wav", "audio/wav", b"nothing");
-        noise.send().is(422).says("这不是录音").hides("请填写这一项");
+        noise.send().is(422).shows("need-voice-none").hides("请填写这一项");
         // The recording outlasts a refusal.
-        let back = spoken(&she, &path).send().is(422).says("请选择一项").says("录音已经收到");
+        let back = spoken(&she, &path).send().is(422).says("请选择一项").shows("need-voice-kept");
         let form = back.form(&path).set("who", "named");
         assert_eq!(form.send().is(303).location(), form.send().is(303).location());
         assert_eq!(voices(town), 1);
         assert!(!town.visitor().get(&posting).ok().says("第1条").html().contains("<audio"));
-        she.get("/mine/data").ok().says("有录音");
+        she.get("/mine/data").ok().shows("data-voice");
 
         let href = who.get(&posting).ok().links("去答复").remove(0);
         write_down(town, &who, &href);
@@ -74,7 +74,7 @@ fn an_objection_is_a_recording_alone_and_goes_with_its_author() {
         let late = who.get(&href).ok().form_ending("/transcript").set("heard", "沟堵了");
         town.deed(move |deed| store::people::erasure::erase_resident(deed, resident));
         who.get(&format!("{href}/voice")).is(404);
-        late.send().is(422).says("录音已经删了");
+        late.send().is(422).shows("refusal-transcript-no-voice");
         who.get(&href).ok().hides("沟堵了");
         assert_eq!(voices(town), 0);
         assert!(town.verify().problems.is_empty());
@@ -87,7 +87,7 @@ fn a_question_is_a_recording_alone_and_its_slip_takes_it_back() {
         let (anybody, who) = (town.visitor(), committee(town));
         let page = crate::announcement::announce(&who, "429990101201", "停电半天");
         let sent = spoken(&anybody, &format!("{page}/ask")).send().is(303);
-        sent.follow().ok().says("（一段录音）");
+        sent.follow().ok().shows("need-spoken");
         let href = who.get(&page).ok().links("去办").remove(0);
         write_down(town, &who, &href);
         anybody.get(&page).ok().hides("沟堵了");
@@ -102,7 +102,7 @@ fn a_question_is_a_recording_alone_and_its_slip_takes_it_back() {
 fn the_announcer_finds_what_to_read_today_on_one_page() {
     on_both(|town| {
         let today = || town.visitor().get("/p/429990101201-H01").ok().menu(&["公开", "通知", "今日广播稿"]).ok();
-        today().says("今天没有要念的");
+        today().shows("loud-today-none");
         let (who, ..) = resolved_and_posted(town);
         crate::announcement::announce(&who, "429990101201", "停水一天");
         today().says("现在播一个通知：停水一天").says("请先接好水。").hides("这几天有这些事");

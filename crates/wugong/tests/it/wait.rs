@@ -58,7 +58,7 @@ fn a_gift_names_its_receipt_and_who_may_confirm_it() {
         let second = town.staff(StaffRole::Supervision, town.village);
         let gift = contribution::entered(&who, &project, "1000");
         assert!(own(&who, "gift_confirm").is_empty());
-        let theirs = rows(&who.get("/work?kind=gift_confirm").ok().says("您记的，所以您不能确认"));
+        let theirs = rows(&who.get("/work?kind=gift_confirm").ok().shows("work-barred"));
         assert!(theirs[0].contains("柳监委"), "{theirs:?}");
         assert!(own(&second, "gift_confirm")[0].contains("收据0012"));
         town.staff(StaffRole::Township, town.township).get("/work?kind=gift_confirm").ok().hides("收据0012");
@@ -75,7 +75,14 @@ fn finished_works_pass_from_list_to_list_until_their_account_is_due() {
         assert!(own(&who, "project_accept").len() == 1 && own(&who, "matter_build").is_empty());
         acceptance::laid(town, &project);
         assert!(own(&who, "project_accept").is_empty());
-        who.get("/work?kind=defect_mend").ok().says("盖板").click("记结果").ok().form_ending("/mended").send().is(303);
+        who.get("/work?kind=defect_mend")
+            .ok()
+            .says("盖板")
+            .open("/projects/{id}/acceptance")
+            .ok()
+            .form_ending("/mended")
+            .send()
+            .is(303);
         second
             .get("/work?kind=defect_recheck")
             .ok()
@@ -104,7 +111,12 @@ fn statements_panels_surveys_and_rectifications_reach_the_committee() {
             .set("text", "从后山绕一条沟")
             .send()
             .is(303);
-        who.get("/work?tab=all&kind=statement_look").ok().hides("后山").click("审核").ok().says("从后山绕一条沟");
+        who.get("/work?tab=all&kind=statement_look")
+            .ok()
+            .hides("后山")
+            .open("/conversations/{id}/keep")
+            .ok()
+            .says("从后山绕一条沟");
         panel::made(&who, &number);
         panel::listed(town, &who, &number);
         survey::made(town, &who, &number);

@@ -87,11 +87,11 @@ fn a_helper_taps_with_consent_and_a_visitor_gets_a_slip() {
     on_both(|town| {
         let (page, she) = (matter(town), person(town, "葛春兰"));
         let (own, helper) = (town.resident(she), town.staff(StaffRole::Facilitator, town.village));
-        helper.get(&page).ok().hides("我家也碰到");
+        helper.get(&page).ok().omits("we-too");
         help(&helper, she, "speak");
         tap(&helper, &page);
-        own.get("/mine").says("替您说了一件事").says("塘边护栏断裂");
-        let form = town.visitor().get(&page).open("/m/{number}/we-too").ok().click("单独反映这件事").ok().need_form();
+        own.get("/mine").shows("notification-deed-speak").says("塘边护栏断裂");
+        let form = town.visitor().get(&page).open("/m/{number}/we-too").ok().open("/need").ok().need_form();
         form.send().is(303).follow().says("您说和这件是同一回事：塘边护栏断裂");
     });
 }

@@ -25,7 +25,7 @@ fn come_back(script: &Script, left: &Page, answer: Value) -> Page {
 #[test]
 fn a_resident_agrees_signs_in_gets_messages_with_a_fallback_and_unlinks() {
     with_script(|town, script| {
-        open_inside(&town.visitor(), "/sign-in").hides("用微信登录");
+        open_inside(&town.visitor(), "/sign-in").omits("wechat-sign-in");
         set_up(town, "aliyun");
         let form = service_form(town, "wechat")
             .set("app_id", "wx1")
@@ -41,12 +41,12 @@ fn a_resident_agrees_signs_in_gets_messages_with_a_fallback_and_unlinks() {
         let sign_in = |who: &Visitor, answer| {
             come_back(script, &open_inside(who, "/sign-in?back=/mine").open("/sign-in/wechat"), answer)
         };
-        sign_in(&own, person()).is(403).says("还没有绑定");
+        sign_in(&own, person()).is(403).shows("wechat-unknown");
         open_inside(&crate::resolution::committee(town), "/mine/wechat").hides("同意，绑定");
         come_back(script, &open_inside(&own, "/mine/wechat").open("/sign-in/wechat"), person()).is(303);
         let wife = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "西巷4号"), "李秀英"));
-        come_back(script, &open_inside(&wife, "/mine/wechat").open("/sign-in/wechat"), person()).says("另一个账号");
-        own.get("/mine/data").says("绑定的微信");
+        come_back(script, &open_inside(&wife, "/mine/wechat").open("/sign-in/wechat"), person()).shows("wechat-taken");
+        own.get("/mine/data").shows("holding-wechat");
         assert!(town.tables_with("oGe-77").is_empty());
         let phone = town.visitor();
         for answer in [json!({"errcode": 40163}), json!({"openid": "oGe-77", "is_snapshotuser": 1})] {
@@ -87,7 +87,7 @@ fn a_private_download_or_page_reaches_the_browser_for_five_minutes_without_the_s
             let copy = browser.get(&link).ok().html();
             assert!(copy.contains("西巷3号") && !copy.contains(&who.csrf()) && browser.csrf().is_empty());
             town.wait_minutes(5);
-            browser.get(&link).is(422).says("过期");
+            browser.get(&link).is(422).shows("counted-late");
             browser.get(&format!("{link}0")).is(422);
         }
     });

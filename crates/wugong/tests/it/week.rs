@@ -16,7 +16,15 @@ const PHONE: &str = "13900004321";
 const FRIDAY: &str = "2026-04-17";
 
 fn subscribe(who: &Visitor, phone: &str) {
-    who.get("/messages").ok().form("/messages").set("phone", phone).send().is(303).follow().ok().says("周五开始发");
+    who.get("/messages")
+        .ok()
+        .form("/messages")
+        .set("phone", phone)
+        .send()
+        .is(303)
+        .follow()
+        .ok()
+        .shows("subscription-on");
 }
 
 fn queue(town: &Town, moment: &str) {
@@ -74,7 +82,7 @@ fn a_helper_subscribes_and_the_bare_number_stops_even_a_queued_message() {
         let (she, helper) = (person(town, "李秀英"), town.staff(StaffRole::Facilitator, town.village));
         help(&helper, she, "subscription");
         subscribe(&helper, PHONE);
-        town.resident(she).get("/mine").says("替您家订了");
+        town.resident(she).get("/mine").shows("notification-deed-subscription");
         queue(town, &format!("{FRIDAY} 9:00"));
         assert_eq!(town.tables_with(PHONE).len(), 2);
         let stop = |phone: &str| {
@@ -105,7 +113,7 @@ fn a_resident_who_wanted_a_reminder_hears_that_the_turn_was_taken_over() {
         let roster = manage::roster(town, &who, &facility, "1");
         let [she, other] = ["李秀英", "王桂兰"].map(|name| town.resident(person(town, name)));
         manage::turn(&she.get(&roster), "/take").tick("remind", "1").send().is(303);
-        she.get("/mine").says("轮到您");
+        she.get("/mine").shows("duty-own-turn");
         manage::turn(&she.get(&roster), "/offer").send().is(303);
         manage::turn(&other.get(&roster), "/over").send().is(303);
         let texts = ["20:05", "20:06"].map(|time| sent_at(town, &format!("{} {time}", town.today()))).concat();
@@ -150,7 +158,7 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
                 let image = format!("og:image\" content=\"https://{}{of}/card.jpg\"", crate::town::HOST);
                 assert!(opened.html().contains(&image));
                 let with_button = if page == HOME { who.get("/announcements?at=429990101201-H01") } else { opened };
-                let html = with_button.click("发到群里").ok().html();
+                let html = with_button.choose("share-card-title").ok().html();
                 let text = html.split("id=\"copy\">").nth(1).unwrap().split('<').next().unwrap().to_owned();
                 assert!(text.ends_with(page), "{text}");
                 (text, who.get(&format!("{of}/card.jpg")).ok().bytes)
@@ -160,7 +168,7 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
         }
         for who in &readers {
             let notices = who.get("/announcements?at=429990101201-H01");
-            for page in [notices.click("打印这一周"), notices.click("今日广播稿").click("这一周的")] {
+            for page in [notices.choose("week-link"), notices.choose("loud-today").click("这一周的")] {
                 page.ok().says("柳塆这一周").says("停水一天").says("已办完，待确认");
             }
         }

@@ -32,7 +32,7 @@ pub fn uphold(town: &Town, posting: &str) {
 
 pub fn rule(town: &Town, verdict: &str) {
     let form = take_task(&town.staff(StaffRole::Township, town.township), "payments_rule").form_ending("/payments");
-    form.set("verdict", verdict).set("reason", "查过了").send().is(303).follow().says("乡镇对欠款的意见");
+    form.set("verdict", verdict).set("reason", "查过了").send().is(303).follow().shows("fact-ruling_reason");
 }
 
 pub fn list_tasks(who: &Visitor, kind: &str) -> Vec<String> {
@@ -127,7 +127,7 @@ impl<'t> Works<'t> {
         let chair = committee(self.town);
         crate::stage::by_hand(self.town, &chair, &format!("{path}/approve"), &[("edition", "0")])
             .is(422)
-            .says("要乡镇批准");
+            .shows("refusal-bill-late");
         let row = list_tasks(&self.township, "bill_approve").remove(0);
         assert!(row.contains(">我"), "{row}");
         take_task(&self.township, "bill_approve").form_ending("/approve").send().is(303);
@@ -145,7 +145,7 @@ impl<'t> Works<'t> {
         ] {
             anybody.get(page).ok().says(label).hides("想出钱").hides("/pledge");
         }
-        anybody.get("/p/429990101201-H01").ok().hides("正在共建").hides("/pledge");
+        anybody.get("/p/429990101201-H01").ok().omits("matter-word-build-open").hides("/pledge");
         anybody.get("/p/429990101201/stages/build").ok().hides("/pledge");
         anybody.get("/api/v1/projects").ok().says("ground").hides("holds");
         assert_eq!(self.town.verify().problems, []);
@@ -172,7 +172,7 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
         kept.set("resolution", &first("SELECT id FROM resolution WHERE county_id = $1"))
             .send()
             .is(422)
-            .says("停工以前");
+            .shows("refusal-final-account-earlier-resolution");
 
         let gift = format!("/gifts/{}", first("SELECT id FROM contribution WHERE county_id = $1"));
         works.clerk.get(&gift).ok().hides("/return");
@@ -185,7 +185,7 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
         .says("按比例");
 
         account.send().is(303);
-        works.clerk.get(&format!("{}/rest", works.path)).says("核对以后，才能退");
+        works.clerk.get(&format!("{}/rest", works.path)).shows("refusal-rest-no-account");
         take_task(&town.staff(StaffRole::Supervision, town.village), "account_check")
             .form_ending("/check")
             .send()
@@ -198,11 +198,11 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
             assert_eq!(works.cash.free(town, FundPurpose::Gifts(project_id(&works.path))), yuan(left));
         }
         assert!(list_tasks(&works.clerk, "rest_return").is_empty());
-        town.visitor().get(&format!("{}/account", works.path)).says("按来源退回");
+        town.visitor().get(&format!("{}/account", works.path)).shows("rest-goes-back");
 
         // Only the 200 yuan that were spent count against a successor.
         project::publish(&works.clerk, &project::draft(&works.clerk, &works.number, ""));
-        town.visitor().get("/p/429990101201/matters").hides("工程已停建");
+        town.visitor().get("/p/429990101201/matters").omits("ground-stopped");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -212,7 +212,8 @@ fn gifts_outside_the_book_are_taken_in_and_returned_after_the_account() {
     on_both(|town| {
         let works = Works::plan_with_book(town, true);
         works.stop();
-        let account = take_task(&works.clerk, "account_write").says("金额是0的不用填").form_ending("/account/new");
+        let account =
+            take_task(&works.clerk, "account_write").shows("final-account-voucher-hint").form_ending("/account/new");
         let sums: Vec<String> = account
             .asks()
             .iter()
@@ -226,7 +227,7 @@ fn gifts_outside_the_book_are_taken_in_and_returned_after_the_account() {
             .is(303);
 
         works.clerk.get(&works.cash.path()).ok().says("捐款300元");
-        let page = take_task(&works.clerk, "rest_return").says("还有300元捐款要退").click("补记以前的项目").ok();
+        let page = take_task(&works.clerk, "rest_return").says("还有300元捐款要退").open("/cashbooks/{id}/keep").ok();
         let form = page.form_ending("/projects").set("apart", "0");
         form.clone().set("amount", "50").send().is(422).says("照决算");
         form.set("amount", "0").send().is(303);
@@ -292,13 +293,13 @@ fn an_overturn_shows_everywhere_and_the_township_rules_on_payments() {
         uphold(town, &works.posting);
 
         works.expect_everywhere("已失效");
-        pledge.send().is(422).says("不能再收钱");
+        pledge.send().is(422).shows("refusal-ground-fallen");
         town.visitor().get(&format!("/api/v1{}", works.path)).says(r#""state":"planned","ground":"overturned""#);
 
         bill::sign(town, &earlier);
         let payment = works.payment(&earlier);
         rule(town, "hold");
-        payment.send().is(422).says("暂停付款");
+        payment.send().is(422).shows("ruling-hold");
         rule(town, "pay");
         payment.send().is(303);
         works.pay_through_township(&bill::sent(&works.bill("50")));
@@ -464,7 +465,7 @@ fn an_overturn_reaches_the_matters_wants_conventions_and_funds() {
             .find(|form| form.action.starts_with("/objections/"));
         answer.unwrap().set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
 
-        adoption.send().is(422).says("已失效");
+        adoption.send().is(422).shows("resolution-overturned");
         want.set("trade", "wiring").set("units", "5").set("until", "2026-07-31").send().is(422);
         clerk.get("/offers/want").hides(&number);
         town.visitor().get(&cash.path()).says("上级专项资金（决议已失效）");

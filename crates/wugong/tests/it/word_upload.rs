@@ -63,8 +63,13 @@ fn a_word_file_is_refused_with_each_cause_or_loses_its_authors_on_sqlite() {
     let author = town.staff(StaffRole::County, town.root);
 
     let all = add_parts(&[("word/header1.xml", wrap(&[HIDDEN, DELETED, COMMENT].concat()))]);
-    announce(&author, &all).is(422).says("隐藏文字").says("接受所有修订").says("删除所有批注").says("材料见附件");
-    announce(&author, &add_parts(&[("word/embeddings/a.xlsx", "PK".into())])).is(422).says("嵌着别的文件");
+    announce(&author, &all)
+        .is(422)
+        .shows("upload-hidden-text")
+        .shows("upload-tracked-changes")
+        .shows("upload-comments")
+        .says("材料见附件");
+    announce(&author, &add_parts(&[("word/embeddings/a.xlsx", "PK".into())])).is(422).shows("upload-embedded-file");
     announce(&author, &add_parts(&[("word/header1.xml", "<a>".repeat(1000))])).is(422).says("查不出");
 
     let properties = r#"<cp:coreProperties xmlns:cp="c"><creator>杜梅</creator></cp:coreProperties>"#;

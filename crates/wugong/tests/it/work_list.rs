@@ -68,11 +68,11 @@ fn a_list_shows_its_own_place_and_nothing_beside_it() {
     on_both(|town| {
         town.at("2026-04-12 21:00");
         let passed = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
-        town.staff(StaffRole::Committee, town.village_2).get("/work?tab=all").ok().says("没有要办的事");
+        town.staff(StaffRole::Committee, town.village_2).get("/work?tab=all").ok().shows("work-none");
         town.staff(StaffRole::Committee, town.village_2).get("/work?at=429990101201").is(403);
         let township = town.staff(StaffRole::Township, town.township);
         township.get("/work?tab=all&at=429990101201").ok().says("西巷水泥路");
-        township.get("/work?tab=all&at=429990101202").ok().hides("西巷水泥路").says("没有要办的事");
+        township.get("/work?tab=all&at=429990101202").ok().hides("西巷水泥路").shows("work-none");
         township.get("/work?tab=all&at=429990101201-H02").ok().hides("西巷水泥路");
         township.get("/work?tab=all&kind=post").ok().hides("西巷水泥路");
         township.get("/work?tab=all&kind=resolve").ok().says("西巷水泥路");

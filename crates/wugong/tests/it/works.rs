@@ -82,7 +82,7 @@ fn a_photo_of_the_works_is_kept_without_place_and_time_and_everybody_sees_it() {
         let bare_card = fetch_card();
         let taken = photo_with_place();
         assert!(holds(&taken, b"113 54 37") && holds(&taken, b"Exif"));
-        let form = who.get(&format!("{project}/works")).ok().click("填写施工日志").ok().form_ending("/works/new");
+        let form = who.get(&format!("{project}/works")).ok().choose("works-new").ok().form_ending("/works/new");
         let form = form.set("progress", "路基挖了40米").set("line", "1").set("material", "碎石12方");
         let form = form.set("safety", "沟边拉了绳").set("seen", "村民监督小组");
         let form =
@@ -121,7 +121,7 @@ fn a_photo_of_the_works_is_kept_without_place_and_time_and_everybody_sees_it() {
         }
         assert_eq!(files, 2);
         assert!(fetch_card() != bare_card, "the share card shows the photo");
-        anybody.get(&format!("/m/{}", passed.number)).ok().click("查看施工日志").ok().says("路基挖了40米");
+        anybody.get(&format!("/m/{}", passed.number)).ok().choose("works-read").ok().says("路基挖了40米");
         anybody.get(&project).ok().click("施工日志").ok();
         assert!(town.verify().problems.is_empty());
     });
@@ -137,7 +137,7 @@ fn a_note_that_cannot_be_is_refused_and_nothing_typed_is_lost() {
         let sent = form().set("day", "2026-05-09").send().is(422).says("这个日期还没有到");
         assert_eq!(sent.form_ending("/works/new").value("progress"), Some("挖槽40米"));
         form().set("day", "2026-05-05").send().is(422).says("不能早于5月6日");
-        form().set("day", "2026-02-30").send().is(422).says("没有这个日期");
+        form().set("day", "2026-02-30").send().is(422).shows("field-day");
         form().set("day", "").send().is(422);
         form().forge("line", "9").send().is(422).says("预算里没有这一项");
         form().forge("line", "x").send().is(422).says("预算里没有这一项");
@@ -148,14 +148,14 @@ fn a_note_that_cannot_be_is_refused_and_nothing_typed_is_lost() {
             many = many.upload("photo", "a.jpg", "image/jpeg", &photo(n));
         }
         many.send().is(422).says("6");
-        who.get(&format!("{project}/works")).ok().says("还没有记");
+        who.get(&format!("{project}/works")).ok().shows("works-none");
 
         // Facilitators of the place keep it too; nobody else does.
         let helper = town.staff(StaffRole::Facilitator, town.village);
         let form = helper.get(&format!("{project}/works/new")).ok().form_ending("/works/new");
         form.set("progress", "拌浆").send().is(303);
         town.staff(StaffRole::Committee, town.village_2).get(&format!("{project}/works/new")).is(403);
-        town.visitor().get(&format!("{project}/works")).ok().says("拌浆").hides("填写施工日志");
+        town.visitor().get(&format!("{project}/works")).ok().says("拌浆").omits("works-new");
 
         // Nothing is noted of the days after a project was given up.
         let stop = who.get(&format!("{project}/state")).ok().form_ending("/stop");
