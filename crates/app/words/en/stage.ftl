@@ -74,7 +74,6 @@ waiver-what = Before “{ $stage }”: { $condition }
 waiver-matter = { $number } { $title } ({ $place })
 waiver-who = { $name }, entered by { $post }
 waivers-title = What was let pass
-waivers-intro = Every stage begins under conditions. Where one was missing and it began all the same, this says who let it pass and why. Nobody can delete it.
 waivers-none = Nothing was let pass, or nothing fits.
 stage-ways = What you can do now
 stage-what-decide = What concerns all is talked over by all: say what troubles you, meet and talk about what to do, decide, and hang the decision out.

@@ -5,7 +5,6 @@ final-account-state-refused = Not found right
 final-account-state-disputed = Somebody showed that it is wrong; a new one is owed
 final-account-state-replaced = Replaced by a later one
 final-account-title = Final account
-final-account-text = Money, work and things each by themselves: what was planned and what it was, line by line.
 final-account-none = There is no final account yet.
 final-account-new = Write the final account
 final-account-new-text = What residents gave in money, work and things and what arrived as an award is taken from the book and not typed again. What was spent stands here as the acceptance found it; put right what is not.

@@ -137,7 +137,6 @@ cash-all = In all
 cash-held = Approved, not paid
 cash-held-besides = { $money } more are approved and not paid
 cash-free = Free
-cash-earmarked = Money of a project or a facility pays only its bills. For other earmarked money, the signers check the purpose.
 cash-spent-in = Spent in { $month }
 cash-received-in = Came in during { $month }
 cash-none = Nothing.

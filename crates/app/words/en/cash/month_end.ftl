@@ -20,7 +20,6 @@ bank-nature-fee = Bank fee
 ledger-row-turned = Money in and money out are exchanged: the balances follow only the other way round. On a bank's statement, debit (借方) is money out and credit (贷方) is money in. Check the names of the columns.
 
 month-list = Month ends and their sheets
-month-list-lead = After each month the reporter compares the book with the bank and closes it. Once the supervision committee has checked it, everybody can read its sheet.
 month-running = The month is not over
 month-doubted = Closed; the supervision committee has a doubt
 month-left-is = { $money } left at its end
