@@ -19,6 +19,7 @@ works-seen-hint = A function, such as “residents' monitoring group”
 works-photo = Photos
 works-photo-hint = Of the work, not of people; 6 at most, none is fine
 works-photo-alt = Photo { $n } of the works on { $day }
+works-photos-say = Photos keep their picture only; place and time of taking are gone.
 works-keep = Keep it
 works-first = Back to the latest
 works-after = Earlier ones

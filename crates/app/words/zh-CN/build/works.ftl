@@ -19,6 +19,7 @@ works-seen-hint = 写身份，比如“村民监督小组”
 works-photo = 照片
 works-photo-hint = 拍工程，不拍人；最多6张，没有也行
 works-photo-alt = { $day }的施工照片，第{ $n }张
+works-photos-say = 照片只留画面，拍摄地点和时间已经去掉。
 works-keep = 保存
 works-first = 第一页
 works-after = 更早记录
