@@ -142,7 +142,7 @@ fn whoever_entered_or_mended_does_not_confirm_and_every_gap_of_the_form_is_named
             .send()
             .is(422)
             .shows("refusal-acceptance-defects");
-        said(new()).set("verdict", "pass").set("amount-1", "").send().is(422).says("第1项的实际数没有写");
+        said(new()).set("verdict", "pass").set("amount-1", "").send().is(422).says("第1项的实际数没有填写");
         said(new()).set("verdict", "pass").set("amount-3", "1.3").send().is(422).says("第3项");
         said(new()).set("verdict", "pass").set("content", "47").send().is(422).shows("refusal-acceptance-opinion");
         said(new()).set("verdict", "pass").set("day", "2026-06-19").send().is(422).says("不能早于6月20日");

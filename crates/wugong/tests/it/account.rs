@@ -60,8 +60,8 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         // What the acceptance found stands in the fields already.
         assert_eq!(new.form_ending("/account/new").value("amount-1"), Some("118,000.50"));
         form(&who, &project).set("voucher-1", "").send().is(422).says("第1项没有写票据号").says("还差4,000.50元");
-        form(&who, &project).set("amount-2", "x").send().is(422).says("第2项实际花的没有写");
-        form(&who, &project).set("amount-1", "40000").send().is(422).says("还剩5,000元").says("要选按哪个决议用");
+        form(&who, &project).set("amount-2", "x").send().is(422).says("第2项的实际支出没有填写");
+        form(&who, &project).set("amount-1", "40000").send().is(422).says("还剩5,000元").says("处理结余所依据的决议");
         let first = form(&who, &project).set("rest_use", "村集体先垫，质保金到了补上");
         let sent = first.send().is(303);
         assert_eq!(first.send().is(303).location(), sent.location(), "the same form once more has no second effect");
@@ -92,14 +92,20 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         let more = form(&who, &project).set("amount-1", "40000").set("rest_use", "留作清沟的钱");
         let resolution = more.asks().contains(&"resolution");
         assert!(resolution);
-        more.send().is(422).says("要选按哪个决议用").hides("要写清楚怎么用");
+        more.send().is(422).says("处理结余所依据的决议").hides("要写清楚怎么用");
         let chosen = who.get(&format!("{project}/account/new")).ok();
         let html = chosen.html();
         let id = html.split("<option value=\"").find(|part| part.starts_with(|c: char| c.is_ascii_hexdigit())).unwrap();
         let id = id.split('"').next().unwrap().to_owned();
         more.set("resolution", &id).send().is(303);
         supervision.get(&page).ok().form_ending("/check").send().is(303);
-        anybody.get(&page).ok().says("已有新的决算").says("还剩74,000元").says("留作清沟的钱").says("看怎么决定的");
+        anybody
+            .get(&page)
+            .ok()
+            .says("已有新的决算")
+            .says("还剩74,000元")
+            .says("留作清沟的钱")
+            .shows("final-account-decided");
         // Without a cash book, too, the award follows the account: the gifts alone cover 70,000.
         anybody.get(&claim).ok().says("清算后是0元").says("多拨了69,000元");
         assert!(town.verify().problems.is_empty());

@@ -99,7 +99,7 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         let shown = anybody
             .get(&page)
             .ok()
-            .says("没有这个数：村民自筹")
+            .says("缺少数据：村民自筹")
             .shows("award-gaps")
             .shows("award-requirement-acceptance");
         shown.shows("award-requirement-diary").says("演示用，编的").shows("award-no-money-here");
@@ -107,22 +107,26 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         let form = who.get(&format!("{page}/claim?scheme=demo-county/1/X-award")).ok().form_ending("/claim");
         form.send().is(422).shows("refusal-claim-self-raised");
         accepted(&who, &supervision, &project, "75000");
-        let shown =
-            anybody.get(&page).ok().says("照这个办法能奖73,000.50元").says("村民自筹：75,000元").says("75,000元，全算");
-        let shown = shown.says("造价148,000.50元 − 别的钱75,000元，最多奖73,000.50元");
+        let shown = anybody
+            .get(&page)
+            .ok()
+            .says("按这个办法可奖补73,000.50元")
+            .says("村民自筹：75,000元")
+            .says("75,000元，全算");
+        let shown = shown.says("造价148,000.50元 − 其他资金75,000元，最多奖73,000.50元");
         let shown = shown.says("奖补 = 75,000元，200,000元，300,000元，73,000.50元里最小的一个 = 73,000.50元");
         // Three tenths, thirteen twentieths and one twentieth are the whole, to the last fen.
         shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").shows("award-ready").hides("还不能申报");
         // Schemes of other places are examples until a county takes them into force, each with its base.
         anybody.get("/rules/award-schemes").ok().says("按村民自筹算").says("投工每个工日折30元").says("每人25元");
         town.activate("award-schemes", 1, town.township, "2026-01-01");
-        anybody.get(&page).ok().says("核定的造价：148,000.50元").says("没有这个数：一事一议筹资筹劳总额");
+        anybody.get(&page).ok().says("核定的造价：148,000.50元").says("缺少数据：一事一议筹资筹劳总额");
         // The roll says how many people there are, whatever the address says.
         let home = town.household(town.hamlet, "西巷9号");
         for name in ["柳西一", "柳西二", "柳西三"] {
             town.villager(town.hamlet, home, name);
         }
-        let shown = who.get(&format!("{page}?people=99999")).ok().says("3人，每人25元").says("照这个办法能奖75元");
+        let shown = who.get(&format!("{page}?people=99999")).ok().says("3人，每人25元").says("按这个办法可奖补75元");
         // Two rules of one document are shares of one award. Any other scheme stays out.
         let links = shown.links("按这个办法申报");
         let claim = |id: &str| {
@@ -142,13 +146,13 @@ fn anybody_reckons_with_the_schemes_of_the_county_without_a_sign_in() {
     on_both(|town| {
         let anybody = town.visitor();
         let page =
-            anybody.get("/awards").ok().says("演示〔2026〕1号").says("每个项目最多200,000元").hides("照这个办法能奖");
+            anybody.get("/awards").ok().says("演示〔2026〕1号").says("每个项目最多200,000元").hides("按这个办法可奖补");
         let form = page.form("/awards#schemes");
         let asked = "/awards?cash=250000&cost=500000&planned=520000&came=35&roll=48&content=9&asked=9";
-        let shown = anybody.get(asked).ok().says("照这个办法能奖200,000元").says("250,000元，全算");
+        let shown = anybody.get(asked).ok().says("按这个办法可奖补200,000元").says("250,000元，全算");
         shown.says("每个项目最多200,000元").says("至少问10人").shows("award-asks");
-        anybody.get("/awards?cash=200000&cost=6000").ok().says("照这个办法能奖0元");
-        anybody.get("/awards?cash=5万&other=1万&planned=150000&came=35&roll=48").ok().says("还要自己筹20,000元");
+        anybody.get("/awards?cash=200000&cost=6000").ok().says("按这个办法可奖补0元");
+        anybody.get("/awards?cash=5万&other=1万&planned=150000&came=35&roll=48").ok().says("还需自筹20,000元");
         anybody.get("/awards?cash=many").ok().shows("award-no-money");
         assert!(form.asks().contains(&"cash"));
     });
@@ -172,7 +176,7 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         officer.get("/work").ok().shows("work-kind-claim_decide").links("西巷水泥路");
         // A scheme gives once, and who claimed sees no button to approve.
         who.get(&format!("{project}/award")).ok().omits("claim-by-this");
-        who.get(&claim).ok().hides("批准的说明");
+        who.get(&claim).ok().hides("审批意见");
         // A refusal says why, and it can be claimed again.
         officer.get(&claim).ok().form_ending("/refuse").send().is(422).says("请填写这一项");
         officer.get(&claim).ok().form_ending("/refuse").set("reason", "缺一张收据的复印件").send().is(303);
@@ -276,7 +280,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         let (supervision, officer) =
             (town.staff(StaffRole::Supervision, town.village), town.staff(StaffRole::Township, town.township));
         supervision.get(&entered(&who, &project, "55000")).ok().form_ending("/confirm").send().is(303);
-        anybody.get(&project).ok().says("还要自己筹20,000元").says("奖补估计有75,000元");
+        anybody.get(&project).ok().says("还需自筹20,000元").says("奖补估计有75,000元");
 
         // Bills of 75,000 are due before the award, and the village has 60,000.
         let bridge = who.get(&page).ok().open("/projects/{id}/bridge").ok().form_ending("/bridge");
@@ -284,12 +288,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
         bridge.clone().set("amount", "75000").send().is(422).says("最多能垫60,000元").says("差的15,000元不能借");
         bridge.set("amount", "1000").send().is(303);
-        who.get(&format!("{project}/bridge"))
-            .ok()
-            .says("把没用上的1,000元还给村里")
-            .form_ending("/repay")
-            .send()
-            .is(303);
+        who.get(&format!("{project}/bridge")).ok().says("归还未使用的1,000元").form_ending("/repay").send().is(303);
         let bridge = who.get(&format!("{project}/bridge")).ok().form_ending("/bridge").set("amount", "6万");
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
         assert_eq!(bridge.send().is(303).location(), bridge.send().is(303).location());
@@ -323,7 +322,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         crate::bill::paid(town, book.id, &format!("project={id}&line=混凝土"), purse(FundPurpose::Gifts(id)), "75000");
         let listed = |one: &Visitor, work: &str| one.get("/work?tab=soon").ok().text().contains(work);
         assert!(listed(&officer, "清算奖补"));
-        let settle = officer.get(&claim).ok().says("按今天的数，奖补是73,000.50元").form_ending("/settle");
+        let settle = officer.get(&claim).ok().says("按今天的数据，奖补为73,000.50元").form_ending("/settle");
         settle.send().is(303).follow().ok().says("清算后是73,000.50元");
         assert!(!listed(&officer, "清算奖补"));
         arrives(paying(&officer, &claim, "46000"));
@@ -344,7 +343,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         let account =
             supervision.get(&format!("{project}/account")).ok().shows("final-account-unassigned").says("变成60,000元");
         account.form_ending("/check").send().is(303);
-        anybody.get(&claim).ok().says("清算后是60,000元").says("多拨了8,500元，要退回去");
+        anybody.get(&claim).ok().says("清算后是60,000元").says("多拨了8,500元，应当退回");
         assert!(listed(&officer, "收回多拨的奖补"));
         paying(&officer, &claim, "0.01").set("kind", "paid").send().is(422).says("最多还有0元");
         arrives(paying(&officer, &claim, "8500").set("corrects", "2").set("reason", "决算比预算少"));

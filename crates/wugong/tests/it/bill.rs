@@ -244,7 +244,7 @@ fn a_bill_is_signed_held_paid_twice_and_taken_by_the_agency() {
             .set("purpose", "碎石120方")
             .send()
             .is(303);
-        stale.send().is(422).says("这张单子改过了");
+        stale.send().is(422).says("这张报账单改过了");
         step(&witness, &bill, "witness").send().is(303);
         step(&checker, &bill, "check").send().is(303);
         assert_eq!(told(), ["13900000001"], "one a day, and only on request");
@@ -253,7 +253,7 @@ fn a_bill_is_signed_held_paid_twice_and_taken_by_the_agency() {
 
         // Held money is not promised twice: neither by a new bill, nor by an older one.
         assert_eq!(free(), yuan("2000"));
-        form(town, &handler, cash.id, "", "3000").send().is(422).says("只有2,000元还能用");
+        form(town, &handler, cash.id, "", "3000").send().is(422).says("只有2,000元可用");
         step(&checker, &waiting, "check").send().is(303);
         step(&approver, &waiting, "approve").send().is(422).says("2,000元");
         step(&handler, &waiting, "withdraw").set("reason", "钱不够").send().is(303);
@@ -271,7 +271,7 @@ fn a_bill_is_signed_held_paid_twice_and_taken_by_the_agency() {
 
         // The same paper again.
         let twice = || bare(&handler, cash.id, "", "500");
-        twice().upload("photos", "b.jpg", "image/jpeg", &paper).send().is(422).says("竹溪村第1张单子里有一样的");
+        twice().upload("photos", "b.jpg", "image/jpeg", &paper).send().is(422).says("竹溪村第1号报账单里有一样的");
         twice().upload("files", "b.pdf", "application/pdf", &PDF[..30]).send().is(422).says("不是完整的");
         form(town, &handler, cash.id, "", "500").set("receipt", "No.42").send().is(422).says("这个票号报过了");
         twice().send().is(422).says("请加上票据");
@@ -316,7 +316,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         let rule = rule.set("source", "嘉办发〔2026〕7号").set("order", "approve_first").set("transfer", "1000");
         let rule =
             rule.tick("band-1-two_committees", "1").tick("band-2-group_heads", "1").tick("band-3-resolution", "1");
-        rule.clone().set("band-2-from", "5000").set("band-3-from", "5000").send().is(422).says("要比上一档的5,000元多");
+        rule.clone().set("band-2-from", "5000").set("band-3-from", "5000").send().is(422).says("须高于上一档的5,000元");
         let preview = rule.set("band-2-from", "5000").set("band-3-from", "5万").send().ok();
         preview
             .says("5,000元以上、不到50,000元，要经过小组长")

@@ -70,7 +70,7 @@ const REFUSALS: [(What, &str); 8] = [
     (What::RivalClaim, "两个办法不能同时奖"),
     (What::Pay, "超过奖补金额了"),
     (What::PostLevy, "超过上限了"),
-    (What::ReturnWork, "出过的工退不了"),
+    (What::ReturnWork, "已经出的工不能退还"),
 ];
 
 /// One form without its key and token.

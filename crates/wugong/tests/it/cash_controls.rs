@@ -236,7 +236,7 @@ fn an_equal_reference_with_another_amount_is_an_alarm_that_no_typed_balance_eras
             .send()
             .is(422)
             .shows("month-alarm-missing");
-        till.hides("都对上了").form_ending("/balance").set("balance", "1600").send().is(422);
+        till.hides("全部匹配").form_ending("/balance").set("balance", "1600").send().is(422);
     });
 }
 
@@ -316,7 +316,7 @@ fn a_bookkeeper_cannot_hide_a_gap_by_pairing_replacing_waiting_or_reversing() {
             .shows("refusal-month-both-directions");
         till.form_ending("/balance").set("balance", "10000").send().is(303);
         town.staff(StaffRole::Supervision, town.village).get(&open_month(town, cash)).says("4月20日 −5,000");
-        town.visitor().get(&cash.path()).says("跟账上差800元");
+        town.visitor().get(&cash.path()).says("对账差额为800元");
         town.at("2026-06-15 9:00");
         assert_eq!(
             town.staff(StaffRole::Township, town.township)

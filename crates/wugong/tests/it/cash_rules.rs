@@ -104,7 +104,7 @@ fn an_award_follows_a_typed_cost_only_as_far_as_the_book_and_the_gifts_outside_i
         supervision.get(&format!("{project}/account")).ok().form_ending("/check").send().is(303);
         town.visitor().get(&format!("{project}/account")).ok().says("118,000.50");
         // 148,000.50 are typed. The book shows 30,000, and 5,000 lie outside it.
-        town.visitor().get(&format!("{project}/award")).ok().says("造价35,000元 − 别的钱25,000元，最多奖10,000元");
+        town.visitor().get(&format!("{project}/award")).ok().says("造价35,000元 − 其他资金25,000元，最多奖10,000元");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -32,7 +32,7 @@ fn request(town: &Town, post: StaffRole) -> Form {
 
 #[track_caller]
 pub fn agree(town: &Town, post: StaffRole) {
-    request(town, post).set("verdict", "agree").send().is(303).follow().says("改好了").says("同意");
+    request(town, post).set("verdict", "agree").send().is(303).follow().shows("revision-done").says("同意");
     assert_eq!(town.verify().problems, []);
 }
 

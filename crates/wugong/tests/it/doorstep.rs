@@ -104,7 +104,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let again = dear.send().is(422).says("门口小事最多3,000元").form_ending("/doorstep").set("estimate", "一千二");
         let job = again.send().is(303).location().to_owned();
         assert_eq!(again.send().is(303).location(), job);
-        anybody.get(LIST).ok().click("补台阶").ok().says("办理中").says("1,200元").hides("拆开");
+        anybody.get(LIST).ok().click("补台阶").ok().says("办理中").says("1,200元").hides("拆分");
         anybody.get(&format!("{job}/photo/1")).ok();
         anybody.get(&format!("{job}/photo/2")).is(404);
         anybody.get("/search?q=台阶").ok().says("补台阶");

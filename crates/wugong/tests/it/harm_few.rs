@@ -197,7 +197,7 @@ fn four_of_five_content_is_neither_published_nor_kept() {
         let form = who.get(&format!("/m/{other}/benefit")).ok().form_ending("/benefit");
         let form = form.set("households", "46").set("persons", "171").set("disabled", "3").set("gave_nothing", "45");
         form.set("basis", "按户册数的").send().is(303);
-        assert_eq!(town.visitor().get(&format!("/m/{other}")).ok().text().matches("不到5，不写出来").count(), 2);
+        assert_eq!(town.visitor().get(&format!("/m/{other}")).ok().text().matches("不足5，不公布").count(), 2);
 
         assert_eq!(town.tables_with("\"asked\":5"), [""; 0]);
         for kept in [

@@ -266,7 +266,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             .set("number", "0012")
             .send()
             .is(422)
-            .says("请拍上正式收据");
+            .shows("refusal-levy-no-photo");
         receipt(0, "45.01", "0012", 10).is(422).says("最多45元");
         receipt(0, "45", "0012", 10).is(303);
         receipt(3, "10", "No. ００１２", 90).is(422).says("收据0012已经记过了");
@@ -353,7 +353,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let later = crate::resolution::resolve(&who, &town.passed(DecisionBody::GroupMeeting, "2026-04-30", 35));
         let rest =
             || keep(&who, &levy, "rest").set("use", "back").set("resolution", later.trim_start_matches("/r/")).send();
-        keep(&who, &levy, "rest").set("use", "back").send().is(422).says("哪条决议定了");
+        keep(&who, &levy, "rest").set("use", "back").send().is(422).shows("levy-rest-choose");
         rest().is(422).says("工程还没完");
         town.deed(move |deed| {
             let built = Project { state: ProjectState::Built, built_on: Some(deed.today), ..deed.get(works)? };
@@ -385,7 +385,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             };
             deed.insert(&second, AuditVerb::Create)
         });
-        rest().is(422).says("管得到所有出了钱的户");
+        rest().is(422).says("适用于所有出资的户");
         town.deed(move |deed| {
             let ended = Levy { state: LevyState::Ended, project: None, started_on: None, ..deed.get(wider)? };
             deed.update(&ended, AuditVerb::End).map(drop)

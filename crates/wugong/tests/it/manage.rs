@@ -121,7 +121,7 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         open_manage(town, &who, &passed.number);
         let form = || told(who.get(&format!("/m/{}/facility", passed.number)).ok().form_ending("/facility"));
         form().set("cost", "几百").send().is(422).says("请写金额");
-        form().set("cost_source", "").send().is(422).says("就写清楚从哪里来");
+        form().set("cost_source", "").send().is(422).shows("refusal-facility-cost-half");
         form().set("contact", " ").send().is(422).says("请填写这一项");
         let made = form();
         let sent = made.send().is(303);
@@ -234,7 +234,7 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
         town.visitor().get(&facility).ok().says("还没有公约");
         let open = |path: &str| who.get(path).ok().form_ending("/edit");
         open(&edit).set("agreed_by", "").send().is(303);
-        who.get(&edit).ok().form_ending("/force").send().is(422).says("请选通过它的会");
+        who.get(&edit).ok().form_ending("/force").send().is(422).shows("refusal-convention-nobody-agreed");
         open(&edit).tick("village_rules", "1").send().is(303);
         who.get(&edit).ok().form_ending("/force").send().is(422).says("村民会议通过").says("备案号");
         open(&edit).untick("village_rules", "1").set("agreed_by", "西巷12户").send().is(303);
@@ -248,7 +248,7 @@ fn a_convention_that_punishes_is_refused_with_the_words_and_the_law_beside_the_f
         assert_eq!(crate::papers::pages(crate::papers::file_of(&sheet)), 1);
         // It is corrected by another one; both stay, each leads to the other.
         let second = draft(&who, &facility);
-        who.get(&second).ok().form_ending("/force").send().is(422).says("已经有一份正在用");
+        who.get(&second).ok().form_ending("/force").send().is(422).shows("refusal-convention-another");
         let correct = || who.get(&page).ok().choose("convention-correct").ok().form_ending("/convention");
         correct().set("how_often", "每月两次").send().is(422).says("请填写这一项");
         let sent = correct().set("how_often", "每月两次").set("reason", "夏天长草快").send().is(303);
@@ -378,7 +378,7 @@ fn people_take_turns_by_choice_swap_them_and_step_back_without_a_trace() {
         forged(&three, &full).is(409).says("这次人够了");
         forged(&one, &full).is(409).says("已经报了这一次");
         forged(&three, &full.replace("/take", "/leave")).is(409).says("您没有报这一次");
-        forged(&three, &full.replace("/take", "/over")).is(409).says("没有人要找人接");
+        forged(&three, &full.replace("/take", "/over")).is(409).shows("refusal-roster-not-offered");
         // A swap: one offers, another takes over; nobody is on it twice, and the turn is as full as before.
         turn(&two.get(&page).ok(), "/offer").send().is(303);
         two.get(&page).ok().says("正在找人换班");

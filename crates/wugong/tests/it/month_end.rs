@@ -252,11 +252,11 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
         send(&reporter, &till, ICBC.replace("2026-05", "2026-04").as_bytes())
             .is(422)
             .shows("refusal-month-other-month");
-        send(&reporter, &till, &encoding_rs::GBK.encode(ICBC).0).follow().says("新的2行");
+        send(&reporter, &till, &encoding_rs::GBK.encode(ICBC).0).follow().says("新增2行");
         send(&reporter, &till, &workbook(&ABC_B)).is(422).says("接不上");
-        send(&reporter, &till, ABC_A.as_bytes()).follow().says("新的2行，以前交过的1行");
-        let page = send(&reporter, &till, &workbook(&ABC_B)).follow().says("新的1行，以前交过的1行，不是这个月的1行");
-        let mut page = page.says("银行的5行，对上了3行").says("16,588.25");
+        send(&reporter, &till, ABC_A.as_bytes()).follow().says("新增2行，已上传过的1行");
+        let page = send(&reporter, &till, &workbook(&ABC_B)).follow().says("新增1行，已上传过的1行，不属于本月的1行");
+        let mut page = page.says("银行流水共5行，已匹配3行").says("16,588.25");
         for item in ["interest", "bank_fee"] {
             let form = reporter.get(&page.links("入账")[0]).form_ending("/book");
             assert_eq!(form.value("item"), Some(item));
@@ -302,7 +302,7 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
             (town.signed_in(cash.reporter), format!("{}/tills/{}", open_month(town, cash), cash.bank));
         send(&reporter, &till, &workbook(&ABC_B))
             .follow()
-            .says("银行的1行，都对上了")
+            .says("银行流水共1行，全部匹配")
             .shows("month-carried")
             .says("340元")
             .says("水泵的电费 银行，6月3日");

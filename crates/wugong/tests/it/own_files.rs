@@ -234,7 +234,7 @@ fn no_total_ditto_or_unseen_remark_changes_who_gets_how_much() {
             let asked = send(&format!("{first}\nB8,谷雨生,谷雨生,5\n{total}"));
             answer_questions(asked, &["add", "skip"]).ok().says("禾立秋，13股").says("谷雨生，5股");
         }
-        send("B7,禾立秋,禾立秋,7\n,集体股,,99").ok().says("禾立秋，7股").says("集体股，不发钱（1）");
+        send("B7,禾立秋,禾立秋,7\n,集体股,,99").ok().says("禾立秋，7股").says("集体股，不发放分红（1）");
         send("B7,禾立秋,禾立秋,7\n,,集体股,99").is(422).says("第3行").hides("加起来");
 
         let asked = send("B7,禾立秋,禾小满,6\n,,禾立秋,7,去世");

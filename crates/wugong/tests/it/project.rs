@@ -132,7 +132,7 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         let refused =
             said(who.get(&format!("/m/{number}/project")).ok().shows("project-no-cause").form_ending("/project"));
         let refused = refused.set("line-1-name", "灯").set("line-1-amount", "100").send().is(422);
-        refused.says("不能立项目").shows("project-no-cause");
+        refused.says("不能立项").shows("project-no-cause");
 
         let (who, passed) = resolved(town);
         let open = || {
@@ -215,7 +215,7 @@ fn amounts_that_make_no_sense_are_named_by_their_row_and_nothing_typed_is_lost()
             ("money", "1e9", "第1行：请写一个大于零的金额"),
             ("money", "99999999999", "第1行：请写一个大于零的金额"),
             ("labour", "1.3", "第1行：请写工日"),
-            ("things", "300", "用物的不写数"),
+            ("things", "300", "实物不填金额"),
         ] {
             let sent = line(form(), 1, "混凝土", cover, amount).send().is(422).says(words);
             assert_eq!(sent.form_ending("/project").value("line-1-amount"), Some(amount));

@@ -43,7 +43,7 @@ fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
         let read = town.visitor().get(page).ok();
         // Only the dossier says whom a topic affects.
         assert!(read.text().contains(&mark) || form.page.text().contains("涉及范围"), "{page} lacks {mark}");
-        let shown = read.open("/history/{kind}/{key}").ok().says("抄错了").hides("要改哪一处");
+        let shown = read.open("/history/{kind}/{key}").ok().says("抄错了").omits("revision-choose");
         assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
     }
     assert_eq!(town.verify().problems, []);

@@ -182,7 +182,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let prepared = motion().value("text").unwrap().to_owned();
     for (text, why) in [
         ("同意公示的方案".to_owned(), "没有写方案的总数"),
-        (format!("{prepared}外嫁女除外"), "方案以外的话"),
+        (format!("{prepared}外嫁女除外"), "方案以外的内容"),
         (format!("{prepared}分3元"), "写了3元"),
     ] {
         motion().set("text", &text).send().is(303).follow().says(why).form_ending("/withdraw").send().is(303);
@@ -466,7 +466,7 @@ fn a_column_that_a_new_register_lacks_changes_no_certificate() {
             .form_ending("/import")
             .send()
             .is(303);
-        import_form(town, cash, "股权证号,户主,股数\n1,甲一,1\n2,乙二,2").send().says("原来是（1）");
+        import_form(town, cash, "股权证号,户主,股数\n1,甲一,1\n2,乙二,2").send().says("原记录（1）");
         for heading in ["备注", "变动情况"] {
             let send =
                 |remark| import_form(town, cash, &format!("股权证号,户主,股数,{heading}\n1,甲一,1,{remark}")).send();

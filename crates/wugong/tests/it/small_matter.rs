@@ -240,7 +240,7 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
         town.at("2026-05-14 9:00");
         sweep(town);
         let form = chosen(take_task(&road.clerk, "/stages/build").open("/m/{number}/job").ok());
-        for (sum, cause) in [("0", "请写预算"), ("5001", "5,000元")] {
+        for (sum, cause) in [("0", "请填写预算"), ("5001", "5,000元")] {
             form.clone().set("estimate", sum).send().is(422).says(cause);
         }
         road.send(form, &[]);

@@ -294,7 +294,7 @@ fn the_road_is_built_and_looked_at_twice(here: &Village<'_>, number: &str, proje
 
 fn the_award_comes_and_the_books_hang_out(here: &Village<'_>, number: &str, project: &str) {
     here.town.at("2026-07-01 9:00");
-    here.anybody.get(&format!("{project}/award")).ok().says("照这个办法能奖73,000.50元").says("75,000元，全算");
+    here.anybody.get(&format!("{project}/award")).ok().says("按这个办法可奖补73,000.50元").says("75,000元，全算");
     let claim = award::claimed(&here.committee, project);
     let office = here.town.staff(StaffRole::Township, here.town.township);
     office.get(&claim).ok().form_ending("/approve").send().is(303);

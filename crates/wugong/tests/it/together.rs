@@ -142,7 +142,7 @@ fn a_milestone_is_reached_by_voice_and_photo_sent_back_by_the_monitors_and_told_
         assert_eq!(rows(town, "SELECT COUNT(*) FROM file WHERE county_id = $1 AND kind = 'voice'"), 0);
 
         // The group finds the step in its own list. It writes in the diary, but reaches no step itself.
-        monitor.get(&format!("{project}/works/new")).ok().hides("做完了哪一步");
+        monitor.get(&format!("{project}/works/new")).ok().omits("works-milestone");
         let check = first(&monitor, &page, "提交检查结果");
         assert!(monitor.get("/work/organisation").ok().html().contains(&check));
         who.get(&check).is(403);

@@ -247,7 +247,7 @@ fn a_new_county_adopts_its_sums_with_its_deadlines_or_later_on_sqlite() {
 
         preview.form("/overlays/clocks").press("step", "adopt").is(303);
         let desk = officer.get("/work").ok().omits("overlay-lacking-go");
-        assert_eq!(desk.text().contains("还没有定花多少钱"), !has_sums);
+        assert_eq!(desk.text().contains("还没有规定报批"), !has_sums);
         assert_eq!(town.verify().problems, []);
     }
 }

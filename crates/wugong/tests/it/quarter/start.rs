@@ -24,7 +24,7 @@ pub fn set_up(day: &str, signing: SigningWay) -> Village {
     let officer = village.employ(County, SetUp);
     officer.choose_password(&issue_first_link(&village.town));
     adopt_rules(&officer);
-    officer.send(officer.click(&officer.desk(), "报账单在哪里签字").form("/bill-signing").set("way", signing.as_str()));
+    officer.send(officer.click(&officer.desk(), "报账单签字方式").form("/bill-signing").set("way", signing.as_str()));
     appoint_staff(&village, &officer);
 
     let clerk = village.employ(Clerk, SetUp);
