@@ -1,10 +1,10 @@
 chair-title = 主持提示
 chair-start = 开始计时
-chair-stop = 说完了
+chair-stop = 结束计时
 chair-over = 两分钟到了
-chair-how = 哪边说过了，点一下。不记是谁，不存也不传。
-chair-silent = 还没说的：{"{names}"}
-chair-all = 各边都说过了。
+chair-how = 哪一方发言后，请点一下。不记录发言人，不保存，也不上传。
+chair-silent = 尚未发言：{"{names}"}
+chair-all = 各方都已发言。
 chair-side-for = 赞成的
 chair-side-against = 不赞成的
 chair-side-open = 没想好的
