@@ -63,7 +63,6 @@ refusal-body-nobody = { $body } may not decide { $matter }, and no other body he
 refusal-body-not-authorised = The representatives may not decide { $matter }. No authorisation of the assembly covers “{ $affair }” on { $day }. Enter the authorisation first, or call the assembly. Source: { $source }.
 authorisations-link = The assembly's authorisations
 authorisations-title = Authorisations by the assembly of { $place }
-authorisations-lead = Representatives decide only what the villagers' assembly authorised. An authorisation is entered once and counts for every matter that it covers.
 authorisations-none = No authorisation has been entered.
 authorisation-holds = In force
 authorisation-over = Ended

@@ -52,7 +52,6 @@ refusal-referral-too-often = It has been handed on too often. Answer it, or hand
 refusal-remit-no-own-row = This place has no row of its own for that kind.
 remits-link = Who answers for what
 remits-title = { $place }: who answers for what
-remits-lead = The committee reads a need first and hands it to its office. Dangers and faults of facilities go straight to the office.
 remits-row = { $what }: { $who }
 remits-source = for { $place } since { $day }
 remits-between = { "; " }

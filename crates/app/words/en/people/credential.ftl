@@ -17,7 +17,6 @@ factor-lost = If you lost both the phone and the recovery codes, ask the townshi
 # The owner's page
 factor-title = Two-step sign-in
 factor-link = Authenticator app, passkeys, recovery codes
-factor-lead = After the password, your phone or computer confirms that it is you. Somebody who only knows the password cannot get in.
 factor-none = Two-step sign-in is not set up.
 factor-owed = The county requires two-step sign-in for your account. Add an authenticator app or a passkey, and you can go on working.
 factor-was-reset = An officer reset your two-step sign-in on { $day }. If you did not ask for that, tell the county at once.
