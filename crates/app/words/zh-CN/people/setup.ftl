@@ -1,12 +1,12 @@
 hamlet-import = 从表格添加塆组
 hamlet-import-hint = 要有“塆组”一栏。不止一个村的，再加“村”一栏；村重名的，加“乡镇”
 staff-import = 从表格添加干部
-staff-import-text = 先看看每个人会得到什么身份，您说行了才存。任职从今天算。存好以后，打印设密码的条子。
+staff-import-text = 请先预览每个人的职务，确认后才会保存。任职从今天算起。保存后请打印设密码的纸条。
 staff-import-hint = 要有“村”（或“单位”）、“姓名”、“职务”三栏；村重名的，加“乡镇”。别的栏不存
 staff-import-new = 新开账号：{ $n }人
 staff-import-with-slips = 导入并打印设密码的纸条
 staff-import-document = 导入的干部名单
-setup-import-existing = 已经有的，不动
+setup-import-existing = 已存在，不作修改
 row-error-place-outside = 第{ $row }行第{ $column }列：您管的地方里没有“{ $found }”，或者它不在这一行写的乡镇。
 row-error-place-ambiguous = 第{ $row }行第{ $column }列：叫“{ $found }”的不止一个，请加一栏“乡镇”。
 row-error-name-repeated = 第{ $row }行：“{ $found }”在第{ $other }行写过了。
