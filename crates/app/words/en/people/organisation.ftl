@@ -117,6 +117,7 @@ refusal-activity-uncounted = Write how many people and organisations came
 refusal-activity-out-of-order = It is { $from } already
 coverage-title = Are associations where they should be, and do they work
 coverage-title-of = { $place }: are associations where they should be
+coverage-lead = Organisations and places are counted, never people. A place stands beside its own past and the county, in no order with others.
 coverage-day = Day
 coverage-now = Today
 coverage-quarter = Three months ago ({ $day })

@@ -111,6 +111,7 @@ refusal-activity-uncounted = 已举办的活动，请填写参加人数和组织
 refusal-activity-out-of-order = 活动状态已是“{ $from }”
 coverage-title = 组织覆盖情况
 coverage-title-of = { $place }：组织覆盖情况
+coverage-lead = 统计的是组织和地方，不统计人。只与本地以往和全县比较，不排名次。
 coverage-day = 日期
 coverage-now = 今天
 coverage-quarter = 三个月前（{ $day }）
