@@ -133,14 +133,14 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         let asked = shown.click("提异议").ok().says("收入148,000.50元，支出148,000.50元");
         asked.form_ending("/object").send().is(422).says("请填写这一项");
         let sent = asked.form_ending("/object").set("text", "石料是我家拉的，只有20方").send().is(303);
-        sent.follow().ok().says("收到了").says("贴公示的一方应在6月29日前答复").says("第1条").hides("我家拉的");
+        sent.follow().ok().says("收到了").says("公示方应在6月29日前答复").says("第1条").hides("我家拉的");
         share().says("缺一样都不能开始");
         let page_of = |form: &str| {
             let page = who.get(&page).ok().click("去答复").ok().says("石料是我家拉的");
             page.forms().into_iter().find(|one| one.action.starts_with(form)).unwrap()
         };
         let answer = page_of("/objections/").set("answer", "过磅单上是20方，决算重写。");
-        answer.clone().forge("outcome", "to_meeting").send().is(422).says("不用开会表决");
+        answer.clone().forge("outcome", "to_meeting").send().is(422).says("无需开会表决");
         let next = answer.set("outcome", "changed").send().is(303);
         assert_eq!(next.location(), format!("{project}/account/new"), "who was wrong writes a further one");
         let shown = anybody.get(&page).ok().says("有人指出不对，要重写一份").says("过磅单上是20方").says("已修改");

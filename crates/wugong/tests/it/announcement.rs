@@ -71,7 +71,7 @@ fn nobody_announces_in_another_places_name_and_a_text_that_cannot_be_heard_is_no
         let long = format!("请各家各户{}。", "把门口的杂物收拾干净".repeat(6));
         form.clone().set("plain", &long).send().is(422).shows("refusal-announcement-long-sentence").says("请各家各户");
         form.clone().set("plain", "").send().is(422).says("请填写这一项");
-        form.clone().set("plain", "来开会。").set("until", "2026-04-01").send().is(422).says("最早写");
+        form.clone().set("plain", "来开会。").set("until", "2026-04-01").send().is(422).says("日期不能早于");
         let short = form.set("plain", "来开会。");
         // A post above does not speak for the village, and one below not for the township.
         short.clone().forge("at", "429990101201").send().is(422).says("只能以自己任职的");

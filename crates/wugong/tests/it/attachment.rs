@@ -37,7 +37,7 @@ fn a_file_is_public_from_its_second_reading_until_it_is_taken_down() {
 
         let page = announce(&author, &word_file()).is(303).follow().hides("下载附件").open("/announcements/{id}/files");
         let file = page.links("下载附件1").remove(0);
-        page.form_ending("/files").forge("verdict", "publish").send().is(422).says("另一个人");
+        page.form_ending("/files").forge("verdict", "publish").send().is(422).says("须由另一人审读");
         town.visitor().get(&file).is(404);
 
         take_task(&town.staff(StaffRole::County, town.root), "attachment_read")

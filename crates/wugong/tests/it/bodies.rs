@@ -320,7 +320,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         let form = who.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
         let form = form.set("mode", "villagers_rep_meeting.person").set("convener", "villagers_committee");
         let form = form.set("held_on", "2026-04-16").set("minute", "19:30").set("venue", "村部");
-        who.get(&format!("/m/{number}/prepare")).ok().says("要是交给代表会议定，先要：村民会议授权代表会议");
+        who.get(&format!("/m/{number}/prepare")).ok().says("如由代表会议决定，须先完成：村民会议授权代表会议");
         authorise(&who, &["construction"], "2026-01-10", "2026-12-31").is(303);
         let empty = form.send().is(303).follow().ok().shows("refusal-roll-empty");
         let list = empty.open("/roll/members").ok();
@@ -328,7 +328,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         list.form("/roll/members").set("people", &lines.join("\n")).set("from", "2026-01-01").send().is(303);
         let office = members(&who, VILLAGE, "representative").form("/roll/members").set("basis", "office");
         office.set("people", "葛长9").set("from", "2026-01-01").send().is(303);
-        who.get(&format!("/m/{number}/prepare")).ok().hides("要是交给代表会议定");
+        who.get(&format!("/m/{number}/prepare")).ok().hides("如由代表会议决定");
 
         // Eight elected and one of the committee are nine: six must come, four be in favour.
         let case =

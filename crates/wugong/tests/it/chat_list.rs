@@ -47,7 +47,7 @@ fn of_those_who_come_only_the_number_of_households_is_kept() {
         paste(&keeper, &meeting, "").set("list", "#接龙").send().is(422).says("没有找到接龙的人");
 
         let list = format!("{}6、刘桂香🌹 13800138000\n⑦李明\n8. 岁月静好\n9. 留贵香\n", entries(1..=5, "2人"));
-        let review = paste(&keeper, &meeting, &list).send().ok().says("5户要来").says("要请您认一认（3条）");
+        let review = paste(&keeper, &meeting, &list).send().ok().says("5户要来").says("待确认（3条）");
         let review = review.says("前面算过了").hides("葛长9").hides("西巷6号");
         town.visitor().get(&meeting).ok().hides("说要来").hides("粘贴群接龙");
         let asked = form(&review);
@@ -99,7 +99,7 @@ fn a_sounding_is_kept_as_sums_decides_nothing_and_is_refused_for_a_secret_vote()
         review.clone().set(&field(&review, "said-", 0), "abstain").press("step", "take").is(303);
         anybody.get(&matter).ok().says("赞成9户，反对2户，弃权1户").shows("sounding-advisory").hides("葛长");
         let few = paste(&keeper, &matter, &entries(1..=9, "")).set("use", "sounding").tick("bare", "1");
-        confirm(&few.send().ok().says("赞成9户")).is(303).follow().ok().says("不到10户");
+        confirm(&few.send().ok().says("赞成9户")).is(303).follow().ok().says("不足10户");
 
         room::come(&keeper, &meeting, 12);
         room::motion(&keeper, &meeting);
@@ -144,7 +144,7 @@ fn members_of_a_collective_take_part_online_and_their_hands_go_to_the_tellers() 
 
         confirm(&paste(&keeper, &meeting, &entries(1..=2, "")).set("use", "there").send().ok()).is(303);
         let online = paste(&keeper, &meeting, &format!("{}6. 葛长6家", entries(3..=5, ""))).set("use", "online");
-        confirm(&online.send().ok().says("新记到会3人").says("要请您认一认（1条）")).is(303);
+        confirm(&online.send().ok().says("新记到会3人").says("待确认（1条）")).is(303);
         room::motion(&keeper, &meeting);
         let count = || keeper.get(&format!("{meeting}/motions")).ok().form_ending("/count");
         let list = format!("{}5. 葛长5 反对\n6. 葛长6 同意", entries(2..=4, "同意"));
@@ -168,7 +168,7 @@ fn pledges_enter_the_book_once_without_names_and_one_taken_back_stays_away() {
         let book = format!("{project}/book");
         assert_eq!(keeper.get(&book).ok().links("粘贴群接龙"), [format!("{project}/chat-list")]);
         let list = "1. 王建国 五百元 出工两天\n2. 张三家 ２００元\n3. 李四 水泥10包\n4. 赵六 一点心意\n";
-        let asked = form(&paste(&keeper, &project, list).send().ok().says("钱700元，工2天，东西1样"));
+        let asked = form(&paste(&keeper, &project, list).send().ok().says("资金700元，出工2天，物资1样"));
         let said = field(&asked, "said-", 0);
         asked.clone().set(&said, "随意").press("step", "take").is(422).shows("chat-list-said-unknown");
         let taken = asked.set(&said, "50").pressed("step", "take");
@@ -184,8 +184,11 @@ fn pledges_enter_the_book_once_without_names_and_one_taken_back_stays_away() {
 
         town.resident(people[2]).get("/mine/gifts").ok().form_ending("/take-back").send().is(303);
         let grown = format!("{}5. 赵六 3个工", list.replace("２００", "300"));
-        let review =
-            paste(&keeper, &project, &grown).send().ok().says("钱0元，工3天，东西0样").shows("chat-fate-other_in_book");
+        let review = paste(&keeper, &project, &grown)
+            .send()
+            .ok()
+            .says("资金0元，出工3天，物资0样")
+            .shows("chat-fate-other_in_book");
         confirm(&review).is(303);
         assert_eq!(entries().len(), 6);
         assert_eq!(town.verify().problems, []);

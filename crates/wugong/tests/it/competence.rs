@@ -93,9 +93,9 @@ fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body()
         let page = town.visitor().get(&format!("/m/{number}")).ok().open("/m/{number}/body").ok();
         page.shows("competence-assumed")
             .says("竹溪村的村民会议")
-            .says("还没有：党支部提议")
+            .says("尚未登记：党支部提议")
             .omits("competence-questions");
-        let form = who.get(&format!("/meetings/new?matter={number}")).ok().says("可以定：规划和建设").says(ART_28);
+        let form = who.get(&format!("/meetings/new?matter={number}")).ok().says("可以决定：规划和建设").says(ART_28);
         assert_eq!(form.form("/meetings/new").value("mode"), Some(ASSEMBLY));
 
         refused(called(&who, &number, COLLECTIVE), &["成员大会不能定", number.as_str(), "要由村民会议定", ART_28]);
@@ -132,8 +132,8 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
         assert_eq!(form.value("mode"), Some(GROUP));
         questions(&who, &number).set("reach", "village").send().is(303);
         refused(called(&who, &number, GROUP), &["村民小组会议不能定", "不在这个会里的人", ART_28]);
-        refused(questions(&who, &number).send(), &["和现在的回答一样"]);
-        refused(answer(&who, &number, "collective_property", ""), &["请写一句为什么"]);
+        refused(questions(&who, &number).send(), &["与现有内容相同"]);
+        refused(answer(&who, &number, "collective_property", ""), &["请填写理由"]);
         refused(questions(&who, &number).forge("affair", "common_parts").set("reason", "试").send(), &["选"]);
         let both = questions(&who, &number).set("affair", "collective_property").set("levy", "1").set("reason", "试");
         refused(both.set("owner", "village").send(), &["请分成两件事"]);
@@ -146,7 +146,7 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
         called(&who, &number, COLLECTIVE).is(303);
         let anybody = town.visitor();
         anybody.get(&format!("/m/{number}/body")).ok().says("空地是集体的，要租出去").shows("affair-construction");
-        anybody.get(&format!("/m/{number}")).ok().says("更正了这是什么事：集体的财产和成员权益");
+        anybody.get(&format!("/m/{number}")).ok().says("已更正事项性质：集体的财产和成员权益");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -157,7 +157,7 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
         let who = town.staff(StaffRole::Committee, town.village);
         let number = topic(town, &who, town.hamlet, "门口塘出租");
         let pond = || questions(&who, &number).set("affair", "collective_property").set("reason", "塘要租出去");
-        refused(pond().send(), &["这东西是谁的"]);
+        refused(pond().send(), &["请先选择财产归属"]);
 
         let page = pond().set("owner", "village").send().is(303).follow();
         let page = page.shows("competence-none").says("没有人能参加成员大会").hides("要由成员大会定");
@@ -235,7 +235,7 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
         // Nobody has answered the questions, and the motion says what the title does not.
         who.get(&format!("/m/{number}/body")).ok().shows("competence-may-presumed");
         let lease = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("ballot_mode", "hands");
-        refused(lease.set("text", "把塘租给养殖户三年").send(), &["租给", "这事由谁定"]);
+        refused(lease.set("text", "把塘租给养殖户三年").send(), &["租给", "决策权限"]);
 
         put(&who, &meeting);
         count(&who, &meeting, [3, 1, 0]).send().is(303);
@@ -432,7 +432,7 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
         let [road, lamps, levy] = ["修路", "装灯", "修桥"].map(|title| topic(town, &who, town.village, title));
         questions(&who, &levy).set("levy", "1").send().is(303);
 
-        refused(authorise(&who, &[], "2026-01-10", "2026-12-31"), &["至少勾一样"]);
+        refused(authorise(&who, &[], "2026-01-10", "2026-12-31"), &["至少勾选一项"]);
         refused(authorise(&who, &["other"], "2026-04-13", "2026-12-31"), &["还没到"]);
         refused(authorise(&who, &["other"], "2026-01-10", "2026-01-09"), &["不能早于"]);
         let form = who.get(AUTHORISATIONS).ok().form_ending("/authorisations").forge("affairs", "rules");
@@ -464,7 +464,7 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
 
         let withdraw = who.get(AUTHORISATIONS).ok().form_ending("/withdraw").set("reason", "村民会议收回了");
         refused(withdraw.clone().set("withdrawn_on", "2026-01-09").send(), &["不能早于"]);
-        withdraw.send().is(303).follow().ok().says("4月16日收回了").says("村民会议收回了");
+        withdraw.send().is(303).follow().ok().says("4月16日已撤回").says("村民会议收回了");
         town.visitor().get(&resolution).ok().shows("step-body-authorisation");
         refused(call(&who, &road, REPS, "2026-04-16", "2026-04-25").send(), &["没有村民会议", ART_28]);
         town.at("2026-04-30 19:30");
@@ -496,9 +496,9 @@ fn a_step_of_one_sitting_is_entered_once_for_several_matters() {
         let form = prepare(&road).hides("别村的事").form_ending("/step").set("body", "branch");
         form.clone().forge("also", &id(&elsewhere)).send().is(422);
         form.tick("also", &id(&lamps)).send().is(303);
-        prepare(&road).hides("还没有：党支部提议");
-        prepare(&lamps).hides("还没有：党支部提议");
-        prepare(&pond).says("还没有：党支部提议");
+        prepare(&road).hides("尚未登记：党支部提议");
+        prepare(&lamps).hides("尚未登记：党支部提议");
+        prepare(&pond).says("尚未登记：党支部提议");
         assert_eq!(town.verify().problems, []);
     });
 }

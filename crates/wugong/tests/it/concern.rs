@@ -74,7 +74,7 @@ fn a_slip_raises_a_danger_and_that_of_a_complaint_reaches_only_its_desk() {
         assert_eq!(alerted(town), [TOWNSHIP]);
         town.wait_minutes(600);
         assert_eq!(alerted(town), [""; 0]);
-        committee(town).get("/dangers").ok().says("现在没有");
+        committee(town).get("/dangers").ok().says("暂无险情");
         town.staff(StaffRole::Township, town.township).get("/work").shows("complaint-danger-title");
         town.staff(StaffRole::Township, town.township).get("/work?next=1").follow().ok().shows("complaint-is-danger");
 

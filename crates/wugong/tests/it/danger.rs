@@ -132,7 +132,7 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
             .is(303);
         let ended = slip(town, &need).says("供电所说修好了").says("办结时间：4月13日3:10");
         town.visitor().get(ended.links("").iter().find(|href| href.contains("/photo")).unwrap()).ok();
-        office.get("/dangers").ok().says("现在没有");
+        office.get("/dangers").ok().says("暂无险情");
         town.wait_minutes(300);
         assert!(sent(town).iter().all(|one| !one.is_danger_alert()));
         assert_eq!(town.verify().problems, []);
@@ -264,7 +264,7 @@ fn a_handler_marks_a_need_hands_it_on_and_finds_it_false() {
         duty(&office, POWER).send().is(303);
         duty(&station, COUNTY).send().is(303);
         let need = row(town, code_of(&filled(&town.visitor(), WORDS, "").send().is(303)));
-        let form = page_of(&committee(town), &need).click("改成危险").ok().form_ending("/danger");
+        let form = page_of(&committee(town), &need).click("变更险情认定").ok().form_ending("/danger");
         form.send().is(422);
         form.set("hazard", "wire").send().is(303);
         assert_eq!(alerted(town), [POWER]);
@@ -276,7 +276,7 @@ fn a_handler_marks_a_need_hands_it_on_and_finds_it_false() {
         assert_eq!(alerted(town), [COUNTY]);
         stale.send().is(403);
         slip(town, &need).says("水管站应在").says("还有1小时30分");
-        office.get("/dangers").ok().says("现在没有");
+        office.get("/dangers").ok().says("暂无险情");
 
         open(&station, &need).form_ending("/danger").send().is(303);
         slip(town, &need).says("水管站认为没有危险").says("还有5天");
@@ -374,7 +374,7 @@ fn a_duty_phone_is_set_by_its_body_and_by_those_above() {
         town.staff(StaffRole::Committee, town.village_2).get("/duty-phones?at=429990101201").is(403);
         duty(&office, "0715-6320000").send().is(422).shows("refusal-duty-phone");
         office.get("/duty-phones").ok().says(POWER);
-        duty(&office, "").send().is(303).follow().ok().says("还没留");
+        duty(&office, "").send().is(303).follow().ok().says("尚未设置");
         assert_eq!(town.tables_with(POWER), [""; 0]);
         assert_eq!(town.verify().problems, []);
     });
@@ -465,7 +465,7 @@ fn an_office_that_is_on_its_way_neither_ends_a_danger_nor_stops_its_climb() {
         town.wait_minutes(121);
         assert!(alerted(town).contains(&TOWNSHIP.to_owned()));
         open(&office, &need).form_ending("/progress").set("note", "接好了").press("step", "repaired").is(303);
-        office.get("/dangers").ok().says("现在没有");
+        office.get("/dangers").ok().says("暂无险情");
         assert!(!row(town, need.code).is_open());
         assert_eq!(town.verify().problems, []);
     });

@@ -168,7 +168,7 @@ fn an_empty_programme_has_no_empty_parts_and_an_unknown_list_is_not_found() {
         assert_eq!(town.visitor().get("/programmes?skip=1").location(), page);
         let shown = town.visitor().get(&page).ok().omits("task-new");
         assert_eq!(shown.says("房前屋后的事大家办").html().matches("part-head").count(), 1);
-        for action in ["工作方案", "责任分工", "添加任务", "写年度总结", "接着办下一期", "添加参加单位", "新建活动"]
+        for action in ["工作方案", "责任分工", "添加任务", "撰写年度总结", "续办下一期", "添加参加单位", "新建活动"]
         {
             county.get(&page).click(action).ok();
         }

@@ -61,7 +61,7 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         let short = form.clone().set("until", "2026-07-15").send().is(422).says("至少要贴到7月16日");
         assert_eq!(short.form_ending("/hang-out").value("original"), form.value("original"), "nothing typed is lost");
         let sheet = form.send().is(303).location().to_owned();
-        anybody.get(&sheet).ok().says("至少贴到7月16日").says("买了水泵").shows("disclosure-says-ask");
+        anybody.get(&sheet).ok().says("至少张贴到7月16日").says("买了水泵").shows("disclosure-says-ask");
         anybody.get(&format!("{sheet}/print")).ok().says("买了水泵");
         anybody.get(list).ok().says("7月1日公开").click("2026年4月到6月村务公开").ok();
         committee.get("/work?tab=all").ok().hides("最迟9月30日");
@@ -74,11 +74,11 @@ fn the_program_opens_the_sheet_of_a_quarter_and_the_committee_hangs_it_out() {
         let page = committee.get(&sheet).ok();
         assert!(page.links("提前撤销").is_empty());
         let end = committee.get(&format!("{sheet}/end")).ok().form_ending("/end").set("reason", "贴错了");
-        end.send().is(422).says("要贴满");
+        end.send().is(422).says("公示期满");
         let correct = committee.get(&format!("{sheet}/correct")).ok().form_ending("/correct").set("reason", "写错了");
-        correct.clone().set("until", "2026-07-10").send().is(422).says("要贴满");
+        correct.clone().set("until", "2026-07-10").send().is(422).says("公示期满");
         correct.set("plain", "防汛款是3,000元。").send().is(303);
-        anybody.get(&sheet).ok().says("至少贴到7月16日");
+        anybody.get(&sheet).ok().says("至少张贴到7月16日");
         town.at("2027-07-17 9:00");
         self::committee(town).get(&format!("{sheet}/correct")).is(303);
         assert!(town.verify().problems.is_empty());
@@ -156,12 +156,12 @@ fn corrected_details_keep_the_old_figure_and_are_posted_for_a_new_period() {
         town.at("2026-04-20 9:00");
         correct("修水沟花了47000元。").is(422);
         let page = correct("修水沟花了4700元。").is(303).follow().ok();
-        page.says("修水沟花了4700元").says("47000").says("金额写错了").says("至少贴到5月5日");
+        page.says("修水沟花了4700元").says("47000").says("金额写错了").says("至少张贴到5月5日");
         town.visitor().get(&format!("{sheet}/print")).ok().says("4700元").hides("47000");
 
         // A mistake can also be found after the sheet has come down.
         town.at("2026-06-01 9:00");
-        correct("修水沟花了4070元。").is(303).follow().ok().says("至少贴到6月16日");
+        correct("修水沟花了4070元。").is(303).follow().ok().says("至少张贴到6月16日");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -146,7 +146,7 @@ fn after_the_count_nothing_holds_a_finer_sum_and_words_go_after_ninety_days() {
         for (n, who) in people[..17].iter().enumerate() {
             answer(who, &survey, "1", words.get(n).unwrap_or(&""));
         }
-        host.get(&format!("{survey}/keep")).says("还一户都没有问到");
+        host.get(&format!("{survey}/keep")).says("尚无住户受访");
         others[..3].iter().for_each(|who| answer(&town.resident(*who), &survey, "2", ""));
         let finer = ["[17,0]", "[0,3]", "[0,17]"];
         assert!(finer.iter().all(|sum| town.tables_with(sum) == ["survey_tally.sums"]));
@@ -192,7 +192,7 @@ fn after_the_count_nothing_holds_a_finer_sum_and_words_go_after_ninety_days() {
         host.get("/work").says("夜里没有照明").hides("收费");
         town.visitor().get(&survey).says("夜里没有照明").says("桥限重").hides("收费").hides("2条");
 
-        let copy = host.get(&survey).click("再问一次").form("/surveys/new").send().is(303).follow();
+        let copy = host.get(&survey).click("再次调查").form("/surveys/new").send().is(303).follow();
         let next = copy
             .form_ending("/open")
             .set("coverage", "all")
@@ -203,7 +203,7 @@ fn after_the_count_nothing_holds_a_finer_sum_and_words_go_after_ninety_days() {
             .to_owned();
         people[..10].iter().for_each(|who| answer(who, &next, "1", ""));
         opened(town, paste_form(&host));
-        host_form(&host, &drafted(paste_form(&host)), "/open").set("coverage", "all").send().is(422).says("这个季度");
+        host_form(&host, &drafted(paste_form(&host)), "/open").set("coverage", "all").send().is(422).says("本季度");
         town.at("2026-07-25 9:00");
         host_form(&committee(town), &next, "/close").send().is(303).follow().says("是20份里17份，说不准");
         wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();

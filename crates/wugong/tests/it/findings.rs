@@ -146,16 +146,16 @@ fn a_hamlet_is_heard_by_a_fifth_of_its_households_or_by_a_talk() {
         settle(town, 48);
         let reach = |number: &str| town.visitor().get(&format!("/m/{number}/reach")).ok();
         let tap = |who: &Visitor| drop(who.get(&format!("/m/{number}")).form_ending("/we-too").send().is(303));
-        let untouched = reach(&number).says("柳塆，还没问到").text();
+        let untouched = reach(&number).says("柳塆，未征求").text();
         people[..11].iter().for_each(tap);
         pass_night(town);
         tap(&people[11]);
         assert_eq!(reach(&number).text(), untouched);
         pass_night(town);
-        reach(&number).says("柳塆，问到了");
+        reach(&number).says("柳塆，已征求");
         staff.get(&format!("/meetings/new?matter={other}")).says("还没听到这些塆组的意见：柳塆");
         crate::topic::hold_talk(&staff, &format!("{other}&at=429990101201-H01"));
-        reach(&other).says("柳塆，问到了");
+        reach(&other).says("柳塆，已征求");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -168,8 +168,13 @@ fn my_sheet_counts_as_two_people_read_it() {
 
         let checker = town.staff(StaffRole::Supervision, town.village);
         assert!(checker.get("/work").html().contains(&format!("{poll}/check")));
-        let form =
-            checker.get(&format!("{poll}/check")).ok().hides("录得不一样").form_ending("/witness").set("went_out", "3");
+        let form = checker
+            .get(&format!("{poll}/check"))
+            .ok()
+            .hides("录得不一样")
+            .omits("poll-differing")
+            .form_ending("/witness")
+            .set("went_out", "3");
         form.send().is(422).shows("poll-present-missing");
 
         check(town, &poll, "3 2\n0\n4").follow().says("有1张两个人录得不一样").shows("poll-differing");

@@ -64,12 +64,12 @@ fn an_accusation_stops_a_released_form_once_and_the_accused_never_handles_it() {
 
         let kept = row(town, code_of(&filled(&he, "村主任说的话不算数", "").send().is(303)));
         assert!(
-            page_of(&chair, &kept).ok().says("写到了您本人").forms().iter().all(|form| !form.action.ends_with("/sort"))
+            page_of(&chair, &kept).ok().says("涉及您本人").forms().iter().all(|form| !form.action.ends_with("/sort"))
         );
 
         // Every account of this town is called 柳村官.
         let need = row(town, code_of(&filled(&he, "柳村官占了我家的地", "").send().is(303)));
-        let page = page_of(&chair, &need).ok().says("写到了您本人");
+        let page = page_of(&chair, &need).ok().says("涉及您本人");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/sort")));
         let (key, csrf) = (town.id::<()>().to_string(), chair.csrf());
         let fields = [("form", key.as_str()), ("csrf", &csrf), ("sorting", "mediation"), ("referred_to", "我")];

@@ -265,7 +265,7 @@ fn no_household_gets_more_surveys_in_a_quarter_than_the_rule_allows() {
         for number in [&ours, &theirs, &village] {
             let form = who.get(&format!("/m/{number}/survey")).ok().form_ending("/survey");
             let form = form.set("agreed_by", "塆会").set("agreed_on", "2026-04-01").set("until", "2026-07-10");
-            form.clone().set("from", "2026-06-30").send().is(422).says("已经问过这些人家3次");
+            form.clone().set("from", "2026-06-30").send().is(422).says("已调查过这些住户3次");
             form.set("from", "2026-07-01").send().is(303);
         }
     });

@@ -427,7 +427,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
         );
         let pile = format!("{levy}/photos");
         let send = || helper.get(&pile).ok().form(&pile).upload("photo", "IMG.jpg", "image/jpeg", &shot).send();
-        let ask = send().is(303).follow().ok().links("有1处看不准").remove(0);
+        let ask = send().is(303).follow().ok().links("有1处识别不清").remove(0);
 
         // After the vote, a photo that still waits shows no household's opinion.
         let id = id_of(&levy);
@@ -459,7 +459,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .hides("请去问一问");
         let confirm = page.form_ending("/confirm");
         confirm.clone().set("day", "2026-04-13").send().is(422).says("不能晚于");
-        confirm.send().is(303).follow().ok().says("记上了4个");
+        confirm.send().is(303).follow().ok().says("已登记4个");
         confirm.send().is(303);
         helper.get(&format!("{levy}/households")).ok().says("同意2，不同意1，别的意见1。网上签的：1户");
 

@@ -70,9 +70,9 @@ fn the_county_uploads_replaces_and_removes_a_layer_and_learns_why_a_file_is_refu
         for (kind, bytes, cause) in [
             ("outline", include_bytes!("../../../atlas/tests/it/files/xian-1980.zip").as_slice(), "西安80"),
             ("outline", include_bytes!("../../../atlas/tests/it/files/no-prj.zip"), ".prj"),
-            ("outline", ROAD, "没有合拢的线"),
+            ("outline", ROAD, "未闭合的线"),
             ("landmark", ROAD, "没有这种图层能用的图形"),
-            ("road", b"a,b", "认不出这个文件"),
+            ("road", b"a,b", "无法识别这个文件"),
             ("road", b"", "请选一个文件"),
         ] {
             upload(&county, kind, bytes).send().is(422).says(cause);
@@ -93,7 +93,7 @@ fn no_home_and_no_name_of_a_resident_gets_onto_a_map() {
             .send()
             .is(303)
             .follow()
-            .says("5个图形，用了1个")
+            .says("5个图形，采用1个")
             .says("3个，因为");
         let homes = collection([point(json!({"name": "西巷3号", "户主": "葛长山"}))]);
         upload(&county, "landmark", &homes).send().is(422).says("不能上地图");
@@ -297,6 +297,6 @@ fn a_name_in_traditional_characters_is_known_across_the_county() {
         }
         let named = ["竹溪小学", "鄭麗華魚塘", "陳麗雲果園"]
             .map(|name| (json!({"name": name}), "Point", json!([113.91, 29.97])));
-        upload(&county, "landmark", &collection(named)).send().is(303).follow().says("3个图形，用了1个");
+        upload(&county, "landmark", &collection(named)).send().is(303).follow().says("3个图形，采用1个");
     });
 }

@@ -215,7 +215,7 @@ fn what_cannot_be_called_is_said_beside_its_field_and_nothing_typed_is_lost() {
             .untick("channels", "board")
             .send()
             .is(422);
-        for words in ["没有这个日期", "请写几点", "把字倒过来", "看不见的符号", "最多60个字", "至少用一种办法"]
+        for words in ["没有这个日期", "请写几点", "把字倒过来", "看不见的符号", "最多60个字", "至少选择一种通知方式"]
         {
             nonsense.clone().says(words);
         }

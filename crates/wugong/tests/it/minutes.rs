@@ -69,7 +69,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         let (keeper, drain) = topic(town);
         let (lamps, shed) = (another(town, &keeper, "东头没有路灯"), another(town, &keeper, "晒场要搭棚"));
         let choose = keeper.get("/meetings").ok().choose("meetings-call").ok().form("/meetings/new");
-        choose.send().is(422).says("要写明议哪件事");
+        choose.send().is(422).says("请选择会议议题");
         let call = choose.tick("matter", &drain).tick("matter", &shed).send().ok().form("/meetings/new");
         let call = call.set("mode", "group_meeting.household").set("convener", "villagers_committee");
         let called =
@@ -82,7 +82,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         // Three full days are left: the lamps come, the shed goes, and the roll stays.
         town.at("2026-04-14 9:00");
         let agenda = || keeper.get(&meeting).ok().choose("meeting-step-agenda").ok();
-        agenda().form_ending("/agenda").send().is(422).says("没有加也没有减");
+        agenda().form_ending("/agenda").send().is(422).says("议题没有变化");
         let stale = agenda().form_ending("/agenda").tick("matter", &lamps).send().ok().form_ending("/agenda");
         let seen = agenda().form_ending("/agenda").tick("matter", &lamps).untick("matter", &shed).send().ok();
         seen.form_ending("/agenda").send().is(303);
@@ -91,8 +91,8 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         visitor.get(&meeting).ok().says("4月14日改过议程");
         visitor.get(&format!("/m/{shed}")).ok().hides("通知4月18日");
         town.at("2026-04-15 9:00");
-        agenda().says("要提前3天通知");
-        stale.send().is(422).says("要提前3天通知");
+        agenda().says("须提前3天通知");
+        stale.send().is(422).says("须提前3天通知");
 
         town.at("2026-04-18 19:30");
         open(&keeper, &meeting);
@@ -106,7 +106,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         };
         let pipe = put(form().set("matter", &about("西巷一下雨就淹")).set("text", "换大管").send());
         let count = hands(form_of(&keeper, &meeting, &pipe, "count"), "5", "1").set("teller", "陈国平");
-        count.clone().set("scrutineer", "陈\u{3000}国 平").send().is(422).says("要两个人");
+        count.clone().set("scrutineer", "陈\u{3000}国 平").send().is(422).says("不能是同一个人");
         count.set("scrutineer", "杜家").send().is(303);
         let light = put(form().set("matter", &about("东头没有路灯")).set("text", "装六盏灯").send());
         let count = form_of(&keeper, &meeting, &light, "count");
@@ -215,7 +215,13 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
         let early = count(&main, "6", "0");
         let amend = || form_of(&keeper, &meeting, &main, "amend");
         amend().send().is(422).shows("refusal-motion-unchanged");
-        amend().set("text", "每户出三成").set("mover", "王五").set("seconder", "王 五").send().is(422).says("另一个人");
+        amend()
+            .set("text", "每户出三成")
+            .set("mover", "王五")
+            .set("seconder", "王 五")
+            .send()
+            .is(422)
+            .says("不能是提议人");
         let third = put(amend().set("text", "每户出三成").set("mover", "王五").set("seconder", "赵六").send());
         early.send().is(422).shows("refusal-motion-amendment-first");
         count(&third, "4", "2").send().is(303);
@@ -371,14 +377,14 @@ fn the_door_guesses_nobody_refuses_online_with_the_clause_and_takes_a_signed_pag
             keeper.get(&format!("{meeting}/roll")).ok().open("/meetings/{id}/signed-page").ok().says("第1页，共2页");
         let form = first.says("30 西巷28号").hides("西巷29号").hides("东巷1号").form_ending("/signed-page");
         let absent = form.values("unit")[0].to_owned();
-        form.send().is(422).says("数一数");
+        form.send().is(422).says("请清点");
         form.clone().set("signatures", "27").send().is(422).shows("signed-page-differs");
         let form = form.untick("unit", &absent).set("signatures", "27");
         let second = form.send().is(303).follow().ok().says("第2页").says("到了29户");
         form.send().is(303);
         second.form_ending("/signed-page").set("signatures", "3").send().is(303).follow().ok().says("到了32户");
         keeper.get(&format!("{meeting}/roll?show=missing")).ok().says("未到 1").says("西巷1号");
-        keeper.get(&format!("{meeting}/signed-page?page=99")).ok().says("第2页都点过到了");
+        keeper.get(&format!("{meeting}/signed-page?page=99")).ok().says("第2页已全部签到");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -361,7 +361,7 @@ fn a_helper_records_for_somebody_only_with_that_persons_consent() {
         let form = page.need_form().set("what", "西巷一下雨就淹").set("where", "西巷口").set("name", "葛婆婆");
         form.send().is(422).shows("refusal-need-no-consent");
         let form = form.tick("helped", "1").set("via", "visit").set("raised", "2026-04-10");
-        for (day, said) in [("2026-04-13", "之间的一天"), ("2026-02-30", "没有这个日期"), ("昨天", "没有这个日期")]
+        for (day, said) in [("2026-04-13", "反映日期应在"), ("2026-02-30", "没有这个日期"), ("昨天", "没有这个日期")]
         {
             form.clone().set("raised", day).send().is(422).says(said);
         }

@@ -105,7 +105,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         let slip = visitor.get(&format!("/s/{}", first.to_digit_string())).ok().says("已超3天");
         assert!(slip.html().contains("rail ask wait"));
         visitor.get("/p/429990101201").ok().says("已超3天");
-        page_of(&committee, &one).says("这次答复，2户都会收到");
+        page_of(&committee, &one).says("这次答复将按各户所选的方式告知2户");
         answer(&committee, &one, "四月底前清沟，五月开会商量换大管。").is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
@@ -283,7 +283,7 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         // Whoever has the page still open is told that it was done.
         let late =
             page.form_ending("/sort").forge("sorting", "project").set("title", "再来").set("public_text", "再来");
-        late.forge("form", &town.id::<()>().to_string()).send().is(409).says("这件现在是“已受理”");
+        late.forge("form", &town.id::<()>().to_string()).send().is(409).says("当前状态为“已受理”");
 
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/answer");

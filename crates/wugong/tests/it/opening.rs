@@ -96,7 +96,7 @@ fn what_somebody_gave_or_reported_is_noted_when_it_is_opened() {
         write_down(town);
         own.get("/mine/openings").ok().says("看了报修的内容，1次");
         let auditor = town.staff(StaffRole::Auditor, town.root);
-        auditor.get("/openings").ok().shows("opened-fault").says("再往前30天").hides("葛长山");
+        auditor.get("/openings").ok().shows("opened-fault").says("此前30天").hides("葛长山");
         let file = auditor.get("/openings?as=csv").ok();
         assert!(file.html().contains("报修的内容") && !file.html().contains("葛长山"));
     });

@@ -107,7 +107,7 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
             .set("organisations", "1")
             .send()
             .is(422)
-            .says("人数先空着");
+            .says("请暂不填写人数");
         form.set("held", "2026-04-20").send().is(303);
         let page = town
             .visitor()
@@ -169,7 +169,7 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
             let matter = store::lifecycle::matter::get_by_number(deed.tx, &number)?;
             deed.update(&matter.close(0).unwrap(), civic::record::AuditVerb::Close)
         });
-        visitor.get("/coverage?at=429990101201").ok().says("真在办事").says("1个里有1个");
+        visitor.get("/coverage?at=429990101201").ok().says("有效运转的数量").says("1个里有1个");
         // A quarter later the past stands beside it, and what was done long ago counts no more after a year.
         town.at("2026-07-20 9:00");
         visitor.get("/coverage?at=429990101201").ok().shows("coverage-quarter").says("1个里有1个");

@@ -358,7 +358,7 @@ fn a_council_shows_only_the_money_of_its_own_place() {
         let (cash, (staff, _, project)) = (crate::cash::opened(town, "7777"), crate::project::building(town));
         cash.put_in(town, civic::cash::purse::FundPurpose::Public(Some(crate::cash::project_id(&project))), "650");
         for (at, name, shown) in
-            [("429990101201-H01", "柳塆理事会", "账上还有650元"), ("429990101201-H02", "邻塆理事会", "现在没有")]
+            [("429990101201-H01", "柳塆理事会", "余额650元"), ("429990101201-H02", "邻塆理事会", "暂无专款")]
         {
             town.visitor()
                 .get(&crate::organisation::enter(&staff, at, "villagers_council", name))

@@ -185,7 +185,7 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
         let host = committee(town);
         let text = "赶集\n1. 常去吗？\n○常去 ○不去（跳过下题）\n2. 一月去__回\n3. 集上有残疾人厕位吗？[单选题]\n○有 ○没有\n4. 您信教吗？\n○信 ○不信\n5. 重病人数[填空题]\n6. 家中重病人几位[填空题]\n7. 家中有失能的人吗[填空题]";
         let page = paste_form(&host).set("text", text).send().is(303).follow().shows("survey-finding-unread_branch");
-        assert_eq!(page.text().matches("题型是猜的").count(), 1);
+        assert_eq!(page.text().matches("题型为自动推测").count(), 1);
 
         let form = page.forms().into_iter().rfind(|form| form.action.ends_with("/questions")).unwrap();
         let keys: Vec<_> = surveys::import::parse_pasted_text(text).readings.into_iter().map(|one| one.key).collect();
@@ -196,7 +196,13 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
             .set(&format!("if-{}-0", keys[0]), "2")
             .tick(&format!("keep-{}", keys[2]), "1")
             .forge(&format!("keep-{}", keys[3]), "1");
-        form.send().is(303).follow().hides("题型是猜的").hides("看不懂").shows("survey-kind-number");
+        form.send()
+            .is(303)
+            .follow()
+            .hides("题型为自动推测")
+            .hides("看不懂")
+            .hides("无法识别")
+            .shows("survey-kind-number");
 
         let survey = page.path.trim_end_matches("/keep");
         let open = || host_form(&host, survey, "/open").set("coverage", "all");
