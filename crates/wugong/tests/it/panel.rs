@@ -206,7 +206,7 @@ fn too_few_people_wait_for_more() {
         let last = town.today().plus_days(10);
         town.at(&format!("{} 9:00", last.plus_days(1)));
         let who = committee(town);
-        who.get(&format!("{panel}/keep")).ok().form_ending("/lists").send().is(422).says("凑不齐3人");
+        who.get(&format!("{panel}/keep")).ok().form_ending("/lists").send().is(422).says("不足3人");
         let later = who.get(&format!("{panel}/keep")).ok().form_ending("/put-off");
         let later = later.set("until", &last.plus_days(20).to_string()).set("draw_on", &last.plus_days(25).to_string());
         later.send().is(303);
@@ -239,6 +239,6 @@ fn a_chance_is_told_by_the_hamlet_whose_seats_decide_it() {
             .get(&panel)
             .ok()
             .says("您在其中500张上")
-            .says("为什么是这么多：柳塆有1人报名，至少占1个名额，其余的名额别处的人分。");
+            .says("名额说明：柳塆有1人报名，至少占1个名额，其余名额分给其他地方。");
     });
 }

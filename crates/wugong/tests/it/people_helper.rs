@@ -23,7 +23,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         let found = page.form("/helper").set("q", "西巷").send().ok().says("找到1人").says("柳塆 西巷3号");
         let ask = found.click("葛长山").ok().says("行不行").shows("helper-never-locked");
         let action = format!("/helper/{elder}");
-        ask.form(&action).send().is(422).says("没有本人同意，不能替他办");
+        ask.form(&action).send().is(422).says("未经本人同意，不能代办");
         let form = ask.form(&action).set("errand", "speak").set("agreed", "spoken").tick("lasting", "1");
         let begun = form.send().is(303);
         assert_eq!(begun.location(), "/");

@@ -43,7 +43,7 @@ fn a_hamlet_is_renamed_and_merged_and_old_links_lead_on() {
         let end = |place, became: &str| {
             crate::stage::by_hand(town, &committee, &format!("/places/{place}/end"), &[("became", became)])
         };
-        end(town.hamlet, "").is(422).says("户册上有1户");
+        end(town.hamlet, "").is(422).says("1户在册");
         let other = town.hamlet.to_string();
         end(town.hamlet_2, &other).is(303);
         town.at("2026-04-13 9:00");
@@ -66,7 +66,7 @@ fn a_place_with_an_official_code_is_the_countys() {
         let add = county.get("/places?at=429990101000").ok().form("/places").set("name", "桥头社区");
         for (code, letters, sentence) in [
             ("", "", "12位区划代码"),
-            ("429990102001", "", "不在这个地方下面"),
+            ("429990102001", "", "不属于本地的下级区划"),
             ("429990101201", "", "已经有地方用了"),
             ("429990101001", "zx", "已经用了这几个字母"),
             ("429990101001", "1", "2到6个英文字母"),

@@ -297,7 +297,7 @@ fn a_link_for_a_password_ends_after_a_week() {
         let form = town.visitor().get(&format!("/staff-link/{token}")).ok().form_ending(&token);
         town.wait_minutes(7 * 24 * 60);
         let good = "竹溪村的水很清很甜呀";
-        form.set("password", good).set("again", good).send().is(409).says("过期了");
+        form.set("password", good).set("again", good).send().is(409).says("已过期");
     });
 }
 

@@ -169,8 +169,8 @@ fn a_committee_is_changed_as_a_whole_under_one_document() {
         assert_eq!(stays.len(), 3);
         let new = form(&page).set("from", "2026-04-20").set("document", "第12届选举结果公告");
         new.clone().send().is(422).shows("standing-nobody");
-        new.clone().set("people", "孙梅\r\na,b,c").send().is(422).says("第2行看不懂");
-        let again = new.clone().set("people", "孙梅，a/b").send().is(422).says("第1行看不懂");
+        new.clone().set("people", "孙梅\r\na,b,c").send().is(422).says("第2行无法识别");
+        let again = new.clone().set("people", "孙梅，a/b").send().is(422).says("第1行无法识别");
         assert_eq!(form(&again).value("people"), Some("孙梅，a/b"));
         // What is wrong stands in this form, which is open, and in none of the others that ask for the same.
         assert_eq!(again.html().matches("class=\"err\"").count(), 1);

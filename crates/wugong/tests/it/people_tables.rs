@@ -199,8 +199,8 @@ fn the_county_adds_places_from_the_official_list() {
         send(&PLACES.replace("429990188201", "4.2999E+11")).is(422).says("第4行第3列").shows("row-error-lost-digits");
         send("代码,名称\n429990101201-H09,柳 塆").is(422).shows("row-error-place-taken");
         let stale = send(PLACES).form_ending("/take");
-        take(send(PLACES).says("新的地方：2个")).click("新河镇").says("新河村");
-        stale.send().is(422).shows("places-import-changed").says("新的地方：0个");
+        take(send(PLACES).says("新增地方：2个")).click("新河镇").says("新河村");
+        stale.send().is(422).shows("places-import-changed").says("新增地方：0个");
         clerk(town).get("/places/import").is(403);
         assert_eq!(town.verify().problems, []);
     });

@@ -94,7 +94,7 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
 
         let early = taken.click("第1页").ok().shows("pile-open");
         assert!(early.forms().iter().all(|form| !form.action.ends_with("/confirm")));
-        let first = taken.click("有2处看不准").ok().says("第1处，共2处");
+        let first = taken.click("有2处识别不清").ok().says("第1处，共2处");
         assert!(first.html().contains("data:image/jpeg;base64,"));
         let second = press(&first, "mark", "proxy").says("第2处，共2处");
         let again = press(&second, "mark", "undo").says("第1处，共2处");
@@ -105,22 +105,22 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
             press(page, "mark", if came { "ticked" } else { "empty" })
         };
         let rows = answer(&answer(&again)).says("到了4，委托0，没到26").says("西巷5号，到了，已人工核对");
-        let rows = rows.says("只算一次： 西巷1号").says("要改请到点名页： 西巷2号").says("新记上3个");
+        let rows = rows.says("只计一次： 西巷1号").says("如需修改请到签到页： 西巷2号").says("新增签到3个");
         keeper.get(&roll).ok().says("到了2户");
 
         // A row changes behind the page that is about to be confirmed.
         let stale = rows.form_ending("/confirm");
-        let rows = press(&rows.click("西巷12号").ok(), "mark", "ticked").says("新记上4个");
+        let rows = press(&rows.click("西巷12号").ok(), "mark", "ticked").says("新增签到4个");
         stale.send().is(422).shows("refusal-pile-changed");
         let confirm = rows.form_ending("/confirm");
-        confirm.send().is(303).follow().ok().says("记上了4个").says("第1页已经记上了").says("还缺第2页");
+        confirm.send().is(303).follow().ok().says("已登记4个").says("第1页已经记上了").says("还缺第2页");
         confirm.send().is(303);
         keeper.get(&roll).ok().says("到了6户");
         assert_eq!(kept(town), (0, 0));
 
         // A latecomer signs, and the page is photographed again.
         let later = send(&keeper, &pile, &pages[0].photo(&signed(&[0, 2, 4, 9, 11, 19]), 2)).is(303).follow().ok();
-        let later = later.click("第1页").ok().says("这次多出来的是： 西巷20号").says("新记上1个");
+        let later = later.click("第1页").ok().says("这次多出来的是： 西巷20号").says("新增签到1个");
         later.form_ending("/confirm").send().is(303);
         keeper.get(&roll).ok().says("到了7户");
 
@@ -163,7 +163,7 @@ fn a_bad_photo_ends_in_one_sentence_and_the_good_one_beside_it_is_kept() {
         town.villager(town.hamlet, town.household(town.hamlet, "东巷1号"), "葛新来");
         keeper.get(&format!("{meeting}/freeze")).ok().form_ending("/freeze").send().is(303);
         let own = print(town, &keeper, &sheet).remove(0);
-        keeper.get(&pile).ok().says("会还没开始");
+        keeper.get(&pile).ok().says("会议尚未开始");
         let (_, other, _) = opened(town, 0);
         let foreign = print(town, &keeper, &format!("{other}/sign-in")).remove(0);
         let room = keeper.get(&format!("{meeting}/roll")).ok();
@@ -180,9 +180,9 @@ fn a_bad_photo_ends_in_one_sentence_and_the_good_one_beside_it_is_kept() {
         for (photo, sentence) in [
             (synthetic::photograph_half_sheet(&own.0, &own.1, 1), "纸没有拍全"),
             (synthetic::photograph_two_sheets(&own.0, &own.1, 1), "有两张纸"),
-            (copy, "印得太淡"),
-            (foreign.photo(&signed(&[0]), 1), "不是这次会的签到表"),
-            (older.photo(&signed(&[0]), 1), "名册改动以前印的"),
+            (copy, "打印太淡"),
+            (foreign.photo(&signed(&[0]), 1), "不是本次会议的签到表"),
+            (older.photo(&signed(&[0]), 1), "名册变动前打印的"),
             (b"%PDF-1.7".to_vec(), "已损坏或者不完整"),
             (Vec::new(), "还没有拍照"),
         ] {
@@ -200,7 +200,7 @@ fn a_bad_photo_ends_in_one_sentence_and_the_good_one_beside_it_is_kept() {
             held.state = civic::decide::meeting::MeetingState::FailedQuorum;
             deed.update(&held, civic::record::AuditVerb::Close).map(drop)
         });
-        rows.form_ending("/confirm").send().is(422).says("不能再记谁到了");
+        rows.form_ending("/confirm").send().is(422).says("不能再登记到会");
         assert_eq!(kept(town), (1, 5));
         assert!(ids(town, "SELECT id FROM attendance WHERE county_id = $1").is_empty());
     });
@@ -243,19 +243,19 @@ fn photos_of_secret_ballots_are_a_second_count_and_leave_only_sums() {
         assert!(lie.is_sorted(), "the rows do not lie in the order in which they came");
 
         let twin = twice.form_ending("/settle").buttons()[0].1.to_owned();
-        let asked = press(&twice, "remove", &twin).says("拍了4张").click("看不准").ok().says("不像勾").hides("赞成");
-        let ready = press(&asked, "mark", "empty").says("手数的票还没有录");
+        let asked = press(&twice, "remove", &twin).says("拍了4张").click("识别不清").ok().says("不像勾").hides("赞成");
+        let ready = press(&asked, "mark", "empty").says("人工计票结果尚未录入");
         let count = count_form(&keeper, &meeting, ["3", "1", "0"]).set("invalid", "1");
         count.tick("on_paper_ballots", "1").send().is(303);
         ready.form_ending("/confirm").send().is(303);
-        let second = keeper.get(&pile).ok().says("照片是4张，手数的票是5张").says("两遍数的不一样");
+        let second = keeper.get(&pile).ok().says("照片4张，人工计票5张").says("两次计票结果不一致");
         second.says("赞成 3 2 反对 1 1 弃权 0 0 废票 1 1");
         assert_eq!(kept(town), (0, 0));
         town.visitor().get(&meeting).ok().says("有3户");
 
         let again = count_form(&keeper, &meeting, ["2", "1", "0"]).set("invalid", "1").set("reason", "一张数了两回");
         again.tick("on_paper_ballots", "1").send().is(303);
-        keeper.get(&pile).ok().says("两遍数的一样").hides("对不上");
+        keeper.get(&pile).ok().says("两次计票结果一致").hides("不一致");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -329,7 +329,7 @@ fn photographed_questionnaires_become_answers_unless_they_were_answered_on_the_p
         form.clone().set("sheets", "4").send().is(422).says("照片有3张");
         assert_eq!(sums().sheets, 0);
         let form = form.set("sheets", "３");
-        form.send().is(303).follow().ok().says("记上了2个");
+        form.send().is(303).follow().ok().says("已登记2个");
         form.send().is(303);
         send(&keeper, &pile, &first).is(422).shows("refusal-pile-again");
         let boxes = ["gain", "happiness", "security", "own1"].map(|name| sums().counters[name].boxes.clone());
@@ -359,7 +359,7 @@ fn signatures_without_ticks_take_one_question() {
         let (keeper, meeting, _) = opened(town, 8);
         let pages = print(town, &keeper, &format!("{meeting}/sign-in"));
         let photo = pages[0].photo(&(0..5).fold(SimulatedHandwriting::default(), SimulatedHandwriting::sign_row), 1);
-        let asked = send(&keeper, &format!("{meeting}/photos"), &photo).is(303).follow().click("有1处看不准").ok();
+        let asked = send(&keeper, &format!("{meeting}/photos"), &photo).is(303).follow().click("有1处识别不清").ok();
         let one = asked.says("有5行签了名").hides("西巷6号").click("西巷2号").ok();
         let rest = press(&one, "mark", "proxy").says("有4行签了名");
         press(&rest, "signers", "came").says("到了4，委托1，没到3");
@@ -382,7 +382,7 @@ fn a_person_reads_several_answers_that_missed_their_boxes() {
         let (x, y) = paper.0.groups[1].boxes[2].centre();
         let filled = SimulatedHandwriting::default().mark_answer(1, 0, PenMarkKind::Tick);
         let photo = paper.photo(&filled.mark_at((x + 8.0, y), PenMarkKind::Tick), 1);
-        let asked = send(&keeper, &format!("{survey}/photos"), &photo).is(303).follow().click("有1处看不准").ok();
+        let asked = send(&keeper, &format!("{survey}/photos"), &photo).is(303).follow().click("有1处识别不清").ok();
         let form = asked.form_ending("/settle").tick("answers", "ticked").tick("answers", "step-3");
         form.press("mark", "chosen").is(303).follow().ok().form_ending("/confirm").set("sheets", "1").send().is(303);
         let sums = crate::survey::sums(town, &survey);

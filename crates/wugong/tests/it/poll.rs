@@ -135,7 +135,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         let people = households(town, 13);
         let form = || who.get(&format!("/m/{number}/poll")).ok().form_ending("/poll");
         let typed = form().set("title", "先办哪几件").set("budget", "60000").set("decided_by", "塆会");
-        typed.clone().set("options", "路灯，12000\n护栏").send().is(422).says("第2行看不懂");
+        typed.clone().set("options", "路灯，12000\n护栏").send().is(422).says("第2行无法识别");
         typed.clone().set("options", "路灯，12000").send().is(422).shows("refusal-poll-options");
         typed.clone().set("options", "路灯，12000\nZX-2026-999，5").send().is(422).says("编号ZX-2026-999找不到");
         typed.set("options", OPTIONS).set("budget", "很多").send().is(422).shows("refusal-poll-budget");
@@ -180,8 +180,8 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         people[10].get("/mine/openings").ok().shows("opened-other");
         town.visitor().get(&format!("{poll}/sheet")).ok().shows("poll-sheet-how").says("塘边护栏");
         let typed_in = |lines: &str| who.get(&format!("{poll}/keep")).ok().form_ending("/sheets").set("sheets", lines);
-        typed_in("1 2\n9").send().is(422).says("第2行看不懂");
-        typed_in("1\n2\n3").send().is(422).says("只发了2张");
+        typed_in("1 2\n9").send().is(422).says("第2行无法识别");
+        typed_in("1\n2\n3").send().is(422).says("共发出2张");
         typed_in("２，４\n4").send().is(303);
         check(town, &poll, "4\n2 4");
 
@@ -214,7 +214,7 @@ fn equals_that_all_win_need_no_lot() {
     on_both(|town| {
         let number = town.public_matter(town.hamlet, "今年的钱先办哪几件");
         let poll = over(town, &committee(town), &number, "井盖，10000\n路灯，10000\n护栏，10000");
-        town.visitor().get(&poll).ok().says("选出3件").hides("分不出先后");
+        town.visitor().get(&poll).ok().says("选出3件").hides("有项目并列");
         let (code, said) = recount(town, &poll);
         assert_eq!(code, 0, "{said}");
     });

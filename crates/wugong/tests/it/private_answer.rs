@@ -212,7 +212,7 @@ fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty(
         let township = town.staff(StaffRole::Township, town.township);
         let referral = format!("/referrals/{}", need.id);
         answer(town, &need, "账没有问题").is(303);
-        supervision(town).get("/needs/private").ok().says("不公开答复的 1件").hides(ACCOUNTS);
+        supervision(town).get("/needs/private").ok().says("不公开答复 1件").hides(ACCOUNTS);
 
         town.at("2026-04-20 9:00");
         come_back(town, &need, "not_settled").says("还有");

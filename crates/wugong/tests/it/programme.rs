@@ -34,8 +34,8 @@ fn a_programme_has_days_and_places_with_a_text_of_their_own() {
         let county = town.staff(StaffRole::County, town.root);
         let form = county.get("/programmes/new").ok().form("/programmes/new").set("at", "429990000000");
         let form = form.set("name", "共同缔造活动").set("brand", "x").set("goals", "y").set("plan", "z");
-        form.clone().set("from", "2026-05-01").set("until", "2026-04-01").send().is(422).says("最早写");
-        form.clone().set("until", "2040-04-01").send().is(422).says("最晚写");
+        form.clone().set("from", "2026-05-01").set("until", "2026-04-01").send().is(422).says("日期不能早于");
+        form.clone().set("until", "2040-04-01").send().is(422).says("日期不能晚于");
         form.set("name", "").send().is(422).says("请填写这一项");
         let (county, page) = programme(town);
         let join = || county.get(&format!("{page}/keep")).ok().form_ending("/join");

@@ -356,7 +356,7 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         let (id, office) = station(town);
         let need = raised(town, NeedEntryPoint::Need);
         slip(town, &need).hides("水管站");
-        page_of(&committee(town), &need).says("可能归水管站");
+        page_of(&committee(town), &need).says("可能由水管站负责");
 
         sorting(town, &need).send().is(422);
         let form = page_of(&committee(town), &need).choose("referral-hand").ok().form_ending("/hand-on");

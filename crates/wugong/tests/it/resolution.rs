@@ -118,13 +118,13 @@ fn steps_that_are_missing_stand_in_the_way_by_name() {
         let who = committee(town);
         let page = who.get(&format!("/m/{}/resolve", passed.number)).ok();
         let page = page
-            .says("还缺3步")
-            .says("还没有：党支部提议")
-            .says("还没有：村两委会商")
-            .says("还没有：党员大会审议")
+            .says("还缺3项")
+            .says("尚未登记：党支部提议")
+            .says("尚未登记：村两委会商")
+            .says("尚未登记：党员大会审议")
             .says("X-VA-step-1");
         let sent = page.form_ending("/resolve").set("who_acts", "村委会").send().is(422);
-        sent.says("还缺3步，先是党支部提议").says(MOTION);
+        sent.says("还缺3项会前程序，首先是党支部提议").says(MOTION);
         assert_ne!(plan(town, &passed), DecisionStageState::Decided);
         let found = town.read({
             let id = passed.matter;
@@ -169,7 +169,7 @@ fn without_the_signed_paper_it_is_recorded_and_not_certified() {
         for n in 0..7 {
             many = many.upload("photo", "a.jpg", "image/jpeg", &photo(n));
         }
-        many.send().is(422).says("最多交6张");
+        many.send().is(422).says("最多上传6张");
         anybody.get(&path).ok().shows("resolution-state-recorded");
 
         let pages =
@@ -253,7 +253,7 @@ fn a_sheet_hung_before_it_is_entered_keeps_its_true_day() {
         let resolution = resolve(&who, &passed);
         town.at("2026-04-20 9:00");
         let form = who.get(&format!("{resolution}/post")).ok().form_ending("/post").set("hangs_at", "祠堂");
-        form.clone().set("posted_on", "2026-04-11").send().is(422).says("4月12日才开的会");
+        form.clone().set("posted_on", "2026-04-11").send().is(422).says("会议在4月12日召开");
         form.clone().set("posted_on", "2026-04-21").send().is(422).says("这一天还没有到");
         form.clone().set("posted_on", "4月13").send().is(422).shows("field-day");
         let posting = form.set("posted_on", "2026年4月13日").send().is(303).location().to_owned();
@@ -301,7 +301,7 @@ fn an_objection_in_time_is_answered_in_public_and_a_late_one_is_refused_with_bot
         town.at("2026-04-15 20:00");
         let anybody = town.visitor();
         let sent = object(&anybody, &posting, "水往我家后墙排，墙要垮").is(303);
-        sent.follow().ok().says("收到了").says("贴公示的一方应在4月20日前答复").says("第1条").hides("后墙排，墙要垮");
+        sent.follow().ok().says("收到了").says("公示方应在4月20日前答复").says("第1条").hides("后墙排，墙要垮");
         // The words are for those who answer.
         let supervision = town.staff(StaffRole::Supervision, town.village);
         supervision.get(&posting).ok().hides("墙要垮");
@@ -628,8 +628,8 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
                 assert_eq!(wrong.form_ending("/resolve").value(field), Some(typed), "{field}");
             }
         }
-        form().set("deadline", "2026-04-11").send().is(422).says("不能早于4月12日");
-        form().set("effective_on", "2026-04-11").send().is(422).says("不能早于4月12日");
+        form().set("deadline", "2026-04-11").send().is(422).says("不能早于开会日期（4月12日）");
+        form().set("effective_on", "2026-04-11").send().is(422).says("不能早于开会日期（4月12日）");
         let mut forged = form().forge("motion", "x\u{0}").send();
         forged = forged.is(422).says("请选择一项");
         forged.says(MOTION);

@@ -141,7 +141,7 @@ fn a_builder_writes_the_diary_and_mends_defects_in_its_own_name() {
             who.get(&format!("{project}/works/new")).ok().form_ending("/new").set("progress", words).send().is(303);
         }
         let diary = town.visitor().get(&format!("{project}/works")).ok().hides(CLERK).text();
-        assert_eq!(diary.matches("顺达工程队写的").count(), 1);
+        assert_eq!(diary.matches("由顺达工程队填写").count(), 1);
         crate::acceptance::laid(town, &project);
         list(&builder).open("/projects/{id}/acceptance").ok().form_ending("/mended").send().is(303);
         list(&builder).hides("盖板");
@@ -167,7 +167,7 @@ fn the_lead_of_a_matter_reports_on_its_promises_and_gives_none_up() {
         assert!(list(&lead).html().contains(&format!("{promise}/done")));
         lead.post(&format!("{promise}/give-up"), &[("csrf", &lead.csrf())]).is(403);
         crate::promise::done(&lead, &promise).set("note", "重新垫过了").send().is(303);
-        town.visitor().get(&promise).ok().says("柳塆理事会写的");
+        town.visitor().get(&promise).ok().says("由柳塆理事会填写");
     });
 }
 

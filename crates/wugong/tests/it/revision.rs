@@ -102,7 +102,7 @@ fn search_follows_a_correction_and_a_bad_one_is_refused() {
             other.get(&form().action).is(403);
         }
         history(&who, &page).shows("revision-none");
-        form().set("text", "涵洞疏通").send().follow().shows("rectification-right-yes");
+        form().set("text", "涵洞疏通").send().follow().shows("revision-done");
         town.visitor().get("/search?q=涵洞").ok().says("疏通");
         assert!(!town.visitor().get("/search?q=石桥").ok().html().contains(&page));
     });

@@ -242,7 +242,7 @@ fn nonsense_in_the_room_is_said_beside_its_field_and_nothing_typed_is_lost() {
         // Closed twice with one form: the same answer. Closed again by somebody whose page is old: the room as it is, and why.
         let (one, old) = (keeper.get(&room).ok().form_ending("/close"), keeper.get(&room).ok().form_ending("/close"));
         assert_eq!(one.send().is(303).location(), one.send().is(303).location());
-        old.send().is(409).says("这次会现在是“已结束”");
+        old.send().is(409).says("会议当前状态为“已结束”");
         let late = count_form(&keeper, &meeting, ["4", "2", "0"]).set("reason", "再数\u{0}").send().is(422);
         late.says("看不见的符号");
         assert_eq!(town.verify().problems, []);
@@ -277,8 +277,8 @@ fn who_stands_back_after_the_count_or_a_motion_withdrawn_twice_is_told_why_not()
         let page = keeper.get(&format!("{meeting}/motions")).ok();
         let (recuse, withdraw) = (page.form_ending("/recuse"), page.form_ending("/withdraw"));
         count_form(&keeper, &meeting, ["4", "2", "0"]).send().is(303);
-        recuse.send().is(409).says("这一条“已表决”").says("换大管");
-        withdraw.send().is(409).says("这一条“已表决”").says("换大管");
+        recuse.send().is(409).says("这一条的状态为“已表决”").says("换大管");
+        withdraw.send().is(409).says("这一条的状态为“已表决”").says("换大管");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -57,7 +57,7 @@ fn a_committee_adds_its_hamlets_from_a_column_of_names() {
         preview(&town.staff(StaffRole::Township, town.township), path, table).is(422).says("哪个村");
         answer_questions(preview(&clerk, path, table), &["skip"; 3])
             .ok()
-            .says("新的地方：2个")
+            .says("新增地方：2个")
             .form(path)
             .send()
             .is(303)

@@ -377,8 +377,8 @@ fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
 
         town.at("2026-04-13 9:00");
 
-        assert_eq!(buttons("记会议").len(), 1);
-        assert!(buttons("记结果").is_empty());
+        assert_eq!(buttons("记录会议").len(), 1);
+        assert!(buttons("登记结果").is_empty());
     });
 }
 

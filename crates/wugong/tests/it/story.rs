@@ -145,7 +145,7 @@ fn the_yard_talks_it_over(here: &Village<'_>, number: &str) {
 
 fn those_who_are_heard_before_the_village_agree(here: &Village<'_>, number: &str) {
     let path = format!("/m/{number}/prepare");
-    here.committee.get(&path).ok().says("还没有：党支部提议");
+    here.committee.get(&path).ok().says("尚未登记：党支部提议");
     for (body, on, counts) in [
         ("branch", "2026-04-14", ["", "", "", ""]),
         ("two_committees", "2026-04-15", ["", "", "", ""]),
@@ -155,7 +155,7 @@ fn those_who_are_heard_before_the_village_agree(here: &Village<'_>, number: &str
         let counted = ["eligible", "present", "in_favour", "against"].into_iter().zip(counts);
         counted.fold(form, |form, (name, n)| form.set(name, n)).send().is(303);
     }
-    here.committee.get(&path).ok().shows("prepare-steps-whole").hides("还没有：");
+    here.committee.get(&path).ok().shows("prepare-steps-whole").hides("尚未登记：");
 }
 
 /// The address of the meeting.

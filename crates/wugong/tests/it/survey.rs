@@ -113,9 +113,9 @@ fn a_household_answers_on_the_phone_or_on_paper_and_never_on_both() {
             found.form_ending("/hand-out").send().is(303).follow().ok()
         };
         answer(&people[1], &survey, [5; 4]).is(303);
-        note("柳春2").shows("survey-hand-answered").says("记下了0份");
-        note("柳春3").says("记下了1份");
-        note("柳春3").shows("survey-hand-has").says("记下了1份");
+        note("柳春2").shows("survey-hand-answered").says("已登记0份");
+        note("柳春3").says("已登记1份");
+        note("柳春3").shows("survey-hand-has").says("已登记1份");
         assert_eq!(["没发成", "领了一份纸质问卷"].map(|words| crate::harm_helper::told(town, words)), [1, 1]);
         people[2].get(&format!("{survey}/answer")).follow().shows("survey-own-entered");
         people[2]
@@ -125,7 +125,7 @@ fn a_household_answers_on_the_phone_or_on_paper_and_never_on_both() {
         let typed =
             |lines| keeper.get(&format!("{survey}/keep")).ok().form_ending("/paper").set("sheets", lines).send();
         typed("1111\n2222").is(422).says("多了1份");
-        typed("1111").is(303).follow().says("录了1份");
+        typed("1111").is(303).follow().says("已录入1份");
         typed("2222").is(422).says("多了1份");
         assert_eq!(sums(town, &survey).sheets, 2);
         assert_eq!(town.verify().problems, []);
@@ -177,7 +177,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         // On paper: the same answer, typed in as sheets.
         town.visitor().get(&format!("{survey}/sheet")).ok().shows("survey-paper-box").says("路好不好走");
         let paper = || who.get(&format!("{survey}/keep")).ok().form_ending("/paper");
-        paper().set("sheets", "5544\n559").send().is(422).says("第2行看不懂");
+        paper().set("sheets", "5544\n559").send().is(422).says("第2行无法识别");
         let batch = paper().set("sheets", "5 5 4 4\n３３３０").set("words", "路灯还暗");
         batch.send().is(303);
         batch.send().is(303);

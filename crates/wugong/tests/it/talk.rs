@@ -77,7 +77,7 @@ fn a_talk_about_two_matters_is_called_held_read_back_and_hung_on_the_wall() {
         let wrong = point_of(&talk, note(&keeper, &talk, "沟要挖浅").send());
         anybody.get(&talk).ok().says("正在开");
         let struck = point_of(&talk, note(&keeper, &talk, "这句不该记").send());
-        note(&keeper, &talk, "先拉道绳子").set("kind", "promise").send().is(422).says("谁答应的");
+        note(&keeper, &talk, "先拉道绳子").set("kind", "promise").send().is(422).says("请填写承办人");
         let promise = note(&keeper, &talk, "先拉道绳子").set("kind", "promise").forge("taken_by", "理事会");
         let promise = point_of(&talk, promise.set("due_on", "2026-04-18").send());
         keeper.get(&wrong).form_ending("/correct").set("point", "沟要挖深").send().is(303);
@@ -192,8 +192,8 @@ fn subscribed_households_are_invited_once_and_by_day_and_the_keeper_learns_how_m
         town.at("2026-04-12 23:00");
         let keeper = town.staff(StaffRole::Facilitator, town.village);
         let talk = page_of(call_form(&keeper, &format!("at={HAMLET}")).send());
-        keeper.get(&talk).ok().says("7户，5户收短信。还有2户");
-        town.visitor().get(&talk).ok().hides("收短信");
+        keeper.get(&talk).ok().says("7户，5户会收到短信，其余2户");
+        town.visitor().get(&talk).ok().hides("会收到短信");
         assert_eq!(sent_at(town, "2026-04-12 23:30"), Vec::<String>::new());
         keeper.get(&format!("{talk}/call")).form_ending("/call").set("venue", "晒谷场").send().is(303);
         town.visitor().get("/stop").form("/stop").set("phone", "13900004324").send().is(303);
@@ -244,7 +244,7 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
         let afterwards = she.get("/talks/new").ok().form("/talks/new").set("held_on", "2026-04-10");
         afterwards.set("point_0", "前天坐着说的").send().is(303).follow().ok().says("2026年4月10日");
         call_form(&she, "").send().is(303);
-        call_form(&she, "").set("subject", "第四回").send().is(422).says("最多3次会");
+        call_form(&she, "").set("subject", "第四回").send().is(422).says("最多同时发起3次会");
         call_form(&he, "").send().is(422).shows("refusal-talk-often");
         call_form(&committee, &format!("at={HAMLET}")).send().is(303);
 

@@ -161,7 +161,7 @@ fn an_organisation_keeps_its_contact_activities_and_tasks_in_its_own_name() {
         let promise = crate::promise::newest(town);
         town.office("供电所", town.township).1.get(&format!("{promise}/done")).is(403);
         crate::promise::done(&clerk, &promise).set("note", "三个村都办了").send().is(303);
-        town.visitor().get(&promise).ok().says("水管站写的").hides(CLERK);
+        town.visitor().get(&promise).ok().says("由水管站填写").hides(CLERK);
         clerk.get("/work").follow().ok().shows("work-none");
 
         let sql = "SELECT noun, facts FROM entry WHERE county_id = $1 AND post = 'organisation'";
@@ -203,7 +203,7 @@ fn a_place_lists_posts_and_offices_and_no_person() {
         read().hides("竹溪村网格员");
         let helper = town.staff_account(StaffRole::Facilitator, town.village);
         let name = town.read(move |tx| tx.get(helper)).name.unwrap();
-        let page = read().says("竹溪村网格员").says("竹溪村村委会").says("管：用水").hides("邻村小学");
+        let page = read().says("竹溪村网格员").says("竹溪村村委会").says("负责：用水").hides("邻村小学");
         assert_eq!(page.hides(CLERK).hides(&name).html().matches("tel:0715-6320000").count(), 1);
     });
 }

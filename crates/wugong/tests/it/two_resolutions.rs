@@ -78,8 +78,8 @@ fn no_page_vouches_for_an_overturned_resolution() {
             for path in pages {
                 who.get(&path)
                     .ok()
-                    .says("这一页留着")
-                    .hides("照样有效")
+                    .says("本页保留")
+                    .hides("仍然有效")
                     .hides("有意见可以提")
                     .omits("resolution-effective");
             }

@@ -136,9 +136,9 @@ fn a_form_waits_while_its_sender_signs_in_again() {
         // Two months later, or signed out in another window.
         signed.get("/mine").form("/sign-out").send().is(303);
         let page = form.send().is(401).says("葛常山");
-        let page = page.form("/sign-in").send().ok().says("还没交").hides("?carried");
+        let page = page.form("/sign-in").send().ok().says("还没有提交").hides("?carried");
         // Another way to sign in, and back; what was typed goes along.
-        let card = page.form("/sign-in").press("by", "card").ok().says("还没交");
+        let card = page.form("/sign-in").press("by", "card").ok().says("还没有提交");
         let page = card.form("/sign-in").press("by", "phone").ok();
         let page = page.form("/sign-in/phone").set("phone", PHONE).send().ok();
         let page = page.form("/sign-in/code").set("code", "000000").send().is(422);

@@ -78,7 +78,7 @@ fn either_reader_deletes_a_note_and_nobody_else() {
             send(town, &town.staff(StaffRole::Committee, town.village), "/visits", id).is(303);
             send(town, &town.resident(person(town, action)), "/mine/visits", id).is(303);
             assert_eq!(notes(town), 1);
-            remove.send().is(303).follow().says("删除了");
+            remove.send().is(303).follow().says("已删除");
             assert_eq!(notes(town), 0);
         }
     });
