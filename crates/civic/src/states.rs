@@ -1,14 +1,15 @@
-//! Test helpers that compare the diagrams in `docs/states` with an entity's real transitions. Each entity's tests apply
+//! Test helpers that compare the diagrams in `docs/reference` with an entity's real transitions. Each entity's tests apply
 //! its functions to every state and pass in the results. A transition that is drawn but impossible, or possible but not
 //! drawn, fails the test.
 
 use crate::token::StrEnum;
 use std::collections::BTreeSet;
 
-/// The transitions of the `nth` `stateDiagram` in a page, including those from and to `[*]`.
-fn parse_diagram(page: &str, nth: usize) -> Vec<(&str, &str)> {
-    let block = page.split("stateDiagram-v2").nth(nth + 1).expect("a diagram");
-    let block = block.split("```").next().expect("its end");
+/// The transitions of the diagram under `<!-- diagram: NAME -->`, including those from and to `[*]`.
+fn parse_diagram<'a>(page: &'a str, name: &str) -> Vec<(&'a str, &'a str)> {
+    let (_, rest) = page.split_once(&format!("<!-- diagram: {name} -->")).expect("a diagram of this name");
+    let block = rest.split("```").nth(1).expect("its code block");
+
     let steps = block.lines().filter_map(|line| {
         let (from, rest) = line.split_once("-->")?;
         Some((from.trim(), rest.split(':').next()?.trim()))
@@ -16,17 +17,17 @@ fn parse_diagram(page: &str, nth: usize) -> Vec<(&str, &str)> {
     steps.collect()
 }
 
-/// Asserts that the `nth` diagram of `page` (from 0) has exactly the states `all`, the initial states `begins` and the
+/// Asserts that the diagram `name` of `page` has exactly the states `all`, the initial states `begins` and the
 /// transitions `steps`. A state with no outgoing transition must lead to `[*]`.
 pub(crate) fn assert_matches_diagram<T: StrEnum + Ord>(
     page: &str,
-    nth: usize,
+    name: &str,
     all: &[T],
     begins: &[T],
     steps: impl IntoIterator<Item = (T, T)>,
 ) {
     const END: &str = "[*]";
-    let drawn = parse_diagram(page, nth);
+    let drawn = parse_diagram(page, name);
     let words = |states: &[T]| states.iter().map(|state| state.as_str()).collect::<BTreeSet<_>>();
     let possible: BTreeSet<(&str, &str)> = steps.into_iter().map(|(from, to)| (from.as_str(), to.as_str())).collect();
     let inner: BTreeSet<(&str, &str)> = drawn.iter().copied().filter(|(from, to)| *from != END && *to != END).collect();

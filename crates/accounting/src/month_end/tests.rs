@@ -273,8 +273,9 @@ fn another_person_checks_and_the_diagram_draws_what_a_month_can_do() {
             check(at(s), 8, SupervisionVerdict::Agreed, "").map(|one| one.state).map_err(drop)
         }],
     );
-    let page = include_str!("../../../../docs/states/month_end.md");
-    let drawn = page.lines().filter_map(|line| line.split(':').next()?.trim().split_once(" --> "));
+    let page = include_str!("../../../../docs/reference/month-end.md");
+    let diagram = page.split("<!-- diagram: month_end -->").nth(1).unwrap().split("```").nth(1).unwrap();
+    let drawn = diagram.lines().filter_map(|line| line.split(':').next()?.trim().split_once(" --> "));
     assert_eq!(steps, drawn.filter(|(from, to)| *from != "[*]" && *to != "[*]").collect());
 }
 

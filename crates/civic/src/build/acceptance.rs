@@ -2,7 +2,7 @@
 //!
 //! A photo of the report that the inspectors signed is compulsory; no other form requires a photo (AF3). The person who
 //! entered the numbers cannot confirm them. A conditional acceptance passes once every defect is repaired and rechecked
-//! by another person. States and what is left out: `docs/states/acceptance.md`.
+//! by another person. States and what is left out: `docs/reference/projects.md`.
 
 use super::project::{BudgetLine, BudgetResourceKind, Project, ProjectState, ProjectStep};
 use super::sealed_amount;
@@ -737,7 +737,7 @@ mod tests {
 
     #[test]
     fn the_diagrams_draw_what_acceptances_and_defects_can_do() {
-        let page = include_str!("../../../../docs/states/acceptance.md");
+        let page = include_str!("../../../../docs/reference/projects.md");
         let today = day("2026-06-23");
         let steps = states::collect_transitions(
             AcceptanceState::ALL,
@@ -745,7 +745,7 @@ mod tests {
                 at(s).reject(Some(id(8)), "数不对").map(|one| one.state)
             }],
         );
-        states::assert_matches_diagram(page, 0, AcceptanceState::ALL, &[AcceptanceState::Entered], steps);
+        states::assert_matches_diagram(page, "acceptance", AcceptanceState::ALL, &[AcceptanceState::Entered], steps);
         let steps = states::collect_transitions(
             DefectState::ALL,
             &[
@@ -754,6 +754,6 @@ mod tests {
                 &|s| defect(s).reopen().map(|one| one.state),
             ],
         );
-        states::assert_matches_diagram(page, 1, DefectState::ALL, &[DefectState::Open], steps);
+        states::assert_matches_diagram(page, "acceptance-2", DefectState::ALL, &[DefectState::Open], steps);
     }
 }

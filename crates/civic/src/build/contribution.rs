@@ -6,7 +6,7 @@
 //! name is shown only with, and for the duration of, their consent (Law on Donations art. 22, Charity Law art. 82).
 //! Givers are never ranked by what they gave.
 //!
-//! States and what is left out: `docs/states/contribution.md`.
+//! States and what is left out: `docs/reference/projects.md`.
 
 use super::closing::{ProjectClosingRefusal, check_not_after_project_end};
 use super::project::{BudgetResourceKind, Project, ProjectState};
@@ -1011,7 +1011,7 @@ mod tests {
             ],
         );
         let first = [ContributionState::Pledged, ContributionState::Entered];
-        let page = include_str!("../../../../docs/states/contribution.md");
-        states::assert_matches_diagram(page, 0, ContributionState::ALL, &first, steps);
+        let page = include_str!("../../../../docs/reference/projects.md");
+        states::assert_matches_diagram(page, "contribution", ContributionState::ALL, &first, steps);
     }
 }

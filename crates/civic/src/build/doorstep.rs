@@ -2,7 +2,7 @@
 //! formal meeting or a public notice.
 //!
 //! This shortcut exists only if the county has set a cost cap. A job is public at once, and the supervision committee
-//! inspects it afterwards. States: `docs/states/doorstep.md`.
+//! inspects it afterwards. States: `docs/reference/procedure.md`.
 
 use super::procedure::limit::add_allowed_overrun;
 use super::procedure::split::SplitDetectionFields;
@@ -587,8 +587,8 @@ mod tests {
             ],
         );
         states::assert_matches_diagram(
-            include_str!("../../../../docs/states/doorstep.md"),
-            0,
+            include_str!("../../../../docs/reference/procedure.md"),
+            "doorstep",
             HouseholdWorksState::ALL,
             &[HouseholdWorksState::Agreed],
             steps,

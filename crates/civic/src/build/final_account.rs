@@ -5,7 +5,7 @@
 //! is posted for the period required for village affairs (Organic Law of Villagers' Committees art. 35). A wrong
 //! account is replaced by a new one and stays readable.
 //!
-//! States and what is left out: `docs/states/final_account.md`.
+//! States and what is left out: `docs/reference/projects.md`.
 
 use super::project::{Budget, BudgetLine, BudgetResourceKind, FundingSourceKind, Project, ProjectState};
 use super::sealed_amount;
@@ -893,7 +893,7 @@ mod tests {
 
     #[test]
     fn the_diagram_draws_what_a_final_account_can_do() {
-        let page = include_str!("../../../../docs/states/final_account.md");
+        let page = include_str!("../../../../docs/reference/projects.md");
         let today = day("2026-07-10");
         let rules = trial::national_rules_on("2026-07-10");
         let steps = states::collect_transitions(
@@ -905,6 +905,12 @@ mod tests {
                 &|s| at(s).mark_replaced().map(|one| one.state),
             ],
         );
-        states::assert_matches_diagram(page, 0, FinalAccountState::ALL, &[FinalAccountState::Entered], steps);
+        states::assert_matches_diagram(
+            page,
+            "final_account",
+            FinalAccountState::ALL,
+            &[FinalAccountState::Entered],
+            steps,
+        );
     }
 }

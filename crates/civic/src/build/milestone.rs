@@ -1,6 +1,6 @@
 //! Milestones: the steps of a project's works. A note in the construction diary marks one as reached, and the
 //! monitoring group inspects it. Photos are stored only on the note, so they are corrected and withdrawn there. States:
-//! `docs/states/milestone.md`.
+//! `docs/reference/projects.md`.
 
 use super::project::{Project, ProjectState};
 use super::works::WorksDiaryNote;
@@ -346,7 +346,7 @@ mod tests {
                 &|s| after(at(s).record_inspection(false, "不平", None, today())),
             ],
         );
-        let page = include_str!("../../../../docs/states/milestone.md");
-        states::assert_matches_diagram(page, 0, MilestoneState::ALL, &[MilestoneState::Planned], steps);
+        let page = include_str!("../../../../docs/reference/projects.md");
+        states::assert_matches_diagram(page, "milestone", MilestoneState::ALL, &[MilestoneState::Planned], steps);
     }
 }

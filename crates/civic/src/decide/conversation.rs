@@ -2,7 +2,7 @@
 //! differences (`count::opinion`) and decides nothing.
 //!
 //! Answers are confidential, as in a priority vote. Until the last day they are linked to the resident, so that they
-//! can be changed; afterwards only totals are kept. States and limits: `docs/states/conversation.md`.
+//! can be changed; afterwards only totals are kept. States and limits: `docs/reference/votes.md`.
 
 use crate::id::{ConversationId, DifferenceId, MatterId, PlaceId};
 use crate::lifecycle::matter::Matter;
@@ -505,8 +505,8 @@ mod tests {
         let at = |state| Conversation { state, ..conversation() };
         let close = |state| at(state).close(40, "ab".into(), day("2026-08-11")).map(|one| one.state);
         let steps = states::collect_transitions(ConversationState::ALL, &[&close]);
-        let page = include_str!("../../../../docs/states/conversation.md");
-        states::assert_matches_diagram(page, 0, ConversationState::ALL, &[ConversationState::Open], steps);
+        let page = include_str!("../../../../docs/reference/votes.md");
+        states::assert_matches_diagram(page, "conversation", ConversationState::ALL, &[ConversationState::Open], steps);
         let early = conversation().close(40, "ab".into(), day("2026-08-10")).unwrap_err();
         assert_eq!(early, ConversationRefusal::Running { until: day("2026-08-10") });
         let few = conversation().close(9, "ab".into(), day("2026-08-11")).unwrap();
@@ -517,6 +517,6 @@ mod tests {
         let (good, bad) = (look.clone()(None), look(Some(StatementDeclineReason::Several)));
         let steps = states::collect_transitions(StatementState::ALL, &[&good, &bad]);
         let begins = [StatementState::Waiting, StatementState::Shown];
-        states::assert_matches_diagram(page, 1, StatementState::ALL, &begins, steps);
+        states::assert_matches_diagram(page, "conversation-2", StatementState::ALL, &begins, steps);
     }
 }

@@ -815,8 +815,8 @@ mod tests {
                 &|s| close(3, s).map(|m| m.state).map_err(drop),
             ],
         );
-        let page = include_str!("../../../../docs/states/meeting.md");
-        states::assert_matches_diagram(page, 0, MeetingState::ALL, &[MeetingState::Draft], steps);
+        let page = include_str!("../../../../docs/reference/meetings.md");
+        states::assert_matches_diagram(page, "meeting", MeetingState::ALL, &[MeetingState::Draft], steps);
     }
 
     #[test]
@@ -841,6 +841,12 @@ mod tests {
             ],
         );
         let all = [Draft, Convened, Open, Postponed, Cancelled, Closed];
-        states::assert_matches_diagram(include_str!("../../../../docs/states/meeting.md"), 1, &all, &[Draft], steps);
+        states::assert_matches_diagram(
+            include_str!("../../../../docs/reference/talks.md"),
+            "meeting-2",
+            &all,
+            &[Draft],
+            steps,
+        );
     }
 }

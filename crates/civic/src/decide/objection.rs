@@ -541,7 +541,7 @@ mod tests {
             ObjectionState::ALL,
             &[&|s| answer_objection(&at(s), "改".into(), ObjectionOutcome::Changed, on, on).map(|one| one.state)],
         );
-        let page = include_str!("../../../../docs/states/objection.md");
-        states::assert_matches_diagram(page, 0, ObjectionState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "objection", ObjectionState::ALL, &[first.state], steps);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Each volunteer's chance is as equal as the panel's required composition allows (`count::sortition`). A thousand
 //! numbered candidate lists are published first, and a publicly drawn number then selects one. States and limits:
-//! `docs/states/panel.md`.
+//! `docs/reference/votes.md`.
 
 use crate::id::{MatterId, OrganisationId, PanelId, PlaceId, ResidentId};
 use crate::lifecycle::matter::Matter;
@@ -622,8 +622,8 @@ mod tests {
                 &|s| at(s).mark_volunteer_data_deleted(day("2027-01-01")).map(|one| one.state),
             ],
         );
-        let page = include_str!("../../../../docs/states/panel.md");
-        states::assert_matches_diagram(page, 0, PanelState::ALL, &[PanelState::Open], steps);
+        let page = include_str!("../../../../docs/reference/votes.md");
+        states::assert_matches_diagram(page, "panel", PanelState::ALL, &[PanelState::Open], steps);
         assert!(at(PanelState::Drawn).mark_volunteer_data_deleted(day("2026-11-18")).is_err());
         assert!(at(PanelState::Drawn).mark_volunteer_data_deleted(day("2026-11-19")).is_ok());
     }

@@ -3,7 +3,7 @@
 //! the result is advice to the meeting that decides.
 //!
 //! The vote is confidential, not secret: until the count, a ballot is linked to its voter so that it can be changed.
-//! Then the link is deleted for good. States and limits: `docs/states/poll.md`.
+//! Then the link is deleted for good. States and limits: `docs/reference/votes.md`.
 
 use crate::decide::poll_paper::PaperBallotCounts;
 use crate::evaluate::survey::SamplingFrame;
@@ -769,7 +769,7 @@ mod tests {
                 &|from| at(from).record_tie_break("1".into(), vec![1]).map(|poll| poll.state),
             ],
         );
-        let page = include_str!("../../../../docs/states/poll.md");
-        states::assert_matches_diagram(page, 0, PollState::ALL, &[PollState::Open], steps);
+        let page = include_str!("../../../../docs/reference/votes.md");
+        states::assert_matches_diagram(page, "poll", PollState::ALL, &[PollState::Open], steps);
     }
 }

@@ -175,7 +175,7 @@ pub(crate) fn compute_objection_deadline(from: Day, until: Day, window: Option<O
 
 /// Corrects a posting's text, keeping the old one. A substantial correction restarts the period on the day of the
 /// correction, so that everybody has the full period to read what was really decided
-/// (docs/decisions/0012-corrections-of-postings.md). `rules` are those in force on that day.
+/// (docs/reference/postings.md). `rules` are those in force on that day.
 #[expect(clippy::too_many_arguments, reason = "every fact of a correction is named")]
 pub fn correct_public_notice(
     posting: &PublicNotice,
@@ -708,7 +708,7 @@ mod tests {
                 take_down_public_notice(&at(s), on, on).map(|one| one.state)
             }],
         );
-        let page = include_str!("../../../../docs/states/posting.md");
-        states::assert_matches_diagram(page, 0, PublicNoticeState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "posting", PublicNoticeState::ALL, &[first.state], steps);
     }
 }

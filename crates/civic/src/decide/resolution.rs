@@ -551,7 +551,7 @@ mod tests {
                 &|s| recount(s, VoteOutcome::NoQuorum),
             ],
         );
-        let page = include_str!("../../../../docs/states/resolution.md");
-        states::assert_matches_diagram(page, 0, ResolutionState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "resolution", ResolutionState::ALL, &[first.state], steps);
     }
 }

@@ -1,7 +1,7 @@
 //! Rectifications (corrective actions): a problem, the body that must fix it, the due date, the fix, and a second
 //! person's recheck.
 //!
-//! States and omissions: `docs/states/rectification.md`.
+//! States and omissions: `docs/reference/cases.md`.
 
 use crate::id::{AccountId, MatterId, RectificationId, SurveyId};
 use crate::lifecycle::matter::Matter;
@@ -329,7 +329,13 @@ mod tests {
                 &|from| at(from).record_recheck(("没好", None, false), account(2), on).map(|one| one.state),
             ],
         );
-        let page = include_str!("../../../../docs/states/rectification.md");
-        states::assert_matches_diagram(page, 0, RectificationState::ALL, &[RectificationState::Open], steps);
+        let page = include_str!("../../../../docs/reference/cases.md");
+        states::assert_matches_diagram(
+            page,
+            "rectification",
+            RectificationState::ALL,
+            &[RectificationState::Open],
+            steps,
+        );
     }
 }

@@ -1,5 +1,5 @@
 //! A proposal is an idea in its author's own public words. A village can show it, but only the township or the county
-//! can decline it. States and limits: `docs/states/proposal.md`.
+//! can decline it. States and limits: `docs/reference/proposals.md`.
 
 use crate::decide::conversation::{StatementDeclineReason, StatementState};
 use crate::decide::option::OPTION_TITLE_CHARS_MAX;
@@ -357,8 +357,8 @@ mod tests {
             ],
         );
         crate::states::assert_matches_diagram(
-            include_str!("../../../../docs/states/proposal.md"),
-            0,
+            include_str!("../../../../docs/reference/proposals.md"),
+            "proposal",
             all,
             &[new.state],
             steps,

@@ -1,5 +1,5 @@
 //! A matter is one village issue, and the central entity: everything from the first resident's request (need) to the
-//! final result is attached to it. States and limits: `docs/states/matter.md`.
+//! final result is attached to it. States and limits: `docs/reference/matters.md`.
 
 use crate::ground::Ground;
 use crate::id::{MatterId, PlaceId, ProgrammeId};
@@ -651,8 +651,8 @@ pub(crate) mod tests {
             DecisionStageState::ALL.iter().flat_map(|from| DecisionStageState::ALL.iter().map(|to| (*from, *to)));
         let steps = steps.filter(|(from, to)| is_valid_transition(*from, *to));
         states::assert_matches_diagram(
-            include_str!("../../../../docs/states/matter.md"),
-            0,
+            include_str!("../../../../docs/reference/matters.md"),
+            "matter",
             DecisionStageState::ALL,
             &[DecisionStageState::Raised],
             steps,

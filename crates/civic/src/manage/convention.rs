@@ -4,7 +4,7 @@
 //! citing the phrase and the law (see `moderation`). A convention in force never changes: a correction replaces it with
 //! a new one and gives a reason. Both stay readable.
 //!
-//! States and omissions: `docs/states/convention.md`.
+//! States and omissions: `docs/reference/upkeep.md`.
 
 use super::facility::Facility;
 use crate::decide::meeting::{Meeting, MeetingKind, MeetingState};
@@ -540,7 +540,13 @@ mod tests {
                 &|s| one(at(s).end("路改道了", on)),
             ],
         );
-        let page = include_str!("../../../../docs/states/convention.md");
-        states::assert_matches_diagram(page, 0, UpkeepAgreementState::ALL, &[UpkeepAgreementState::Draft], steps);
+        let page = include_str!("../../../../docs/reference/upkeep.md");
+        states::assert_matches_diagram(
+            page,
+            "convention",
+            UpkeepAgreementState::ALL,
+            &[UpkeepAgreementState::Draft],
+            steps,
+        );
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A facility normally results from a project; the committee registers an older one with a reason. Its public number is
 //! from the same series as those of matters, so that a number read aloud is never ambiguous. States and omissions:
-//! `docs/states/facility.md`.
+//! `docs/reference/upkeep.md`.
 
 use crate::build::project::{Project, ProjectState};
 use crate::id::{FacilityId, FileId, MatterId, PlaceId, ProjectId};
@@ -586,7 +586,7 @@ pub(crate) mod tests {
             let left = at(*state).restore_if_no_open_defects(1);
             assert_eq!(left.state, *state, "one defect is left");
         }
-        let page = include_str!("../../../../docs/states/facility.md");
-        states::assert_matches_diagram(page, 0, FacilityState::ALL, &[FacilityState::InService], steps);
+        let page = include_str!("../../../../docs/reference/upkeep.md");
+        states::assert_matches_diagram(page, "facility", FacilityState::ALL, &[FacilityState::InService], steps);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Anybody can report through the QR code on the facility's sign, with or without a name. Only the staff who handle the
 //! report see who made it; the answer is public. The facility's maintainers must answer by a deadline. States and
-//! omissions: `docs/states/inspection.md`.
+//! omissions: `docs/reference/upkeep.md`.
 
 use super::facility::{Facility, FacilityRefusal};
 use crate::decide::convocation::write_rule_audit_field;
@@ -452,8 +452,8 @@ pub(super) mod tests {
                 &|s| one(at(s).dismiss("看过了，没有断", on)),
             ],
         );
-        let page = include_str!("../../../../docs/states/inspection.md");
+        let page = include_str!("../../../../docs/reference/upkeep.md");
         let begins = [InspectionState::Noted, InspectionState::Open];
-        states::assert_matches_diagram(page, 0, InspectionState::ALL, &begins, steps);
+        states::assert_matches_diagram(page, "inspection", InspectionState::ALL, &begins, steps);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Nobody is put on a roster by somebody else (Regulations on Volunteer Services art. 25): people sign up themselves,
 //! by phone or through a helper who has their consent. Withdrawing needs no reason and leaves no trace. Attendance is
-//! not recorded, and nobody's shifts are counted. The states, and what is left out on purpose: `docs/states/roster.md`.
+//! not recorded, and nobody's shifts are counted. The states, and what is left out on purpose: `docs/reference/upkeep.md`.
 
 use super::facility::{Facility, FacilityState};
 use crate::build::contribution::{
@@ -734,17 +734,17 @@ mod tests {
 
     #[test]
     fn the_diagrams_draw_what_rosters_and_turns_can_do() {
-        let page = include_str!("../../../../docs/states/roster.md");
+        let page = include_str!("../../../../docs/reference/upkeep.md");
         let steps = states::collect_transitions(
             RosterState::ALL,
             &[&|state| Roster { state, ..roster() }.close().map(|one| one.state)],
         );
-        states::assert_matches_diagram(page, 0, RosterState::ALL, &[RosterState::Open], steps);
+        states::assert_matches_diagram(page, "roster", RosterState::ALL, &[RosterState::Open], steps);
         let turn = |state| RosterShift { state, ..turns().remove(0) };
         let steps = states::collect_transitions(
             ShiftState::ALL,
             &[&|state| turn(state).cancel(day(TODAY)).map(|one| one.state)],
         );
-        states::assert_matches_diagram(page, 1, ShiftState::ALL, &[ShiftState::Open], steps);
+        states::assert_matches_diagram(page, "roster-2", ShiftState::ALL, &[ShiftState::Open], steps);
     }
 }

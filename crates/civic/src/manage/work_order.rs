@@ -2,7 +2,7 @@
 //!
 //! Creating an order for a fault report counts as the answer to that report, and finishing the order marks the fault as
 //! repaired. The reporter then gets the usual follow-up question (`intake::follow_up`). States:
-//! `docs/states/work_order.md`.
+//! `docs/reference/upkeep.md`.
 
 use super::facility::{Facility, FacilityRefusal, FacilityState};
 use super::inspection::Inspection;
@@ -303,7 +303,7 @@ mod tests {
                 at(s).cancel("不用修了", today()).map(|one| one.state).map_err(drop)
             }],
         );
-        let page = include_str!("../../../../docs/states/work_order.md");
-        states::assert_matches_diagram(page, 0, WorkOrderState::ALL, &[WorkOrderState::Open], steps);
+        let page = include_str!("../../../../docs/reference/upkeep.md");
+        states::assert_matches_diagram(page, "work_order", WorkOrderState::ALL, &[WorkOrderState::Open], steps);
     }
 }

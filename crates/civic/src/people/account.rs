@@ -469,8 +469,8 @@ mod tests {
             create_staff_account(id(), "ge", "葛", place(), today).unwrap().state,
         ];
         states::assert_matches_diagram(
-            include_str!("../../../../docs/states/account.md"),
-            0,
+            include_str!("../../../../docs/reference/accounts.md"),
+            "account",
             AccountState::ALL,
             &begins,
             steps,

@@ -402,10 +402,10 @@ mod tests {
                 at(s).cancel("下雨").map(|one| one.state)
             }],
         );
-        let page = include_str!("../../../../docs/states/activity.md");
+        let page = include_str!("../../../../docs/reference/offices.md");
         states::assert_matches_diagram(
             page,
-            0,
+            "activity",
             ActivityState::ALL,
             &[ActivityState::Planned, ActivityState::Held],
             steps,

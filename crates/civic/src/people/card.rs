@@ -341,8 +341,8 @@ mod tests {
             &[&|s| at(s).redeem(account(), today).map(|one| one.state), &replaced],
         );
         states::assert_matches_diagram(
-            include_str!("../../../../docs/states/card.md"),
-            0,
+            include_str!("../../../../docs/reference/accounts.md"),
+            "card",
             SignInCardState::ALL,
             &[card().state],
             steps,

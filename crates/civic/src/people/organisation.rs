@@ -398,7 +398,7 @@ mod tests {
             OrganisationState::ALL.iter().flat_map(|from| OrganisationState::ALL.iter().map(move |to| (*from, *to)));
         let steps =
             pairs.filter(|(from, to)| at(*from).transition_to(*to, day("2026-02-01"), day("2026-02-01")).is_ok());
-        let page = include_str!("../../../../docs/states/organisation.md");
-        crate::states::assert_matches_diagram(page, 0, OrganisationState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/offices.md");
+        crate::states::assert_matches_diagram(page, "organisation", OrganisationState::ALL, &[first.state], steps);
     }
 }

@@ -370,7 +370,7 @@ mod tests {
                 to(s, PracticeBaseState::Ended)
             }],
         );
-        let page = include_str!("../../../../docs/states/practice_base.md");
-        states::assert_matches_diagram(page, 0, PracticeBaseState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/programmes.md");
+        states::assert_matches_diagram(page, "practice_base", PracticeBaseState::ALL, &[first.state], steps);
     }
 }

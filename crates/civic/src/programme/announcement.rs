@@ -614,7 +614,7 @@ pub(super) mod tests {
             AnnouncementState::ALL,
             &[&|s| at(s).end_early("不停了", day("2026-04-13")).map(|one| one.state)],
         );
-        let page = include_str!("../../../../docs/states/announcement.md");
-        states::assert_matches_diagram(page, 0, AnnouncementState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "announcement", AnnouncementState::ALL, &[first.state], steps);
     }
 }

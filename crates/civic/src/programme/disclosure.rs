@@ -339,7 +339,7 @@ mod tests {
             DisclosureState::ALL,
             &[&|s| at(s).publish_as_announcement(&by, days.clone()).map(|one| one.state)],
         );
-        let page = include_str!("../../../../docs/states/disclosure.md");
-        states::assert_matches_diagram(page, 0, DisclosureState::ALL, &[DisclosureState::Owed], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "disclosure", DisclosureState::ALL, &[DisclosureState::Owed], steps);
     }
 }

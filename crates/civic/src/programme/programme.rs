@@ -352,7 +352,7 @@ pub(super) mod tests {
             ProgrammeState::ALL,
             &[&|s| at(s).close("办了", day("2026-05-02")).map(|one| one.state)],
         );
-        let page = include_str!("../../../../docs/states/programme.md");
-        states::assert_matches_diagram(page, 0, ProgrammeState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/programmes.md");
+        states::assert_matches_diagram(page, "programme", ProgrammeState::ALL, &[first.state], steps);
     }
 }

@@ -484,7 +484,7 @@ mod tests {
                 at(s).withdraw().map(|one| one.state).map_err(drop)
             }],
         );
-        let page = include_str!("../../../../docs/states/question.md");
-        states::assert_matches_diagram(page, 0, QuestionState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/postings.md");
+        states::assert_matches_diagram(page, "question", QuestionState::ALL, &[first.state], steps);
     }
 }

@@ -470,7 +470,7 @@ mod tests {
                 &|s| at(s).abandon("不办了", day("2026-06-01")).map(|one| one.state),
             ],
         );
-        let page = include_str!("../../../../docs/states/task.md");
-        states::assert_matches_diagram(page, 0, TaskState::ALL, &[first.state], steps);
+        let page = include_str!("../../../../docs/reference/programmes.md");
+        states::assert_matches_diagram(page, "task", TaskState::ALL, &[first.state], steps);
     }
 }

@@ -2,7 +2,7 @@
 //! learn from. Every case must say what did not work, so that the library holds failures as well as successes (limit
 //! AF12).
 //!
-//! States and omissions: `docs/states/case.md`.
+//! States and omissions: `docs/reference/cases.md`.
 
 use crate::id::{CaseId, MatterId};
 use crate::lifecycle::matter::Matter;
@@ -362,10 +362,10 @@ mod tests {
                 },
             ],
         );
-        let page = include_str!("../../../../docs/states/case.md");
+        let page = include_str!("../../../../docs/reference/cases.md");
         states::assert_matches_diagram(
             page,
-            0,
+            "case",
             CaseStudyState::ALL,
             &[CaseStudyState::Draft, CaseStudyState::Published],
             steps,

@@ -1,6 +1,6 @@
 //! Honours (public thanks): shown only with consent, never ranked, and removable at any time.
 //!
-//! States and omissions: `docs/states/honour.md`.
+//! States and omissions: `docs/reference/cases.md`.
 
 use crate::id::{HonourId, MatterId, PlaceId, ResidentId};
 use crate::lifecycle::matter::Matter;
@@ -325,7 +325,7 @@ mod tests {
                 &|from| at(from).expire(day("2028-01-01")).map(|one| one.state),
             ],
         );
-        let page = include_str!("../../../../docs/states/honour.md");
-        states::assert_matches_diagram(page, 0, HonourState::ALL, &[HonourState::Asked], steps);
+        let page = include_str!("../../../../docs/reference/cases.md");
+        states::assert_matches_diagram(page, "honour", HonourState::ALL, &[HonourState::Asked], steps);
     }
 }

@@ -2,7 +2,7 @@
 //! waived; a waiver needs a name and a reason and stays public permanently. Stages overlap: a road is built, maintained
 //! and evaluated at the same time.
 //!
-//! States and omissions: `docs/states/stage.md`.
+//! States and omissions: `docs/reference/matters.md`.
 
 mod derivation;
 mod kind;
@@ -478,7 +478,7 @@ mod tests {
         let restart =
             |from| (from, at(from).change_kind(MatterKind::Rule, StaffRole::Township, &[], &[]).unwrap().stages.build);
         let steps = steps.into_iter().chain([StageState::Open, StageState::Done].map(restart));
-        let page = include_str!("../../../../docs/states/stage.md");
-        states::assert_matches_diagram(page, 0, StageState::ALL, &[StageState::Ahead], steps);
+        let page = include_str!("../../../../docs/reference/matters.md");
+        states::assert_matches_diagram(page, "stage", StageState::ALL, &[StageState::Ahead], steps);
     }
 }

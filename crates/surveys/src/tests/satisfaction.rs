@@ -130,9 +130,9 @@ fn the_diagram_draws_what_a_survey_can_do() {
             steps.into_iter().flatten().map(|next| format!("{} --> {}", one.state.as_str(), next.state.as_str())),
         );
     }
-    let lines = include_str!("../../../../docs/states/survey.md")
-        .lines()
-        .filter(|line| line.contains("-->") && !line.contains("[*]"));
+    let page = include_str!("../../../../docs/reference/surveys.md");
+    let diagram = page.split("<!-- diagram: survey -->").nth(1).unwrap().split("```").nth(1).unwrap();
+    let lines = diagram.lines().filter(|line| line.contains("-->") && !line.contains("[*]"));
     assert_eq!(lines.map(|line| line.split(':').next().unwrap().trim()).collect::<Vec<_>>(), possible);
     assert_eq!(at(SurveyState::Closed).mark_answers_deleted(day(10, 17)), Err(R::Kept { until: day(10, 18) }));
 }

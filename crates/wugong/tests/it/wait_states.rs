@@ -1,4 +1,4 @@
-//! No state is forgotten: each one in `docs/states` waits for somebody or for a day, is final, or may last for a stated reason.
+//! No state is forgotten: each one that `docs/reference` draws waits for somebody or for a day, is final, or may last for a stated reason.
 
 use civic::build::acceptance::{Acceptance, Defect};
 use civic::build::claim::{Claim, Payment};
@@ -170,7 +170,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
             one.plan = DecisionStageState::Disclosed;
             one.stages = StageStates { build: token(state), ..StageStates::NONE_STARTED };
         }),
-        _ => panic!("say here which noun diagram {nth} of docs/states/{page}.md shows"),
+        _ => panic!("say here which noun diagram {nth} of `{page}` shows"),
     };
     !waits.is_empty()
 }
@@ -179,16 +179,14 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
 #[ignore = "ci: generates the demo"]
 fn every_state_waits_or_is_final() {
     let (mut waiting, mut silent) = (BTreeSet::new(), BTreeSet::new());
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/states")).unwrap() {
-        let path = file.unwrap().path();
-        let (page, text) = (path.file_stem().unwrap().to_str().unwrap(), std::fs::read_to_string(&path).unwrap());
-        for (nth, diagram) in text.split("stateDiagram-v2").skip(1).enumerate() {
-            let arrows = diagram
-                .split("```")
-                .next()
-                .unwrap()
-                .lines()
-                .filter_map(|line| line.split(':').next()?.split_once("-->"));
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference")).unwrap() {
+        let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
+        for marked in text.split("<!-- diagram: ").skip(1) {
+            let (name, rest) = marked.split_once(" -->").unwrap();
+            let (page, nth) = name.strip_suffix("-2").map_or((name, 0), |noun| (noun, 1));
+
+            let diagram = rest.split("```").nth(1).unwrap();
+            let arrows = diagram.lines().filter_map(|line| line.split(':').next()?.split_once("-->"));
             let steps: Vec<(&str, &str)> = arrows.map(|(from, to)| (from.trim(), to.trim())).collect();
             let states: BTreeSet<&str> = steps.iter().flat_map(|(from, to)| [*from, *to]).collect();
             for state in states.into_iter().filter(|state| *state != "[*]" && !steps.contains(&(*state, "[*]"))) {

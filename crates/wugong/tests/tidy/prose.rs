@@ -149,17 +149,34 @@ fn no_test_is_left_out() {
     none(&rust.chain(browser).flat_map(|(file, text)| skipped_tests(&file.path, text)).collect::<Vec<_>>());
 }
 
+/// The names of the diagrams of states. Each stands under `<!-- diagram: NAME -->`; a noun's second one is `NAME-2`.
+pub fn list_diagrams() -> Vec<&'static str> {
+    let mut names = Vec::new();
+    for (file, text) in tree::texts(&["md"]).filter(|(file, _)| file.path.starts_with("docs/reference/")) {
+        let marked = text.lines().filter_map(|line| line.strip_prefix("<!-- diagram: ")?.strip_suffix(" -->"));
+        let marked: Vec<&str> = marked.collect();
+
+        assert_eq!(marked.len(), text.matches("stateDiagram-v2").count(), "{}: a diagram has no name", file.path);
+        names.extend(marked);
+    }
+    names
+}
+
 /// The diagrams of states that no test of the pure room compares with its functions. `civic` is all of that room's source.
 fn unchecked_diagrams<'a>(diagrams: impl Iterator<Item = &'a str>, civic: &str) -> Vec<String> {
-    let unchecked = diagrams.filter(|path| !civic.contains(&format!("/../{path}\")")));
+    let calls = civic.split("assert_matches_diagram(").skip(1);
+    let compared: Vec<&str> = calls.filter_map(|call| call.split(',').nth(1)?.split('"').nth(1)).collect();
+
+    let unchecked =
+        diagrams.filter(|name| !compared.contains(name) && !civic.contains(&format!("diagram: {name} -->")));
     unchecked
-        .map(|path| format!("{path}: no test compares it with what its noun can do (crates/civic/src/states.rs)"))
+        .map(|name| format!("{name}: no test compares it with what its noun can do (crates/civic/src/states.rs)"))
         .collect()
 }
 
 #[test]
 fn every_diagram_of_states_is_compared_with_its_noun() {
-    let diagrams = tree::files().iter().map(|file| file.path.as_str()).filter(|path| path.starts_with("docs/states/"));
+    let diagrams = list_diagrams().into_iter();
     let civic: String = tree::texts(&["rs"])
         .filter(|(file, _)| {
             ["accounting", "civic", "surveys"].iter().any(|name| file.path.starts_with(&format!("crates/{name}/src/")))
@@ -202,9 +219,6 @@ fn breaches_in_prose_are_found() {
     );
     finds(&skipped_tests("a.rs", concat!("#[ig", "nore = \"later\"]")), &["a.rs:1: a test that is left out"]);
     finds(&skipped_tests("a.mjs", concat!("test.sk", "ip('x')")), &["a.mjs:1: a test that is left out"]);
-    let checked = "include_str!(\"../../../../docs/states/a.md\")";
-    finds(
-        &unchecked_diagrams(["docs/states/a.md", "docs/states/b.md"].into_iter(), checked),
-        &["docs/states/b.md: no"],
-    );
+    let checked = "assert_matches_diagram(page, \"a\", all, first, steps)";
+    finds(&unchecked_diagrams(["a", "b"].into_iter(), checked), &["b: no"]);
 }

@@ -1,6 +1,6 @@
-//! Every noun with a page in `docs/states/` lists its steps, so that its rules, buttons and tasks can ask one table.
+//! Every noun with a diagram in `docs/reference/` lists its steps, so that its rules, buttons and tasks can ask one table.
 //!
-//! The page `work_order.md` needs `WorkOrderStep`, from `steps!` or as the `Step` of an `impl Steps`.
+//! The diagram `work_order` needs `WorkOrderStep`, from `steps!` or as the `Step` of an `impl Steps`.
 //! A noun without steps says why, in a line of its source: ``//! No steps for `work_order`: REASON``.
 
 use crate::{finds, none, tree};
@@ -34,12 +34,11 @@ fn list_breaches(nouns: &[&str], lines: &[&str]) -> Vec<String> {
 
 #[test]
 fn every_noun_with_states_lists_its_steps() {
-    let pages = tree::files().iter().filter_map(|file| file.path.strip_prefix("docs/states/")?.strip_suffix(".md"));
-    let nouns: Vec<&str> = pages.collect();
+    let nouns: Vec<&str> = crate::prose::list_diagrams().into_iter().filter(|name| !name.ends_with("-2")).collect();
     let sources = tree::texts(&["rs"]).filter(|(file, _)| file.path.contains("/src/"));
     let lines: Vec<&str> = sources.flat_map(|(_, text)| text.lines()).map(str::trim).collect();
 
-    assert!(!nouns.is_empty(), "docs/states/ was not found");
+    assert!(!nouns.is_empty(), "no diagram was found");
     none(&list_breaches(&nouns, &lines));
 }
 

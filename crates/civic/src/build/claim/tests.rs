@@ -329,7 +329,7 @@ proptest! {
 
 #[test]
 fn the_diagrams_draw_what_claims_and_payments_can_do() {
-    let page = include_str!("../../../../../docs/states/claim.md");
+    let page = include_str!("../../../../../docs/reference/awards.md");
     let today = day("2026-07-08");
     let county = (id(10), StaffRole::County);
     let steps = states::collect_transitions(
@@ -350,7 +350,7 @@ fn the_diagrams_draw_what_claims_and_payments_can_do() {
             },
         ],
     );
-    states::assert_matches_diagram(page, 0, ClaimState::ALL, &[ClaimState::Claimed], steps);
+    states::assert_matches_diagram(page, "claim", ClaimState::ALL, &[ClaimState::Claimed], steps);
     let entered = try_pay(&approved(), &money("1"), &[]).unwrap();
     let at = |state| Payment { state, ..entered.clone() };
     let second = (id(8), StaffRole::Supervision);
@@ -360,5 +360,5 @@ fn the_diagrams_draw_what_claims_and_payments_can_do() {
             at(s).dispute(second, "没到账", today).map(|one| one.state)
         }],
     );
-    states::assert_matches_diagram(page, 1, PaymentState::ALL, &[PaymentState::Entered], steps);
+    states::assert_matches_diagram(page, "claim-2", PaymentState::ALL, &[PaymentState::Entered], steps);
 }

@@ -311,8 +311,8 @@ fn the_diagram_draws_what_an_appraisal_can_do() {
             &|s| at(s, true).mark_replaced().map(|one| one.state).ok_or(()),
         ],
     );
-    let page = include_str!("../../../../../docs/states/appraisal.md");
-    states::assert_matches_diagram(page, 0, AppraisalState::ALL, &[AppraisalState::Township], steps);
+    let page = include_str!("../../../../../docs/reference/procedure.md");
+    states::assert_matches_diagram(page, "appraisal", AppraisalState::ALL, &[AppraisalState::Township], steps);
     assert!(asked("20万", true).record_answer(&planned(), StaffRole::Township, (false, " "), today()).is_err());
 }
 
@@ -335,8 +335,8 @@ fn the_diagram_draws_what_a_tender_can_do() {
             },
         ],
     );
-    let page = include_str!("../../../../../docs/states/tender.md");
-    states::assert_matches_diagram(page, 0, TenderState::ALL, &[TenderState::Open], steps);
+    let page = include_str!("../../../../../docs/reference/procedure.md");
+    states::assert_matches_diagram(page, "tender", TenderState::ALL, &[TenderState::Open], steps);
 }
 
 #[test]

@@ -239,6 +239,6 @@ fn the_diagram_draws_what_a_project_can_do() {
             &|s| one(at(s).abandon("不建了", on)),
         ],
     );
-    let page = include_str!("../../../../../docs/states/project.md");
-    states::assert_matches_diagram(page, 0, ProjectState::ALL, &[ProjectState::Draft], steps);
+    let page = include_str!("../../../../../docs/reference/projects.md");
+    states::assert_matches_diagram(page, "project", ProjectState::ALL, &[ProjectState::Draft], steps);
 }

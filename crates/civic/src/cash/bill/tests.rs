@@ -311,8 +311,8 @@ fn the_diagram_draws_what_a_bill_can_do() {
             ],
         ));
     }
-    let page = include_str!("../../../../../docs/states/bill.md");
-    states::assert_matches_diagram(page, 0, BillState::ALL, &[BillState::Signing], found);
+    let page = include_str!("../../../../../docs/reference/bills.md");
+    states::assert_matches_diagram(page, "bill", BillState::ALL, &[BillState::Signing], found);
 }
 
 #[test]

@@ -491,8 +491,8 @@ fn the_diagram_draws_what_a_levy_can_do() {
         ],
     );
     states::assert_matches_diagram(
-        include_str!("../../../../../docs/states/levy.md"),
-        0,
+        include_str!("../../../../../docs/reference/levies.md"),
+        "levy",
         LevyState::ALL,
         &[LevyState::Draft],
         steps,

@@ -93,8 +93,8 @@ fn the_diagram_draws_what_a_promise_can_do() {
         steps.extend(after.into_iter().flatten().map(|after| (state, after.state)));
     }
     states::assert_matches_diagram(
-        include_str!("../../../../../docs/states/promise.md"),
-        0,
+        include_str!("../../../../../docs/reference/promises.md"),
+        "promise",
         PromiseState::ALL,
         &[gravel().state],
         steps,

@@ -413,6 +413,6 @@ fn the_diagram_draws_what_a_need_can_do() {
             &|s| Some(at(s).erase_personal_data().state).filter(|to| *to != s).ok_or(()),
         ],
     );
-    let page = include_str!("../../../../../docs/states/need.md");
-    states::assert_matches_diagram(page, 0, NeedState::ALL, &[NeedState::Raised], steps);
+    let page = include_str!("../../../../../docs/reference/needs.md");
+    states::assert_matches_diagram(page, "need", NeedState::ALL, &[NeedState::Raised], steps);
 }
