@@ -1,4 +1,4 @@
-//! For the acts that a restore repeats: says when a change is one, and how an older state of the row follows (decision 0451).
+//! For the acts that a restore repeats: says when a change is one, and how an older state of the row follows (docs/operating/moving-a-county.md).
 
 use crate::build::contribution::Contribution;
 use crate::build::resource::Resource;

@@ -2,7 +2,7 @@
 //!
 //! After the last day nothing new can begin. Work under way is finished, and everything published stays readable.
 //! Complaints, objections and access to one's own data are not a `RetirableFeature`, so they cannot be retired. See
-//! `docs/decisions/0151-retirement.md`.
+//! `docs/operating/operations.md`.
 
 use crate::id::{MatterId, PlaceId, RetirementId};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};

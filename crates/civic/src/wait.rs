@@ -2,7 +2,7 @@
 //!
 //! Each entity lists its tasks in `Waits::waits` without knowing today's date. The list includes future tasks, each
 //! with its first day, so that no write is needed as time passes. A task never reveals who took part. See
-//! `docs/decisions/0160-waits.md`.
+//! `docs/reference/work-lists.md`.
 
 use crate::id::{AccountId, HouseholdId, Id, MatterId, OrganisationId, PlaceId, ResidentId};
 use crate::money::Fen;

@@ -1,4 +1,4 @@
-//! Keeps the query planner's statistics up to date (decision 0462).
+//! Keeps the query planner's statistics up to date (decision 0015).
 
 use crate::{Error, Result};
 

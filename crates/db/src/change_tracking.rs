@@ -1,4 +1,4 @@
-//! Notes which tables and key ranges a transaction writes, so that its commit can delete their backup stamps (decision 0542).
+//! Notes which tables and key ranges a transaction writes, so that its commit can delete their backup stamps (docs/operating/backups.md).
 //!
 //! A statement counts against its whole table unless its text proves a narrower range.
 

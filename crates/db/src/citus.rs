@@ -1,4 +1,4 @@
-//! The statements that spread tables over the nodes of Citus, by county (decision 0465).
+//! The statements that spread tables over the nodes of Citus, by county (docs/operating/growing.md).
 
 #![expect(clippy::disallowed_types, reason = "the driver reads the catalogue, outside of any unit of work")]
 

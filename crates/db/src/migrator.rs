@@ -1,4 +1,4 @@
-//! The connection that migrates a PostgreSQL schema while servers keep writing (decision 0466).
+//! The connection that migrates a PostgreSQL schema while servers keep writing (docs/operating/upgrading.md).
 
 #![expect(clippy::disallowed_types, reason = "a concurrent index cannot be built inside a unit of work")]
 

@@ -1,4 +1,4 @@
-//! The shared lock that every running server holds, so that a migration can tell whether it is alone (decision 0466).
+//! The shared lock that every running server holds, so that a migration can tell whether it is alone (docs/operating/upgrading.md).
 //!
 //! On PostgreSQL it is an advisory lock, on SQLite a lock on an empty file beside the database. Both end with the process.
 

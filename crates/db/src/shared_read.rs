@@ -1,4 +1,4 @@
-//! Lets the reads of one request share a transaction (decision 0541).
+//! Lets the reads of one request share a transaction (decision 0540).
 //!
 //! The request keeps a connection only while it computes or waits for that connection. Any other wait ends the
 //! transaction, so a slow client holds nothing, and requests cannot deadlock on the pool.

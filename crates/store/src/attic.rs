@@ -1,4 +1,4 @@
-//! The archive: moves old audit log entries and closed matters out of the frequently used tables (decision 0485).
+//! The archive: moves old audit log entries and closed matters out of the frequently used tables (decision 0480).
 //!
 //! Old hash-chained entries go to `attic_entry` and `attic_matter`. Closed matters leave the index for finding similar
 //! matters. No query may assume which table holds an entry: a batch can move between any two transactions.

@@ -1,4 +1,4 @@
-//! Per-county metrics, read for all counties at once (decision 0461).
+//! Per-county metrics, read for all counties at once (docs/operating/operations.md).
 
 use crate::{Result, Tx, agenda, args, sql};
 use civic::id::CountyId;

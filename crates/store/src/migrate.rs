@@ -1,7 +1,7 @@
 //! Migrations: one numbered list, applied in order and once each. The digest of an applied migration is verified on
 //! every later run.
 //!
-//! A release may use a database if every migration unknown to it is purely additive (decision 0466).
+//! A release may use a database if every migration unknown to it is purely additive (docs/operating/upgrading.md).
 
 pub use db::list_distribution_statements as distribution;
 pub use db::{ADDITIVE_MIGRATION_HEADER, BREAKING_MIGRATION_HEADER, Migration, ServerOrMigrationLock};

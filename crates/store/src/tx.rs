@@ -175,7 +175,7 @@ impl<'c> Tx<'c> {
         }
     }
 
-    /// Runs `load` so that its independent queries share round trips on PostgreSQL (decision 0541).
+    /// Runs `load` so that its independent queries share round trips on PostgreSQL (decision 0540).
     ///
     /// `load` runs several times, and sees no rows for a query that is not fetched yet. It must have no effect beyond its
     /// result. Only a run that saw true rows for all its queries counts.
@@ -219,7 +219,7 @@ impl<'c> Tx<'c> {
         loaded.into_iter().collect()
     }
 
-    /// Asks in one statement which queries of `load` have no rows, so that the request need not run those (decision 0541).
+    /// Asks in one statement which queries of `load` have no rows, so that the request need not run those (decision 0540).
     ///
     /// `load` runs dry once, as in `pipeline_reads`. Give it only lists that are usually empty, because the others run twice.
     pub fn cache_empty_results<T, E>(

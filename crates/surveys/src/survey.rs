@@ -1,4 +1,4 @@
-//! The survey: one entity for five templates. States: `docs/states/survey.md`.
+//! The survey: one entity for five templates. States: `docs/reference/surveys.md`.
 
 use crate::appraisal::OfficeAppraisal;
 use crate::collectors::Collector;

@@ -1,6 +1,6 @@
 //! Month-end closing. The village's bookkeeper (报账员, `reporter`) reconciles each account (till) with the bank or a
 //! cash count, explains every difference, and closes the month. The supervision committee checks the month before
-//! its statement is posted (`docs/states/month_end.md`).
+//! its statement is posted (`docs/reference/month-end.md`).
 
 mod agency;
 pub mod bank_line;

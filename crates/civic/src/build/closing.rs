@@ -1,5 +1,5 @@
 //! Rules for closing a project's books: late entries, and final accounts that later entries have made outdated
-//! (docs/decisions/0191-late-entries.md).
+//! (docs/reference/projects.md).
 
 use super::final_account::{ConfirmedProjectTotals, FinalAccount, FinalAccountState, IncomeLine, build_income_lines};
 use super::project::Project;

@@ -1,5 +1,5 @@
 //! The agenda of a formal meeting. All its matters share one notice, one voter list (roll) and one sign-in sheet
-//! (decision 0315).
+//! (docs/reference/meetings.md).
 
 use super::convocation::{self, MeetingNotice, MeetingNoticeInput, MeetingNoticeRefusal};
 use super::meeting::{Meeting, MeetingState};

@@ -1,5 +1,5 @@
 //! Annexes to the minutes of a formal meeting: observers, dissenters who asked to be named, and photos of signed
-//! papers. Only the meeting's organisers can see them (decision 0315).
+//! papers. Only the meeting's organisers can see them (docs/reference/meetings.md).
 
 use super::meeting::{Meeting, MeetingKind, MeetingState};
 use super::motion::{BallotMode, Motion, MotionState};

@@ -252,7 +252,7 @@ fn check_attendance_changeable(
     Ok(())
 }
 
-/// Attendance totals compared with the quorum. See `docs/decisions/0010-who-counts-at-a-meeting.md`.
+/// Attendance totals compared with the quorum. See `docs/reference/meetings.md`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumHeadcount {
     /// Total voting weight of everyone on the roll (list of eligible voters).

@@ -1,7 +1,7 @@
 //! Tracks which login (the "caster") submitted a confidential ballot or a resident's answers in a conversation.
 //!
 //! Being signed in as the voter is not enough to read or change a choice, because staff can issue a login card or
-//! attach a phone, and a household has several members (docs/decisions/0135-errands.md).
+//! attach a phone, and a household has several members (docs/reference/accounts.md).
 
 use crate::id::{AccountId, ResidentId};
 use crate::refusal::{RefusalKind, Refuse};

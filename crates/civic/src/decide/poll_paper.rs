@@ -1,5 +1,5 @@
 //! The paper ballots of a priority vote. An organiser (keeper) and a checker each count them and type them in. A ballot
-//! counts only if both typed it identically (docs/decisions/0136-paper-ballots.md).
+//! counts only if both typed it identically (docs/reference/votes.md).
 
 use super::poll::PollRefusal;
 use crate::time::Day;

@@ -1,6 +1,6 @@
 //! A sounding is an informal straw poll, tallied from a sign-up list pasted from a group chat. It says how many
 //! households will come to a meeting, or how they lean on a matter, an option or a motion. It names nobody and decides
-//! nothing. See `docs/decisions/0350-chat-lists.md`.
+//! nothing. See `docs/reference/meetings.md`.
 
 use crate::id::{MatterId, MeetingId, MotionId, OptionId, SoundingId};
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};

@@ -1,6 +1,6 @@
 //! A complaint is a need (a resident's request) about somebody who works for the village or the township. The next
 //! higher office handles it, and it never reaches the person concerned (Regulations on Petition Work art. 30). Reasons
-//! and limits: `docs/decisions/0130-complaints.md`.
+//! and limits: `docs/reference/complaints.md`.
 
 use crate::id::AccountId;
 use crate::intake::answer::ReplyChannel;

@@ -1,5 +1,5 @@
 //! A danger is an urgent resident's report (need) or facility fault, with a deadline counted in hours. The staff on
-//! duty get an SMS about it. See `docs/decisions/0285-danger.md`.
+//! duty get an SMS about it. See `docs/reference/routing.md`.
 
 use crate::decide::convocation::write_rule_audit_field;
 use crate::id::{DangerId, MatterId, OrganisationId, PlaceId};

@@ -1,5 +1,5 @@
 //! A follow-up asks the resident who reported a need or fault whether it is really fixed. It is asked once, two weeks
-//! after staff reported it done, or at once for a small job. States and reasons: `docs/decisions/0275-follow-ups.md`.
+//! after staff reported it done, or at once for a small job. States and reasons: `docs/reference/promises.md`.
 
 use crate::decide::promise::{Promise, PromiseState, RESIDENT_CONFIRMATION_WINDOW_DAYS, ResidentVerdictOnPromise};
 use crate::id::{FollowUpId, MatterId, PlaceId, PromiseId, ResidentId};

@@ -1,5 +1,5 @@
 //! An idea is a need (a resident's request) submitted as a suggestion. This entity links it to the matter for which it
-//! was submitted and to the option that it became. See `docs/decisions/0286-ideas.md`.
+//! was submitted and to the option that it became. See `docs/reference/proposals.md`.
 
 use crate::decide::topic::TopicState;
 use crate::id::{IdeaId, MatterId, NeedId, OptionId};

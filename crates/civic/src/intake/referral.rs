@@ -1,7 +1,7 @@
 //! A referral is one step in the routing history (trail) of a need or a fault: it is routed to an office, forwarded,
 //! escalated or answered.
 //!
-//! The last step says who is responsible. No step changes the deadline. See `docs/decisions/0260-routing.md`.
+//! The last step says who is responsible. No step changes the deadline. See `docs/reference/routing.md`.
 
 use crate::decide::convocation::write_rule_audit_field;
 use crate::id::{FileId, InspectionId, MatterId, NeedId, OrganisationId, PlaceId, ReferralId};

@@ -1,6 +1,6 @@
 //! "We too" (like a +1 button): with one tap a resident says that a public matter also concerns their household.
 //!
-//! Only the number of households is public; nobody can list them. See `docs/decisions/0306-we-too.md`.
+//! Only the number of households is public; nobody can list them. See `docs/reference/needs.md`.
 
 use crate::id::HouseholdId;
 use crate::lifecycle::matter::{DecisionStageState, Matter};

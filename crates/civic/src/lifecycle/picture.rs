@@ -1,4 +1,4 @@
-//! The public photos of a matter: the place before and after (docs/decisions/0241-photos.md).
+//! The public photos of a matter: the place before and after (docs/reference/photos-and-maps.md).
 
 use crate::id::{FileId, NeedId};
 use crate::intake::need::Need;

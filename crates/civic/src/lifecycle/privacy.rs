@@ -1,4 +1,4 @@
-//! Takes a household's affair out of public view. See `docs/decisions/0543-private-answers.md`.
+//! Takes a household's affair out of public view. See `docs/reference/needs.md`.
 
 use crate::decide::promise::Promise;
 use crate::decide::promise::source::PromiseSource;

@@ -1,6 +1,6 @@
 //! Moderation of public texts: a check before publication, the clearance of its alarms, and removal afterwards.
 //!
-//! Reasons and limits: `docs/decisions/0145-public-texts.md`.
+//! Reasons and limits: `docs/reference/public-texts.md`.
 
 mod bare;
 mod check;

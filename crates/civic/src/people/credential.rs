@@ -1,5 +1,5 @@
 //! Staff credentials other than the password. Key material is not part of `Credential` and never reaches the audit log.
-//! See `docs/decisions/0300-second-factor.md`.
+//! See `docs/operating/sign-in.md`.
 
 use crate::id::{AccountId, CredentialId, MatterId};
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};

@@ -1,4 +1,4 @@
-//! Compares who can get in after a restore with who could get in before it (decision 0451). It knows no cause.
+//! Compares who can get in after a restore with who could get in before it (docs/operating/moving-a-county.md). It knows no cause.
 
 use crate::id::PlaceId;
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,7 +2,7 @@
 //! for which period.
 //!
 //! All responsibilities for one matter, project or facility form its responsibility matrix. They name bodies and never
-//! persons. See `docs/decisions/0290-responsibility-matrix.md`.
+//! persons. See `docs/reference/offices.md`.
 
 use crate::id::{MatterId, OrganisationId, PlaceId, ResponsibilityId};
 use crate::people::organisation::{Organisation, OrganisationState};

@@ -1,4 +1,4 @@
-//! The schedule of the weekly message that a household can subscribe to (`docs/decisions/0276-the-week.md`).
+//! The schedule of the weekly message that a household can subscribe to (`docs/reference/work-lists.md`).
 
 use crate::time::{CountyTimeZone, Day, Timestamp};
 

@@ -1,7 +1,7 @@
 //! Terms: the periods in which an account acts in the name of an organisation.
 //!
 //! A term is not a staff appointment and grants no staff permissions. Each term has its own account, which is closed
-//! when the term ends. See `docs/decisions/0255-organisations-sign-in.md`.
+//! when the term ends. See `docs/reference/offices.md`.
 
 use crate::id::{AccountId, MatterId, OrganisationId, PlaceId, TermId};
 use crate::people::organisation::{Organisation, OrganisationState};

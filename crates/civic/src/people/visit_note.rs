@@ -2,7 +2,7 @@
 //! the resident chose.
 //!
 //! Only the resident and the author can read a note. A note is not an `Entity`, because its audit log entry would
-//! outlive it. See `docs/decisions/0307-visit-notes.md`.
+//! outlive it. See `docs/reference/privacy.md`.
 
 use crate::id::{AccountId, PlaceId, ResidentId, VisitNoteId};
 use crate::moderation::{HarmKind, KnownResidents, find_harmful_content, split_sentences};

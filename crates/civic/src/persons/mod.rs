@@ -2,7 +2,7 @@
 //! export, erasure, the access log and `docs/reference/retention.md`.
 //!
 //! The inventory describes columns, never people. The store queries each table when a person asks
-//! (docs/decisions/0180-persons.md).
+//! (docs/reference/privacy.md).
 
 mod holding;
 mod nobody;

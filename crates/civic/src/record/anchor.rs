@@ -2,7 +2,7 @@
 //!
 //! An old-format link cannot be verified without its entry, so withholding an old entry from an export would break the
 //! chain and let everything before it be replaced. The anchor holds a digest of all old links and is chained after them
-//! (docs/decisions/0140-withheld-entries.md).
+//! (docs/decisions/0100-dossiers-and-exports.md).
 
 use super::seal::sha256_concat;
 use super::{AuditEntry, AuditVerb, EntityKind, SealHash};

@@ -1,4 +1,4 @@
-//! Decides which audit log entries appear in full in exports and dossiers (docs/decisions/0140-withheld-entries.md).
+//! Decides which audit log entries appear in full in exports and dossiers (docs/decisions/0100-dossiers-and-exports.md).
 
 use super::anchor::CLEARED_FACTS_JSON;
 use super::{AuditEntry, AuditVerb, EntityKind};

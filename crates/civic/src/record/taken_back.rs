@@ -1,4 +1,4 @@
-//! Decides which desks hear of a thing that a restore took back, and how much of it (decision 0451).
+//! Decides which desks hear of a thing that a restore took back, and how much of it (docs/operating/moving-a-county.md).
 
 use super::given::{AuditEntryVisibility, classify_entry_visibility};
 use super::{AuditEntry, EntityKind};

@@ -1,5 +1,5 @@
 //! Revisions: corrections of texts, photos, values and steps, with their history
-//! (docs/decisions/0190-revisions.md).
+//! (docs/reference/corrections.md).
 
 pub mod mistake;
 mod parts;

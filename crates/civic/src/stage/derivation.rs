@@ -1,4 +1,4 @@
-//! Derives a matter's stages from what happened in it. See `docs/states/stage.md`.
+//! Derives a matter's stages from what happened in it. See `docs/reference/matters.md`.
 
 use super::{MatterKind, MatterProgress, Stage, StageCondition, StageConditionWaiver, StageState, StageStates};
 use crate::build::project::Project;

@@ -1,5 +1,5 @@
 //! Measures of voter satisfaction and inequality for a result. They need only the ballots and the chosen projects, so
-//! they can compare any rules. `docs/reference/comparing-rules.md` has the formulas.
+//! they can compare any rules. `docs/reference/budgets.md` has the formulas.
 
 use super::election::{Ballot, Election, Mark, Utility, ZeroPoints};
 use super::purses::{to_f64, to_rational};

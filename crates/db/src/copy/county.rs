@@ -1,4 +1,4 @@
-//! Copies the rows of one county out of a database, or into one that other counties are using (decision 0451).
+//! Copies the rows of one county out of a database, or into one that other counties are using (docs/operating/moving-a-county.md).
 
 use super::{
     CopyError, CopyResult, DatabaseConnection, ExportSummary, RowCallback, RowSink, RowSource, TableSchema,

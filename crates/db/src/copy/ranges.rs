@@ -1,4 +1,4 @@
-//! Exports a large table by county and key range, so that a night can skip what no write has touched (decision 0542).
+//! Exports a large table by county and key range, so that a night can skip what no write has touched (docs/operating/backups.md).
 
 use super::{
     ColumnType, CopyError, CopyResult, DatabaseConnection, RowSink, SkippedTables, TableSchema, TableWithPrimaryKey,

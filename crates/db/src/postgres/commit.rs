@@ -1,4 +1,4 @@
-//! Commits a transaction, and distinguishes a failed commit from one whose outcome is unknown (decision 0467).
+//! Commits a transaction, and distinguishes a failed commit from one whose outcome is unknown (docs/operating/growing.md).
 //!
 //! Citus reports every failed commit on a worker node as XX000, whether the cause was a conflict or a lost connection.
 //! Only the warnings before that error carry the worker's own error code.

@@ -1,4 +1,4 @@
-//! Data that a single-county restore takes from the live installation rather than from the archive (decision 0451).
+//! Data that a single-county restore takes from the live installation rather than from the archive (docs/operating/moving-a-county.md).
 
 use crate::people::{county_setting, security_log};
 use crate::{Db, Result, UnauditedWriteReason, args, sql};

@@ -1,5 +1,5 @@
 //! Queries for conversations: statements, individual answers until the last day, and totals afterwards
-//! (docs/states/conversation.md).
+//! (docs/reference/votes.md).
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;

@@ -1,4 +1,4 @@
-//! Queries for panels drawn by lot: volunteers and published files (docs/states/panel.md).
+//! Queries for panels drawn by lot: volunteers and published files (docs/reference/votes.md).
 
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;

@@ -1,4 +1,4 @@
-//! Queries for priority votes: options, ballots until the count, and the resulting file (docs/states/poll.md).
+//! Queries for priority votes: options, ballots until the count, and the resulting file (docs/reference/votes.md).
 
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;

@@ -1,4 +1,4 @@
-//! Maintains precomputed counts of needs, in the transaction that writes a need or its matter (decision 0490).
+//! Maintains precomputed counts of needs, in the transaction that writes a need or its matter (decision 0480).
 //!
 //! The table `heard_count` holds the counts by village and category for the `heard` module. The table `need_count`
 //! holds the counts of answered and withdrawn needs for `need::count_by_state`.

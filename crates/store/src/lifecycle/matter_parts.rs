@@ -159,7 +159,7 @@ pub(crate) use matter_sql;
 impl Tx<'_> {
     /// Lists the rows of a matter and of those merged into it. `part` picks a part without which a matter has no such rows.
     ///
-    /// If the request knows that no merged matter has that part, the statement leaves the table `matter` out (decision 0541).
+    /// If the request knows that no merged matter has that part, the statement leaves the table `matter` out (decision 0540).
     pub(crate) fn fetch_by_matter<T: FromRow>(
         &mut self,
         (own, with_merged): (&'static str, &'static str),

@@ -1,6 +1,6 @@
 //! The part of migration 0140 that SQL cannot do. It removes results based on too few people from old rows and audit
 //! log entries, logs those rows again, and writes the anchor, the entry that covers all old-format chain hashes
-//! (docs/decisions/0140-withheld-entries.md).
+//! (docs/decisions/0100-dossiers-and-exports.md).
 //!
 //! It touches only data that verifies. A tampered row or entry stays as it is, so that `verify` still reports it.
 

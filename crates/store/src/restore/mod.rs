@@ -1,4 +1,4 @@
-//! What a restore leaves for people to check (decision 0451).
+//! What a restore leaves for people to check (docs/operating/moving-a-county.md).
 
 pub mod bank_check;
 pub mod held_access;

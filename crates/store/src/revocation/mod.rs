@@ -1,4 +1,4 @@
-//! Notes erasures and some acts that end access or publicity, and repeats them after a restore (decision 0451).
+//! Notes erasures and some acts that end access or publicity, and repeats them after a restore (docs/operating/moving-a-county.md).
 //!
 //! A note is written with its act, and counts how often that act happened. So a restored county knows which notes are
 //! later than itself, whatever the clocks said. The worker copies the notes to `erased.log`.

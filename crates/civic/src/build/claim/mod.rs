@@ -5,7 +5,7 @@
 //! it on the organisation's account. **The program never moves money.** A wrong entry is corrected by a further entry,
 //! never overwritten.
 //!
-//! States and what is left out: `docs/states/claim.md`.
+//! States and what is left out: `docs/reference/awards.md`.
 
 mod payment;
 mod settlement;

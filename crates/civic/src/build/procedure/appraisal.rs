@@ -1,6 +1,6 @@
 //! Appraisals: the township approves a project's budget, and above a second threshold the county does too.
 //!
-//! States: `docs/states/appraisal.md`.
+//! States: `docs/reference/procedure.md`.
 
 use super::PROCEDURE_TEXT_CHARS_MAX;
 use crate::build::project::Project;

@@ -1,6 +1,6 @@
 //! A tender: several offers for one project, a reasoned choice, and the contract.
 //!
-//! The offers are not public before the choice, so that no bidder can undercut another by reading the page. States: `docs/states/tender.md`.
+//! The offers are not public before the choice, so that no bidder can undercut another by reading the page. States: `docs/reference/procedure.md`.
 
 use super::PROCEDURE_TEXT_CHARS_MAX;
 use crate::build::award::remaining_amount;

@@ -5,7 +5,7 @@
 //! promises it. Once the plan is published, its budget changes only by change orders, each with a reason, and every
 //! edition stays readable.
 //!
-//! States and what is left out: `docs/states/project.md`.
+//! States and what is left out: `docs/reference/projects.md`.
 
 mod budget;
 mod change_order;

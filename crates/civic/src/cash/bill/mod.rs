@@ -1,7 +1,7 @@
 //! Bills (报账单): an invoice or receipt (the "paper"), four signatures, the reserved and paid money, and the handover
 //! to the township's accounting agency.
 //!
-//! The program pays nothing. It records who signed and what the bank did. States: `docs/states/bill.md`.
+//! The program pays nothing. It records who signed and what the bank did. States: `docs/reference/bills.md`.
 
 mod copied;
 mod limits;

@@ -2,7 +2,7 @@
 //! and approved by the county before anybody owes anything. Gifts are a separate entity and never become a
 //! levy.
 //!
-//! States and omissions: `docs/states/levy.md`.
+//! States and omissions: `docs/reference/levies.md`.
 
 mod due;
 mod plan;

@@ -1,4 +1,4 @@
-//! A kit (随身包) is one phone's offline copy of a meeting. See `docs/decisions/0325-arriving-is-not-entering.md`.
+//! A kit (随身包) is one phone's offline copy of a meeting. See `docs/reference/kit.md`.
 //!
 //! A phone uploads the events that it recorded offline (`jotting`). They take effect only when a person confirms the
 //! result of merging all phones' events (`merge`).

@@ -1,4 +1,4 @@
-//! Amendments. An amendment is a motion whose text is the whole new wording of another motion (decision 0315).
+//! Amendments. An amendment is a motion whose text is the whole new wording of another motion (docs/reference/meetings.md).
 
 use super::{Motion, MotionInput, MotionRefusal, MotionState, VoteOutcome, check_awaits_vote};
 use crate::text;

@@ -264,7 +264,7 @@ pub struct VoteResult {
 /// (Civil Code art. 278).
 ///
 /// An attendee who left early does not count for the quorum, but still counts in "到会人员". This is the stricter
-/// reading: no motion passes because people went home (docs/decisions/0010-who-counts-at-a-meeting.md).
+/// reading: no motion passes because people went home (docs/reference/meetings.md).
 pub fn evaluate_vote(
     roll: VoteWeight,
     came: VoteWeight,

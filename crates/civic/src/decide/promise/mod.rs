@@ -1,7 +1,7 @@
 //! A promise: something that a staff role owes the residents, and whether it was done (Villagers' Committees Law art.
 //! 35).
 //!
-//! A promise shows no resident. States and limits: `docs/states/promise.md`.
+//! A promise shows no resident. States and limits: `docs/reference/promises.md`.
 
 mod settle;
 pub mod source;

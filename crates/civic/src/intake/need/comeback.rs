@@ -1,5 +1,5 @@
 //! What the raiser can say to a private answer, so that it hides nothing from her or her neighbours.
-//! See `docs/decisions/0543-private-answers.md`.
+//! See `docs/reference/needs.md`.
 
 use super::{Need, NeedRefusal, NeedState, ReplyDeadline, TriageDecision};
 use crate::id::MatterId;

@@ -1,6 +1,6 @@
 //! A need: a resident's request in their own words, and its handling.
 //!
-//! States and limits: `docs/states/need.md`.
+//! States and limits: `docs/reference/needs.md`.
 
 mod comeback;
 mod handling;

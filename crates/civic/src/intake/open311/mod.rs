@@ -1,6 +1,6 @@
 //! Open311 GeoReport v2: service requests that come from a partner's system, and needs and faults that go to one.
 //!
-//! The format: `docs/formats/open311.md`. The reasons: `docs/decisions/0295-open311.md`.
+//! The format: `docs/formats/open311.md`. The reasons: `docs/reference/routing.md`.
 
 pub mod inbound;
 pub mod locate;

@@ -2,7 +2,7 @@
 //!
 //! Creating one adds an audit log entry with the digest of the archive's checksum list. That entry's chain hash thus
 //! covers every byte, and verifying it needs neither the rest of the log nor the county
-//! (docs/decisions/0100-dossier.md).
+//! (docs/decisions/0100-dossiers-and-exports.md).
 
 use super::{AuditFieldWriter, Auditable, EntityKind, SealHash};
 use crate::id::{DossierId, MatterId};

@@ -1,4 +1,4 @@
-//! `count compare`: several rules on one election, side by side. `docs/reference/comparing-rules.md` is its manual.
+//! `count compare`: several rules on one election, side by side. `docs/reference/budgets.md` is its manual.
 
 mod report;
 

@@ -14,7 +14,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 
 /// Minimum number of ballots for showing ballot data. With fewer, a reader could tell whose they are
-/// (docs/decisions/0141).
+/// (docs/reference/privacy.md).
 const BALLOTS_MIN_FOR_ANONYMITY: i64 = 10;
 /// The smallest group of voters whose payments or balances are shown on a page that does not embed the ballots.
 const GROUP_SIZE_MIN_FOR_ANONYMITY: i64 = 5;
