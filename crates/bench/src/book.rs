@@ -185,7 +185,7 @@ pub fn measure_single_fund_contention(table: &mut BenchReport, db: &Db, times: L
     for many in CONCURRENT_WRITER_COUNTS {
         let mut turns = Vec::new();
         for _ in 0..times.rounds {
-            // A server's worker does this as tables grow (decision 0462), and none runs here.
+            // A server's worker does this as tables grow (decision 0015), and none runs here.
             store::refresh_planner_statistics(db);
             let ours = measure_concurrent_payments(db, &county, ours, many, times.lasts)?;
             turns.push(BaselineComparison {

@@ -1,4 +1,4 @@
-//! Generates ten years of closed matters before the demo county's last three months, for benchmarks (decision 0475).
+//! Generates ten years of closed matters before the demo county's last three months, for benchmarks (docs/reference/measurements.md).
 //!
 //! It runs after those three months are written, and goes through the years day by day. Only the villages and a few
 //! batches are held in memory, however many matters it generates.

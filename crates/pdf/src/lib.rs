@@ -1,4 +1,4 @@
-//! PDF documents and share cards from plain data, in the fonts of the machine (docs/decisions/0045).
+//! PDF documents and share cards from plain data, in the fonts of the machine (docs/developing/pages.md).
 //!
 //! [`document`] flows parts over pages, [`drawn`] puts everything at a given place, and [`card`] draws a JPEG. None of them reads a
 //! clock, so the same data and fonts give the same bytes.

@@ -1,7 +1,7 @@
 //! Helper mode: an errand is a task done for a resident by a helper. Every route passes through here, the only place
 //! where a helper takes on a resident's identity. A handler sees the resident only if its action belongs to an errand
 //! that the resident agreed to. Afterwards the resident is notified and the consent ends
-//! (docs/decisions/0135-errands.md).
+//! (docs/reference/accounts.md).
 
 use super::route::ErasedHandler;
 use super::{FormState, RequestContext, SignedInUser, idempotent_write};

@@ -1,5 +1,5 @@
 //! Guard for a sign-in that stays on a village post's own phone. Once an ordinary session would have ended, a request
-//! counts as a visitor's unless its route opts in with `Route::open_on_own_phone` (decision 0476).
+//! counts as a visitor's unless its route opts in with `Route::open_on_own_phone` (docs/operating/messages.md).
 
 use crate::route::RouteTable;
 use crate::{Mark, RequestContext};

@@ -1,4 +1,4 @@
-//! Signing in without TLS. Browsers drop a `Secure` cookie that comes over plain HTTP, and Safari does so even on 127.0.0.1 (decision 0216).
+//! Signing in without TLS. Browsers drop a `Secure` cookie that comes over plain HTTP, and Safari does so even on 127.0.0.1 (docs/operating/sign-in.md).
 
 use super::origin;
 use app::AppDependencies;

@@ -1,4 +1,4 @@
-//! Keeps slip codes out of the addresses that proxies log (decision 0130).
+//! Keeps slip codes out of the addresses that proxies log (docs/reference/complaints.md).
 //!
 //! Handlers know only addresses like `/s/CODE`. A browser gets `/s/ALIAS#CODE` instead. The alias opens only with that
 //! browser's cookie, and no fragment is sent. Elsewhere the alias leads to the look-up form, whose script reads the fragment.

@@ -1,4 +1,4 @@
-//! Tells a county's duty phone of a fault. Sending needs neither the database nor room on a disk (decision 0550).
+//! Tells a county's duty phone of a fault. Sending needs neither the database nor room on a disk (docs/operating/operations.md).
 
 mod contact;
 mod throttle;

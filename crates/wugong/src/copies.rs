@@ -1,4 +1,4 @@
-//! `wugong copy`: the job of every five minutes. It reports a stopped server, and brings the mirror up to date (decision 0551).
+//! `wugong copy`: the job of every five minutes. It reports a stopped server, and brings the mirror up to date (docs/operating/backups.md).
 
 use crate::alarm::Alarm;
 use crate::backup_key::BackupKey;

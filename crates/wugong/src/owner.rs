@@ -1,4 +1,4 @@
-//! Ensures that files which root creates in the service's data folder belong to the service's user (decision 0220).
+//! Ensures that files which root creates in the service's data folder belong to the service's user (docs/operating/operations.md).
 
 use std::path::Path;
 

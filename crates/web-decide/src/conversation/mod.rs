@@ -1,4 +1,4 @@
-//! Conversations about a matter (docs/states/conversation.md): residents agree, disagree or pass on short statements,
+//! Conversations about a matter (docs/reference/votes.md): residents agree, disagree or pass on short statements,
 //! and the public result shows consensus and differences.
 
 mod forms;

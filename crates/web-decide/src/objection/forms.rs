@@ -1,6 +1,6 @@
 //! The forms for objections. An objection counts if it is received by 24:00 of the last day, on any channel. A later
 //! one is refused with a message that gives both dates, and the typed text is kept
-//! (docs/decisions/0020-who-may-object.md).
+//! (docs/reference/postings.md).
 
 use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
 use app::intake::need::is_account_named_in_text;

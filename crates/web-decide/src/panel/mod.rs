@@ -1,4 +1,4 @@
-//! Panels drawn by lot (docs/states/panel.md): residents volunteer, numbered lists are published, and a publicly drawn
+//! Panels drawn by lot (docs/reference/votes.md): residents volunteer, numbered lists are published, and a publicly drawn
 //! number selects one.
 
 mod advice;

@@ -1,4 +1,4 @@
-//! Priority votes (participatory budgeting) on how to spend a sum of money (docs/states/poll.md). The committee creates
+//! Priority votes (participatory budgeting) on how to spend a sum of money (docs/reference/votes.md). The committee creates
 //! a vote, eligible residents vote, the ballots are counted after the last day, and anybody can recount them.
 
 mod ballot;

@@ -151,7 +151,7 @@ struct CorrectionFormPage {
 }
 
 /// Whether the vote was recounted since the notice was posted or last substantially corrected. If so, the next
-/// correction always counts as substantial (docs/decisions/0012-corrections-of-postings.md).
+/// correction always counts as substantial (docs/reference/postings.md).
 fn is_outdated_by_recount(tx: &mut Tx<'_>, hung: &PublicNotice, loaded: &ResolutionData) -> Result<bool> {
     if loaded.count.corrects.is_none() {
         return Ok(false);

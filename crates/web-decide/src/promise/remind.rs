@@ -1,5 +1,5 @@
 //! Reminders for late promises. The database stores only a count per promise; who sent one today is known only in
-//! memory (docs/decisions/0170-promises.md).
+//! memory (docs/reference/promises.md).
 
 use super::page::reminder_audience_place;
 use app::{Error, OrRefuse, Result};

@@ -1,5 +1,5 @@
 //! Follow-ups: asking a resident whether a problem is really fixed, on their receipt page, by text message or in person
-//! (`docs/decisions/0275-follow-ups.md`).
+//! (`docs/reference/promises.md`).
 
 mod slip;
 mod staff_list;

@@ -1,4 +1,4 @@
-//! Residents' own proposals and petitions (`docs/states/proposal.md`).
+//! Residents' own proposals and petitions (`docs/reference/proposals.md`).
 
 mod page;
 mod review;

@@ -1,4 +1,4 @@
-//! Maps: the page of a place, small maps, picking a point, and the county's layers (docs/decisions/0280-maps.md).
+//! Maps: the page of a place, small maps, picking a point, and the county's layers (docs/reference/photos-and-maps.md).
 
 mod layers;
 mod page;

@@ -1,5 +1,5 @@
 //! A place's weekly news in four forms: notice board, loudspeaker text, share card and text message. All four contain
-//! only public data and are the same for every user (`docs/decisions/0276-the-week.md`).
+//! only public data and are the same for every user (`docs/reference/work-lists.md`).
 
 mod news;
 mod sheet;

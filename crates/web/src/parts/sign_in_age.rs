@@ -64,7 +64,7 @@ fn refuse_other_sign_in() -> Result<()> {
     Err(Error::from_refusals(&[AccountRefusal::OtherSignIn]))
 }
 
-/// An id begins with its day (decision 0155). One of the first release is a UUIDv7, and begins with its millisecond.
+/// An id begins with its day (docs/reference/privacy.md). One of the first release is a UUIDv7, and begins with its millisecond.
 pub(super) fn read_creation_day(id: Uuid, ctx: &RequestContext) -> Day {
     let high = id.as_u64_pair().0;
     let millis = if id.get_version_num() == 7 { high >> 16 } else { (high >> 48) * 86_400_000 };

@@ -1,4 +1,4 @@
-//! `wugong county create-all`: creates the counties of a list, each in its own transaction (decision 0446).
+//! `wugong county create-all`: creates the counties of a list, each in its own transaction (docs/operating/counties.md).
 
 use super::table_of_counties::{self, CountyListSource, CountyToCreate, ValidatedCountyList};
 use super::{build_password_link_url, insert_county_with_officer, wait_for_county_cache_expiry};

@@ -1,5 +1,5 @@
 //! The archive of one county. It has the usual backup format, as if the county were alone in an installation with a new
-//! secret. That secret unlocks only the county's key (decision 0452).
+//! secret. That secret unlocks only the county's key (decision 0450).
 
 use crate::backup::{self, BackupSummary};
 use crate::days::DemoClock;

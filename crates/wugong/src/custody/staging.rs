@@ -1,5 +1,5 @@
 //! Stages one county of an archive in a temporary database. It is verified and prepared there, so the installation sees
-//! a single transaction and no partial state (decision 0451).
+//! a single transaction and no partial state (docs/operating/moving-a-county.md).
 
 use super::county_archive;
 use crate::archive::BackupReader;

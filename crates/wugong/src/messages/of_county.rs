@@ -1,4 +1,4 @@
-//! Chooses the transport for a county's messages: its own gateway, or the installation's (decision 0447).
+//! Chooses the transport for a county's messages: its own gateway, or the installation's (docs/operating/counties.md).
 
 use super::carrier::CarrierTransport;
 use super::direct::CountyChannel;

@@ -1,5 +1,5 @@
 //! The Prometheus series that are labelled with a county's code: twelve per county and one for each check of health,
-//! and none by route (decision 0461).
+//! and none by route (docs/operating/operations.md).
 
 use civic::health::Severity;
 use civic::id::CountyId;

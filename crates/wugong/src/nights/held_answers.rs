@@ -1,4 +1,4 @@
-//! Keeps secret answers out of the copies between nights (decision 0551).
+//! Keeps secret answers out of the copies between nights (docs/operating/backups.md).
 //!
 //! Two copies that are five minutes apart would differ by one answer and by one name. So for each open vote, survey or
 //! conversation, a copy takes the rows of the last night in place of today's.

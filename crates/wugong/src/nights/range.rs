@@ -1,4 +1,4 @@
-//! Stores one key range of a large table. A later night takes it over unread while its version holds (decision 0542).
+//! Stores one key range of a large table. A later night takes it over unread while its version holds (docs/operating/backups.md).
 
 use super::folder::{BackupChunkHash, DamagedBackupError, IncrementalBackupFolder};
 use super::piece_writer::{BackupChunkWriter, byte_len};

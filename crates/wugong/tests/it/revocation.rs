@@ -1,4 +1,4 @@
-//! A restore repeats erasures, and the acts that `store::revocation` names (decision 0451).
+//! A restore repeats erasures, and the acts that `store::revocation` names (docs/operating/moving-a-county.md).
 
 use crate::levy::form_of;
 use crate::need::{code_of, filled, row};

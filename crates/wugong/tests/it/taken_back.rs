@@ -1,4 +1,4 @@
-//! A restore says what it took back, keeps ended access out, and asks for a look at the bank (decision 0451).
+//! A restore says what it took back, keeps ended access out, and asks for a look at the bank (docs/operating/moving-a-county.md).
 
 use crate::backup::settings;
 use crate::need::{code_of, filled};

@@ -1,5 +1,5 @@
 //! Exports a poll's ballots in the Pabulib participatory budgeting format, with the fields that Pabulib's checker
-//! requires (decision 0215).
+//! requires (docs/developing/testing.md).
 
 use civic::decide::poll::{Poll, PollOption};
 use civic::people::place::Place;

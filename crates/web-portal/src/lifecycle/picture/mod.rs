@@ -1,4 +1,4 @@
-//! The pictures of a matter: before and after (docs/decisions/0241-photos.md).
+//! The pictures of a matter: before and after (docs/reference/photos-and-maps.md).
 
 mod publish;
 mod upload;

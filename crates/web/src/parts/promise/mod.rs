@@ -1,5 +1,5 @@
 //! Loads promises by id or by receipt code, and tracks who sent a reminder today. The tracker lives only in memory
-//! (docs/decisions/0170-promises.md).
+//! (docs/reference/promises.md).
 
 use civic::lifecycle::matter::{DISCUSSION_STATES, Matter};
 use civic::steps::Steps;

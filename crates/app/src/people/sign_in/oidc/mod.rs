@@ -1,7 +1,7 @@
 //! An OpenID Connect client: discovery and the authorization code flow with PKCE (Core 1.0, Discovery 1.0, RFC 7636).
 //!
 //! Nothing is cached between sign-ins. Each sign-in fetches the provider's configuration and keys again, so a new key
-//! works and a withdrawn key fails immediately (`docs/decisions/0301-identity-provider.md`).
+//! works and a withdrawn key fails immediately (`docs/operating/sign-in.md`).
 
 mod id_token;
 
