@@ -8,8 +8,9 @@ use axum::response::{IntoResponse, Response};
 use civic::people::standing::{Action, Visibility};
 use civic::spelling::fold_spelling;
 use civic::token::StrEnum;
-use web::manual::{self, ManualPage};
+use web::manual;
 use web::parts::place::read_at_requested_place;
+use web::pattern::{Link, Record};
 use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 /// How many menu entries, and how many tasks, stand above the search results.
@@ -29,12 +30,9 @@ pub fn routes() -> Vec<Route> {
 #[template(path = "help/page.html")]
 struct HelpPage {
     layout: PageLayout,
-    title: String,
+    record: Record,
     html: String,
     is_contents: bool,
-    /// The menu entry at which the task begins.
-    start: Option<ListItemLinkView>,
-    related: Vec<&'static ManualPage>,
 }
 
 async fn build_layout(ctx: &RequestContext, query: &FormState) -> Result<PageLayout> {
@@ -44,27 +42,28 @@ async fn build_layout(ctx: &RequestContext, query: &FormState) -> Result<PageLay
 }
 
 async fn show_contents(ctx: RequestContext, query: FormState) -> Result<Response> {
-    let (layout, html) = (build_layout(&ctx, &query).await?, manual::render_contents());
-    Page(HelpPage { title: layout.t("help-title"), html, is_contents: true, start: None, related: Vec::new(), layout })
-        .render_ok()
+    let layout = build_layout(&ctx, &query).await?;
+    let record = Record::new(layout.t("help-title"), &layout.w);
+    Page(HelpPage { record, html: manual::render_contents(), is_contents: true, layout }).render_ok()
 }
 
 async fn show_task(ctx: RequestContext, Path(slug): Path<String>, query: FormState) -> Result<Response> {
     let layout = build_layout(&ctx, &query).await?;
     let task = manual::find_page(&slug).ok_or(Error::NotFound)?;
-    let (entry, staff) = (task.entries.first().copied().unwrap_or(MenuEntry::Help), layout.menu.is_for_staff());
+    let entry = task.entries.first().copied().unwrap_or(MenuEntry::Help);
+    let is_staff = layout.menu.is_for_staff();
+
+    let start = layout.menu.describe_entry(entry).filter(|_| entry != MenuEntry::Help && task.is_written_for(is_staff));
     let related = manual::list_pages()
         .iter()
-        .filter(|page| page.slug != task.slug && page.entries.contains(&entry) && page.is_written_for(staff));
-    Page(HelpPage {
-        title: task.title.clone(),
-        html: task.render_html(),
-        is_contents: false,
-        start: layout.menu.describe_entry(entry).filter(|_| entry != MenuEntry::Help && task.is_written_for(staff)),
-        related: related.take(RELATED_TASKS_MAX).collect(),
-        layout,
-    })
-    .render_ok()
+        .filter(|page| page.slug != task.slug && page.entries.contains(&entry) && page.is_written_for(is_staff));
+
+    let mut record = Record::new(&task.title, &layout.w);
+    record.head = record.head.under(format!("/help?at={}", layout.menu.place_code()), layout.t("help-title"));
+    record.head.action = start.map(|link| Link::new(link.href, layout.w.t1("help-go", "entry", link.name)));
+    record.related = related.take(RELATED_TASKS_MAX).map(|page| Link::new(page.href(), &page.title)).collect();
+
+    Page(HelpPage { record, html: task.render_body(), is_contents: false, layout }).render_ok()
 }
 
 async fn serve_picture(ctx: RequestContext, Path(name): Path<String>) -> Result<Response> {

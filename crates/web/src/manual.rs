@@ -4,7 +4,7 @@ use crate::MenuEntry;
 use civic::spelling::fold_spelling;
 use civic::synonyms::TextIndex;
 use civic::token::StrEnum;
-use pulldown_cmark::{Event, Parser, Tag};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
@@ -78,14 +78,17 @@ impl ManualPage {
         self.is_about(query) || self.keywords.iter().any(|word| query.contains(&fold_spelling(word)))
     }
 
-    pub fn render_html(&self) -> String {
+    /// The page without its title.
+    pub fn render_body(&self) -> String {
         render_markdown(&self.markdown)
     }
 }
 
-/// Renders a page, and turns its links between files into the site's URLs.
+/// Renders a page without its title, and turns its links between files into the site's URLs.
 fn render_markdown(markdown: &str) -> String {
-    let events = Parser::new(markdown).map(|mut event| {
+    let after_title =
+        Parser::new(markdown).skip_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))).skip(1);
+    let events = after_title.map(|mut event| {
         if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = &mut event {
             *dest_url = format!("/help/{}", dest_url.trim_end_matches(".md")).into();
         }

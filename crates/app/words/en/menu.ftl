@@ -86,7 +86,6 @@ help-title = Manual
 help-chinese-only = The manual is in Chinese only.
 help-search = What do you want to do?
 help-go = Go to “{ $entry }”
-help-related = Also asked here
 help-found = Functions and help
 leaflet-title = Leaflet for villagers
 leaflet-heading = Our village, done together

@@ -86,7 +86,6 @@ help-title = 使用手册
 help-chinese-only = 手册只有中文。
 help-search = 想办什么？比如：报修
 help-go = 去“{ $entry }”
-help-related = 这里还常问
 help-found = 功能和办法
 leaflet-title = 村民使用指南
 leaflet-heading = 村里的事，一起办

@@ -22,7 +22,7 @@ use store::people::place;
 use store::share::case;
 use web::parts::photo_pair::{PhotoPair, load_photo_pairs};
 use web::parts::result::{build_diptych, build_tag, list_key_figures, list_verdict_sentences};
-use web::pattern::{Diptych, Figure, Fold, Head, Link, Tag, TagKind};
+use web::pattern::{Figure, Fold, Head, Link, Record, Tag, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, render_pdf_or_docx, wants_pdf_or_docx};
 
 /// A longer time is told in months.
@@ -148,9 +148,7 @@ fn list_figures(result: &MatterResult, w: &Locale) -> Vec<Figure> {
 #[template(path = "share/case.html")]
 struct CaseStudyPage {
     layout: PageLayout,
-    head: Head,
-    photos: Option<Diptych>,
-    figures: Vec<Figure>,
+    record: Record,
     chapters: Vec<Chapter>,
     story: CaseStudyContent,
     income: Vec<(String, Fen)>,
@@ -240,11 +238,14 @@ pub(super) async fn show_case_study(ctx: RequestContext, Path(id): Path<String>,
     };
     let income = list_income(&loaded, &w);
 
+    let mut record = Record::new(&story.title, &w);
+    record.head = build_head(&ctx, &loaded);
+    record.photos = loaded.photos.as_ref().map(|photos| build_diptych(photos, &story.title, &w));
+    record.add_figures(result.map(|result| list_figures(result, &w)).unwrap_or_default());
+
     Page(CaseStudyPage {
         layout: PageLayout::for_place(&ctx, &about.ancestors).with_office_style(),
-        head: build_head(&ctx, &loaded),
-        photos: loaded.photos.as_ref().map(|photos| build_diptych(photos, &story.title, &w)),
-        figures: result.map(|result| list_figures(result, &w)).unwrap_or_default(),
+        record,
         chapters,
         story: story.clone(),
         income_total: sum_amounts(income.iter().map(|(_, amount)| *amount)),

@@ -231,11 +231,11 @@ impl Menu {
         format!("{here}{}help", if here.contains('?') { '&' } else { '?' })
     }
 
-    /// The HTML of this page's task, and the URL that closes the panel.
-    pub(crate) fn render_help_panel(&self) -> Option<(String, &str)> {
+    /// This page's task, and the URL that closes the panel.
+    pub(crate) fn find_help_panel(&self) -> Option<(&'static crate::manual::ManualPage, &str)> {
         let close = crate::local_path_or_root(self.url_without_help()?);
         let task = crate::manual::find_task_for_page(&self.ctx.route, self.ctx.menu_entry, self.is_for_staff())?;
-        Some((task.render_html().replace("h2>", "h3>").replace("h1>", "h2>"), close))
+        Some((task, close))
     }
 
     /// Whether a visitor came by a link, and has not seen a home page that says what this site is.

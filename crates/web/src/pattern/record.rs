@@ -3,6 +3,7 @@
 
 use super::head::{Head, Link, Tag, TagKind};
 use super::history::{HistoryLine, build_history};
+use super::{Diptych, Figure};
 use crate::parts::revision::HistoryLink;
 use crate::{PageLayout, RequestContext, pending_task};
 use app::list_limits::truncate_to_page;
@@ -61,6 +62,8 @@ pub struct RecordSubject {
 pub struct Record {
     w: Locale,
     pub head: Head,
+    /// Before and after, between the head and the key facts.
+    pub photos: Option<Diptych>,
     key_facts: Vec<KeyFact>,
     pub next_step: Option<NextStep>,
     pub history: Vec<HistoryLine>,
@@ -74,6 +77,7 @@ pub struct Record {
 #[template(path = "pattern/record_parts.html", block = "top")]
 pub struct RecordTop<'a> {
     head: Head,
+    photos: Option<&'a Diptych>,
     key_facts: &'a [KeyFact],
 }
 
@@ -134,6 +138,7 @@ impl Record {
         Self {
             w: w.clone(),
             head: Head::new(title),
+            photos: None,
             key_facts: Vec::new(),
             next_step: None,
             history: Vec::new(),
@@ -161,6 +166,11 @@ impl Record {
         if !value.is_empty() {
             self.key_facts.push(KeyFact { label: self.w.t(label_key), value, note });
         }
+    }
+
+    pub fn add_figures(&mut self, figures: impl IntoIterator<Item = Figure>) {
+        let to_fact = |figure: Figure| KeyFact { label: figure.label, value: figure.value, note: figure.unit };
+        self.key_facts.extend(figures.into_iter().map(to_fact));
     }
 
     /// Takes the facts with these labels out of a list of labels and values, and shows them as key facts.
@@ -231,7 +241,7 @@ impl Record {
         if let Some(button) = self.next_step.as_ref().and_then(|step| step.button.as_ref()) {
             head.button = head.action.take().filter(|action| action.href != button.href).or(head.button);
         }
-        RecordTop { head, key_facts: &self.key_facts }
+        RecordTop { head, photos: self.photos.as_ref(), key_facts: &self.key_facts }
     }
 
     pub fn next<'a>(&'a self, layout: &'a PageLayout) -> RecordNextStep<'a> {

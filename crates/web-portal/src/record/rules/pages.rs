@@ -17,6 +17,7 @@ use civic::rules::{ActivationRecord, Pack, PackCategory, Rule, RuleContent, Rule
 use civic::time::Day;
 use store::RowWithExtraColumn;
 use store::people::place;
+use web::pattern::{Address, Fold, Link, Record};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, download_response, export_list};
 
 /// Maximum number of child places listed.
@@ -55,22 +56,15 @@ struct DecisionBodyRules {
     rules: Vec<RuleView>,
 }
 
-struct PlaceLink {
-    href: String,
-    name: String,
-}
-
 #[derive(Template)]
 #[template(path = "record/rules.html")]
 struct RulesPage {
     layout: PageLayout,
+    record: Record,
     place: String,
-    here: String,
     groups: Vec<DecisionBodyRules>,
     packs: Vec<RulePackView>,
     others: Vec<RulePackView>,
-    above: Vec<PlaceLink>,
-    below: Vec<PlaceLink>,
     /// Whether the current user may activate rules here.
     writes: bool,
     lacks_clocks: bool,
@@ -82,6 +76,7 @@ struct RulesPage {
 #[template(path = "record/pack.html")]
 pub(super) struct RulePackPage {
     layout: PageLayout,
+    record: Record,
     pack: RulePackView,
     note: String,
     example: bool,
@@ -98,8 +93,6 @@ pub(super) struct RulePackPage {
     /// State of the form that ends the rule pack's activation. The form is hidden if `open` is empty.
     e: FormState,
     open: Vec<(String, String)>,
-    /// URL of the form that writes the pack's next version.
-    change: Option<String>,
 }
 
 /// The state with which the pack page is rendered.
@@ -110,6 +103,34 @@ pub(super) enum RulePackPageState {
     Activate(FormState),
     /// The form that ends an activation, with validation errors.
     End(FormState),
+}
+
+fn build_rules_record(ancestors: &[Place], children: &[Place], may_write: bool, w: &Locale) -> Result<Record> {
+    let (place, above) = ancestors.split_first().ok_or(Error::NotFound)?;
+    let link_place = |place: &Place| Link::new(format!("/rules?at={}", place.code), &place.name);
+    let below = children.iter().filter(|_| place.kind.level() != PlaceLevel::Hamlet);
+
+    let mut record = Record::new(w.t("rules-title"), w);
+    record.head.crumbs = above.iter().rev().map(link_place).collect();
+    record.head.location = Some(place.name.clone());
+    record.head.lead = Some(w.t1("rules-lead", "place", &place.name));
+    record.head.folds.push(Fold { label: w.t("rules-below"), links: below.map(link_place).collect() });
+    record.head.add_exports(&Address::new("/rules").with("at", &place.code), w);
+
+    let local_rules = [
+        ("/overlays/clocks", "overlay-clocks"),
+        ("/overlays/spending", "overlay-spending"),
+        ("/overlays/levy", "overlay-levy"),
+        ("/overlays/award", "overlay-award"),
+        ("/overlays/thresholds", "overlay-thresholds"),
+        ("/overlays/coverage", "overlay-coverage"),
+        ("/overlays/calendar", "days-off-title"),
+    ];
+    for (href, label_key) in local_rules {
+        record.offer_page(may_write, href.to_owned(), label_key);
+    }
+    record.add_related("/retirements".to_owned(), "retirement-title");
+    Ok(record)
 }
 
 /// Lists the rules in force at the requested place, else at the user's home, else for the whole county.
@@ -191,19 +212,17 @@ pub(super) async fn list_rules(ctx: RequestContext, fields: FormState) -> Result
         .filter(|pack| !pack.name.starts_with(CALENDAR_PACK_PREFIX))
         .map(|pack| build_pack_view(&w, pack))
         .collect();
-    let link = |place: &Place| PlaceLink { href: format!("/rules?at={}", place.code), name: place.name.clone() };
+    let writes = ctx.is_allowed(Action::ActivateRules, &path);
     let page = RulesPage {
-        writes: ctx.is_allowed(Action::ActivateRules, &path),
+        record: build_rules_record(&ancestors, &below, writes, &w)?,
+        writes,
         lacks_clocks,
         calendar_reminders,
         calendar_years: list_calendar_years(&w, &force),
         place: own.name.clone(),
-        here: format!("/rules?at={}", own.code),
         groups,
         packs,
         others,
-        above: ancestors.iter().skip(1).map(link).collect(),
-        below: below.iter().filter(|_| own.kind.level() != PlaceLevel::Hamlet).map(link).collect(),
         layout: PageLayout::for_place(&ctx, &ancestors),
     };
     Page(page).render_ok()
@@ -326,8 +345,14 @@ pub(super) async fn build_pack_page(
     let change = overlay::build_edit_href(pack).filter(|_| !places.is_empty());
     // A calendar is adopted only through its form, whose preview shows what changes.
     let places = if is_own_calendar { Vec::new() } else { places };
+
+    let view = build_pack_view(&w, pack);
+    let mut record = Record::new(&view.title, &w);
+    record.head = record.head.under("/rules", w.t("rules-title")).about(&view.about);
+    record.head.button = change.map(|href| Link::new(href, w.t("overlay-change")));
+
     Ok(Page(RulePackPage {
-        change,
+        record,
         form,
         e,
         open,
@@ -335,7 +360,7 @@ pub(super) async fn build_pack_page(
         version: pack.version,
         places,
         done,
-        pack: build_pack_view(&w, pack),
+        pack: view,
         note: w.t(note),
         example: pack.sort == PackCategory::Example,
         standing,
