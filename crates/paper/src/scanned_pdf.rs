@@ -1,4 +1,4 @@
-//! The pages of a PDF as the renderer's process hands them over: each a JPEG file behind its length (decision 0241).
+//! The pages of a PDF as the renderer's process hands them over: each a JPEG file behind its length (docs/reference/photos-and-maps.md).
 
 use crate::PaperError;
 use crate::picture::{AREA_PIXELS_MAX, SIDE_PIXELS_MAX, encode_picture};
@@ -9,6 +9,7 @@ pub const RENDER_COMMAND: &str = "render-pdf";
 pub const TOO_MANY_PAGES_EXIT_CODE: u8 = 10;
 pub const LOCKED_EXIT_CODE: u8 = 11;
 pub const DAMAGED_EXIT_CODE: u8 = 12;
+pub const NO_FONT_EXIT_CODE: u8 = 13;
 
 /// Pixels for each point. A4 gets 200 dots an inch, and a long page keeps a readable width.
 pub fn choose_scale(width: f32, height: f32) -> f32 {

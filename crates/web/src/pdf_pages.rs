@@ -2,7 +2,7 @@
 
 use app::App;
 use axum::body::Bytes;
-use paper::scanned_pdf::{LOCKED_EXIT_CODE, RENDER_COMMAND, TOO_MANY_PAGES_EXIT_CODE, split_pages};
+use paper::scanned_pdf::{LOCKED_EXIT_CODE, NO_FONT_EXIT_CODE, RENDER_COMMAND, TOO_MANY_PAGES_EXIT_CODE, split_pages};
 use std::io::Write;
 use std::os::unix::process::ExitStatusExt;
 use std::process::{Command, Stdio};
@@ -36,6 +36,7 @@ pub fn render_in_child_process(
         Some(0) => Ok(split_pages(&output).map(|page| output.slice_ref(page)).collect()),
         Some(TOO_MANY_PAGES_EXIT_CODE) => Err("scan-pdf-pages"),
         Some(LOCKED_EXIT_CODE) => Err("scan-pdf-locked"),
+        Some(NO_FONT_EXIT_CODE) => Err("scan-pdf-no-font"),
         Some(_) => Err("scan-pdf-damaged"),
         None if ended.status.signal() == Some(SIGXCPU) => Err("scan-pdf-slow"),
         None => Err("scan-pdf-memory"),

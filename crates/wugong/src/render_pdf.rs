@@ -5,7 +5,9 @@ use hayro::hayro_interpret::{InterpreterSettings, InterpreterWarning};
 use hayro::hayro_syntax::object::{Object, Stream};
 use hayro::hayro_syntax::{Filter, LoadPdfError, Pdf};
 use hayro::{PixmapSettings, RenderCache, RenderSettings};
-use paper::scanned_pdf::{DAMAGED_EXIT_CODE, LOCKED_EXIT_CODE, TOO_MANY_PAGES_EXIT_CODE, choose_scale, encode_page};
+use paper::scanned_pdf::{
+    DAMAGED_EXIT_CODE, LOCKED_EXIT_CODE, NO_FONT_EXIT_CODE, TOO_MANY_PAGES_EXIT_CODE, choose_scale, encode_page,
+};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::ffi::OsString;
 use std::io::{Read, Write};
@@ -20,6 +22,8 @@ const FURTHER_PAGE_PROCESSOR_SECONDS: usize = 4;
 
 /// The renderer would leave such a picture out, and a sheet must not lose its signatures unnoticed.
 static HAS_DAMAGED_PICTURE: AtomicBool = AtomicBool::new(false);
+/// Without a Chinese font, the renderer would draw other letters or none.
+static LACKS_FONT: AtomicBool = AtomicBool::new(false);
 
 fn limit(resource: Resource, most: u64) -> std::io::Result<()> {
     let maximum = getrlimit(resource).maximum;
@@ -37,7 +41,10 @@ fn configure_interpreter(font_folders: Vec<PathBuf>) -> InterpreterSettings {
 
     InterpreterSettings {
         font_resolver: Arc::new(move |query| match query {
-            FontQuery::Fallback(font) if font.character_collection.is_some() => chinese_font.clone(),
+            FontQuery::Fallback(font) if font.character_collection.is_some() => {
+                LACKS_FONT.fetch_or(chinese_font.is_none(), Ordering::Relaxed);
+                chinese_font.clone()
+            }
             _ => find_standard_font(query),
         }),
         warning_sink: Arc::new(|warning| {
@@ -97,6 +104,9 @@ pub(crate) fn render_pages(pages_max: &OsString, font_folders: &[OsString]) -> a
         let pixels = hayro::render(page, &RenderCache::new(), &interpreter, &RenderSettings::default(), &canvas);
         if HAS_DAMAGED_PICTURE.load(Ordering::Relaxed) {
             return Ok(DAMAGED_EXIT_CODE);
+        }
+        if LACKS_FONT.load(Ordering::Relaxed) {
+            return Ok(NO_FONT_EXIT_CODE);
         }
 
         std::io::stdout().write_all(&encode_page(

@@ -80,6 +80,21 @@ fn a_page_whose_photo_is_cut_is_refused_on_sqlite() {
 }
 
 #[test]
+fn chinese_text_without_any_font_is_refused_on_sqlite() {
+    let town = Town::on_sqlite();
+    let app = town.app_with(|setup| setup.fonts = vec![concat!(env!("CARGO_MANIFEST_DIR"), "/src").into()]);
+
+    let font = "/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H/DescendantFonts[<</Type/Font/Subtype/CIDFontType0\
+        /BaseFont/STSong-Light/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)/Supplement 2>>\
+        /FontDescriptor<</Type/FontDescriptor/FontName/STSong-Light/Flags 6>>>>]";
+    let file = write_pdf("", "BT /F 9 Tf 1 1 Td <6751> Tj ET", GREY, b"0000");
+    let file = String::from_utf8(file).unwrap().replace("/Subtype/Type1/BaseFont/Helvetica", font);
+
+    let rendered = web::pdf_pages::render_in_child_process(&app, file.as_bytes(), 1).unwrap();
+    assert_eq!(rendered, Err("scan-pdf-no-font"));
+}
+
+#[test]
 #[ignore = "ci: uses up the renderer's limits"]
 fn a_file_past_a_limit_gets_its_cause_on_sqlite() {
     let town = Town::on_sqlite();

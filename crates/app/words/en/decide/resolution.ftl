@@ -140,6 +140,7 @@ ruling-reason = Reason (public)
 ruling-go = Save and publish
 ruling-said = The township on what is owed: { $verdict }. { $reason }
 refusal-resolution-overdue = The posting and the deadline are both over. A spelling correction cannot restart the posting; only a meeting can change the resolution.
+scan-pdf-no-font = This PDF has no fonts of its own, and the server has no Chinese font. Take a photo, or ask the operator to install one
 scan-pdf-damaged = This PDF is damaged or incomplete. Scan it again, or take a photo
 scan-pdf-locked = This PDF has a password. Remove it and upload the file again
 scan-pdf-slow = This PDF takes too long to read. Scan it at a lower resolution, or take a photo

@@ -137,6 +137,7 @@ ruling-reason = 理由（会公开）
 ruling-go = 保存并公开
 ruling-said = 乡镇对欠款的意见：{ $verdict }。{ $reason }
 refusal-resolution-overdue = 公示早已结束，办事的期限也过了。改错字不能让它重新公示；要改决议，得重新开会。
+scan-pdf-no-font = 这个 PDF 没有自带字体，服务器上也没有中文字体，文字显示不出来。请拍照上传，或请管理员安装字体
 scan-pdf-damaged = 这个 PDF 已损坏或者不完整。请重新扫描，或者拍照上传
 scan-pdf-locked = 这个 PDF 有密码。请去掉密码再上传
 scan-pdf-slow = 这个 PDF 太复杂，读取超时。请降低分辨率重新扫描，或者拍照上传
