@@ -20,17 +20,21 @@ pub struct Column<'n> {
     pub once: bool,
     /// Whether two of the column's names in one header are an error; see [`Self::alone`].
     pub alone: bool,
+    /// Whether it describes only one record of a row that holds several; see [`Self::personal`].
+    pub is_personal: bool,
+    /// Whether a page may show its cells; see [`Self::unshown`].
+    pub is_shown: bool,
 }
 
 impl<'n> Column<'n> {
     /// A column that must be there.
     pub const fn needed(names: &'n [&'n str]) -> Self {
-        Self { names, needed: true, once: false, alone: false }
+        Self { names, needed: true, once: false, alone: false, is_personal: false, is_shown: true }
     }
 
     /// A column that may be missing.
     pub const fn optional(names: &'n [&'n str]) -> Self {
-        Self { names, needed: false, once: false, alone: false }
+        Self { names, needed: false, once: false, alone: false, is_personal: false, is_shown: true }
     }
 
     /// Makes a cell that is merged over several rows count only in the first. Use it for amounts, which would otherwise
@@ -43,6 +47,16 @@ impl<'n> Column<'n> {
     /// about another person.
     pub const fn alone(self) -> Self {
         Self { alone: true, ..self }
+    }
+
+    /// Keeps the other records of a row from sharing this column. A child must not get her father's age.
+    pub const fn personal(self) -> Self {
+        Self { is_personal: true, ..self }
+    }
+
+    /// Marks a column that is read but not kept, such as an identity number. No page may show its cells.
+    pub const fn unshown(self) -> Self {
+        Self { is_shown: false, ..self }
     }
 }
 

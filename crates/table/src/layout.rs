@@ -114,6 +114,8 @@ impl JoinedSheets {
 
             joined.sheet.hidden_rows.extend(sheet.hidden_rows.iter().map(|number| offset + number));
             joined.sheet.struck_rows.extend(sheet.struck_rows.iter().map(|number| offset + number));
+            joined.sheet.coloured_rows.extend(sheet.coloured_rows.iter().map(|number| offset + number));
+            joined.sheet.comments.extend(sheet.comments.iter().map(|(number, text)| (offset + number, text.clone())));
             joined
                 .sheet
                 .hidden_columns

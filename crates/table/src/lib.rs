@@ -17,6 +17,7 @@
 //! assert_eq!(table.check_sum(1, fen), None);
 //! ```
 
+mod blocks;
 mod date;
 mod encoding;
 mod faults;
@@ -33,6 +34,7 @@ mod sheet;
 mod table;
 mod workbook;
 
+pub use blocks::{ColumnMarks, PlainRows};
 pub use date::{Date, DateError, date, date_range};
 pub use encoding::decode;
 pub use faults::{Error, cell_name, column_name, group, row_ranges};

@@ -1,5 +1,6 @@
 //! Lets a person say what each column means. The answer rewrites the header, so every reader stays as it is.
 
+use crate::footer::{is_note_row, is_total_row};
 use crate::names::text_before_bracket;
 use crate::sheet::parse_rows;
 use crate::{Column, Error, HEADER_ROWS_MAX, Header, Limits, Row, header_name, narrow, separator};
@@ -26,12 +27,17 @@ impl ColumnGuess {
             return Ok(Self { header: found.row, rows: parse_rows(text, sign, limits)?, meanings });
         }
         let rows = parse_rows(text, separator(text), limits)?;
-        let names: Vec<Vec<String>> =
-            columns.iter().map(|one| one.names.iter().map(|name| header_name(name)).collect()).collect();
 
         // A header has more words than a title, and fewer figures than a row of data.
         let count_words = |row: &&Row| row.filled().filter(|cell| !cell.contains(|c: char| c.is_ascii_digit())).count();
         let header = rows.iter().take(HEADER_ROWS_MAX).rev().max_by_key(count_words).ok_or(Error::Empty)?.clone();
+        Ok(Self::under_header(header, rows, columns))
+    }
+
+    /// Guesses the meanings from the headings in a given row.
+    pub fn under_header(header: Row, rows: Vec<Row>, columns: &[Column<'_>]) -> Self {
+        let names: Vec<Vec<String>> =
+            columns.iter().map(|column| column.names.iter().map(|name| header_name(name)).collect()).collect();
 
         // As in a complete header, a column's earliest name wins.
         let headings: Vec<String> = header.cells.iter().map(|cell| header_name(cell)).collect();
@@ -41,16 +47,26 @@ impl ColumnGuess {
                 earliest == Some(heading) || (column.alone && own.contains(heading))
             })
         };
-        Ok(Self { meanings: headings.iter().map(find_meaning).collect(), header, rows })
+        Self { meanings: headings.iter().map(find_meaning).collect(), header, rows }
+    }
+
+    /// The rows below the header, without totals, signatures and repeated headers.
+    pub fn list_records(&self) -> impl Iterator<Item = &Row> {
+        self.rows.iter().filter(|row| self.is_record(row))
+    }
+
+    pub(crate) fn is_record(&self, row: &Row) -> bool {
+        row.number > self.header.number && row.cells != self.header.cells && !is_total_row(row) && !is_note_row(row)
     }
 
     /// The rows, with a header in which each column has the first name of its meaning. A unit such as `万元` stays.
     pub fn rename_columns(&self, columns: &[Column<'_>], meanings: &[Option<usize>]) -> Vec<Row> {
-        let rename = |((cell, meaning), guess): ((&String, &Option<usize>), &Option<usize>)| {
+        let rename = |(at, meaning): (usize, &Option<usize>)| {
+            let cell = self.header.get(at);
             let own = narrow(cell);
             let unit = ["万元", "千元"].iter().find(|unit| own.contains(**unit)).map(|unit| format!("({unit})"));
             match meaning.and_then(|at| columns.get(at)?.names.first()) {
-                Some(_) if meaning == guess => cell.clone(),
+                Some(_) if self.meanings.get(at) == Some(meaning) => cell.to_owned(),
                 Some(name) => format!(
                     "{name}{}",
                     unit.as_deref().or(own.strip_prefix(text_before_bracket(&own))).unwrap_or_default()
@@ -59,7 +75,7 @@ impl ColumnGuess {
                 None => format!("{IGNORED_MARK}{cell}"),
             }
         };
-        let cells: Vec<String> = self.header.cells.iter().zip(meanings).zip(&self.meanings).map(rename).collect();
+        let cells: Vec<String> = meanings.iter().enumerate().map(rename).collect();
         let mut rows = self.rows.clone();
         for row in rows.iter_mut().filter(|row| row.number == self.header.number || row.cells == self.header.cells) {
             row.cells.clone_from(&cells);

@@ -2,6 +2,7 @@
 
 use crate::names::trim_invisible;
 use crate::{Column, Error, Header, Records, decode, is_workbook, quoted, separator, workbook};
+use std::collections::BTreeMap;
 
 /// Bounds on one file. Empty rows and empty cells at the end of a row do not count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,6 +116,10 @@ pub struct Sheet {
     pub hidden_rows: Vec<usize>,
     /// Numbers of the rows in which a filled cell, or a part of its text, is struck through; ascending.
     pub struck_rows: Vec<usize>,
+    /// Numbers of the rows with a coloured cell, unless most rows have one; ascending. Only `.xlsx` reports them.
+    pub coloured_rows: Vec<usize>,
+    /// The comments on each row's cells, by row number. Only `.xlsx` reports them.
+    pub comments: BTreeMap<usize, String>,
     /// The filled columns that are hidden, from 1.
     pub hidden_columns: Vec<usize>,
     pub merged: Vec<Area>,

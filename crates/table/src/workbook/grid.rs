@@ -20,6 +20,8 @@ pub(super) struct Layout {
     pub merged: Vec<Area>,
     /// Row and column of the filled cells that are struck through.
     pub struck_cells: BTreeSet<(usize, usize)>,
+    pub coloured_rows: BTreeSet<usize>,
+    pub comments: BTreeMap<usize, String>,
 }
 
 impl Layout {
@@ -154,7 +156,15 @@ fn apply_layout(name: String, mut rows: Vec<Row>, layout: Layout, room: &mut Lim
     let struck_rows = numbers().filter(|number| struck.contains(number)).collect();
     let hidden_rows = select_covered(numbers().collect(), layout.hidden_rows);
     let hidden_columns = select_covered(filled, layout.hidden_columns);
-    Ok(Sheet { name, rows, hidden_rows, struck_rows, hidden_columns, merged: layout.merged, source: None })
+
+    // A colour that most rows have is the table's design.
+    let mut coloured_rows: Vec<usize> = numbers().filter(|number| layout.coloured_rows.contains(number)).collect();
+    if coloured_rows.len() * 2 > rows.len() {
+        coloured_rows.clear();
+    }
+
+    let Layout { merged, comments, .. } = layout;
+    Ok(Sheet { name, rows, hidden_rows, struck_rows, coloured_rows, comments, hidden_columns, merged, source: None })
 }
 
 /// The numbers that lie in one of the ranges. One sweep, because a file may list very many ranges.

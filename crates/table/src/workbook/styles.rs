@@ -1,6 +1,6 @@
 //! The parts of Excel's cell styles that carry meaning.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Excel's own limit on the styles of a workbook.
 pub(super) const STYLES_MAX: usize = 1 << 16;
@@ -68,6 +68,7 @@ pub(super) struct Style {
 #[derive(Default)]
 pub(super) struct Styles {
     pub struck_fonts: Vec<bool>,
+    coloured_styles: BTreeSet<usize>,
     formats: BTreeMap<usize, NumberFormat>,
     fonts_and_formats: Vec<(usize, usize)>,
 }
@@ -83,6 +84,15 @@ impl Styles {
         if self.fonts_and_formats.len() < STYLES_MAX {
             self.fonts_and_formats.push((font, format));
         }
+    }
+
+    /// Notes that the style which was added last has a coloured font or ground.
+    pub fn colour_last_style(&mut self) {
+        self.coloured_styles.extend(self.fonts_and_formats.len().checked_sub(1));
+    }
+
+    pub fn is_coloured(&self, index: usize) -> bool {
+        self.coloured_styles.contains(&index)
     }
 
     pub fn is_struck_font(&self, font: usize) -> bool {

@@ -1,5 +1,5 @@
-//! Reads from the XML of an `.xlsx` workbook what calamine does not report: hidden rows and columns, struck text, and the
-//! zeros that a number format adds (`007`). Merged areas are read in the same pass.
+//! Reads from the XML of an `.xlsx` workbook what calamine does not report: hidden rows and columns, struck text, colours,
+//! comments, and the zeros that a number format adds (`007`). Merged areas are read in the same pass.
 
 use super::grid::Layout;
 use super::package::{Package, read_attribute, read_number_attribute};
@@ -68,12 +68,61 @@ pub(super) fn read_sheet_paths(package: &mut Package<'_>) -> Result<BTreeMap<Str
     Ok(paths)
 }
 
+/// Black, white and grey are no colours, and neither are the first two of a theme or the palette's defaults.
+fn is_colour(element: &BytesStart<'_>) -> bool {
+    if let Some(rgb) = read_attribute(element, "rgb") {
+        let channel = |from_end: usize| rgb.get(rgb.len().checked_sub(from_end)?..)?.get(..2);
+        return channel(2) != channel(4) || channel(4) != channel(6);
+    }
+
+    let is_from_theme = read_number_attribute(element, "theme").is_some_and(|theme| theme > 1);
+    is_from_theme || read_number_attribute(element, "indexed").is_some_and(|index| matches!(index, 2..=7 | 10..=62))
+}
+
+/// The comments of the sheet at this path, each row's joined and cut short.
+pub(super) fn read_comments(
+    package: &mut Package<'_>,
+    sheet_path: &str,
+    rows_max: usize,
+) -> Result<BTreeMap<usize, String>, Error> {
+    const COMMENT_BYTES_MAX: usize = 600;
+
+    let file_name = sheet_path.rsplit('/').next().unwrap_or_default();
+    let targets = package.read_relationships(&format!("{file_name}.rels"))?;
+    let mut comments: BTreeMap<usize, String> = BTreeMap::new();
+    let mut row = None;
+
+    for path in targets.values().filter(|path| path.contains("comment") && !path.contains("threaded")) {
+        package.visit_events(path, &mut |event| match event {
+            Event::Start(element) if element.local_name().as_ref() == "comment" => {
+                row = read_attribute(element, "ref").and_then(|name| parse_cell_name(&name)).map(|(row, _)| row);
+            }
+            Event::End(element) if element.local_name().as_ref() == "comment" => row = None,
+            Event::Text(text) if comments.len() < rows_max && !text.trim().is_empty() => {
+                let comment = row.map(|row| comments.entry(row).or_default());
+                if let Some(comment) = comment.filter(|comment| comment.len() < COMMENT_BYTES_MAX) {
+                    comment.extend(text.trim().chars().take(COMMENT_BYTES_MAX).chain([' ']));
+                }
+            }
+            _ => {}
+        })?;
+    }
+    Ok(comments)
+}
+
 pub(super) fn read_styles(package: &mut Package<'_>) -> Result<Styles, Error> {
-    let (mut styles, mut section) = (Styles::default(), String::new());
+    let mut styles = Styles::default();
+    let mut section = String::new();
+    let mut coloured_fonts = BTreeSet::new();
+    let mut coloured_fills = BTreeSet::new();
+    let mut fill_count = 0_usize;
+
     package.visit_elements("styles.xml", &mut |tag, element| {
         let number = |name| read_number_attribute(element, name).unwrap_or(0);
         match (section.as_str(), tag) {
-            (_, "numFmts" | "fonts" | "cellXfs" | "cellStyleXfs" | "dxfs") => tag.clone_into(&mut section),
+            (_, "numFmts" | "fonts" | "fills" | "borders" | "cellXfs" | "cellStyleXfs" | "dxfs") => {
+                tag.clone_into(&mut section)
+            }
             ("numFmts", "numFmt") => {
                 styles.add_format(number("numFmtId"), &read_attribute(element, "formatCode").unwrap_or_default())
             }
@@ -83,7 +132,15 @@ pub(super) fn read_styles(package: &mut Package<'_>) -> Result<Styles, Error> {
                     *struck = is_switched_on(element);
                 }
             }
-            ("cellXfs", "xf") => styles.add_style(number("fontId"), number("numFmtId")),
+            ("fonts", "color") if is_colour(element) => coloured_fonts.extend(styles.struck_fonts.len().checked_sub(1)),
+            ("fills", "fill") => fill_count += 1,
+            ("fills", "fgColor") if is_colour(element) => coloured_fills.extend(fill_count.checked_sub(1)),
+            ("cellXfs", "xf") => {
+                styles.add_style(number("fontId"), number("numFmtId"));
+                if coloured_fonts.contains(&number("fontId")) || coloured_fills.contains(&number("fillId")) {
+                    styles.colour_last_style();
+                }
+            }
             _ => {}
         }
     })?;
