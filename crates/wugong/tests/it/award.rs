@@ -286,7 +286,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         let bridge = who.get(&page).ok().open("/projects/{id}/bridge").ok().form_ending("/bridge");
         bridge.clone().set("amount", "6万").forge("resolution", "").send().is(422).shows("refusal-bridge-resolution");
         let bridge = bridge.set("resolution", &town.read(move |tx| tx.get(id)).resolution.unwrap().to_string());
-        bridge.clone().set("amount", "75000").send().is(422).says("最多能垫60,000元").says("差的15,000元不能借");
+        bridge.clone().set("amount", "75000").send().is(422).says("最多能垫付60,000元").says("差的15,000元不能借");
         bridge.set("amount", "1000").send().is(303);
         who.get(&format!("{project}/bridge")).ok().says("归还未使用的1,000元").form_ending("/repay").send().is(303);
         let bridge = who.get(&format!("{project}/bridge")).ok().form_ending("/bridge").set("amount", "6万");

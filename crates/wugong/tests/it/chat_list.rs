@@ -80,7 +80,7 @@ fn at_an_open_meeting_the_keeper_confirms_attendances_and_a_grown_list_doubles_n
         let again =
             paste(&keeper, &meeting, &entries(2..=7, "")).send().ok().says("新记到会2户").shows("chat-fate-known");
         confirm(&again).is(303).follow().ok().says("到了6户");
-        confirm(&paste(&keeper, &meeting, &entries(2..=7, "")).send().ok()).is(422).shows("week-nothing");
+        confirm(&paste(&keeper, &meeting, &entries(2..=7, "")).send().ok()).is(422).shows("refusal-chat-list-nothing");
         paste(&keeper, &meeting, "1. 葛长8").forge("use", "online").send().is(422);
         assert_eq!(town.verify().problems, []);
     });
@@ -211,6 +211,6 @@ fn money_that_somebody_advanced_is_no_pledge() {
         for name in ["王建国", "张三"] {
             town.villager(town.hamlet, town.household(town.hamlet, &format!("后街{name}屋")), name);
         }
-        paste(&keeper, &project, "1. 王建国 500元\n2. 张三 垫付300元").send().ok().says("钱500元");
+        paste(&keeper, &project, "1. 王建国 500元\n2. 张三 垫付300元").send().ok().says("资金500元");
     });
 }

@@ -113,7 +113,7 @@ fn my_consent_ends_with_its_errand_and_i_am_told() {
         helper.get(&format!("{poll}/ballot")).is(403);
         help(&helper, me, "ballot");
         vote(&helper, &poll, &[5]).is(303);
-        send(town, &helper, &format!("{poll}/ballot"), ("pick", "4")).is(409).shows("resource-ended");
+        send(town, &helper, &format!("{poll}/ballot"), ("pick", "4")).is(409).shows("refusal-consent-errand-over");
         helper.get(&poll).ok().hides("您正在替");
         assert_eq!(told(town, "柳村官替您交了一张票"), 1);
         for page in ["/mine", "/mine/data", "/mine/export"] {

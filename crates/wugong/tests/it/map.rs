@@ -117,7 +117,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
             "image/jpeg",
             &photo(3),
         ));
-        let coarse = tap(form, "144", "160").shows("agency-ties-go").need_form();
+        let coarse = tap(form, "144", "160").shows("map-pick-set").need_form();
         let first = GeoPoint::parse(coarse.value("map_point").unwrap()).unwrap();
         assert!((first.lon - MIDDLE.lon).abs() < 5 && (first.lat - MIDDLE.lat).abs() < 5, "{first}");
         let fine = tap(coarse.press("map_go", "east").need_form(), "144", "100").need_form();

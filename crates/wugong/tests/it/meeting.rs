@@ -230,7 +230,7 @@ fn what_cannot_be_called_is_said_beside_its_field_and_nothing_typed_is_lost() {
             .shows("refusal-convocation-notice-to-come");
         let few = form().set("mode", "villagers_assembly.household").set("held_on", "2026-04-23");
         let few = few.set("petition_by", "members").set("petition_asked", "9").set("petition_of", "100");
-        few.clone().send().is(422).says("有9人，要10人");
+        few.clone().send().is(422).says("现有9人，需要10人");
         few.clone().set("petition_asked", "101").send().is(422).shows("refusal-convocation-more-asked");
         few.set("petition_asked", "10").send().is(303);
         form()
