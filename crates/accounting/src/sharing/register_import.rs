@@ -42,6 +42,9 @@ pub fn review_holders(table: &mut Table, review: &mut TableReview) {
     super::member_rows::ask_about_repeated_certificates(table, review);
     super::member_rows::qualify_numbers_by_group(table, review);
 
+    let without_shares = table.rows.iter().filter(|row| parse_hundredths(table.text(row, COL_SHARES), "股") == Some(0));
+    review.notes.extend(without_shares.map(|row| RowError::new(row.number, 0, "row-note-no-shares", "")));
+
     let Some(at) = table.header.index(1) else { return };
     let options = [("own", "table-answer-collective"), ("keep", "table-answer-payee")];
 
@@ -108,7 +111,7 @@ fn read_row(table: &Table, row: &Row) -> Result<RegisterRow, RowError> {
         return Err(fault(1, "row-error-holder"));
     }
     let shares = parse_hundredths(&text(COL_SHARES)?, "股")
-        .filter(|n| *n > 0)
+        .filter(|n| *n >= 0)
         .ok_or_else(|| fault(COL_SHARES, "row-error-shares"))?;
     let count = civic::text::parse_count(members.trim_end_matches('人'), 999).map(i64::from);
     if count.is_none() && !members.is_empty() {
@@ -126,6 +129,8 @@ pub fn read_register(table: &Table) -> Result<Vec<RegisterRow>, Vec<RowError>> {
     let (mut rows, mut faults, mut seen) = (Vec::new(), Vec::new(), BTreeMap::new());
     for row in table.rows.iter().filter(|row| row.filled().next().is_some()) {
         match read_row(table, row) {
+            // It would get nothing, and the preview says so.
+            Ok(read) if read.certificate.shares == 0 => {}
             Ok(one) => match seen.insert(to_certificate_key(&one.certificate.number).1.to_owned(), row.number) {
                 Some(other) => faults.push(
                     RowError::new(row.number, 0, "row-error-name-repeated", &one.certificate.number)
