@@ -11,7 +11,6 @@ pub mod places;
 pub mod report_file;
 pub mod roll;
 pub mod setup;
-mod subheading;
 pub mod tasks;
 pub mod work_plan;
 

@@ -1,13 +1,11 @@
 //! Reads the tables with which an office sets up its villages: staff and hamlets. Both give places by name.
 
-use crate::subheading::{
-    add_title_to_subheadings, list_words, read_place_subheading, read_subheading, write_subheadings,
-};
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
 use civic::people::table::{
     RowError, add_missing_column, mask_long_numbers, parse_text_cell, rewrite_column, set_cell,
 };
+use civic::people::table_marks::{PlaceColumn, list_heading_words, list_words, read_lone_text};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, split_names};
 use civic::people::{place, resident};
@@ -282,7 +280,7 @@ fn move_village_subheadings(table: &mut Table, review: &mut TableReview, places:
         }
 
         let village = if table.has(4) || row.get(name_at).is_empty() {
-            read_place_subheading(row, name_at, is_village)
+            list_heading_words(row, name_at).find(|word| is_village(word))
         } else {
             // A hamlet may bear a village's name.
             list_words(row.get(name_at)).find(|word| is_village(word)).filter(|name| {
@@ -294,9 +292,8 @@ fn move_village_subheadings(table: &mut Table, review: &mut TableReview, places:
     }
 
     let all = places.iter().filter(|one| one.kind.level() == PlaceLevel::Village);
-    let names: Vec<_> = all.map(|one| one.name.as_str()).collect();
-    add_title_to_subheadings(table, 1, &names, &scope.name, &mut villages);
-    write_subheadings(table, 1, "村", &villages);
+    let names = all.map(|village| village.name.as_str()).collect();
+    PlaceColumn { wanted: 1, heading: "村", names, own_name: &scope.name }.write_subheadings(table, review, villages);
 }
 
 fn ask_about_vacant_posts(table: &Table, review: &mut TableReview) {
@@ -328,7 +325,7 @@ fn ask_about_empty_places(table: &mut Table, review: &mut TableReview, places: &
     let mut used_subheadings = BTreeSet::new();
     for row in &mut table.rows {
         let has_post = post_at.is_some_and(|at| !row.get(at).is_empty());
-        if row.get(place_at).is_empty() && !has_post && read_subheading(row, name_at).is_some() {
+        if row.get(place_at).is_empty() && !has_post && read_lone_text(row, name_at).is_some() {
             place.clear();
             township = township_at.map_or("", |at| row.get(at)).to_owned();
             subheading_row = Some(row.number);

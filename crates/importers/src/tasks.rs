@@ -44,6 +44,8 @@ const STANDING_WORDS: [&str; 7] = ["长期", "持续", "常态", "常年", "全�
 const LAST_MONTHS: [(&str, i8); 7] =
     [("一季度", 3), ("二季度", 6), ("三季度", 9), ("四季度", 12), ("上半年", 6), ("下半年", 12), ("年", 12)];
 const NO_HELPER: &str = "none";
+/// An answer that begins with this asks to register an office of that name.
+pub const ADD_OFFICE_PREFIX: &str = "add:";
 
 #[derive(Clone, Debug)]
 pub struct TaskRow {
@@ -147,23 +149,49 @@ fn list_deadlines(from: Day, until: Option<Day>) -> Vec<(String, String)> {
         .collect()
 }
 
+/// Who can own or help with a task.
+pub struct KnownOwners {
+    pub named: Vec<NamedOwner>,
+    /// Whether the uploader may add to the register.
+    pub may_register: bool,
+}
+
+impl KnownOwners {
+    /// The register is public, so a name is offered only if it cannot be a person's, or several offices'.
+    fn offer_to_register(&self, name: &str) -> Option<(String, &'static str, String)> {
+        let is_office = (3..=20).contains(&name.chars().count())
+            && name.chars().all(civic::text::is_chinese_char)
+            && !name.starts_with('各')
+            && ["局", "委", "办", "部", "所", "站", "中心", "委员会", "办公室"].iter().any(|end| name.ends_with(end));
+
+        (self.may_register && is_office)
+            .then(|| (format!("{ADD_OFFICE_PREFIX}{name}"), "task-answer-register", name.to_owned()))
+    }
+}
+
 /// Asks once for each unknown deadline, and for each unknown name who is meant here, and writes the answer into the table.
 pub fn review_tasks(
     table: &mut Table,
     review: &mut TableReview,
-    owners: &[NamedOwner],
+    known: &KnownOwners,
     from: Day,
     until: Option<Day>,
     today: Day,
 ) {
-    let options: Vec<_> = owners.iter().map(|one| (one.form_value(), one.name.clone())).collect();
-    let name_of = |value: &str| options.iter().find(|(own, _)| own == value).map(|(_, name)| name.clone());
-    let helper_options = || {
-        let named = owners
-            .iter()
-            .filter(|one| one.as_helper().is_some())
-            .map(|one| (one.form_value(), "table-answer-named", one.name.clone()));
-        [(NO_HELPER.to_owned(), "task-answer-no-helper", String::new())].into_iter().chain(named).collect()
+    let owners = &known.named;
+    let name_of = |value: &str| {
+        let named = owners.iter().find(|owner| owner.form_value() == value).map(|owner| owner.name.as_str());
+        named.or(value.strip_prefix(ADD_OFFICE_PREFIX)).map(str::to_owned)
+    };
+    let to_option = |owner: &NamedOwner| (owner.form_value(), "table-answer-named", owner.name.clone());
+    let list_owners = |name: &str| {
+        let skip = ("skip".to_owned(), "table-answer-skip", String::new());
+        known.offer_to_register(name).into_iter().chain(owners.iter().map(to_option)).chain([skip]).collect()
+    };
+    let list_helpers = |name: &str| {
+        let named = owners.iter().filter(|owner| owner.as_helper().is_some()).map(to_option);
+        let nobody = (NO_HELPER.to_owned(), "task-answer-no-helper", String::new());
+        known.offer_to_register(name).into_iter().chain([nobody]).chain(named).collect()
     };
 
     // In a programme's own export, the states of the tasks are no reason to ask.
@@ -188,7 +216,8 @@ pub fn review_tasks(
         let text = |column| resolve_ditto(table, row, column).map_or("", |cell| cell.text);
         if !review.skipped_rows.contains(&row.number) && find_owners(owners, text(OWNER)).is_none() {
             let about = RowError::new(row.number, 0, "task-ask-owner", text(OWNER));
-            let answer = review.ask_to_choose(("ask-row-", text(OWNER)), about, &options);
+            let answer = review.ask(("ask-row-", text(OWNER)), about, || list_owners(text(OWNER)));
+            review.skipped_rows.extend(answer.iter().filter(|answer| *answer == "skip").map(|_| row.number));
             chosen_owners.extend(answer.and_then(|value| name_of(&value)).map(|name| (row.number, name)));
         }
         if review.skipped_rows.contains(&row.number) {
@@ -199,7 +228,7 @@ pub fn review_tasks(
         for name in split_names(text(HELPERS)) {
             let about = RowError::new(row.number, 0, "task-ask-helper", name);
             let is_known = find_owner(owners, name).and_then(NamedOwner::as_helper).is_some();
-            let answer = if is_known { None } else { review.ask(("ask-row-", name), about, helper_options) };
+            let answer = if is_known { None } else { review.ask(("ask-row-", name), about, || list_helpers(name)) };
             helpers.extend(answer.map_or_else(|| Some(name.to_owned()), |value| name_of(&value)));
         }
         chosen_helpers.insert(row.number, helpers.join("、"));

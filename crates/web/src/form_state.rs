@@ -85,6 +85,10 @@ impl FormState {
     pub(crate) fn remove_field(&mut self, name: &str) -> Vec<String> {
         self.values.extract_if(.., |(n, _)| n.as_str() == name).map(|(_, value)| value).collect()
     }
+    /// Removes the fields whose names fit, and returns them with their values.
+    pub(crate) fn remove_fields(&mut self, fits: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+        self.values.extract_if(.., |(name, _)| fits(name)).collect()
+    }
     /// Replaces the idempotency key, so that the values can be shown as a new form.
     #[must_use]
     pub fn with_new_idempotency_key(self, app: &App) -> Self {

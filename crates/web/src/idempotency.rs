@@ -246,6 +246,9 @@ async fn run_idempotent(
     f: FormWriteCallback,
 ) -> Result<Response> {
     refuse_if_reopened(fields)?;
+    if fields.table_step.is_redrawn {
+        return Err(Error::invalid("table-marks-changed", None));
+    }
 
     let key = derive_idempotency_key(&ctx.path, fields)?;
     let cover = StoredRedirectCipher::for_form(&ctx.app.code_hashing_secret(ctx.county.id), &ctx.path, fields)?;
@@ -341,6 +344,7 @@ async fn run_idempotent(
         return Err(Error::Reused { saved: to });
     }
 
+    crate::table_upload::remember_saved_table(ctx, fields).await;
     if let FormEffect::StepKept(step) = effect {
         ctx.kept_step.get_or_init(|| step);
     }

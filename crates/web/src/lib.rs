@@ -113,6 +113,7 @@ pub use session::{SESSION_COOKIE, SignedInUser, begin_session, begin_timed_sessi
 pub use stream::stream_download;
 pub use submitted_form::{PENDING_FORM_FIELD_NAME as SENT, SubmittedForm, list_displayable_values};
 pub use table_upload::{
-    SelectView, load_choices, read_pasted_people, read_reviewed_table_upload, read_table_upload, save_choices,
+    load_choices, read_guessed_table_upload, read_pasted_people, read_reviewed_table_upload, read_table_upload,
+    save_choices,
 };
 pub use way_back::WayBack;

@@ -30,3 +30,4 @@ survey-text-or-file = Use the text or the file. For the file, empty the text and
 survey-visit-choose = Tick the households and choose an outcome.
 task-import-too-many = A programme has at most 200 tasks.
 step-reopened = Nothing is saved yet. Below is what you entered last time. Correct it, and send it.
+table-marks-changed = The marks have changed, so nothing was saved. Look at the new preview, and confirm it.

@@ -30,3 +30,4 @@ survey-text-or-file = 文字和文件只能用一样。要用文件，请清空�
 survey-visit-choose = 请勾上人家，再选一种情况。
 task-import-too-many = 一个活动最多200项任务。
 step-reopened = 还没有保存。下面是上次填的内容，改好以后再提交。
+table-marks-changed = 表格的标记改过了，还没有保存。请看一遍新的预览，再确认。

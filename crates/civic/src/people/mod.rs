@@ -32,6 +32,8 @@ pub mod sign_in;
 pub mod standing;
 pub mod subscription;
 pub mod table;
+pub mod table_marks;
+pub mod table_privacy;
 pub mod table_review;
 pub mod table_shape;
 pub mod term;

@@ -1,6 +1,7 @@
 //! The questions that a reader of tables asks where it would otherwise guess, and a person's answers.
 
 use super::table::RowError;
+use super::table_marks::{RowMark, RowReading};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,23 @@ pub struct TableQuestion {
 #[derive(Clone, Debug, Default)]
 pub struct TableReview {
     pub answers: BTreeMap<String, String>,
+    /// The marks that the person gave to rows.
+    pub marks: BTreeMap<usize, RowMark>,
+    /// The marks that this reader understands, besides those of every table.
+    pub offered_marks: Vec<RowMark>,
+    /// How the reader read a row, where it knows more than that the row is a record.
+    pub readings: BTreeMap<usize, RowReading>,
+    /// For each further record of a row, the row's own number.
+    pub sources: BTreeMap<usize, usize>,
+    /// The wanted columns that stand several times in a row.
+    pub repeated_columns: BTreeSet<usize>,
+    /// The wanted columns for which the person gave one value.
+    pub given_values: BTreeMap<usize, String>,
+    /// A wanted column that the table lacks, and for which the person can give one value.
+    pub lacking_value: Option<usize>,
+    /// The positions of the columns in which, as the person says, a value decides whether its row counts.
+    pub state_columns: BTreeSet<usize>,
+    pub comments: BTreeMap<usize, String>,
     pub struck_rows: BTreeSet<usize>,
     /// A workbook's merged cells. A column that becomes an amount must count them once.
     pub merged: Vec<table::Area>,
@@ -72,6 +90,11 @@ impl TableReview {
             question.options = options();
         }
         answer.filter(|answer| question.options.iter().any(|(value, ..)| value == *answer)).cloned()
+    }
+
+    /// The answer to a question that released versions asked. It now counts as a mark.
+    pub fn find_released_answer(&self, subject: (&str, &str), key: &str) -> Option<&str> {
+        self.answers.get(&name_field(subject, key)).map(String::as_str)
     }
 
     /// Takes back the questions about rows whose meaning the reader knows.

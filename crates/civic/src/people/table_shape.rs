@@ -2,12 +2,11 @@
 //! a second column of numbers, another village, and two names in a cell.
 
 use super::table::{RowError, mask_long_numbers, set_cell};
+use super::table_privacy::{contains_any, is_ledger, is_private};
 use super::table_review::{TableReview, WORD_PREFIX};
 use std::collections::{BTreeMap, BTreeSet};
 use table::{Column, IGNORED_MARK, Row, Table, header_name, plain};
 
-/// No page quotes a column or a text with one of these (limit E1).
-const PRIVATE_WORDS: &str = "族 政治 党 团员 群众 教 信仰 健康 病 残 低保 五保 贫 特困 婚 刑 矫正 信访 上访 备注 电话 手机 证 对方 摘要 用途 附言 ethnic relig party health phone";
 /// These put a row in doubt in whichever column they stand, even in one that no page may quote.
 const WARNING_WORDS: &str = "已故 病故 亡故 身故 死亡 去世 过世 逝世 病逝 离世 殁 已亡 已死 火化 迁出 迁走 外迁 迁往 迁至 迁到 转出 搬走 注销 销户 \
     遷出 转走 不在了 出嫁 外嫁 嫁出 失踪 删除 作废 不在册 非本村 免职 离任 退股 退出 转让 转给 冻结 争议 暂停 暂缓 撤销 取消 已完成 不参与 不享受 \
@@ -15,8 +14,6 @@ const WARNING_WORDS: &str = "已故 病故 亡故 身故 死亡 去世 过世 �
 const HARMLESS_VALUES: &str = "无 - / — 0 正常 有效 在册 在职 在任 健在 本村 存续 已成立 正常运转 筹备中 成功 交易成功 交易完成 已入账 已记账 已到账 success ok";
 const REMARK_HEADINGS: &str = "备注 说明 变动 原因 remark note";
 const STATE_HEADINGS: &str = "状态 现状 资格 情况 结果 健在 在世 生存 在册 在职 本村 status state";
-/// Such columns repeat a few values, and say nothing about whether a row counts.
-const DESCRIPTIVE_HEADINGS: &str = "性别 学历 文化 职业 关系 单位 规格 币 类 性质 方式 渠道 标志 方向 借 贷 收支 科目 核对 银行 开户 网点 机构 名 人 员 址 籍 村 组 塆 湾 镇 乡 县 市 区 省 期 时间";
 /// Their numbers are no second reading of shares or of an amount.
 const OTHER_NUMBER_HEADINGS: &str =
     "号 码 序 电话 手机 联系 证 日 期 年 月 时间 人数 户数 单价 数量 比 率 组 账户 手续费 id no";
@@ -25,27 +22,16 @@ const VILLAGE_HEADINGS: &str = "行政村 村 村名 村名称 行政村名称 �
 const PLAN_HEADINGS: &str = "计划 预算 planned";
 /// The headings of state and note in the program's own ledgers. It wrote both itself.
 const OWN_EXPORT_HEADINGS: [[&str; 2]; 2] = [["现在怎么样", "备注"], ["state", "note"]];
-/// Where these differ between rows, somebody's time may be over.
-const TERM_HEADINGS: &str = "任期 结束 截止";
 /// A bank repeats the purpose of a batch in each row.
 const PURPOSE_ENDINGS: &str = "分红 分红款 分配 分配款 代发";
-const STATE_VALUES_MAX: usize = 4;
 const ODD_REMARKS_MAX: usize = 5;
 const DITTO_BYTES_MAX: usize = 120;
 /// Beyond this many different doubts, those of one kind share a question.
 const SINGLE_QUESTIONS_MAX: usize = 60;
 
-fn contains_any(text: &str, words: &str) -> bool {
-    words.split(' ').any(|word| text.contains(word))
-}
-
 /// Offices draw a stroke where a number is missing.
 pub fn is_blank(cell: &str) -> bool {
     ["", "/", "-", "—", "无"].contains(&cell)
-}
-
-pub fn is_private(text: &str) -> bool {
-    contains_any(&plain(text), PRIVATE_WORDS)
 }
 
 fn find_warning_word(text: &str) -> Option<&'static str> {
@@ -113,6 +99,9 @@ struct ShapedColumn {
     warning: Option<&'static str>,
 }
 
+/// A comment on a cell counts as a remark on its row.
+static COMMENTS: ShapedColumn = ShapedColumn { heading: String::new(), shape: ColumnShape::Remark, warning: None };
+
 /// Why a row may not count. Rows with the same doubt share one question.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Doubt {
@@ -128,19 +117,29 @@ struct TableShape<'a> {
     village: Option<&'a str>,
 }
 
-fn has_few_values(table: &Table, at: usize) -> bool {
-    let values: BTreeSet<&str> = table.rows.iter().map(|row| row.get(at)).collect();
-    (2..=STATE_VALUES_MAX).contains(&values.len())
-        && values.iter().all(|value| {
-            value.chars().count() <= 8 && !value.contains(|c: char| c.is_ascii_digit()) && !is_private(value)
-        })
+/// Presets the mark of a column whose values decide whether a row counts. Where money follows from a row, so does any
+/// column of yes and no. A remembered answer about one of its values shows that a person took it for such a column.
+pub fn names_state(heading: &str, cells: &[&str], wanted: &[Column<'_>], review: &TableReview) -> bool {
+    let heading = header_name(heading);
+    let moves_money = wanted.iter().any(|column| column.once);
+    let was_answered = |cell: &&str| {
+        review.find_released_answer((WORD_PREFIX, &format!("{heading}：{cell}")), "table-ask-state") == Some("skip")
+    };
+
+    let has_answers = review.answers.keys().any(|field| field.starts_with(WORD_PREFIX));
+    let is_state = contains_any(&heading, STATE_HEADINGS)
+        || (moves_money && cells.contains(&"否"))
+        || (has_answers && BTreeSet::from_iter(cells).into_iter().any(was_answered));
+    is_state && !contains_any(&heading, REMARK_HEADINGS) && !is_private(&heading.replace('证', ""))
 }
 
-fn is_ledger(wanted: &[Column<'_>]) -> bool {
-    wanted.iter().any(|column| column.names.contains(&"金额"))
-}
-
-fn shape_column(table: &Table, wanted: &[Column<'_>], headings: &[String], at: usize) -> ShapedColumn {
+fn shape_column(
+    table: &Table,
+    review: &TableReview,
+    wanted: &[Column<'_>],
+    headings: &[String],
+    at: usize,
+) -> ShapedColumn {
     let heading = headings.get(at).cloned().unwrap_or_default();
 
     let is_own = |pair: &[&str; 2]| {
@@ -154,14 +153,9 @@ fn shape_column(table: &Table, wanted: &[Column<'_>], headings: &[String], at: u
         // A reader that keeps the text, as a budget does, calls it a note.
         Some((_, column)) if column.names.contains(&"remark") => ColumnShape::Remark,
         Some(_) => ColumnShape::Read,
+        None if review.state_columns.contains(&at) => ColumnShape::State,
         None if VILLAGE_HEADINGS.split(' ').any(|known| known == heading) => ColumnShape::Village,
         None if contains_any(&heading, REMARK_HEADINGS) || (heading.is_empty() && at > 0) => ColumnShape::Remark,
-        None if is_private(&heading.replace('证', "")) => ColumnShape::Unread,
-        None if contains_any(&heading, STATE_HEADINGS) || (contains_any(&heading, TERM_HEADINGS) && differs()) => {
-            ColumnShape::State
-        }
-        None if table.rows.iter().all(|row| row.get(at) == "否") => ColumnShape::State,
-        None if !contains_any(&heading, DESCRIPTIVE_HEADINGS) && has_few_values(table, at) => ColumnShape::State,
         None => ColumnShape::Unread,
     };
 
@@ -225,6 +219,10 @@ impl TableShape<'_> {
             if !is_left_out && table.header.columns.iter().flatten().any(|at| !row.get(*at).is_empty()) {
                 let found =
                     self.columns.iter().zip(&row.cells).filter_map(|(column, cell)| self.find_doubt(row, column, cell));
+                doubts.extend(found.map(|doubt| (row.number, doubt)));
+
+                let comment = review.comments.get(review.sources.get(&row.number).unwrap_or(&row.number));
+                let found = comment.and_then(|comment| self.find_doubt(row, &COMMENTS, comment.trim()));
                 doubts.extend(found.map(|doubt| (row.number, doubt)));
             }
         }
@@ -394,7 +392,7 @@ pub fn review_shape(table: &mut Table, review: &mut TableReview, wanted: &[Colum
     let width = table.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
     let headings: Vec<_> =
         table.header.row.cells.iter().map(|cell| header_name(cell.trim_start_matches(IGNORED_MARK))).collect();
-    let columns = (0..width).map(|at| shape_column(table, wanted, &headings, at)).collect();
+    let columns = (0..width).map(|at| shape_column(table, review, wanted, &headings, at)).collect();
     TableShape { columns, name_column, village }.ask_about_rows(table, review);
 
     for row in table.rows.iter().filter(|_| lists_people) {

@@ -40,6 +40,7 @@ pub struct GiftImportPlan {
     pub notes: Vec<RowError>,
     pub faults: Vec<RowError>,
     pub refusals: Vec<(usize, ContributionRefusal)>,
+    pub entry_count_before: usize,
 }
 
 impl GiftImportPlan {

@@ -149,6 +149,17 @@ pub struct JournalImportPlan {
     pub new: Vec<(usize, Voucher)>,
     pub faults: Vec<RowError>,
     pub refusals: Vec<(usize, CashRefusal)>,
+    /// The money in all accounts before the import.
+    pub balance_before: Fen,
+}
+
+impl JournalImportPlan {
+    pub fn compute_balance_after(&self) -> Fen {
+        let lines = self.new.iter().flat_map(|(_, voucher)| &voucher.lines);
+        let changes =
+            lines.map(|line| line.amount.as_i64() * (i64::from(line.to.is_some()) - i64::from(line.from.is_some())));
+        Fen::new(changes.fold(self.balance_before.as_i64(), i64::saturating_add))
+    }
 }
 
 /// Whether `name` is a name of `id`. An empty name matches everything.

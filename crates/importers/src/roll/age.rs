@@ -91,7 +91,7 @@ fn needs_scrubbing(cell: &str) -> bool {
 
 /// Extracts the birthday from an identity number of 18 or 15 digits (GB 11643). The check digit is not tested, because
 /// the last four digits may be masked or rounded.
-fn read_encoded_date(number: &str) -> Option<Day> {
+pub(super) fn read_encoded_date(number: &str) -> Option<Day> {
     let digits = match (number.strip_suffix("e+17").or_else(|| number.strip_suffix("e17")), number.len()) {
         (Some(figures), _) => figures.replace('.', "").get(6..14)?.to_owned(),
         (None, 18) => number.get(6..14)?.to_owned(),

@@ -30,7 +30,7 @@ pub const RESIDENT_REGISTER_COLUMNS: &[Column] = &[
     Column::optional(&["户", "户名", "门牌", "门牌号", "家庭", "household", "house", "family"]),
     Column::optional(&["户号", "户编号", "户籍号", "户籍编号", "家庭编号", "户序号", "户口簿号", "household number"]),
     Column::optional(&["户主姓名", "户主", "户主名", "head of household", "householder"]),
-    Column::optional(&["与户主关系", "与户主的关系", "户主关系", "家庭关系", "是否户主", "关系", "称谓", "relation", "relationship"]),
+    Column::optional(&["与户主关系", "与户主的关系", "户主关系", "家庭关系", "是否户主", "关系", "称谓", "relation", "relationship"]).personal(),
     Column::optional(&[
         "塆", "湾", "塆组", "湾组", "塆名", "湾名", "塆组名", "湾组名", "塆子", "湾子", "自然村", "自然村名称", "自然塆", "自然湾", "小组", "村民小组",
         "居民小组", "村小组", "村民组", "所在组", "所属组", "所在小组", "村组", "组", "组别", "组名", "屋场", "hamlet", "group",
@@ -39,13 +39,13 @@ pub const RESIDENT_REGISTER_COLUMNS: &[Column] = &[
     Column::optional(&[
         "出生日期", "出生年月日", "出生时间", "生日", "出生年月", "出生年", "出生年份", "生年",
         "date of birth", "birth date", "birthday", "born", "birth", "birth year", "year of birth",
-    ]),
+    ]).personal(),
     Column::optional(&[
         "身份证号码", SCRUBBED_HEADER, "身份证号", "身份证", "公民身份号码", "公民身份证号码", "公民身份证号", "居民身份证号码", "居民身份证号", "身份证件号码",
         "身份号码", "证件号码", "证件号", "id number", "identity number",
-    ]).alone(),
-    Column::optional(&["成年", "是否成年", "成年日期", "成年日", "满18岁", "满18岁日期", "18岁生日", "adult", "adult from", "of age"]),
-    Column::optional(&["年龄", "周岁", "岁数", "age"]),
+    ]).alone().personal().unshown(),
+    Column::optional(&["成年", "是否成年", "成年日期", "成年日", "满18岁", "满18岁日期", "18岁生日", "adult", "adult from", "of age"]).personal(),
+    Column::optional(&["年龄", "周岁", "岁数", "age"]).personal(),
     Column::optional(&["小区", "小区名称", "所在小区", "所属小区", "居住小区", "院落", "estate"]),
     Column::optional(&["楼栋", "楼栋号", "楼号", "栋号", "幢号", "楼幢", "楼座", "栋", "幢", "building"]),
     Column::optional(&["单元", "单元号", "楼门", "门洞", "梯号", "unit"]),

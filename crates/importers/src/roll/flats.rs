@@ -1,13 +1,11 @@
 //! In a town, a household is estate, building, unit and flat together.
 
 use super::columns::{
-    BUILDING_COLUMN, ESTATE_COLUMN, FLAT_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN,
-    HOUSEHOLD_NUMBER_COLUMN, NAME_COLUMN, UNIT_COLUMN,
+    BUILDING_COLUMN, ESTATE_COLUMN, FLAT_COLUMN, HAMLET_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN,
+    NAME_COLUMN, UNIT_COLUMN,
 };
 use civic::people::table::{RowError, mask_long_numbers, move_subheadings_to_column, set_cell};
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::is_private;
-use std::collections::{BTreeMap, BTreeSet};
 use table::Table;
 
 fn take_column(table: &mut Table, wanted: usize) -> Option<usize> {
@@ -22,7 +20,7 @@ fn assign_column(table: &mut Table, wanted: usize, at: usize, heading: &str) {
 }
 
 /// 3, 03, 三栋 and 3号楼 are one building, and 竹园 and 竹园小区 one estate.
-fn format_part(text: &str, ending: &str) -> String {
+pub(super) fn format_part(text: &str, ending: &str) -> String {
     let text = table::narrow(text);
     let bare = text.trim_end_matches(['栋', '幢', '号', '楼', '#', '单', '元', '室']);
 
@@ -66,8 +64,19 @@ fn read_rows_without_people(table: &mut Table, review: &mut TableReview) {
     }
 }
 
+/// A spreadsheet turns the flat 3-1 into the first of March, and 12-3-1 into a day of 2012.
+fn list_flats_behind_date(cell: &str) -> Option<Vec<(String, String)>> {
+    let date =
+        table::date(cell).ok().filter(|date| cell.contains(['-', '/', '年']) && (1900..2100).contains(&date.year))?;
+    let short = format!("{}-{}", date.month, date.day);
+    let long = format!("{}-{short}", date.year % 100);
+
+    Some([short, long, cell.to_owned()].map(|flat| (flat.clone(), flat)).into())
+}
+
 /// Rewrites the table so that the estate is its hamlet, and the rest its household's label.
 pub(super) fn join_addresses(table: &mut Table, review: &mut TableReview) {
+    review.ask_about_values(table, FLAT_COLUMN, |table, row| list_flats_behind_date(table.text(row, FLAT_COLUMN)));
     if table.has(FLAT_COLUMN) {
         read_rows_without_people(table, review);
     }
@@ -124,70 +133,4 @@ pub(super) fn join_addresses(table: &mut Table, review: &mut TableReview) {
         }
     }
     assign_column(table, HOUSEHOLD_LABEL_COLUMN, flat, "门牌");
-}
-
-/// The dropped columns of places that differ within what would be one household.
-fn list_unread_addresses(table: &Table) -> Vec<usize> {
-    let is_place = |heading: &str| {
-        heading.contains(['楼', '栋', '幢', '座', '区', '苑', '院', '址', '巷', '门', '房', '室'])
-            && !heading.contains(['籍', '部'])
-    };
-
-    // Whatever its heading, a column of short numbers before the flat is a part of the address.
-    let is_short_code = |at: usize| {
-        let values: BTreeSet<&str> = table.rows.iter().map(|row| row.get(at)).collect();
-        let is_serial = table.header.row.get(at).contains(['序', '编', '数'])
-            || (at == 0 && values.len() == table.rows.len() && values.iter().all(|one| one.is_ascii()));
-        Some(at) < table.header.index(HOUSEHOLD_LABEL_COLUMN)
-            && !is_serial
-            && values.iter().all(|value| {
-                let bare = value.trim_end_matches(|c| table.header.row.get(at).contains(c));
-                format_part(bare, "").len() <= 2
-            })
-    };
-
-    table
-        .unread()
-        .filter(|heading| is_place(heading.text) || is_short_code(heading.column - 1))
-        // A column such as 住院情况 must not reach a label.
-        .filter(|heading| !is_private(heading.text) && !heading.text.contains("情况"))
-        .filter(|heading| {
-            let mut seen = BTreeMap::new();
-            table.rows.iter().any(|row| {
-                let home = [HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN, HAMLET_COLUMN]
-                    .map(|column| table.text(row, column));
-                let place = format_part(row.get(heading.column - 1), "");
-                !home[0].is_empty()
-                    && !place.is_empty()
-                    && seen.insert(home, place.clone()).is_some_and(|other| other != place)
-            })
-        })
-        .map(|heading| heading.column - 1)
-        .collect()
-}
-
-/// Asks whether such a column parts households, and then adds it to their labels.
-pub(super) fn ask_about_unread_addresses(table: &mut Table, review: &mut TableReview) {
-    let Some(label_at) = table.header.index(HOUSEHOLD_LABEL_COLUMN) else { return };
-    let options = [("part", "table-answer-several-homes"), ("keep", "table-answer-one-home")];
-
-    for at in list_unread_addresses(table) {
-        let heading = table::header_name(table.header.row.get(at));
-        let about = RowError::new(table.header.row.number, 0, "table-ask-address", &heading);
-        if review.ask_plainly(("ask-row-", &heading), about, &options).as_deref() != Some("part") {
-            continue;
-        }
-
-        let mut place = String::new();
-        for row in &mut table.rows {
-            if !row.get(at).is_empty() {
-                place = mask_long_numbers(&format_part(row.get(at), ""));
-            }
-            if !row.get(label_at).is_empty() {
-                let name = if place.is_ascii() { heading.as_str() } else { "" };
-                set_cell(row, label_at, &format!("{}（{name:.8}{place:.40}）", row.get(label_at)));
-            }
-        }
-        set_cell(&mut table.header.row, at, "");
-    }
 }

@@ -22,9 +22,12 @@ pub(super) fn placeholder_household_number(row: usize) -> String {
 
 const PLACEHOLDER_NUMBER_PREFIX: char = '※';
 
+pub(super) fn is_word_for_head(cell: &str) -> bool {
+    ["户主", "本人", "户主本人", "本人或户主", "是", "head", "self"].contains(&plain(cell).as_str())
+}
+
 fn is_head_row(table: &Table, row: &Row) -> bool {
-    ["户主", "本人", "户主本人", "本人或户主", "是", "head", "self"]
-        .contains(&plain(table.text(row, RELATION_COLUMN)).as_str())
+    is_word_for_head(table.text(row, RELATION_COLUMN))
 }
 
 pub(super) fn read_name<'t>(table: &Table, row: &'t Row) -> &'t str {
@@ -55,7 +58,7 @@ pub(super) struct ImportedHousehold {
 impl ImportedHousehold {
     /// Returns the household's label, and the household number or head's name that distinguishes it from others with
     /// the same label.
-    fn label_and_qualifier(&self) -> (&str, &str) {
+    pub fn label_and_qualifier(&self) -> (&str, &str) {
         let [label, number, head] = &self.marks;
         let shown = |mark: &&String| !mark.is_empty() && !mark.starts_with(PLACEHOLDER_NUMBER_PREFIX);
         let title = [label, head, number].into_iter().find(shown).or(self.names.first()).map_or("", String::as_str);
@@ -136,7 +139,8 @@ impl ImportedHouseholds {
             all => (place, all),
         };
         let at = above.unwrap_or_else(|| *self.by_marks.entry(key).or_insert(self.all.len()));
-        let apart = above.is_none() && at < self.all.len() && !table.has(RELATION_COLUMN);
+        let is_numbered_by_us = own.iter().any(|mark| mark.starts_with(PLACEHOLDER_NUMBER_PREFIX));
+        let apart = above.is_none() && at < self.all.len() && !table.has(RELATION_COLUMN) && !is_numbered_by_us;
         if at == self.all.len() {
             self.all.push(ImportedHousehold {
                 place,

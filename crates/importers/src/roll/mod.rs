@@ -5,16 +5,15 @@
 
 pub mod age;
 pub mod columns;
-mod empty_hamlets;
 mod flats;
 mod grouping;
+pub mod guess;
+mod households;
 mod labels;
 mod matching;
-mod namesakes;
 pub mod planning;
 pub mod reading;
 pub mod review;
-mod spouses;
 
 #[cfg(test)]
 mod tests;

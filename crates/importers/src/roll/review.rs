@@ -5,9 +5,12 @@ use super::columns::{
     AGE_COLUMN, BIRTH_COLUMN, ESTATE_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN,
     HOUSEHOLD_NUMBER_COLUMN, IS_ADULT_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
+use super::households::HouseholdMarker;
 use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
-use civic::people::table::{RowError, add_missing_column, find_total_row_count_mismatch, set_cell, unmarked};
+use civic::people::table::{
+    RowError, add_missing_column, find_total_row_count_mismatch, rewrite_column, set_cell, unmarked,
+};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, split_names};
 use civic::spelling::fold_spelling;
@@ -27,37 +30,57 @@ pub fn review_register(
     today: Day,
 ) {
     let names_estates = table.has(ESTATE_COLUMN) && !table.has(HAMLET_COLUMN);
+    let has_unused_column = table.unread().next().is_some();
     super::flats::join_addresses(table, review);
-    super::flats::ask_about_unread_addresses(table, review);
 
     let lacks = |columns: [usize; 4]| !columns.iter().any(|column| table.has(*column));
-    if table.unread().next().is_some()
-        && (lacks([HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN, RELATION_COLUMN])
-            || lacks([BIRTH_COLUMN, SCRUBBED_COLUMN, IS_ADULT_COLUMN, AGE_COLUMN]))
-    {
+    let has_blocks = review.repeated_columns.contains(&NAME_COLUMN);
+    let lacks_homes = lacks([HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN, RELATION_COLUMN]);
+    let lacks_ages = lacks([BIRTH_COLUMN, SCRUBBED_COLUMN, IS_ADULT_COLUMN, AGE_COLUMN]);
+    if has_unused_column && ((lacks_homes && !has_blocks) || lacks_ages) {
         review.column_doubt = Some("table-doubt-roll");
     }
+    if lacks_ages || has_blocks {
+        review.lacking_value = Some(IS_ADULT_COLUMN);
+    }
+
+    keep_own_ages(table, review);
     scrub_to_adulthood(table, today);
     let Some(column) = table.header.index(NAME_COLUMN) else { return };
     review
         .skipped_rows
         .extend(table.rows.iter().filter(|row| row.get(column).starts_with(IGNORED_MARK)).map(|row| row.number));
 
-    super::empty_hamlets::move_hamlet_subheadings(table, roll, today);
+    let marker = HouseholdMarker { roll, today, has_unused_column };
+    marker.mark_subheadings(table, review, column);
     ask_about_hamlets(table, review, roll, names_estates, today);
     ask_about_spellings(table, review, roll, column);
-    super::spouses::ask_about_second_spouses(table, review);
-    super::namesakes::ask_about_namesake_heads(table, review);
-    super::empty_hamlets::ask_about_empty_hamlets(table, review, roll, today);
+    marker.write_households(table, review, column);
     ask_about_people_without_row(
         table,
         review,
         roll.people.iter().filter(|_| only_adds).map(|one| plain(&one.resident.name)).collect(),
         column,
     );
+    marker.note_readings(table, review);
+
     for row in table.rows.iter_mut().filter(|row| review.skipped_rows.remove(&row.number)) {
         set_cell(row, column, &format!("{IGNORED_MARK}{}", row.get(column).trim_start_matches(IGNORED_MARK)));
     }
+}
+
+/// "All are adults" must not give a vote to a child whose age the table knows.
+fn keep_own_ages(table: &mut Table, review: &TableReview) {
+    let Some((at, given)) = table.header.index(IS_ADULT_COLUMN).zip(review.given_values.get(&IS_ADULT_COLUMN)) else {
+        return;
+    };
+
+    let has_age = |row: &&Row| {
+        row.get(at) == given
+            && [BIRTH_COLUMN, SCRUBBED_COLUMN, AGE_COLUMN].iter().any(|wanted| !table.text(row, *wanted).is_empty())
+    };
+    let cleared = table.rows.iter().filter(has_age).map(|row| (row.number, String::new())).collect();
+    rewrite_column(table, at, &cleared);
 }
 
 /// With `names_estates`, the column of hamlets holds the estates of a town.

@@ -360,28 +360,17 @@ proptest! {
     }
 }
 
-#[test]
-fn a_row_between_two_heads_of_one_name_goes_where_the_clerk_says() {
-    let text = "户主,姓名,年龄\n禾立秋,桑白露,58\n禾立秋,禾立秋,60\n禾立秋,麦冬青,33\n禾立秋,禾立秋,35";
-
-    for (start, numbers) in [("4", ["※3", "※3", "※5", "※5"]), ("5", ["※3", "※3", "※3", "※5"])] {
-        let mut table =
-            table::Table::read(text, super::columns::RESIDENT_REGISTER_COLUMNS, table::Limits::OFFICE).unwrap();
-        let mut review = civic::people::table_review::TableReview::default();
-        super::namesakes::ask_about_namesake_heads(&mut table, &mut review);
-
-        review.answers = review.questions.keys().map(|field| (field.clone(), start.to_owned())).collect();
-        super::namesakes::ask_about_namesake_heads(&mut table, &mut review);
-
-        assert_eq!(Vec::from_iter(table.rows.iter().map(|row| row.get(3))), numbers);
-    }
-}
-
-/// The reviewed table and the keys of its questions, each of which got the first answer that it offers.
+/// The reviewed table and the keys of its questions, each of which got the first answer that it offers. An answer such
+/// as `4=begins` marks a row.
 fn review_with(text: &str, answers: &[&str]) -> (table::Table, Vec<&'static str>) {
     let village = Village::new();
     let read = || table::Table::read(text, super::columns::RESIDENT_REGISTER_COLUMNS, table::Limits::OFFICE).unwrap();
     let mut review = civic::people::table_review::TableReview::default();
+    for answer in answers {
+        if let Some((row, mark)) = answer.split_once('=') {
+            review.marks.insert(row.parse().unwrap(), civic::token::StrEnum::parse(mark).unwrap());
+        }
+    }
     super::review::review_register(&mut read(), &mut review, &village.roll(), false, today());
 
     let mut table = read();
@@ -401,10 +390,11 @@ fn a_household_without_a_hamlet_goes_where_the_clerk_says() {
         "塆,关系,姓名,年龄\n柳塆,户主,禾立秋,60\n,妻,桑白露,58\n,户主,谷雨生,50\n葛家湾,户主,麦冬青,33\n,户主,孟冬,40";
 
     for text in [by_number, by_relation] {
-        for (answer, hamlets) in [("above", ["柳塆", "葛家湾"]), ("village", ["421221101201"; 2])] {
-            let (table, asked) = review_with(text, &[answer]);
+        for (answer, hamlets) in [(&[][..], ["柳塆", "葛家湾"]), (&["4=outside", "6=outside"], ["421221101201"; 2])]
+        {
+            let (table, asked) = review_with(text, answer);
 
-            assert_eq!(asked, ["table-ask-no-hamlet"]);
+            assert!(asked.is_empty());
             assert_eq!([table.rows[2].get(0), table.rows[4].get(0)], hamlets);
         }
     }
@@ -441,8 +431,9 @@ fn a_household_keeps_one_hamlet_wherever_the_file_names_it() {
         "塆,户主,姓名,年龄\n,禾立秋,桑白露,58\n柳塆,禾立秋,禾立秋,60\n,谷雨生,麦冬青,33\n葛家湾,谷雨生,谷雨生,35";
     let subheadings = "序号,塆,户主,姓名,年龄\n,柳塆,,,\n1,,禾立秋,禾立秋,60\n二、葛家湾,,,,\n2,,谷雨生,谷雨生,35\n河对岸,,,,\n3,,孟冬,孟冬,40";
 
-    assert_eq!(place_people(namesakes, &["above", "4"]), "柳1柳1柳2柳2");
-    assert_eq!(place_people(namesakes, &["village", "4"]), "柳1柳1竹2竹2");
+    assert_eq!(place_people(namesakes, &["4=begins"]), "柳1柳1柳2柳2");
+    assert_eq!(place_people(namesakes, &["5"]), "柳1柳1柳1柳2");
+    assert_eq!(place_people(namesakes, &["4=outside"]), "柳1柳1竹2竹2");
     assert_eq!(place_people(wives_first, &[]), "柳1柳1葛2葛2");
     assert_eq!(place_people(subheadings, &["above", "421221101201-H01"]), "柳1葛2柳3");
 }

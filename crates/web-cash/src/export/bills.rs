@@ -173,7 +173,7 @@ pub(super) async fn submit_import(
             Ok(table) => table,
             Err(faults) => return build_import_pages(&loaded, &w).show_errors(&ctx, form, faults),
         };
-    let (sender, book, take) = (ctx.clone(), loaded.book.id, form.value("take").to_owned());
+    let (sender, book, take) = (ctx.clone(), loaded.book.id, form.confirmation("take").to_owned());
     let answer = if take.is_empty() {
         let plan = ctx.read_transaction(move |tx| VoucherImportPlan::from_table(tx, &sender, book, &table)).await;
         plan.and_then(|plan| render_preview(&ctx, &loaded, plan, form.clone()))

@@ -20,7 +20,7 @@ use store::cash::{balance, export, movement};
 use store::{Tx, UnitOfWork};
 use table::plain;
 use web::parts::cashbook::load_authorised_cashbook;
-use web::parts::import_upload::ImportPageConfig;
+use web::parts::import_upload::{ImportPageConfig, ImportTotal};
 use web::{FormState, RequestContext, idempotent_write, read_table_upload};
 
 fn build_import_pages<'a>(loaded: &'a CashbookWithPlace, w: &Locale) -> ImportPageConfig<'a> {
@@ -87,6 +87,7 @@ impl JournalImport {
             movements: self.load_candidate_movements(tx)?,
         };
         let mut plan = law::plan_import(&self.rows, &book, (ctx.now, ctx.today), &mut ctx.app.entropy());
+        plan.balance_before = book.ground.balances.total();
         for fault in &mut plan.faults {
             fault.column =
                 fault.column.checked_sub(1).and_then(|wanted| self.columns.get(wanted)).copied().unwrap_or(0);
@@ -173,7 +174,12 @@ fn render_preview(
         plan.new.iter().map(|(row, voucher)| build_preview_row(*row, voucher, labels)).collect(),
     )];
     let confirm = if plan.new.is_empty() { Vec::new() } else { confirmation_fields(plan).into_iter().collect() };
-    build_import_pages(loaded, &w).show_report(ctx, form, summary, sections, confirm)
+    let balance = ImportTotal {
+        label: w.t("import-total-balance"),
+        before: w.format_money(&plan.balance_before),
+        after: w.format_money(&plan.compute_balance_after()),
+    };
+    build_import_pages(loaded, &w).with_totals([balance]).show_report(ctx, form, summary, sections, confirm)
 }
 
 /// Responds with the preview, or imports if the form confirms a preview.
@@ -196,13 +202,13 @@ pub(super) async fn submit_import(
     };
     // If the user rewrote a row's description after the moderation check flagged it, use the form's text instead of
     // the spreadsheet's.
-    for row in &mut rows {
+    for row in rows.iter_mut().filter(|_| !form.table_step.is_redrawn) {
         if let Some(sent) = form.all_values(&format!("words-{}", row.row)).next() {
             row.words = Some(sent.to_owned());
         }
     }
     let (import, sent) = (JournalImport { ctx: ctx.clone(), book: loaded.book.id, rows, columns }, form.clone());
-    let answer = if form.value("take").is_empty() {
+    let answer = if form.confirmation("take").is_empty() {
         let planned = ctx.read_transaction(move |tx| import.build_plan(tx)).await;
         planned.and_then(|planned| render_preview(&ctx, &loaded, &planned, sent))
     } else {

@@ -17,7 +17,7 @@ use civic::time::Day;
 use sha2::{Digest, Sha256};
 use store::cash::holding;
 use web::parts::cashbook::load_authorised_cashbook;
-use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
 use web::read_reviewed_table_upload;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
@@ -108,8 +108,26 @@ fn show_preview(
         summary.push(w.t("sharing-same"));
         confirm.clear();
     }
+
+    let shares: i64 = rows.iter().map(|row| row.certificate.shares).sum();
+    let begun_shares: i64 = changes.begun.iter().map(|(certificate, _)| certificate.shares).sum();
+    let ended_shares: i64 = changes.ended.iter().map(|holding| holding.certificate.shares).sum();
+    let totals = [
+        ImportTotal {
+            label: w.t("import-total-certificates"),
+            before: (rows.len() + changes.ended.len()).saturating_sub(changes.begun.len()).to_string(),
+            after: rows.len().to_string(),
+        },
+        ImportTotal {
+            label: w.t("import-total-shares"),
+            before: format_hundredths(shares + ended_shares - begun_shares),
+            after: format_hundredths(shares),
+        },
+    ];
+
     let back = (format!("/cashbooks/{}/distributions", loaded.book.id), w.t("menu-entry-sharing"));
     ImportPageConfig::new(["shares-import", "shares-import-text", "shares-import-columns"], back, &loaded.ancestors)
+        .with_totals(totals)
         .show_report(ctx, form, summary, sections, confirm)
 }
 
@@ -134,7 +152,8 @@ pub(super) async fn import_register(
             (Ok(rows), Some(terms)) if form.is_valid() => (rows, terms),
             (read, _) => return build_page(&ctx, &loaded, form, read.err().unwrap_or_default()).render_unprocessable(),
         };
-    let (book, days, seen, own) = (loaded.book.clone(), (from, ctx.today), form.value("take").to_owned(), rows.clone());
+    let (book, days, seen, own) =
+        (loaded.book.clone(), (from, ctx.today), form.confirmation("take").to_owned(), rows.clone());
     let answer = if seen.is_empty() {
         ctx.read_transaction(move |tx| plan_changes(tx, &book, &own, days))
             .await

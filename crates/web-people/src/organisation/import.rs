@@ -12,7 +12,7 @@ use importers::work_plan::{ORGANISATION_COLUMNS, OrganisationRow, parse_organisa
 use std::collections::BTreeSet;
 use store::people::organisation;
 use store::{Tx, UnitOfWork};
-use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
 use web::{FormState, RequestContext, idempotent_write, read_reviewed_table_upload};
 
 const REGISTER_ROWS_MAX: u32 = 20_000;
@@ -110,7 +110,7 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormStat
         Ok(rows) => rows,
         Err(faults) => return page.show_errors(&ctx, form, faults),
     };
-    if !form.has_value("confirm", "1") {
+    if form.confirmation("confirm") != "1" {
         let (new, old) = ctx.read_transaction(move |tx| partition_new_rows(tx, at, &rows)).await?;
         let confirm = Vec::from_iter(new.first().map(|_| ("confirm".to_owned(), "1".to_owned())));
         let describe = |row: &OrganisationRow| {
@@ -129,7 +129,10 @@ pub(super) async fn import_organisations(ctx: RequestContext, mut form: FormStat
             (w.t1("work-plan-import-new", "n", new.len()), list(&new)),
             (w.t("setup-import-existing"), old.into_iter().map(|row| (String::new(), row.name)).collect()),
         ];
-        return page.show_report(&ctx, form, Vec::new(), sections, confirm);
+        let count = move |tx: &mut Tx<'_>| Ok(organisation::list(tx, at, None, None, None, REGISTER_ROWS_MAX)?.len());
+        let total =
+            ImportTotal::grown(w.t("import-total-organisations"), ctx.read_transaction(count).await?, new.len());
+        return page.with_totals([total]).show_report(&ctx, form, Vec::new(), sections, confirm);
     }
 
     // The check of public texts reads what is published, and not the other columns.

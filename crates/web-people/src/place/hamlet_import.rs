@@ -10,7 +10,7 @@ use civic::text;
 use importers::setup::{HAMLET_COLUMNS, NamedRow, parse_hamlets, review_hamlets};
 use std::collections::BTreeSet;
 use store::people::place;
-use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
 use web::parts::place::requested_or_own_place_code;
 use web::{FormState, RequestContext, idempotent_write, read_reviewed_table_upload};
 
@@ -62,13 +62,20 @@ pub(super) async fn import_hamlets(ctx: RequestContext, mut form: FormState) -> 
     let names = rows.iter().map(|row| row.name.as_str()).collect::<Vec<_>>().join("。");
     let (old, new): (Vec<NamedRow>, Vec<NamedRow>) =
         rows.into_iter().partition(|row| existing.contains(&(Some(row.place.id), text::plain(&row.name))));
-    if !form.has_value("names", &names) {
+    if form.confirmation("names") != names || names.is_empty() {
         let confirm = if new.is_empty() { Vec::new() } else { vec![("names".to_owned(), names)] };
 
         let list = |rows: &[NamedRow]| rows.iter().map(|row| (String::new(), row.label.clone())).collect();
         let sections =
             vec![(w.t1("places-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
-        return page.show_report(&ctx, form, Vec::new(), sections, confirm);
+        let count_hamlets = |rows: Vec<&NamedRow>| {
+            let village = &rows.first()?.place;
+            let siblings = existing.range((Some(village.id), String::new())..);
+            let before = siblings.take_while(|(parent, _)| *parent == Some(village.id)).count();
+            Some(ImportTotal::grown(w.t1("import-total-hamlets", "place", &village.name), before, rows.len()))
+        };
+        let totals = table::group(&new, |row| row.place.id).into_iter().filter_map(count_hamlets);
+        return page.with_totals(totals).show_report(&ctx, form, Vec::new(), sections, confirm);
     }
 
     let written = idempotent_write(&ctx, Some(seat.role), &form, move |uow| {

@@ -60,10 +60,14 @@ pub(super) async fn preview_import(ctx: RequestContext, mut fields: FormState) -
     let Some(source) = read_table_upload(&ctx, &mut fields, PLACE_IMPORT_COLUMNS).await? else {
         return Page(ImportPage::blank(&ctx, &county, fields)).render_unprocessable();
     };
+    show_preview(&ctx, &county, fields, source).await
+}
+
+async fn show_preview(ctx: &RequestContext, county: &Place, fields: FormState, source: String) -> Result<Response> {
     let today = ctx.today;
     let there: Vec<Place> = ctx.read_transaction(|tx| Ok(place::list_all_including_ended(tx)?)).await?;
     let planned = run_blocking(move || Ok::<_, Error>(law::find_new_place_rows(&source, &there, today))).await?;
-    let mut page = ImportPage::blank(&ctx, &county, fields);
+    let mut page = ImportPage::blank(ctx, county, fields);
     match planned {
         Err(faults) => page.faults = describe_row_errors(&ctx.locale(), &faults, &today),
         Ok((rows, notes)) => {
@@ -79,11 +83,20 @@ pub(super) async fn preview_import(ctx: RequestContext, mut fields: FormState) -
 }
 
 pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> Result<Response> {
-    let to = format!("/places?at={}&done=1", authorise_county_officer(&ctx).await?.code);
-    let (source, shown) = (fields.value("table").to_owned(), fields.value("names").to_owned());
+    let county = authorise_county_officer(&ctx).await?;
+    let to = format!("/places?at={}&done=1", county.code);
+    let Some(source) = read_table_upload(&ctx, &mut fields, PLACE_IMPORT_COLUMNS).await? else {
+        return Page(ImportPage::blank(&ctx, &county, fields)).render_unprocessable();
+    };
+    if fields.table_step.is_redrawn {
+        return show_preview(&ctx, &county, fields, source).await;
+    }
+
+    let shown = fields.value("names").to_owned();
+    let text = source.clone();
     let done = idempotent_write(&ctx, Some(StaffRole::County), &fields, move |uow| {
         let (there, today) = (place::list_all_including_ended(uow.tx)?, uow.today);
-        let (rows, _) = law::find_new_place_rows(&source, &there, today).unwrap_or_default();
+        let (rows, _) = law::find_new_place_rows(&text, &there, today).unwrap_or_default();
         if rows.is_empty() || join_place_names(&rows) != shown {
             return Err(Error::refused(&civic::people::table::RowError::new(0, 0, STALE_PREVIEW_MESSAGE_KEY, "")));
         }
@@ -96,7 +109,7 @@ pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> 
     .await;
     match fields.catch_refusal_as_field_error(done, "table", &ctx)? {
         Some(done) => Ok(done),
-        None => preview_import(ctx, fields).await,
+        None => show_preview(&ctx, &county, fields, source).await,
     }
 }
 

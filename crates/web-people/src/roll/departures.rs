@@ -13,10 +13,17 @@ use std::collections::BTreeSet;
 use store::Tx;
 use store::people::departure::{self, ListedDeparture};
 use web::parts::notification::notify_resident;
-use web::{FormState, Page, PageLayout, RequestContext, SelectView, idempotent_write};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// A form has at most 400 fields. Further rows move up as these are decided.
 const LISTED_DEPARTURES_MAX: u32 = 100;
+
+struct SelectView {
+    field: String,
+    label: String,
+    hint: String,
+    options: Vec<(String, String)>,
+}
 
 #[derive(Template)]
 #[template(path = "people/roll/departures.html")]

@@ -21,10 +21,12 @@ use civic::refusal::RefusalKind;
 use civic::time::Day;
 use civic::token::StrEnum;
 use importers::roll::columns::RESIDENT_REGISTER_COLUMNS;
+use importers::roll::guess::guess_by_values;
 use importers::roll::planning::{ImportChoices, plan_chosen_import};
 use importers::roll::review::{ADD_HAMLET_PREFIX, review_register};
+use std::sync::Arc;
 use store::people::roll_import::{self as rows, ResidentRegisterSnapshot};
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, read_reviewed_table_upload};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, read_guessed_table_upload};
 
 #[derive(Template)]
 #[template(path = "people/roll/import.html")]
@@ -79,11 +81,17 @@ async fn read_register_upload(
 ) -> Result<Option<String>> {
     let (id, today, only_adds) = (village.own.id, ctx.today, form.has_value("extent", ImportScope::Additions.as_str()));
     let held = ctx.read_transaction(move |tx| Ok(rows::load_snapshot(tx, id, today)?)).await?;
-    let text = read_reviewed_table_upload(ctx, form, RESIDENT_REGISTER_COLUMNS, id.uuid(), move |table, review| {
-        review_register(table, review, &held.as_current_register(), only_adds, today)
-    })
-    .await?;
-    let answers = form.table_step.questions.iter().map(|one| form.value(&one.field));
+    let held = Arc::new(held);
+    let known = Arc::clone(&held);
+    let guess =
+        Box::new(move |guess: &_, review: &_| guess_by_values(guess, review, &known.as_current_register(), today));
+    let text =
+        read_guessed_table_upload(ctx, form, RESIDENT_REGISTER_COLUMNS, id.uuid(), guess, move |table, review| {
+            review_register(table, review, &held.as_current_register(), only_adds, today);
+        })
+        .await?;
+
+    let answers = form.table_step.answers.iter();
     let names: Vec<String> =
         answers.filter_map(|answer| answer.strip_prefix(ADD_HAMLET_PREFIX)).map(str::to_owned).collect();
     if text.is_none() || names.is_empty() {
@@ -156,6 +164,10 @@ pub(super) async fn apply_import(ctx: RequestContext, mut fields: FormState) -> 
     if !fields.is_valid() {
         return Page(build_import_page(&ctx, &village, fields, &[])).render_unprocessable();
     }
+    if fields.table_step.is_redrawn {
+        return render_preview(&ctx, &village, fields, extent, since).await;
+    }
+
     let done = save_imported_residents(&ctx, &village, role, &fields, source, extent, since).await;
     match done {
         Err(Error::Refused(answer)) if [STALE_PREVIEW_MESSAGE_KEY, UNANSWERED_MESSAGE_KEY].contains(&answer.key) => {

@@ -15,7 +15,7 @@ use importers::setup::{NamedRow, STAFF_COLUMNS, parse_staff, review_staff};
 use std::collections::BTreeMap;
 use store::Tx;
 use store::people::standing;
-use web::parts::import_upload::{ImportPageConfig, parse_upload};
+use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
 use web::parts::place::requested_or_own_place_code;
 use web::{FormState, RequestContext, idempotent_write, read_reviewed_table_upload, staff_role_label};
 
@@ -49,6 +49,19 @@ fn partition_new_staff(tx: &mut Tx<'_>, rows: &StaffRows, today: Day) -> Result<
         }
     }
     Ok((new, old))
+}
+
+fn count_staff(tx: &mut Tx<'_>, new: &StaffRows, today: Day, w: &app::Locale) -> Result<Vec<ImportTotal>> {
+    let mut totals = Vec::new();
+    for rows in table::group(new, |(row, _)| row.place.id) {
+        let Some((first, _)) = rows.first() else { continue };
+        let holders = standing::list_with_holders(tx, first.place.id, today, LISTED_APPOINTMENTS_MAX)?;
+        let in_post = holders.iter().filter(|held| held.standing.until.is_none_or(|until| today <= until));
+
+        let label = w.t1("import-total-staff", "place", &first.place.name);
+        totals.push(ImportTotal::grown(label, in_post.count(), rows.len()));
+    }
+    Ok(totals)
 }
 
 /// A table cannot answer whether a row is its namesake at a place above or below, so such a row is entered by hand.
@@ -105,8 +118,11 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
     let (rows, namesakes) = ctx.read_transaction(move |tx| set_namesakes_aside(tx, rows.clone(), today)).await?;
     notes.extend(namesakes.iter().map(|(row, _)| w.t2("staff-import-namesake", "row", row.number, "name", &row.name)));
 
-    if !form.has_value("confirm", "1") {
+    if form.confirmation("confirm") != "1" {
         let (new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;
+        let added = new.clone();
+        let words = w.clone();
+        let totals = ctx.read_transaction(move |tx| count_staff(tx, &added, today, &words)).await?;
         let confirm = if new.is_empty() { Vec::new() } else { vec![("confirm".to_owned(), "1".to_owned())] };
         let describe = |row: &NamedRow| w.join_list(&[&row.label, &row.details]);
 
@@ -118,7 +134,7 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
         let sections =
             vec![(w.t1("staff-import-new", "n", new.len()), list(&new)), (w.t("setup-import-existing"), list(&old))];
         let fits_a_sheet = u32::try_from(new.len()).is_ok_and(|slips| slips <= ACCOUNTS_PER_SHEET_MAX);
-        let page = ImportPageConfig { go_on: fits_a_sheet.then_some("staff-import-with-slips"), ..page };
+        let page = ImportPageConfig { go_on: fits_a_sheet.then_some("staff-import-with-slips"), totals, ..page };
         return page.show_report(&ctx, form, notes, sections, confirm);
     }
 

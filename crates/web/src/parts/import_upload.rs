@@ -28,6 +28,21 @@ pub struct ImportPageConfig<'a> {
     pub accounts: Vec<(String, String)>,
     /// The translation key of a second button that confirms the report. It also sends `go_on=1`.
     pub go_on: Option<&'static str>,
+    /// The report begins with these.
+    pub totals: Vec<ImportTotal>,
+}
+
+/// A figure that the person knows, before and after the import. A wrong reading shows in it.
+pub struct ImportTotal {
+    pub label: String,
+    pub before: String,
+    pub after: String,
+}
+
+impl ImportTotal {
+    pub fn grown(label: impl Into<String>, before: usize, added: usize) -> Self {
+        Self { label: label.into(), before: before.to_string(), after: (before + added).to_string() }
+    }
 }
 
 #[derive(Template)]
@@ -56,11 +71,12 @@ struct ImportReportPage {
     heading: String,
     back: (String, String),
     action: String,
+    totals: Vec<ImportTotal>,
     summary: Vec<String>,
     sections: Vec<ReportSection>,
-
-    /// The hidden fields of the confirmation; empty if there is nothing to confirm.
-    confirm: Vec<(String, String)>,
+    can_save: bool,
+    /// The confirmation, or else the form's own fields, with which changed marks are read anew.
+    hidden_fields: Vec<(String, String)>,
     go_on: Option<String>,
 }
 
@@ -89,7 +105,12 @@ pub async fn parse_upload<T: Send + 'static>(
 
 impl<'a> ImportPageConfig<'a> {
     pub fn new(words: [&'static str; 3], back: (String, String), ancestors: &'a [Place]) -> Self {
-        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new(), go_on: None }
+        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new(), go_on: None, totals: Vec::new() }
+    }
+
+    #[must_use]
+    pub fn with_totals(self, totals: impl IntoIterator<Item = ImportTotal>) -> Self {
+        Self { totals: totals.into_iter().collect(), ..self }
     }
 
     /// Creates the import pages for a project's subpage, such as `/gifts`.
@@ -143,16 +164,20 @@ impl<'a> ImportPageConfig<'a> {
             lines.push((String::new(), w.t1("import-and-more", "n", more)));
         }
         let (layout, action) = (PageLayout::for_place(ctx, self.ancestors), ctx.path.clone());
+        let can_save = !confirm.is_empty();
+        let hidden_fields = if can_save { confirm } else { form.list_fields_beside_table() };
+
         Page(ImportReportPage {
             layout,
             form: form.with_new_idempotency_key(&ctx.app),
             heading: w.t(heading),
             back: self.back,
-
             action,
+            totals: self.totals,
             summary,
             sections,
-            confirm,
+            can_save,
+            hidden_fields,
             go_on: self.go_on.map(|key| w.t(key)),
         })
         .render_ok()

@@ -1,14 +1,17 @@
-//! The first step of every import: reading a table from a file or from pasted text, and asking what is unclear.
+//! The first step of every import: reading a table from a file or from pasted text, and drawing it with its marks.
 //!
 //! The route is declared `.with_table_upload()`, and its form uses the macros of `parts/table.html`. The field `table` holds
-//! the text that a page may show. The upload itself is a held file, and each request reads it anew with the answers in
+//! the text that a page may show. The upload itself is a held file, and each request reads it anew with the marks in
 //! the fields `ask-*`.
 
 mod choices;
-mod columns;
+mod grid;
+mod marks;
 mod reader;
+mod sheet;
 
 pub use choices::{load_choices, save_choices};
+pub use reader::GuessColumns;
 
 use super::form_state::FormState;
 use super::held_file::{UPLOAD_FIELD, hold_upload, open_upload};
@@ -17,41 +20,64 @@ use app::blocking::run_blocking;
 use app::{Error, Result};
 use civic::people::place::find_village;
 use civic::people::table::{mask_long_numbers, mask_text_if_safe_to_echo, reorder_columns};
-use civic::people::table_review::TableReview;
-use reader::TableReader;
+use civic::people::table_review::{TableReview, WORD_PREFIX};
+use grid::{GRID_FIELD, Grid, SHOWN_PAGE_FIELD};
+use marks::{KEPT_FIELD, Marks};
+use reader::{ReadTable, TableReader};
 use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
 use table::{Column, Table};
 use uuid::Uuid;
 
 /// The field with the digest of the text that the page showed. Any other text was typed, and replaces the upload.
 const SHOWN_FIELD: &str = "table_kept";
 
-/// What the form asks about its table.
+/// Sent by a preview, whose grid can be drawn again without leaving it.
+const PREVIEW_FIELD: &str = "in_preview";
+
+/// What the form shows of its table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableStep {
     pub sheets: Vec<(String, String)>,
-    pub columns: Vec<SelectView>,
-    pub questions: Vec<SelectView>,
-    pub opens_columns: bool,
+    pub grid: Option<Box<Grid>>,
+    /// The answers to the doubts that the table raises.
+    pub answers: Vec<String>,
+    /// Whether the person turned a page of the grid, or changed a mark of a preview. Nothing may be saved then.
+    pub is_redrawn: bool,
+    /// What to remember for the next file of this kind once this one is saved, and under which subject.
+    choices_to_save: Option<(String, BTreeMap<String, String>)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SelectView {
-    pub field: String,
-    pub label: String,
-    pub hint: String,
-    pub options: Vec<(String, String)>,
+impl FormState {
+    /// The value of the field with which a preview confirms an import. Empty if the preview must be shown again.
+    pub fn confirmation(&self, name: &str) -> &str {
+        if self.table_step.is_redrawn { "" } else { self.value(name) }
+    }
+
+    /// The fields that neither the table's macros nor the frame of a form write.
+    pub(crate) fn list_fields_beside_table(&self) -> Vec<(String, String)> {
+        let is_written = |name: &str| {
+            ["form", "csrf", "sheet", "table", "table_note"].contains(&name)
+                || name.ends_with("_kept")
+                || name.starts_with("ask-")
+        };
+        self.pairs().iter().filter(|(name, _)| !is_written(name)).cloned().collect()
+    }
+}
+
+/// An answer about a word changes which rows count, so an upload that is never saved must not leave one behind.
+pub(crate) async fn remember_saved_table(ctx: &RequestContext, form: &FormState) {
+    let Some((subject, choices)) = &form.table_step.choices_to_save else { return };
+
+    // The import is saved by now, and must not look failed.
+    if let Err(error) = save_choices(ctx, subject, choices.clone()).await {
+        tracing::warn!(?error, "the answers about a table were not remembered");
+    }
 }
 
 /// Browsers change line ends, and drop a first empty line.
 fn hash_shown_text(text: &str) -> String {
     civic::hex::encode_hex(&Sha256::digest(text.trim().replace("\r\n", "\n").replace('\r', "\n")))
-}
-
-fn remove_fields(form: &mut FormState, is_removed: impl Fn(&str) -> bool) {
-    for name in form.pairs().iter().map(|(name, _)| name.clone()).filter(|name| is_removed(name)).collect::<Vec<_>>() {
-        form.remove_field(&name);
-    }
 }
 
 /// Reads a form's table as text for `table::Table::read`, without the columns that are not in `columns`. Cells keep
@@ -89,8 +115,9 @@ async fn take_source(ctx: &RequestContext, form: &mut FormState) -> Result<(Vec<
     if is_file {
         form.push_value("table", &mask_text_if_safe_to_echo(&pasted).unwrap_or_default());
     }
-    remove_fields(form, |name| {
-        name.starts_with("ask-") || ["sheet", UPLOAD_FIELD].contains(&name) || (is_file && name == "table_note")
+    Marks::discard(form);
+    form.remove_fields(|name| {
+        ["sheet", UPLOAD_FIELD, SHOWN_PAGE_FIELD].contains(&name) || (is_file && name == "table_note")
     });
     let bytes = file.unwrap_or_else(|| pasted.into_bytes());
     if !bytes.trim_ascii().is_empty() && bytes.len() <= table::Limits::OFFICE.bytes {
@@ -109,40 +136,85 @@ pub async fn read_reviewed_table_upload(
     owner: Uuid,
     review: impl FnOnce(&mut Table, &mut TableReview) + Send + 'static,
 ) -> Result<Option<String>> {
+    let by_headings: GuessColumns = Box::new(|guess, _| guess.meanings.clone());
+    read_guessed_table_upload(ctx, fields, columns, owner, by_headings, review).await
+}
+
+/// Like `read_reviewed_table_upload`, for a reader that can tell its columns by their values.
+pub async fn read_guessed_table_upload(
+    ctx: &RequestContext,
+    fields: &mut FormState,
+    columns: &'static [Column<'static>],
+    owner: Uuid,
+    guess_columns: GuessColumns,
+    review: impl FnOnce(&mut Table, &mut TableReview) + Send + 'static,
+) -> Result<Option<String>> {
     let (bytes, is_file) = take_source(ctx, fields).await?;
+    let was_drawn = !fields.value(KEPT_FIELD).is_empty();
+    let (marks, has_new_marks) = Marks::take(fields);
+    let is_in_preview = !fields.remove_field(PREVIEW_FIELD).is_empty();
+    let is_redrawn = fields.all_values(GRID_FIELD).next().is_some() || (is_in_preview && was_drawn && has_new_marks);
+
     let place = ctx.authorised_place();
     let ancestors = ctx
         .read_transaction(move |tx| Ok(place.map(|id| store::people::place::ancestors(tx, id)).transpose()?))
         .await?;
     let village = find_village(&ancestors.unwrap_or_default()).map(|village| village.name.clone());
 
+    let form = std::mem::take(fields);
     let mut reader =
-        TableReader { village, w: ctx.locale(), today: ctx.today, columns, form: std::mem::take(fields), is_file };
+        TableReader { village, w: ctx.locale(), today: ctx.today, columns, form, marks, was_drawn, is_file };
     let (sheet, mut reader) = run_blocking(move || Ok::<_, Error>((reader.open_sheet(&bytes), reader))).await?;
+
     let mut text = None;
     if let Some(sheet) = sheet {
-        let names: Vec<_> = columns.iter().map(|one| one.names.first()).collect();
+        let names: Vec<_> = columns.iter().map(|column| column.names.first()).collect();
         let subject = serde_json::json!([owner.to_string(), names, sheet.guess.header.cells]).to_string();
         let known = load_choices(ctx, &subject).await?;
         for (name, value) in &known {
-            if reader.form.all_values(name).next().is_none() {
-                reader.form.push_value(name, value);
-            }
+            reader.marks.0.entry(name.clone()).or_insert_with(|| value.clone());
         }
+
         let read;
-        (read, reader) = run_blocking(move || Ok::<_, Error>((reader.read_sheet(&sheet, review), reader))).await?;
-        if let Some((read, choices)) = read {
-            if choices != known {
-                save_choices(ctx, &subject, choices).await?;
-            }
-            text = Some(read);
+        let review = Box::new(review);
+        (read, reader) =
+            run_blocking(move || Ok::<_, Error>((reader.read_sheet(&sheet, guess_columns, review), reader))).await?;
+        if let Some(read) = read {
+            reader.form.table_step.choices_to_save = remember_columns(ctx, subject, &known, &read).await?;
+            text = Some(read.text);
         }
     }
+
     *fields = reader.form;
+    fields.table_step.is_redrawn = is_redrawn;
+    fields.remove_fields(|name| [GRID_FIELD, SHOWN_PAGE_FIELD].contains(&name));
+    reader.marks.put_back(fields);
     fields.push_value(SHOWN_FIELD, &hash_shown_text(fields.value("table")));
     // Error pages echo the form stored in the request context, so replace that copy with the scrubbed one.
     ctx.remember_submitted_form(fields, true);
-    Ok(text)
+
+    // Outside a preview, the next step may be the saving itself.
+    Ok(text.filter(|_| is_in_preview || !is_redrawn))
+}
+
+/// The meanings of columns are remembered at once, since some imports only fill a form, and the grid shows them again.
+/// Returns what must wait for the saving.
+async fn remember_columns(
+    ctx: &RequestContext,
+    subject: String,
+    known: &BTreeMap<String, String>,
+    read: &ReadTable,
+) -> Result<Option<(String, BTreeMap<String, String>)>> {
+    let mut choices = known.clone();
+    choices.retain(|name, _| name.starts_with(WORD_PREFIX));
+    choices.extend(read.chosen_meanings.clone());
+    if choices != *known {
+        save_choices(ctx, &subject, choices.clone()).await?;
+    }
+
+    let has_new_words = read.word_answers.iter().any(|(name, value)| known.get(name) != Some(value));
+    choices.extend(read.word_answers.clone());
+    Ok(has_new_words.then_some((subject, choices)))
 }
 
 /// Reads the field `people`, which takes one person per line. A table with a header is converted into such lines, in

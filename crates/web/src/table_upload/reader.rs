@@ -1,74 +1,58 @@
-//! Turns an upload and the form's answers into the text of a table, or into questions.
+//! Reads an open sheet by its marks into the text of a table, and notes how each row was read.
 
-use super::SelectView;
-use super::columns::COLUMN_PREFIX;
+use super::grid::GRID_FIELD;
+use super::marks::{COLUMN_PREFIX, Marks, SKIPPED_FIELD, STATE_MEANING, name_meaning};
+use super::sheet::OpenSheet;
 use crate::FormState;
-use app::Locale;
-use app::table_errors::{describe_hidden_and_skipped_parts, describe_row_errors};
+use app::table_errors::describe_row_errors;
+use app::{Lang, Locale};
 use civic::people::table::{
     RowError, clear_unused_columns, drop_skipped_rows, format_as_tsv, mask_long_numbers, mask_text_if_safe_to_echo,
 };
+use civic::people::table_marks::RowMark;
 use civic::people::table_review::{TableReview, WORD_PREFIX};
-use civic::people::table_shape::review_shape;
+use civic::people::table_shape::{names_state, review_shape};
 use civic::time::Day;
-use paper::file_format::{FormatFamily, detect_format};
-use std::collections::{BTreeMap, BTreeSet};
-use table::{Book, Column, ColumnGuess, Error, Header, IGNORED_MARK, Limits, Table};
-
-const SHEETS_MAX: usize = 100;
-const ALL_SHEETS: &str = "all";
-/// A form has at most 400 fields.
-const QUESTIONS_MAX: usize = 280;
-const SKIPPED_FIELD: &str = "ask-skipped";
+use std::collections::BTreeMap;
+use table::{Column, ColumnGuess, ColumnMarks, Error, IGNORED_MARK, Limits, Table};
 
 pub(super) struct TableReader {
     pub w: Locale,
     pub today: Day,
     pub columns: &'static [Column<'static>],
     pub form: FormState,
+    pub marks: Marks,
+    /// Whether the marks come from a page with the grid.
+    pub was_drawn: bool,
     pub is_file: bool,
     /// The name of the village that uploads the table, if one does.
     pub village: Option<String>,
 }
 
-pub(super) struct OpenSheet {
-    pub guess: ColumnGuess,
-    text: String,
-    struck_rows: BTreeSet<usize>,
-    /// Merged areas of a workbook, whose amounts count once.
-    merged: Vec<table::Area>,
-}
+/// Presets the meanings of the columns better than their headings can.
+pub type GuessColumns = Box<dyn FnOnce(&ColumnGuess, &TableReview) -> Vec<Option<usize>> + Send>;
+pub(super) type ReviewTable = Box<dyn FnOnce(&mut Table, &mut TableReview) + Send>;
 
-/// Reads `3, 7-9` and returns those of `rows`.
-fn parse_row_numbers(typed: &str, rows: &[table::Row]) -> Option<BTreeSet<usize>> {
-    let parse = |part: &str| {
-        let (first, last) = part.split_once(['-', '~', '到', '至']).unwrap_or((part, part));
-        Some(first.parse::<usize>().ok()?..=last.parse().ok()?).filter(|range| !range.is_empty() && typed.len() < 1000)
-    };
-    let ranges: Vec<_> = table::narrow(typed)
-        .split([' ', ',', '、', ';'])
-        .filter(|part| !part.is_empty())
-        .map(parse)
-        .collect::<Option<_>>()?;
-    Some(rows.iter().map(|row| row.number).filter(|number| ranges.iter().any(|range| range.contains(number))).collect())
-}
-
-/// A workbook that is cut off has lost the list that says which kind of file it is.
-fn is_cut_off(format: &str, bytes: &[u8]) -> bool {
-    format == "Office" || format == "ZIP" && !bytes.windows(4).rev().any(|mark| mark == b"PK\x05\x06")
+/// A table that nothing is left to ask about.
+pub(super) struct ReadTable {
+    pub text: String,
+    /// The meanings of the columns, if the person changed or confirmed them.
+    pub chosen_meanings: BTreeMap<String, String>,
+    pub word_answers: BTreeMap<String, String>,
 }
 
 impl TableReader {
-    fn add_note(&mut self, note: &str) {
+    pub(super) fn add_note(&mut self, note: &str) {
         let notes = self.form.remove_field("table_note").concat();
         self.form.push_value("table_note", &if notes.contains(note) { notes } else { format!("{notes}\n{note}") });
     }
 
-    fn add_error(&mut self, sentence: String) {
-        self.form.add_error(if self.is_file { "file" } else { "table" }, sentence);
+    pub(super) fn add_error(&mut self, sentence: String) {
+        let source = if self.is_file { "file" } else { "table" };
+        self.form.add_error(if self.form.table_step.grid.is_some() { GRID_FIELD } else { source }, sentence);
     }
 
-    fn refuse(&mut self, mut error: Error, source: &str) {
+    pub(super) fn refuse(&mut self, mut error: Error, source: &str) {
         if let Error::Missing { names, .. } = &mut error {
             let missing =
                 self.columns.iter().filter(|one| names.iter().any(|name| one.names.first() == Some(&name.as_str())));
@@ -82,175 +66,155 @@ impl TableReader {
         }
     }
 
-    pub(super) fn open_sheet(&mut self, bytes: &[u8]) -> Option<OpenSheet> {
-        let pasted = if self.is_file { "" } else { std::str::from_utf8(bytes).unwrap_or_default() };
-        if !self.is_file && pasted.trim().is_empty() {
-            self.add_error(self.w.t("import-nothing"));
-            return None;
-        }
-        match (Book::read(bytes, Limits::OFFICE).and_then(|book| self.choose_sheet(book)), detect_format(bytes)) {
-            (Ok(sheet), None) => return sheet,
-            (Ok(sheet), _) if table::is_workbook(bytes) => return sheet,
-            // The reader of workbooks allows more sheets than this page offers.
-            (Err(Error::TooManySheets { .. }), _) => self.refuse(Error::TooManySheets { max: SHEETS_MAX }, pasted),
-            (Err(error @ (Error::OldOrLocked | Error::TooLarge)), _) if table::is_workbook(bytes) => {
-                self.refuse(error, pasted)
-            }
-            (Err(Error::Empty | Error::Broken), Some(format)) if format.name == "Word" => {
-                self.add_error(self.w.t("table-word-unread"));
-            }
-            (Err(error), Some(format)) if format.name == "Word" => self.refuse(error, pasted),
-            (_, Some(format)) if format.family != FormatFamily::Workbook && !is_cut_off(format.name, bytes) => self
-                .add_error(self.w.t1("table-other-format", "format", crate::photo::describe_format(format, &self.w))),
-            (read, _) => self.refuse(read.err().unwrap_or(Error::Broken), pasted),
-        }
-        None
+    pub(super) fn name_column(&self, column: &Column<'_>) -> String {
+        let english = column.names.iter().find(|name| self.w.lang == Lang::En && name.is_ascii());
+        english.copied().unwrap_or(name_meaning(column)).to_owned()
     }
 
-    /// Offers the sheets that have the needed columns, or all if none has.
-    fn choose_sheet(&mut self, mut book: Book) -> Result<Option<OpenSheet>, Error> {
-        book.sheets.iter_mut().for_each(|one| one.flatten_subheadings(self.columns));
-
-        let mut offered: Vec<_> =
-            book.sheets.iter().filter(|one| Header::find(&one.rows, self.columns).is_ok()).collect();
-        if offered.is_empty() {
-            offered.extend(&book.sheets);
-        }
-        if offered.len() > SHEETS_MAX {
-            return Err(Error::TooManySheets { max: SHEETS_MAX });
-        }
-
-        let joined = if offered.len() > 1 { table::JoinedSheets::join(&offered, self.columns) } else { None };
-        if let Some(joined) = joined.as_ref().filter(|_| self.form.has_value("sheet", ALL_SHEETS)) {
-            for (name, offset) in joined.offsets.iter().skip(1) {
-                self.add_note(&self.w.t2("table-sheet-offset", "name", name, "row", offset + 1));
+    /// The meaning of each column: the person's, or else the guess, which then counts as her mark.
+    fn mark_columns(&mut self, sheet: &OpenSheet, guessed: &[Option<usize>], review: &mut TableReview) -> ColumnMarks {
+        let mut meanings = guessed.to_vec();
+        for (at, (meaning, privacy)) in meanings.iter_mut().zip(&sheet.privacy).enumerate() {
+            let marked = self.marks.find_meaning(at);
+            if let Some(name) = marked {
+                *meaning = self.columns.iter().position(|column| name_meaning(column) == name);
             }
-            book.sheets.retain(|one| joined.offsets.iter().all(|(name, _)| *name != one.name));
-            return self.guess_columns(&book, &joined.sheet).map(Some);
-        }
+            *meaning = meaning.filter(|_| !privacy.is_locked);
 
-        let chosen = if offered.len() == 1 { Some(0) } else { self.form.value("sheet").parse().ok() };
-        let Some(sheet) = chosen.and_then(|at: usize| offered.get(at)) else {
-            self.form.table_step.sheets =
-                offered.iter().enumerate().map(|(at, one)| (at.to_string(), one.name.clone())).collect();
-
-            let unfit: Vec<_> = book
-                .sheets
-                .iter()
-                .map(|one| &one.name)
-                .filter(|name| offered.iter().all(|one| one.name != **name))
-                .collect();
-            let all = if unfit.is_empty() {
-                self.w.t("table-all-sheets")
-            } else {
-                self.w.t1("table-fitting-sheets", "names", self.w.join_names(&unfit))
+            // Released forms know no such meaning, and send every column that they do not read as unused.
+            let is_open = marked.is_none() || !self.was_drawn;
+            let names_state = || {
+                let cells: Vec<&str> = sheet.guess.list_records().map(|row| row.get(at)).collect();
+                names_state(sheet.guess.header.get(at), &cells, self.columns, review)
             };
-            self.form.table_step.sheets.extend(joined.map(|_| (ALL_SHEETS.to_owned(), all)));
-            self.form.add_error("sheet", self.w.t("table-choose-sheet"));
-            return Ok(None);
-        };
-        self.guess_columns(&book, sheet).map(Some)
-    }
+            let is_state = meaning.is_none()
+                && !privacy.is_locked
+                && (marked == Some(STATE_MEANING) || (is_open && names_state()));
 
-    fn guess_columns(&mut self, book: &Book, sheet: &table::Sheet) -> Result<OpenSheet, Error> {
-        describe_hidden_and_skipped_parts(&self.w, book, sheet).iter().for_each(|note| self.add_note(note));
-        let text = sheet.to_text(self.columns);
-        let guess = ColumnGuess::from_text(&text, self.columns, Limits::OFFICE)?;
-        Ok(OpenSheet {
-            guess,
-            text,
-            struck_rows: sheet.struck_rows.iter().copied().collect(),
-            merged: sheet.merged.clone(),
-        })
-    }
-
-    fn read_table(&self, sheet: &OpenSheet, meanings: &[Option<usize>]) -> Result<(Table, String), Error> {
-        let mut seen = BTreeSet::new();
-        if let Some((at, wanted)) = meanings
-            .iter()
-            .enumerate()
-            .find_map(|(at, one)| Some((at, self.columns.get(one.filter(|one| !seen.insert(*one))?)?)))
-        {
-            return Err(Error::Doubled {
-                row: sheet.guess.header.number,
-                column: at + 1,
-                name: self.name_column(wanted),
-            });
+            let name = meaning.and_then(|wanted| self.columns.get(wanted)).map_or("", name_meaning);
+            self.marks.0.insert(format!("{COLUMN_PREFIX}{at}"), if is_state { STATE_MEANING } else { name }.to_owned());
+            review.state_columns.extend(is_state.then_some(at));
         }
-        let text = if meanings == sheet.guess.meanings {
+        ColumnMarks { meanings, values: self.marks.list_values(self.columns) }
+    }
+
+    /// Returns the table, and its text if no mark had to rewrite it.
+    fn read_table(
+        &self,
+        sheet: &OpenSheet,
+        marks: &ColumnMarks,
+        review: &mut TableReview,
+    ) -> Result<(Table, String), Error> {
+        let guess = &sheet.guess;
+        if let Some(at) = marks.find_surplus_column(self.columns) {
+            let wanted = marks.meanings.get(at).copied().flatten().and_then(|wanted| self.columns.get(wanted));
+            let name = wanted.map(|column| self.name_column(column)).unwrap_or_default();
+            return Err(Error::Doubled { row: guess.header.number, column: at + 1, name });
+        }
+
+        let is_plain = marks.meanings == guess.meanings && marks.values.is_empty() && marks.list_repeated().is_empty();
+        let text = if is_plain && self.marks.list_header_rows().next().is_none() {
             sheet.text.clone()
         } else {
-            table::Sheet {
-                rows: sheet.guess.rename_columns(self.columns, meanings),
-                merged: sheet.merged.clone(),
-                ..table::Sheet::default()
-            }
-            .to_text(self.columns)
+            let mut plain = guess.apply_marks(self.columns, marks, Limits::OFFICE)?;
+            plain.rows.retain(|row| !sheet.dropped_rows.contains(&row.number));
+            review.sources = plain.sources;
+            table::Sheet { rows: plain.rows, merged: sheet.merged.clone(), ..table::Sheet::default() }
+                .to_text(self.columns)
         };
         let table = Table::read(&text, self.columns, Limits::OFFICE)?;
+
         // Rows can be written back at the widest row's width.
-        let width = sheet.guess.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
-        if width * sheet.guess.rows.len() > 4 * Limits::OFFICE.cells { Err(Error::TooLarge) } else { Ok((table, text)) }
+        let is_too_large = marks.meanings.len() * (guess.rows.len() + review.sources.len()) > 4 * Limits::OFFICE.cells;
+        if is_too_large { Err(Error::TooLarge) } else { Ok((table, text)) }
     }
 
-    /// Returns the table's text and the answers worth remembering, unless something must be asked first.
+    /// Fills the form's grid. `None` if saving must wait.
     pub(super) fn read_sheet(
         &mut self,
         sheet: &OpenSheet,
-        review_table: impl FnOnce(&mut Table, &mut TableReview),
-    ) -> Option<(String, BTreeMap<String, String>)> {
-        let (is_confirmed, errors) =
-            (self.form.all_values(&format!("{COLUMN_PREFIX}0")).next().is_some(), self.form.errors().len());
-        let (meanings, wants_review) = (self.read_meanings(&sheet.guess), !self.form.remove_field("review").is_empty());
-        let (whole, source) = match self.read_table(sheet, &meanings) {
+        guess_columns: GuessColumns,
+        review_table: ReviewTable,
+    ) -> Option<ReadTable> {
+        let error_count = self.form.errors().len();
+        let is_confirmed = self.marks.find_meaning(0).is_some();
+        let wants_review = !self.form.remove_field("review").is_empty();
+
+        let mut review = TableReview {
+            answers: self.marks.0.clone(),
+            marks: self.marks.list_row_marks().collect(),
+            comments: sheet.comments.clone(),
+            struck_rows: sheet.struck_rows.clone(),
+            merged: sheet.merged.clone(),
+            ..TableReview::default()
+        };
+        let guessed = guess_columns(&sheet.guess, &review);
+        let marks = self.mark_columns(sheet, &guessed, &mut review);
+        review.repeated_columns = marks.list_repeated();
+        review.given_values.clone_from(&marks.values);
+
+        let (whole, source) = match self.read_table(sheet, &marks, &mut review) {
             Ok(read) => read,
             Err(error) => {
-                self.form.table_step.opens_columns = matches!(error, Error::Missing { .. } | Error::Doubled { .. });
-                if self.form.table_step.opens_columns {
-                    self.form.table_step.columns = self.list_columns(&sheet.guess);
-                }
+                self.draw_grid(sheet, &marks, &review, true);
                 self.refuse(error, &sheet.text);
                 return None;
             }
         };
-        let skipped_rows = parse_row_numbers(self.form.value(SKIPPED_FIELD), &sheet.guess.rows).unwrap_or_else(|| {
-            self.form.add_error(SKIPPED_FIELD, self.w.t("table-skip-hint"));
-            BTreeSet::new()
-        });
-        let mut review = TableReview {
-            answers: self.form.pairs().iter().cloned().collect(),
-            struck_rows: sheet.struck_rows.clone(),
-            merged: sheet.merged.clone(),
-            skipped_rows,
-            ..TableReview::default()
-        };
+        self.mark_left_out_rows(&whole, &mut review);
+
         let less = self.reduce_table(whole.clone(), &mut review, review_table);
         let text = if less == whole { source } else { format_as_tsv(&less) };
         self.form.remove_field("table");
         self.form.push_value("table", &text);
-        let doubt = review.column_doubt.filter(|_| !is_confirmed).or(wants_review.then_some("table-doubt-asked"));
-        self.form.table_step.opens_columns = doubt.is_some();
-        self.form.table_step.columns = self.list_columns(&sheet.guess);
+
+        // Where every column stands several times, the blocks are plain to see.
+        let is_side_by_side = review.repeated_columns.len() > 1
+            && marks.meanings.iter().flatten().all(|wanted| review.repeated_columns.contains(wanted));
+        let has_unclear_blocks = marks.count_blocks(self.columns) > 1 && !is_side_by_side;
+        let column_doubt = has_unclear_blocks.then_some("table-doubt-blocks").or(review.column_doubt);
+
+        let doubt = column_doubt.filter(|_| !is_confirmed).or(wants_review.then_some("table-doubt-asked"));
         if let Some(key) = doubt {
-            self.add_error(self.w.t(key));
+            self.form.add_error(GRID_FIELD, self.w.t(key));
             // New questions wait until the columns are clear.
-            review.questions.retain(|field, _| !self.form.value(field).is_empty());
+            review.questions.retain(|field, _| !self.marks.value(field).is_empty());
         }
-        self.list_questions(&review);
-        let is_chosen = review.column_doubt.is_some() || meanings != sheet.guess.meanings;
-        review
-            .answers
-            .retain(|name, _| name.starts_with(WORD_PREFIX) || (is_chosen && name.starts_with(COLUMN_PREFIX)));
-        (self.form.errors().len() == errors).then_some((text, review.answers))
+        self.note_answers(&review);
+        self.draw_grid(sheet, &marks, &review, doubt.is_some());
+
+        let is_chosen = column_doubt.is_some() || marks.meanings != guessed;
+        let list_marks = |prefix: &str| {
+            let marks = self.marks.0.iter().filter(|(name, _)| name.starts_with(prefix));
+            marks.map(|(name, value)| (name.clone(), value.clone())).collect::<BTreeMap<_, _>>()
+        };
+        (self.form.errors().len() == error_count).then(|| ReadTable {
+            text,
+            chosen_meanings: if is_chosen { list_marks(COLUMN_PREFIX) } else { BTreeMap::new() },
+            word_answers: list_marks(WORD_PREFIX),
+        })
+    }
+
+    fn mark_left_out_rows(&mut self, table: &Table, review: &mut TableReview) {
+        let totals = table.totals.iter().map(|total| &total.row);
+        let rows: Vec<_> = table
+            .rows
+            .iter()
+            .chain(&table.notes)
+            .chain(totals)
+            .map(|row| table::Row { number: row.number, ..table::Row::default() })
+            .collect();
+        match self.marks.list_typed_rows(&rows) {
+            Some(typed) => review.skipped_rows = typed,
+            None => self.form.add_error(SKIPPED_FIELD, self.w.t("table-skip-hint")),
+        }
+
+        let marked = review.marks.iter().filter(|(_, mark)| **mark == RowMark::LeftOut);
+        review.skipped_rows.extend(marked.map(|(number, _)| *number));
     }
 
     /// Leaves what may be shown and read, and notes everything that goes.
-    fn reduce_table(
-        &mut self,
-        mut table: Table,
-        review: &mut TableReview,
-        review_table: impl FnOnce(&mut Table, &mut TableReview),
-    ) -> Table {
+    fn reduce_table(&mut self, mut table: Table, review: &mut TableReview, review_table: ReviewTable) -> Table {
         review_shape(&mut table, review, self.columns, self.village.as_deref());
         let unread: Vec<_> = table
             .unread()
@@ -258,7 +222,24 @@ impl TableReader {
             .map(|cell| (cell.column - 1, table::visible(cell.text.trim_start_matches(IGNORED_MARK))))
             .collect();
         let headings = drop_skipped_rows(&mut table);
+        let is_lone = |row: &table::Row| row.filled().count() <= 2;
+        let mut vanished: BTreeMap<usize, bool> = table.rows.iter().map(|row| (row.number, is_lone(row))).collect();
         review_table(&mut table, review);
+
+        // A reader takes a row away when it has worked it into others.
+        table.rows.iter().for_each(|row| _ = vanished.remove(&row.number));
+        let vanished = vanished
+            .into_iter()
+            .map(|(number, is_lone)| (number, if is_lone { RowMark::Subheading } else { RowMark::Joins }));
+        let others = vanished
+            .chain(headings.iter().map(|number| (*number, RowMark::Note)))
+            .chain(table.notes.iter().map(|row| (row.number, RowMark::Note)))
+            .chain(table.totals.iter().map(|total| (total.row.number, RowMark::Total)))
+            .chain(table.repeated.iter().map(|number| (*number, RowMark::Headings)));
+        for (number, mark) in others {
+            review.readings.entry(number).or_insert(mark.into());
+        }
+        review.readings.extend(review.skipped_rows.iter().map(|number| (*number, RowMark::LeftOut.into())));
 
         // A review clears the heading of a column that it has worked into another.
         let unread: Vec<String> =
@@ -271,6 +252,7 @@ impl TableReader {
         let notes = [
             ("table-unread", mask_long_numbers(&self.w.join_names(&unread))),
             ("table-skipped-rows", table::row_ranges(headings)),
+            ("table-further-records", table::row_ranges(review.sources.keys().copied().take(1))),
             ("table-left-out", table::row_ranges(review.skipped_rows.iter().copied())),
         ];
         for (key, names) in notes.into_iter().filter(|(_, names)| !names.is_empty()) {
@@ -280,38 +262,23 @@ impl TableReader {
         table
     }
 
-    fn list_questions(&mut self, review: &TableReview) {
-        if review.questions.len() > QUESTIONS_MAX {
-            return self.add_error(self.w.t1("table-many-questions", "max", QUESTIONS_MAX));
+    /// Saving waits for each doubt that has no answer.
+    fn note_answers(&mut self, review: &TableReview) {
+        let mut open_count = 0_usize;
+        for question in review.questions.values() {
+            let answer = self.marks.value(&question.field).to_owned();
+            match question.options.iter().find(|(value, ..)| *value == answer) {
+                None => open_count += 1,
+                // This answer may be remembered from an earlier file.
+                Some((.., name)) if question.about.key == "table-ask-numbers" => {
+                    self.add_note(&self.w.t1("table-chosen-column", "name", name));
+                }
+                Some(_) => self.form.table_step.answers.push(answer),
+            }
         }
-        let mut questions: Vec<_> = review.questions.values().collect();
-        questions.sort_by_key(|one| one.about.row);
-        for one in questions {
-            if !one.options.iter().any(|(value, ..)| self.form.value(&one.field) == value) {
-                self.form.add_error(&one.field, self.w.t1("table-answer-missing", "row", one.about.row));
-            }
-            // This answer is remembered, also from an upload that was never saved.
-            let chosen = one.options.iter().find(|(value, ..)| self.form.value(&one.field) == value);
-            if let Some((.., name)) = chosen.filter(|_| one.about.key == "table-ask-numbers") {
-                self.add_note(&self.w.t1("table-chosen-column", "name", name));
-            }
 
-            let options = one.options.iter().map(|(value, key, name)| (value.clone(), self.w.t1(key, "name", name)));
-            self.form.table_step.questions.push(SelectView {
-                field: one.field.clone(),
-                label: self.w.refusal_message(&one.about, &self.today),
-                hint: if !one.quotes.is_empty() {
-                    one.quotes
-                        .iter()
-                        .map(|(row, text)| self.w.t2("table-quote", "row", row, "text", text) + " ")
-                        .collect()
-                } else if one.rows.len() > 1 {
-                    self.w.t1("table-ask-rows", "names", table::row_ranges(one.rows.iter().copied()))
-                } else {
-                    String::new()
-                },
-                options: [(String::new(), self.w.t("field-choose"))].into_iter().chain(options).collect(),
-            });
+        if open_count > 0 {
+            self.form.add_error(GRID_FIELD, self.w.t1("table-doubts-open", "n", open_count));
         }
     }
 }

@@ -42,8 +42,8 @@ pub const STATEMENT_COLUMNS: &[Column<'_>] = &[
     Column::optional(&["借/贷", "借贷标志", "借贷方向", "收/支", "收支标志", "交易方向", "direction"]),
     Column::optional(&["余额", "账户余额", "本次余额", "交易后余额", "balance"]).once(),
     Column::optional(&["交易流水号", "流水号", "serial number", "凭证号"]),
-    Column::optional(&["交易摘要", "摘要", "交易用途", "用途", "summary"]),
-    Column::optional(&["本方账号", "本方帐号", "交易账号", "查询账号", "账号", "帐号", "own account"]),
+    Column::optional(&["交易摘要", "摘要", "交易用途", "用途", "summary"]).unshown(),
+    Column::optional(&["本方账号", "本方帐号", "交易账号", "查询账号", "账号", "帐号", "own account"]).unshown(),
     // No bank uses this heading. A person says whether a column of fees is on top of the amounts.
     Column::optional(&["另扣的手续费", "fee on top"]),
 ];

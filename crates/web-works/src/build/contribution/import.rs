@@ -29,7 +29,7 @@ use std::sync::Arc;
 use store::build::contribution::{self, ContributionWithDonorName};
 use store::build::{final_account, givers};
 use store::{Tx, UnitOfWork};
-use web::parts::import_upload::ImportPageConfig;
+use web::parts::import_upload::{ImportPageConfig, ImportTotal};
 use web::parts::notification::notify_resident;
 use web::parts::project::ProjectData;
 use web::{FormState, RequestContext, idempotent_write, read_table_upload};
@@ -108,11 +108,12 @@ impl ContributionImport {
             .transpose()?
             .unwrap_or_default();
         let account = (ReceivingAccountKind::parse(self.form.value("account")), self.form.value("account_name"));
-        let plan = plan_import(
+        let mut plan = plan_import(
             &self.rows,
             &ExistingContributions { project: &project, entries: &entries, givers: &givers, account },
             &self.with,
         );
+        plan.entry_count_before = entries.len();
         if !plan.new.is_empty() {
             closing::check_no_final_account_published(&final_account::list_by_project(tx, self.project)?)
                 .map_err(|late| vec![late])?;
@@ -258,7 +259,8 @@ fn render_preview(
     ];
     let summary = summarise_import_plan(plan, ContributionKind::parse(form.value("kind")), &w);
     let confirm = if plan.entries_to_write().next().is_some() { confirm.into_iter().collect() } else { Vec::new() };
-    build_upload_form(loaded, &w).show_report(ctx, form, summary, sections, confirm)
+    let total = ImportTotal::grown(w.t("import-total-entries"), plan.entry_count_before, plan.new.len());
+    build_upload_form(loaded, &w).with_totals([total]).show_report(ctx, form, summary, sections, confirm)
 }
 
 /// Responds with the preview, or imports if the form confirms a preview.
@@ -279,7 +281,9 @@ pub(super) async fn submit_import(
         Ok(rows) => rows,
         Err(faults) => return build_upload_form(&loaded, &w).show_errors(&ctx, form, faults),
     };
-    let texts = assign_fields_to_public_texts(&mut rows, &form);
+    // Other marks can give a row other texts than those that the last preview sent back.
+    let blank = FormState::default();
+    let texts = assign_fields_to_public_texts(&mut rows, if form.table_step.is_redrawn { &blank } else { &form });
     let id = ContributionId::from(uuid::Uuid::nil());
     let with = ContributionEntryMetadata {
         id,
@@ -292,7 +296,7 @@ pub(super) async fn submit_import(
     let import =
         Arc::new(ContributionImport { project: loaded.project.id, village, rows, texts, form: form.clone(), with });
     let (own, sender) = (Arc::clone(&import), ctx.clone());
-    let answer = if form.value("take").is_empty() {
+    let answer = if form.confirmation("take").is_empty() {
         let plan = ctx.read_transaction(move |tx| own.build_import_plan(tx)).await;
         plan.and_then(|plan| render_preview(&ctx, &loaded, &import, &plan, form.clone()))
     } else {

@@ -15,14 +15,14 @@ use civic::programme::programme::{self as law, Programme, ProgrammeForm, Program
 use civic::programme::work_plan::{self as work_plan_law, Deadline, NamedOwner, Task, TaskForm, TaskRefusal};
 use civic::record::AuditVerb;
 use civic::steps::Steps;
-use importers::tasks::{TASK_COLUMNS, parse_deadline, parse_tasks, read_programme, review_tasks};
+use importers::tasks::{TASK_COLUMNS, parse_deadline, parse_tasks, read_programme};
 use store::UnitOfWork;
 use store::people::responsibility;
 use store::programme::{programme, work_plan};
 use uuid::Uuid;
 use web::parts::import_upload::{ImportPageConfig, parse_upload};
 use web::parts::place::list_own_appointment_places;
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, read_reviewed_table_upload};
+use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 const PROGRAMMES_READ_MAX: u32 = 1000;
 
@@ -217,15 +217,10 @@ pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
 pub(super) async fn read_file(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     let places = list_own_places(&ctx).await?;
     let at = places.iter().min_by_key(|one| one.kind.level()).ok_or(Error::Forbidden)?.id;
-    let owners = load_owners(&ctx, at).await?;
     let today = ctx.today;
 
-    let known = owners.clone();
-    let source = read_reviewed_table_upload(&ctx, &mut form, TASK_COLUMNS, at.uuid(), move |table, review| {
-        let from = read_programme(table, today).from;
-        review_tasks(table, review, &known, from, None, today);
-    })
-    .await?;
+    let find_period = move |table: &table::Table| (read_programme(table, today).from, None);
+    let (source, owners) = super::import::read_task_upload(&ctx, &mut form, at, find_period).await?;
     let known = owners.clone();
     let parsed = parse_upload(&ctx, source, TASK_COLUMNS, move |table, _| {
         let plan = read_programme(table, today);

@@ -1,0 +1,93 @@
+//! What a page may show of an uploaded table. A roll may hold what we must never show or keep (limits E1 and E8).
+
+use super::table::mask_long_numbers;
+use table::{Column, ColumnGuess, Row, plain};
+
+/// No page quotes a text with one of these, and no mark gives such a column a meaning.
+const FORBIDDEN_WORDS: &str = "族 政治 党 团员 群众 教 信仰 健康 病 残 低保 五保 贫 特困 婚 刑 矫正 信访 上访 电话 手机 ethnic relig party health phone";
+/// Such a column shows no samples, but it may be one that the reader wants.
+const DISCREET_WORDS: &str = "备注 证 对方 摘要 用途 附言";
+const SAMPLED_ROWS: usize = 50;
+const SAMPLES_MAX: usize = 3;
+
+pub(super) fn contains_any(text: &str, words: &str) -> bool {
+    words.split(' ').any(|word| text.contains(word))
+}
+
+fn is_forbidden(text: &str) -> bool {
+    contains_any(&plain(text), FORBIDDEN_WORDS)
+}
+
+pub fn is_private(text: &str) -> bool {
+    is_forbidden(text) || contains_any(&plain(text), DISCREET_WORDS)
+}
+
+/// An identity, account or phone number, even with some digits starred out.
+fn is_long_number(cell: &str) -> bool {
+    cell.chars().filter(|c| c.is_numeric() || *c == '*').count() > 10 && table::date(cell).is_err()
+}
+
+fn is_phone_number(cell: &str) -> bool {
+    cell.len() == 11 && cell.starts_with('1') && cell.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
+    wanted.iter().any(|column| column.names.contains(&"金额"))
+}
+
+#[derive(Clone, Debug)]
+pub struct ColumnPrivacy {
+    /// Whether it can get no meaning.
+    pub is_locked: bool,
+    /// Whether its heading is one that the reader knows.
+    is_known: bool,
+    /// `None` if the column may be private.
+    pub samples: Option<Vec<String>>,
+}
+
+impl ColumnPrivacy {
+    /// `guess` is the program's own, so that no mark on a row can take a column's heading away.
+    pub fn judge(guess: &ColumnGuess, records: &[&Row], at: usize, wanted: &[Column<'_>]) -> Self {
+        let heading = guess.header.get(at);
+        let is_known = guess.meanings.get(at).is_some_and(Option::is_some);
+        let cells = || records.iter().map(|row| row.get(at)).filter(|cell| !cell.is_empty());
+
+        let forbidden_count = cells().filter(|cell| is_forbidden(cell) || is_phone_number(cell)).count();
+        let is_remark_on_people = forbidden_count > 0 && is_private(heading) && !is_ledger(wanted);
+        let is_locked =
+            !is_known && (is_forbidden(heading) || is_remark_on_people || forbidden_count * 2 > cells().count());
+
+        let mut first: Vec<&str> = cells().take(SAMPLED_ROWS).collect();
+        let is_hidden =
+            is_locked || is_private(heading) || first.iter().any(|cell| is_private(cell) || is_long_number(cell));
+        first.dedup();
+        let samples = first.iter().take(SAMPLES_MAX).map(|cell| format!("{:.20}", table::visible(cell)));
+
+        Self { is_locked, is_known, samples: (!is_hidden).then(|| samples.collect()) }
+    }
+
+    /// A cell of a record. `None` if it must be masked.
+    pub fn show_cell(&self, cell: &str, meaning: Option<&Column<'_>>) -> Option<String> {
+        let column = meaning.filter(|column| column.is_shown)?;
+        let is_suspect = !self.is_known || column.names.contains(&"remark");
+        let is_masked = is_long_number(cell) || (is_suspect && is_forbidden(cell));
+        (!is_masked).then(|| shorten(cell))
+    }
+
+    /// A cell of a title, a subheading or a row that was marked as headings. A mark can make any row one.
+    pub fn show_label(&self, cell: &str, row: &Row) -> Option<String> {
+        let is_open = self.samples.is_some() || row.filled().count() == 1;
+        (is_open && !is_forbidden(cell) && !is_long_number(cell)).then(|| shorten(cell))
+    }
+}
+
+pub fn shorten(cell: &str) -> String {
+    let text = mask_long_numbers(&table::visible(cell));
+    let start = format!("{text:.40}");
+    if start.len() < text.len() { start + "…" } else { start }
+}
+
+/// A comment passes the same test as a remark.
+pub fn show_comment(comment: &str) -> Option<String> {
+    (!is_private(comment) && !is_long_number(comment)).then(|| shorten(comment))
+}

@@ -1,0 +1,164 @@
+//! Opens an upload, chooses its sheet, and finds the header.
+
+use super::reader::TableReader;
+use app::table_errors::describe_hidden_and_skipped_parts;
+use civic::people::table_privacy::ColumnPrivacy;
+use paper::file_format::{FormatFamily, detect_format};
+use std::collections::{BTreeMap, BTreeSet};
+use table::{Book, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Row};
+
+const SHEETS_MAX: usize = 100;
+const ALL_SHEETS: &str = "all";
+/// A form has at most 400 fields. Further columns keep their guess.
+const COLUMNS_MAX: usize = 80;
+
+pub(super) struct OpenSheet {
+    /// Under the header that the person marked, if she did.
+    pub guess: ColumnGuess,
+    /// The header that the program found by itself, unless it looks like a person's row.
+    pub found_header: Option<usize>,
+    /// Rows above a marked header that hold records, or the header that was found first.
+    pub dropped_rows: BTreeSet<usize>,
+    pub text: String,
+    /// For each column that the grid draws.
+    pub privacy: Vec<ColumnPrivacy>,
+    pub struck_rows: BTreeSet<usize>,
+    pub hidden_rows: BTreeSet<usize>,
+    pub coloured_rows: BTreeSet<usize>,
+    pub comments: BTreeMap<usize, String>,
+    /// Merged areas of a workbook, whose amounts count once.
+    pub merged: Vec<table::Area>,
+}
+
+/// A workbook that is cut off has lost the list that says which kind of file it is.
+fn is_cut_off(format: &str, bytes: &[u8]) -> bool {
+    format == "Office" || format == "ZIP" && !bytes.windows(4).rev().any(|mark| mark == b"PK\x05\x06")
+}
+
+/// Pages quote headings, and a person may have marked somebody's row as the header.
+fn mask_private_headings(guess: &mut ColumnGuess, privacy: &[ColumnPrivacy]) {
+    let marked = guess.header.clone();
+    for (at, heading) in guess.header.cells.iter_mut().enumerate().filter(|(_, heading)| !heading.is_empty()) {
+        let is_known = guess.meanings.get(at).is_some_and(Option::is_some);
+        let is_open = privacy.get(at).is_some_and(|privacy| privacy.show_label(heading, &marked).is_some());
+        if !is_known && !is_open {
+            "···".clone_into(heading);
+        }
+    }
+
+    for row in guess.rows.iter_mut().filter(|row| row.number == marked.number) {
+        row.cells.clone_from(&guess.header.cells);
+    }
+}
+
+impl TableReader {
+    pub(super) fn open_sheet(&mut self, bytes: &[u8]) -> Option<OpenSheet> {
+        let pasted = if self.is_file { "" } else { std::str::from_utf8(bytes).unwrap_or_default() };
+        if !self.is_file && pasted.trim().is_empty() {
+            self.add_error(self.w.t("import-nothing"));
+            return None;
+        }
+        match (Book::read(bytes, Limits::OFFICE).and_then(|book| self.choose_sheet(book)), detect_format(bytes)) {
+            (Ok(sheet), None) => return sheet,
+            (Ok(sheet), _) if table::is_workbook(bytes) => return sheet,
+            // The reader of workbooks allows more sheets than this page offers.
+            (Err(Error::TooManySheets { .. }), _) => self.refuse(Error::TooManySheets { max: SHEETS_MAX }, pasted),
+            (Err(error @ (Error::OldOrLocked | Error::TooLarge)), _) if table::is_workbook(bytes) => {
+                self.refuse(error, pasted)
+            }
+            (Err(Error::Empty | Error::Broken), Some(format)) if format.name == "Word" => {
+                self.add_error(self.w.t("table-word-unread"));
+            }
+            (Err(error), Some(format)) if format.name == "Word" => self.refuse(error, pasted),
+            (_, Some(format)) if format.family != FormatFamily::Workbook && !is_cut_off(format.name, bytes) => self
+                .add_error(self.w.t1("table-other-format", "format", crate::photo::describe_format(format, &self.w))),
+            (read, _) => self.refuse(read.err().unwrap_or(Error::Broken), pasted),
+        }
+        None
+    }
+
+    /// Offers the sheets that have the needed columns, or all if none has.
+    fn choose_sheet(&mut self, mut book: Book) -> Result<Option<OpenSheet>, Error> {
+        book.sheets.iter_mut().for_each(|one| one.flatten_subheadings(self.columns));
+
+        let mut offered: Vec<_> =
+            book.sheets.iter().filter(|one| Header::find(&one.rows, self.columns).is_ok()).collect();
+        if offered.is_empty() {
+            offered.extend(&book.sheets);
+        }
+        if offered.len() > SHEETS_MAX {
+            return Err(Error::TooManySheets { max: SHEETS_MAX });
+        }
+
+        let joined = if offered.len() > 1 { table::JoinedSheets::join(&offered, self.columns) } else { None };
+        if let Some(joined) = joined.as_ref().filter(|_| self.form.has_value("sheet", ALL_SHEETS)) {
+            for (name, offset) in joined.offsets.iter().skip(1) {
+                self.add_note(&self.w.t2("table-sheet-offset", "name", name, "row", offset + 1));
+            }
+            book.sheets.retain(|one| joined.offsets.iter().all(|(name, _)| *name != one.name));
+            return self.guess_columns(&book, &joined.sheet).map(Some);
+        }
+
+        let chosen = if offered.len() == 1 { Some(0) } else { self.form.value("sheet").parse().ok() };
+        let Some(sheet) = chosen.and_then(|at: usize| offered.get(at)) else {
+            self.form.table_step.sheets =
+                offered.iter().enumerate().map(|(at, one)| (at.to_string(), one.name.clone())).collect();
+
+            let unfit: Vec<_> = book
+                .sheets
+                .iter()
+                .map(|one| &one.name)
+                .filter(|name| offered.iter().all(|one| one.name != **name))
+                .collect();
+            let all = if unfit.is_empty() {
+                self.w.t("table-all-sheets")
+            } else {
+                self.w.t1("table-fitting-sheets", "names", self.w.join_names(&unfit))
+            };
+            self.form.table_step.sheets.extend(joined.map(|_| (ALL_SHEETS.to_owned(), all)));
+            self.form.add_error("sheet", self.w.t("table-choose-sheet"));
+            return Ok(None);
+        };
+        self.guess_columns(&book, sheet).map(Some)
+    }
+
+    fn guess_columns(&mut self, book: &Book, sheet: &table::Sheet) -> Result<OpenSheet, Error> {
+        describe_hidden_and_skipped_parts(&self.w, book, sheet).iter().for_each(|note| self.add_note(note));
+        let text = sheet.to_text(self.columns);
+        let mut guess = ColumnGuess::from_text(&text, self.columns, Limits::OFFICE)?;
+
+        let width = guess.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(guess.meanings.len());
+        let records: Vec<&Row> = guess.list_records().collect();
+        let privacy = (0..width.min(COLUMNS_MAX)).map(|at| ColumnPrivacy::judge(&guess, &records, at, self.columns));
+        let privacy: Vec<ColumnPrivacy> = privacy.collect();
+
+        let found = guess.header.number;
+        let begins_with_figure = |cell: &str| cell.starts_with(char::is_numeric);
+        let is_header = guess.meanings.iter().any(Option::is_some) || !guess.header.filled().any(begins_with_figure);
+
+        let marked = self.marks.list_header_rows().find(|number| *number != found);
+        let marked = guess.rows.iter().take(HEADER_ROWS_MAX).find(|row| Some(row.number) == marked).cloned();
+        if let Some(header) = marked {
+            guess = ColumnGuess::under_header(header, guess.rows, self.columns);
+            mask_private_headings(&mut guess, &privacy);
+        }
+        guess.meanings.resize(width, None);
+
+        // A title is shown whole, so no mark may turn a person's row into one.
+        let dropped = guess.rows.iter().filter(|row| (found..guess.header.number).contains(&row.number));
+        let dropped_rows = dropped.filter(|row| row.filled().count() > 1).map(|row| row.number).collect();
+
+        Ok(OpenSheet {
+            found_header: is_header.then_some(found),
+            dropped_rows,
+            guess,
+            text,
+            privacy,
+            struck_rows: sheet.struck_rows.iter().copied().collect(),
+            hidden_rows: sheet.hidden_rows.iter().copied().collect(),
+            coloured_rows: sheet.coloured_rows.iter().copied().collect(),
+            comments: sheet.comments.clone(),
+            merged: sheet.merged.clone(),
+        })
+    }
+}
