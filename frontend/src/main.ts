@@ -6,6 +6,7 @@ import { addCameraButton } from "./camera";
 import { chair } from "./chair";
 import { copying } from "./copy";
 import { drafts } from "./drafts";
+import { followMarks } from "./grid";
 import { cameBack, keys } from "./keys";
 import { forgetting } from "./kit/forget";
 import { countDown } from "./left";
@@ -52,6 +53,7 @@ each<HTMLTextAreaElement>("[data-refocus] textarea", (field) => {
   done?.scrollIntoView();
 });
 each<HTMLDetailsElement>("details[data-opened-by]", openedBy);
+each<HTMLElement>("[data-grid]", followMarks);
 each<HTMLElement>("[data-chair]", (card) => chair(card));
 each<HTMLAnchorElement>("a[data-whole-page]", redirectMissingAnchor);
 each<HTMLFormElement>("[data-look-up]", openSlip);
