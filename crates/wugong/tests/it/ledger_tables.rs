@@ -229,8 +229,7 @@ fn a_bank_statement_is_checked_against_itself_and_compared_with_the_book() {
         take(gifts(&who, &project, CASH));
         let compare = |table: &str| {
             let page = upload(&who, &format!("{project}/statement"), encoding_rs::GB18030.encode(table).0).send();
-            assert!(!page.html().contains("04000123") && !page.html().contains("王某"));
-            page
+            page.hides("04000123").hides("王某")
         };
         let with_footer = "账户明细\n账号:17-5101 04000123 4,币种:人民币\n交易日期,交易时间戳,收入金额,支出金额,本次余额,对方账号,对方户名\n\
             20260505,1,\"56,500.00\",,\"57,500.00\",6228480400012345,王某\n20260506,2,,200.00,57300.00,,\n20260506,3,,200.00,57100.00,,\n\

@@ -244,8 +244,7 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
         let send = |who: &crate::page::Visitor, till: &str, bytes: &[u8]| {
             let page =
                 who.get(till).ok().form_ending("/export").upload("file", "t", "application/octet-stream", bytes).send();
-            assert!(["0400012345", "1804000", "王某"].iter().all(|secret| !page.html().contains(secret)));
-            page
+            page.hides("0400012345").hides("1804000").hides("王某")
         };
         let turned = ICBC.replace("借方发生额,贷方发生额", "贷方发生额,借方发生额");
         send(&reporter, &till, turned.as_bytes()).is(422).shows("ledger-row-turned");

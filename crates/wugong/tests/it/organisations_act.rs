@@ -234,7 +234,11 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         let base = base.set("name", "挂牌基地").set("theme", "care").set("services", "看护").send().is(303);
         show.clone().set("evidence", base.location()).send().is(422).shows("task-evidence-unfinished");
         let talk = chamber.get("/talks/call?at=429990101201").form("/talks/call").set("venue", "晒谷场").send().is(303);
-        show.clone().set("evidence", talk.location().split('?').next().unwrap()).send().is(422).shows("point-open");
+        show.clone()
+            .set("evidence", talk.location().split('?').next().unwrap())
+            .send()
+            .is(422)
+            .shows("task-evidence-unfinished");
         let record =
             |form: &Form| form.boxes().iter().find(|(_, href)| href.starts_with("/activities/")).unwrap().1.to_owned();
         show.clone()
@@ -346,7 +350,8 @@ fn a_register_may_use_the_everyday_names_of_kinds() {
             &import(&county, "/organisations/import", &table("知联会"))
                 .ok()
                 .shows("organisation-kind-intellectuals")
-                .hides("不使用"),
+                .omits("table-doubt-asked")
+                .hides("已经去掉"),
         )
         .is(303);
     });

@@ -27,7 +27,12 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
 
         let members = "股权证号,姓名,与户主关系,股数\nB7,禾小满,子,7\n,禾立秋,户主,7\nB8,谷雨生,户主,5";
         answer_questions(form(members).send(), &["once"]).ok().says("7股").hides("14股");
-        answer_questions(form(members).send(), &["add"]).ok().says("14股").says("禾立秋").hides("禾小满");
+        answer_questions(form(members).send(), &["add"])
+            .ok()
+            .says("14股")
+            .without_grid()
+            .says("禾立秋")
+            .hides("禾小满");
         form("股权证号,户主,股数\nB7,禾立秋,7\nB7,谷雨生,5").send().is(422).says("写过了");
 
         let twice = form("股权证号,姓名,股数\nB7,禾立秋,7\nB7,禾小满,6\nB7,禾小满,6").send();
@@ -149,11 +154,13 @@ fn flats_with_one_number_stay_apart() {
     on_both(|town| {
         let form = || committee(town).get("/roll/import?village=429990101201").form("/roll/import");
         for (table, label) in [
-            ("所住大楼,房号,姓名,年龄\n1,201,禾立秋,40\n2,201,谷雨生,50", "201（所住大楼2）"),
-            ("栋,梯,房号,姓名,年龄\n1,1,201,禾立秋,40\n1,2,201,谷雨生,50", "1栋201（梯2）"),
-            ("分期,栋,房号,姓名,年龄\n三期,1,201,禾立秋,40\n四期,1,201,谷雨生,50", "1栋201（四期）"),
+            ("所住大楼,房号,姓名,年龄\n1,201,禾立秋,40\n2,201,谷雨生,50", "2栋201"),
+            ("栋,梯,房号,姓名,年龄\n1,1,201,禾立秋,40\n1,2,201,谷雨生,50", "1栋2单元201"),
+            ("分期,栋,房号,姓名,年龄\n三期,1,201,禾立秋,40\n四期,1,201,谷雨生,50", "1栋四期201"),
         ] {
-            answer_questions(form().set("table", table).send(), &["part"]).ok().says(label);
+            let page = form().set("table", table).send();
+            let page = if page.status == 422 { answer_questions(page, &["429990101201-H01"]) } else { page };
+            page.ok().says(label).says("新增户 2");
         }
 
         let estates = "小区,栋,房号,姓名,年龄\n荷香苑,1,201,禾立秋,40\n柳岸小区,1,201,谷雨生,50";
@@ -167,7 +174,7 @@ fn flats_with_one_number_stay_apart() {
             .says("5栋1单元201")
             .says("6栋2单元203");
         let dashed = "栋,单元,房号,姓名,年龄\n3,1,101,禾立秋,40\n3,1,1-101,禾小满,19\n3,1,3-1-101,禾芒种,20\n3,1,2-101,谷雨生,50";
-        form().set("table", dashed).send().ok().says("3栋1单元101").says("3栋1单元2-101").hides("1-101");
+        form().set("table", dashed).send().ok().says("3栋1单元101").says("3栋1单元2-101").without_grid().hides("1-101");
 
         let by_building = [("5栋", "房号,姓名,年龄\n201,禾立秋,40"), ("6栋", "房号,姓名,年龄\n201,谷雨生,50")];
         upload_sheets(form(), &by_building).ok().says("5栋201").says("6栋201");

@@ -171,6 +171,13 @@ impl Page {
     pub fn text(&self) -> String {
         html::extract_text(&self.html())
     }
+    /// An import's report without the grid, which also draws the rows that are left out.
+    pub fn without_grid(mut self) -> Self {
+        let html = self.html();
+        let (before, grid) = html.split_once("<section class=\"table-grid\"").expect("a grid");
+        self.bytes = format!("{before}{}", grid.split_once("</section>").unwrap().1).into_bytes().into();
+        self
+    }
     /// A header.
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name).and_then(|v| v.to_str().ok())

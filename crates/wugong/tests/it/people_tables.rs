@@ -71,8 +71,6 @@ fn no_refusal_gives_back_an_identity_number_or_an_unused_column() {
         for (from, to, sentence) in [
             ("4人", "5人", "合计写的是5人，表里数出来是4"),
             ("2户", "3户", "合计写的是3户"),
-            (",姓名,", ",称呼,", "少了“姓名”"),
-            ("身份证号码", "号码", "看不出谁成年了"),
             ("身份证号码", "出生日期", "看不出是哪年"),
             ("03041234", "0304", "第4行第9列：证件号码不全"),
             ("990000550607123", "990000197003041234", "在第4行已经有了"),
@@ -82,6 +80,9 @@ fn no_refusal_gives_back_an_identity_number_or_an_unused_column() {
             let table = OFFICE.replace(from, to);
             discreet(paste(&who, &table)).is(422).says(sentence);
             discreet(upload(&who, table.as_bytes())).is(422).says(sentence);
+        }
+        for (from, to) in [(",姓名,", ",称呼,"), ("身份证号码", "号码")] {
+            discreet(paste(&who, &OFFICE.replace(from, to))).ok().says("新增人员 3");
         }
         discreet(paste(&who, "户,姓名,成年,民族\n1,何川,也许,土家族")).is(422);
         discreet(form(&who).set("table", OFFICE).forge("csrf", "stale").send()).omits("import-preview");
@@ -290,5 +291,6 @@ fn a_new_kind_of_formula_error_and_a_value_in_cdata_are_read_on_sqlite() {
     }
 
     let town = Town::on_sqlite();
-    upload(&clerk(&town), &edited.finish().unwrap()).says("第2行写着“鞋码：#SPILL!”");
+    let preview = upload(&clerk(&town), &edited.finish().unwrap()).ok().form("/roll/import/take");
+    preview.set("ask-column-4", "state").send().says("第2行写着“鞋码：#SPILL!”");
 }

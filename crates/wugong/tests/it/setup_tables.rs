@@ -41,7 +41,7 @@ fn a_subheading_names_the_village_of_hamlets_and_a_signature_does_not() {
         send("官桥镇梨园村塆组一览表,\n序号,塆组\n1,李家塆").is(422).says("梨园村”不能确定");
 
         let asked = send("序号,塆组\n一、竹溪村,\n1,张家塆\n二、梨园村,\n2,李家塆").says("梨园村”不能确定");
-        answer_questions(asked, &["above", "skip"]).ok().says("张家塆").hides("李家塆");
+        answer_questions(asked, &["above", "skip"]).ok().without_grid().says("张家塆").hides("李家塆");
 
         let among_hamlets = "塆组,组长\n张家塆,孟冬\n梨园村,共1个\n李家塆,谷雨生";
         answer_questions(send(among_hamlets), &["heading"]).is(422).says("梨园村”不能确定");

@@ -16,19 +16,24 @@ pub fn answer_questions(page: Page, answers: &[&str]) -> Page {
 }
 
 #[test]
-fn a_state_is_found_by_its_shape_and_its_meaning_is_remembered() {
+fn a_state_is_marked_and_its_meaning_is_remembered_on_saving() {
     on_both(|town| {
         let officer = town.staff(StaffRole::Township, town.township);
         let send = |table: &str| preview(&officer, "/standings/import", table);
 
         let dismissed = send("村,姓名,职务,任职状态\n竹溪村,桑守田,主任,已免职\n竹溪村,桑建舟,主任,在职");
-        answer_questions(dismissed, &["skip"]).ok().says("桑建舟").hides("桑守田");
+        answer_questions(dismissed, &["skip"]).ok().without_grid().says("桑建舟").hides("桑守田");
         send("村,姓名,职务\n竹溪村,\"桑守田\n禾建舟\",委员").is(422).shows("table-ask-two");
 
         let unknown =
             "村,姓名,职务,性别,换届\n竹溪村,桑守田,主任,男,落选\n竹溪村,桑建舟,主任,男,连任\n竹溪村,任兰,会计,女,连任";
-        answer_questions(send(unknown), &["skip", "keep"]).ok();
-        send(unknown).ok().says("任兰").hides("桑守田");
+        let mark_state = || send(unknown).ok().form("/standings/import").set("ask-column-4", "state").send();
+        answer_questions(mark_state(), &["skip", "keep"]).ok();
+
+        // An upload that was never saved leaves no answer behind.
+        let answered = answer_questions(mark_state(), &["skip", "keep"]).ok();
+        answered.form("/standings/import").send().is(303);
+        send(unknown).ok().shows("table-left-out").without_grid().hides("桑守田");
     });
 }
 
@@ -40,14 +45,14 @@ fn a_register_of_shares_is_asked_about_its_remarks_its_numbers_and_its_village()
 
         let remarks = send("股权证号,户主,股数,备注\nA1,沙守田,3,女儿户口迁出，股份保留\nA2,麦满仓,2,不享受分红")
             .says("不享受分红");
-        answer_questions(remarks, &["keep", "skip"]).ok().says("沙守田").hides("麦满仓");
+        answer_questions(remarks, &["keep", "skip"]).ok().without_grid().says("沙守田").hides("麦满仓");
         answer_questions(send("股权证号,户主,股数,劳龄股,合计股数\nA1,沙守田,3,12,15"), &["4"]).ok().says("15股");
         answer_questions(send("股权证号,户主,股数\nA1,沙守田,3\nA2,扶贫股,9"), &["own"]).ok().says("扶贫股（集体）");
         for untidy in [
             "股权证号,户主,股数,是否分红\nA1,沙守田,3,是\nA2,麦满仓,2,否",
             "股权证号,户主,股数\nA1,沙守田,3\n注：A1不享受分红,,",
         ] {
-            send(untidy).is(422).shows("table-answer-missing");
+            send(untidy).is(422).shows("table-doubts-open");
         }
         send("股权证号,村,户主,股数\nA1,石鼓村,沙守田,3").is(422).says("别的村");
         send("股权证号,户主,股数,备注\nA1,沙守田,3,信教").is(422).shows("table-ask-private-remark");
