@@ -113,6 +113,9 @@ impl Village {
         self.people.retain(|l| !ended.contains(&l.membership.id));
         for listed in &mut self.people {
             listed.resident = residents[&listed.resident.id].clone();
+            if let Some(corrected) = changes.memberships_corrected.iter().find(|own| own.id == listed.membership.id) {
+                listed.membership = corrected.clone();
+            }
         }
         self.people.extend(
             changes

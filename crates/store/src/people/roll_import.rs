@@ -137,14 +137,14 @@ pub fn save_changes(uow: &mut UnitOfWork<'_, '_>, changes: &ResidentRegisterChan
     for changed in &changes.households_changed {
         uow.update(changed, AuditVerb::Correct)?;
     }
-    for earlier in &changes.memberships_backdated {
-        uow.update(earlier, AuditVerb::Correct)?;
-    }
     for new in &changes.households_new {
         entity::insert(uow.tx, new, args![import.place])?;
     }
     for new in &changes.residents_new {
         new.put(uow.tx, uow.now)?;
+    }
+    for corrected in &changes.memberships_corrected {
+        uow.update(corrected, AuditVerb::Correct)?;
     }
     for new in &changes.memberships_new {
         new.put(uow.tx, uow.now)?;

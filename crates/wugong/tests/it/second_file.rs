@@ -50,6 +50,19 @@ fn a_file_of_the_roll_has_only_the_households_that_the_list_shows() {
 }
 
 #[test]
+fn a_move_on_the_day_of_the_first_import_leaves_nobody_in_two_households() {
+    on_both(|town| {
+        let clerk = settle(town);
+        let moved = "塆,户主,姓名,年龄\n石埠,荆谷雨,荆谷雨,25\n";
+
+        assert_round_trip(town, &clerk, || {
+            take(answer_same(&import(&clerk, moved, "additions"))).says("在册4户，5人");
+        });
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn an_import_is_taken_back_whole() {
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village);

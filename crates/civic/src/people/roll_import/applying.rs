@@ -105,7 +105,8 @@ pub struct ResidentRegisterChanges {
     pub residents_changed: Vec<Resident>,
     pub memberships_ended: Vec<Membership>,
     pub memberships_new: Vec<Membership>,
-    pub memberships_backdated: Vec<Membership>,
+    /// Those with an earlier first day, or moved on their first day.
+    pub memberships_corrected: Vec<Membership>,
     /// With a new label or an earlier start, in the order of writing.
     pub households_changed: Vec<Household>,
     /// Digests of all new rows.
@@ -136,7 +137,7 @@ pub fn build_changes_from_import_plan(
         digest: encode_hex(&plan.digest()),
         rows_digest: String::new(),
     };
-    let memberships_backdated: Vec<Membership> = roll
+    let mut memberships_corrected: Vec<Membership> = roll
         .people
         .iter()
         .filter_map(|listed| {
@@ -145,7 +146,7 @@ pub fn build_changes_from_import_plan(
         .collect();
     // A household must start no later than the first day of its earliest member.
     let mut first_days: BTreeMap<HouseholdRef, Day> = BTreeMap::new();
-    let known = memberships_backdated.iter().filter_map(|one| Some((HouseholdRef::Known(one.household?), one.from)));
+    let known = memberships_corrected.iter().filter_map(|one| Some((HouseholdRef::Known(one.household?), one.from)));
     for (household, day) in plan.people.iter().filter_map(|new| Some((new.household, new.since?))).chain(known) {
         first_days.entry(household).and_modify(|first| *first = day.min(*first)).or_insert(day);
     }
@@ -166,13 +167,27 @@ pub fn build_changes_from_import_plan(
         HouseholdRef::Known(id) => Some(id),
         HouseholdRef::New(index) => households_new.get(index).map(|household| household.id),
     };
-    // A membership cannot end before its first day.
+
+    // A membership cannot end before its first day. One that began today changes its household, or she would be in both.
+    let entered_today: BTreeMap<MembershipId, &Membership> = roll
+        .people
+        .iter()
+        .map(|listed| (listed.membership.id, &listed.membership))
+        .filter(|(id, membership)| membership.from >= today && !plan.backdated.contains_key(id))
+        .collect();
+    let (corrections, moves): (Vec<_>, Vec<_>) =
+        plan.moves.iter().partition(|moved| entered_today.contains_key(&moved.membership));
+    memberships_corrected.extend(corrections.into_iter().filter_map(|moved| {
+        let entry = (*entered_today.get(&moved.membership)?).clone();
+        Some(Membership { place: moved.place, household: household_id(moved.household), ..entry })
+    }));
+
     let yesterday = |from: Day| Some(today.plus_days(-1).max(from));
     let ending: BTreeSet<MembershipId> = plan
         .ended
         .iter()
         .map(|(_, membership)| *membership)
-        .chain(plan.moves.iter().map(|moved| moved.membership))
+        .chain(moves.iter().map(|moved| moved.membership))
         .collect();
     let memberships_ended = roll
         .people
@@ -202,7 +217,7 @@ pub fn build_changes_from_import_plan(
         residents_new.push(Resident { id, name: new.name.clone(), adult_from: new.adult_from, version: 1 });
         begin(id, new.place, new.household, new.since.unwrap_or(today), chance);
     }
-    for moved in &plan.moves {
+    for moved in moves {
         begin(moved.resident, moved.place, moved.household, today, chance);
     }
     let right: BTreeMap<ResidentId, Day> = plan.corrections.iter().copied().collect();
@@ -238,7 +253,7 @@ pub fn build_changes_from_import_plan(
         residents_changed,
         memberships_ended,
         memberships_new,
-        memberships_backdated,
+        memberships_corrected,
         households_changed: list_changed_households(plan, roll, &first_days),
         rows,
     }
