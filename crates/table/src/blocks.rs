@@ -27,6 +27,8 @@ struct Blocks {
     owners: Vec<Option<usize>>,
     /// For each column, where its cell goes: to the first column of the same meaning.
     targets: Vec<usize>,
+    /// The personal columns that stand only once. In a row with one record they describe that one.
+    single_columns: BTreeSet<usize>,
 }
 
 impl ColumnMarks {
@@ -50,10 +52,11 @@ impl ColumnMarks {
         self.find_anchors(columns).len()
     }
 
-    /// The first column whose meaning has more columns than the row has records.
-    pub fn find_surplus_column(&self, columns: &[Column<'_>]) -> Option<usize> {
-        let count = self.count_blocks(columns).max(1);
-        self.list_repeated().into_iter().filter_map(|wanted| self.list_columns(wanted).get(count).copied()).min()
+    /// Whether several records of a row stand under the same heading.
+    pub fn has_equal_blocks(&self, columns: &[Column<'_>], header: &Row) -> bool {
+        let anchors = self.find_anchors(columns);
+        let headings: BTreeSet<String> = anchors.iter().map(|at| header_name(header.get(*at))).collect();
+        anchors.len() > 1 && headings.len() == 1
     }
 }
 
@@ -68,24 +71,31 @@ impl Blocks {
         });
 
         let mut places = BTreeMap::new();
+        let mut single_columns = BTreeSet::new();
         for group in alike {
             for (rank, at) in group.iter().enumerate() {
                 let column = marks.meanings.get(*at).copied().flatten().and_then(|wanted| columns.get(wanted));
                 let is_shared = group.len() == 1 && !column.is_some_and(|column| column.once || column.is_personal);
                 let owner = if group.len() == anchors.len() { rank } else { find_nearest(*at) };
                 let target = column.and(group.first()).unwrap_or(at);
+                single_columns
+                    .extend((group.len() == 1 && column.is_some_and(|column| column.is_personal)).then_some(*at));
                 places.insert(*at, ((!is_shared).then_some(owner), *target));
             }
         }
 
         let (owners, targets) = places.into_values().unzip();
-        Self { anchors, owners, targets }
+        Self { anchors, owners, targets, single_columns }
     }
 
     fn cut_record(&self, row: &Row, block: usize) -> Vec<String> {
+        let is_only_record =
+            self.anchors.iter().enumerate().all(|(rank, at)| row.get(*at).is_empty() == (rank != block));
+
         let mut cells = vec![String::new(); self.owners.len()];
-        for ((text, owner), target) in row.cells.iter().zip(&self.owners).zip(&self.targets) {
-            let is_own = owner.is_none_or(|owner| owner == block);
+        for (at, ((text, owner), target)) in row.cells.iter().zip(&self.owners).zip(&self.targets).enumerate() {
+            let is_own =
+                owner.is_none_or(|owner| owner == block) || (is_only_record && self.single_columns.contains(&at));
             if let Some(cell) = cells.get_mut(*target).filter(|_| is_own && !text.is_empty()) {
                 cell.clone_from(text);
             }
@@ -94,7 +104,11 @@ impl Blocks {
     }
 
     fn has_own_cells(&self, row: &Row, block: usize) -> bool {
-        row.cells.iter().zip(&self.owners).any(|(text, owner)| !text.is_empty() && *owner == Some(block))
+        let has_one_record = self.anchors.iter().filter(|at| !row.get(**at).is_empty()).count() == 1;
+        let is_own = |at: &usize| {
+            self.owners.get(*at) == Some(&Some(block)) && !(has_one_record && self.single_columns.contains(at))
+        };
+        (0..row.cells.len()).filter(is_own).any(|at| !row.get(at).is_empty())
     }
 
     /// A lone cell that is no record heads every block.
@@ -111,6 +125,18 @@ fn put_cell(row: &mut Row, at: usize, text: &str) {
 }
 
 impl ColumnGuess {
+    /// A meaning may have more columns than a row has records only if one of them is filled, as for the ages of men and of
+    /// women. Returns the first column that breaks this.
+    pub fn find_surplus_column(&self, columns: &[Column<'_>], marks: &ColumnMarks) -> Option<usize> {
+        let count = marks.count_blocks(columns).max(1);
+        let find_surplus = |wanted: usize| {
+            let own = marks.list_columns(wanted);
+            let collides = |row: &Row| own.iter().filter(|at| !row.get(**at).is_empty()).count() > 1;
+            own.get(count).copied().filter(|_| count > 1 || self.list_records().any(collides))
+        };
+        marks.list_repeated().into_iter().filter_map(find_surplus).min()
+    }
+
     /// Further records follow the last row, so that all rows keep their numbers. The second record of row 7 becomes row
     /// 107, or 1007 in a longer table. A needed column that such a table lacks, such as the post, takes their headings.
     ///
@@ -124,6 +150,7 @@ impl ColumnGuess {
     ) -> Result<PlainRows, Error> {
         let blocks = Blocks::new(marks, &self.header, columns);
         let has_blocks = blocks.anchors.len() > 1;
+        let has_repeats = !marks.list_repeated().is_empty();
         let mut sources = self.rename_columns(columns, &marks.meanings);
 
         let mut width = marks.meanings.len();
@@ -167,9 +194,9 @@ impl ColumnGuess {
                 }
 
                 let mut record = Row { number: block * step + row.number, line: row.line, cells: Vec::new() };
-                if !has_blocks || blocks.is_subheading(row) {
+                if (!has_blocks && !has_repeats) || blocks.is_subheading(row) {
                     record.cells.clone_from(&row.cells);
-                } else if blocks.has_own_cells(row, block) {
+                } else if !has_blocks || blocks.has_own_cells(row, block) {
                     record.cells = blocks.cut_record(row, block);
                     shared_above.iter().for_each(|(at, text)| put_cell(&mut record, *at, text));
                 } else {

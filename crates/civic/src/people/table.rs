@@ -161,7 +161,8 @@ pub fn drop_skipped_rows(table: &mut Table) -> Vec<usize> {
     let shape =
         |row: &Row| row.cells.iter().map(|cell| cell.chars().next().map(|c| c.is_ascii_digit())).collect::<Vec<_>>();
     let records: Vec<_> = table.rows.iter().take(table::HEADER_ROWS_MAX).map(shape).collect();
-    let is_record = |row: &mut Row| row.filled().count() > 2 && records.contains(&shape(row));
+    let is_record =
+        |row: &mut Row| row.filled().count() > 2 && !row.text().contains('：') && records.contains(&shape(row));
     let above: Vec<Row> = table.header.above.extract_if(.., is_record).collect();
     let is_heading = |row: &&Row| {
         table.header.columns.iter().flatten().all(|at| row.get(*at).is_empty())

@@ -2,8 +2,9 @@
 
 use super::table::{add_missing_column, set_cell};
 use super::table_review::TableReview;
+use crate::spelling::fold_spelling;
 use crate::str_enum;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::{Row, Table, plain};
 
 str_enum! {
@@ -60,6 +61,13 @@ pub fn read_lone_text(row: &Row, name_at: usize) -> Option<&str> {
     list_words(first).next().filter(|_| row.get(name_at).is_empty() && list_texts(row).all(|text| text == first))
 }
 
+/// Makes rows of data again out of notes. A lone text below a subtotal looks like a footnote, but can head the next rows.
+pub fn restore_notes(table: &mut Table, is_restored: impl Fn(&Row) -> bool) {
+    let restored = table.notes.extract_if(.., |row| is_restored(row));
+    table.rows.extend(restored);
+    table.rows.sort_by_key(|row| row.number);
+}
+
 /// The wanted column that subheadings stand for, and the places that it can name.
 pub struct PlaceColumn<'a> {
     pub wanted: usize,
@@ -74,6 +82,7 @@ impl PlaceColumn<'_> {
     /// it. A title that names a place is the first subheading, unless the first row has a place.
     pub fn write_subheadings(&self, table: &mut Table, review: &mut TableReview, mut places: BTreeMap<usize, String>) {
         review.offered_marks.insert(0, RowMark::Subheading);
+        places.extend(self.restore_subheadings(table));
         places.retain(|number, _| review.marks.get(number).is_none_or(|mark| *mark == RowMark::Subheading));
 
         for row in table.rows.iter().filter(|row| review.marks.get(&row.number) == Some(&RowMark::Subheading)) {
@@ -102,6 +111,21 @@ impl PlaceColumn<'_> {
             set_cell(row, at, &place);
             review.readings.insert(row.number, RowReading { mark: RowMark::Subheading, detail: place });
         }
+    }
+
+    /// Returns the place of each note that names one and has records below it.
+    fn restore_subheadings(&self, table: &mut Table) -> BTreeMap<usize, String> {
+        let last = table.rows.last().map_or(0, |row| row.number);
+        let names: BTreeSet<String> = self.names.iter().map(|name| fold_spelling(&plain(name))).collect();
+        let find_place = |row: &Row| {
+            let is_place = |word: &&str| *word != self.own_name && names.contains(&fold_spelling(&plain(word)));
+            let word = row.filled().flat_map(list_words).find(is_place).filter(|_| row.number < last)?;
+            Some((row.number, word.to_owned()))
+        };
+
+        let places: BTreeMap<usize, String> = table.notes.iter().filter_map(find_place).collect();
+        restore_notes(table, |row| places.contains_key(&row.number));
+        places
     }
 
     fn find_in_titles(&self, titles: &[Row], review: &TableReview) -> Option<(usize, String)> {

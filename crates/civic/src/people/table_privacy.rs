@@ -4,7 +4,8 @@ use super::table::mask_long_numbers;
 use table::{Column, ColumnGuess, Row, plain};
 
 /// No page quotes a text with one of these, and no mark gives such a column a meaning.
-const FORBIDDEN_WORDS: &str = "族 政治 党 团员 群众 教 信仰 健康 病 残 低保 五保 贫 特困 婚 刑 矫正 信访 上访 电话 手机 ethnic relig party health phone";
+const FORBIDDEN_WORDS: &str = "族 政治 面貌 党 团员 群众 教 信仰 健康 身体 病 疾 症 癌 瘤 炎 肝 瘫 艾滋 精神 智障 孕 残 低保 五保 贫 特困 婚 刑 矫正 \
+    信访 上访 电话 手机 ethnic relig party health phone";
 /// Such a column shows no samples, but it may be one that the reader wants.
 const DISCREET_WORDS: &str = "备注 证 对方 摘要 用途 附言";
 const SAMPLED_ROWS: usize = 50;
@@ -28,7 +29,8 @@ fn is_long_number(cell: &str) -> bool {
 }
 
 fn is_phone_number(cell: &str) -> bool {
-    cell.len() == 11 && cell.starts_with('1') && cell.bytes().all(|byte| byte.is_ascii_digit())
+    let digits = cell.replace([' ', '-'], "");
+    digits.len() == 11 && digits.starts_with('1') && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
@@ -54,8 +56,10 @@ impl ColumnPrivacy {
 
         let forbidden_count = cells().filter(|cell| is_forbidden(cell) || is_phone_number(cell)).count();
         let is_remark_on_people = forbidden_count > 0 && is_private(heading) && !is_ledger(wanted);
+        // One such word can be a part of a name. In a list of people, several show what the column is for.
+        let share = if is_ledger(wanted) { 2 } else { 10 };
         let is_locked =
-            !is_known && (is_forbidden(heading) || is_remark_on_people || forbidden_count * 2 > cells().count());
+            !is_known && (is_forbidden(heading) || is_remark_on_people || forbidden_count * share > cells().count());
 
         let mut first: Vec<&str> = cells().take(SAMPLED_ROWS).collect();
         let is_hidden =

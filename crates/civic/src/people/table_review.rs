@@ -39,6 +39,10 @@ pub struct TableReview {
     pub lacking_value: Option<usize>,
     /// The positions of the columns in which, as the person says, a value decides whether its row counts.
     pub state_columns: BTreeSet<usize>,
+    /// The positions of the columns that no page may quote.
+    pub private_columns: BTreeSet<usize>,
+    /// Whether a row's records stand under equal headings, as the blocks of a printed list do.
+    pub has_equal_blocks: bool,
     pub comments: BTreeMap<usize, String>,
     pub struck_rows: BTreeSet<usize>,
     /// A workbook's merged cells. A column that becomes an amount must count them once.

@@ -97,10 +97,12 @@ struct ShapedColumn {
     shape: ColumnShape,
     /// A heading such as 是否迁出, under which any tick warns.
     warning: Option<&'static str>,
+    is_private: bool,
 }
 
 /// A comment on a cell counts as a remark on its row.
-static COMMENTS: ShapedColumn = ShapedColumn { heading: String::new(), shape: ColumnShape::Remark, warning: None };
+static COMMENTS: ShapedColumn =
+    ShapedColumn { heading: String::new(), shape: ColumnShape::Remark, warning: None, is_private: false };
 
 /// Why a row may not count. Rows with the same doubt share one question.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -164,7 +166,8 @@ fn shape_column(
         shape == ColumnShape::Remark && is_ledger(wanted) && !differs() && table.rows.iter().all(names_purpose);
 
     let warning = find_warning_word(&heading).filter(|_| !matches!(shape, ColumnShape::Read | ColumnShape::Remark));
-    ShapedColumn { heading, shape: if is_memo { ColumnShape::Unread } else { shape }, warning }
+    let shape = if is_memo { ColumnShape::Unread } else { shape };
+    ShapedColumn { heading, shape, warning, is_private: review.private_columns.contains(&at) }
 }
 
 impl TableShape<'_> {
@@ -200,7 +203,10 @@ impl TableShape<'_> {
                 Doubt { key: "table-ask-remark", subject: cell.to_owned(), quoted: cell.to_owned() }
             }
             (_, Some(word)) => about_person("table-ask-left", word),
-            (ColumnShape::State, None) if !is_private(cell) => {
+            (ColumnShape::State, None) if column.is_private || is_private(cell) => {
+                Doubt { key: "table-ask-private-remark", subject: cell.to_owned(), quoted: String::new() }
+            }
+            (ColumnShape::State, None) => {
                 let state = format!("{}：{cell}", column.heading);
                 Doubt { key: "table-ask-state", subject: state.clone(), quoted: state }
             }

@@ -9,7 +9,8 @@ use super::grouping::{ImportedHouseholds, is_head, is_word_for_head, placeholder
 use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column, set_cell, unmarked};
-use civic::people::table_marks::{PlaceColumn, RowMark, RowReading, list_heading_words, read_lone_text};
+use civic::people::table_marks::{PlaceColumn, RowMark, RowReading, list_heading_words, list_words, read_lone_text};
+use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
@@ -119,7 +120,9 @@ impl<'t> Household<'t> {
 fn has_household_in_each_row(table: &Table, review: &TableReview) -> bool {
     let is_further_head =
         |row: &Row| review.sources.contains_key(&row.number) && is_word_for_head(table.text(row, RELATION_COLUMN));
+    let has_key = KEY_COLUMNS.iter().any(|wanted| table.has(*wanted));
     review.repeated_columns.contains(&NAME_COLUMN)
+        && (has_key || !review.has_equal_blocks)
         && KEY_COLUMNS.iter().chain(&[FLAT_COLUMN]).all(|wanted| !review.repeated_columns.contains(wanted))
         && !table.rows.iter().any(is_further_head)
 }
@@ -132,9 +135,17 @@ fn list_households<'t>(table: &'t Table, review: &mut TableReview, name_at: usiz
     let mut follows_subheading = false;
     let mut last_source = 0;
 
-    for row in &table.rows {
+    // A household is read along its row, and a block of a list down its column.
+    let mut rows: Vec<&Row> = table.rows.iter().collect();
+    if is_row_a_household {
+        rows.sort_by_key(|row| review.sources.get(&row.number).copied().unwrap_or(row.number));
+    }
+    let is_keyless =
+        review.repeated_columns.contains(&NAME_COLUMN) && !KEY_COLUMNS.iter().any(|wanted| table.has(*wanted));
+
+    for row in rows {
         let source = review.sources.get(&row.number).copied();
-        if source.unwrap_or(row.number) <= std::mem::replace(&mut last_source, source.unwrap_or(row.number)) {
+        if source.unwrap_or(row.number) < std::mem::replace(&mut last_source, source.unwrap_or(row.number)) {
             (above, follows_subheading) = (Above::Nothing, true);
         }
 
@@ -160,9 +171,11 @@ fn list_households<'t>(table: &'t Table, review: &mut TableReview, name_at: usiz
             continue;
         }
 
-        let is_keyless_row = is_row_a_household && !KEY_COLUMNS.iter().any(|wanted| table.has(*wanted));
+        // Without a first person, a row of a household continues the one above.
+        let continues = is_row_a_household && source.is_some() && !is_begun_by_mark;
+        let is_keyless_row = is_keyless && !continues && (is_row_a_household || !table.has(RELATION_COLUMN));
         let is_cut = std::mem::take(&mut follows_subheading) || is_begun_by_mark || is_keyless_row;
-        let is_joined = mark == Some(RowMark::Joins);
+        let is_joined = mark == Some(RowMark::Joins) || (continues && read_key(table, row) == [""; 3]);
 
         match households.last_mut() {
             Some(last) if is_joined || (!is_cut && last.is_continued_by(table, row)) => {
@@ -185,7 +198,7 @@ fn list_households<'t>(table: &'t Table, review: &mut TableReview, name_at: usiz
                 households.push(new);
             }
         }
-        seen.insert(row.number, (households.len() - 1, above));
+        seen.insert(source.unwrap_or(row.number), (households.len() - 1, above));
     }
     households
 }
@@ -237,8 +250,12 @@ impl HouseholdMarker<'_> {
     pub fn mark_subheadings(&self, table: &mut Table, review: &mut TableReview, name_at: usize) {
         let mut hamlets = BTreeMap::new();
         for row in table.rows.iter().filter(|row| table.text(row, HAMLET_COLUMN).is_empty()) {
-            let known =
-                list_heading_words(row, name_at).find(|word| find_hamlet(word, self.roll, self.today).is_some());
+            // A caption such as 户主：… has the hamlet in any of its cells.
+            let is_caption =
+                row.get(name_at).contains(['：', ':']) || review.marks.get(&row.number) == Some(&RowMark::Subheading);
+            let mut words =
+                list_heading_words(row, name_at).chain(row.filled().filter(|_| is_caption).flat_map(list_words));
+            let known = words.find(|word| find_hamlet(word, self.roll, self.today).is_some());
             let hamlet = known.or(read_lone_text(row, name_at).filter(|text| text.ends_with(['塆', '湾', '组'])));
             hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
         }
@@ -344,7 +361,7 @@ impl HouseholdMarker<'_> {
     pub fn note_readings(&self, table: &Table, review: &mut TableReview) {
         let mut households = ImportedHouseholds::new(self.roll);
         let mut hamlets = BTreeMap::new();
-        let mut members: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        let mut members: BTreeMap<usize, Vec<&Row>> = BTreeMap::new();
         for row in table.rows.iter().filter(|row| !read_name(table, row).is_empty()) {
             let hamlet = unmarked(table.text(row, HAMLET_COLUMN));
             let place = *hamlets.entry(hamlet).or_insert_with(|| find_hamlet(hamlet, self.roll, self.today));
@@ -353,7 +370,7 @@ impl HouseholdMarker<'_> {
             if review.skipped_rows.contains(&row.number) {
                 review.readings.insert(row.number, RowMark::LeftOut.into());
             } else if let Ok(at) = found {
-                members.entry(at).or_default().push(row.number);
+                members.entry(at).or_default().push(row);
             }
         }
 
@@ -364,9 +381,11 @@ impl HouseholdMarker<'_> {
             let title = mask_long_numbers(household.label_and_qualifier().0);
             let detail = format!("{} {title}", hamlet.map_or("", |hamlet| &hamlet.name)).trim().to_owned();
 
-            for (rank, number) in rows.iter().enumerate() {
+            for (rank, row) in rows.iter().enumerate() {
+                // A phone shows few columns, and a row can hold several people.
+                let name = Some(read_name(table, row)).filter(|name| !is_private(name)).unwrap_or_default();
                 let mark = if rank == 0 { RowMark::BeginsHousehold } else { RowMark::Joins };
-                review.readings.insert(*number, RowReading { mark, detail: detail.clone() });
+                review.readings.insert(row.number, RowReading { mark, detail: format!("{name} · {detail}") });
             }
             if rows.len() > USUAL_SIZE_MAX && knows_hamlets {
                 let about = RowError::new(household.row, 0, "table-ask-large-household", &rows.len().to_string());

@@ -11,6 +11,7 @@ pub mod guess;
 mod households;
 mod labels;
 mod matching;
+mod names;
 pub mod planning;
 pub mod reading;
 pub mod review;

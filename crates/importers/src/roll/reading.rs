@@ -253,18 +253,26 @@ fn apply_registered_spellings(
     people.into_iter().map(spelled).collect()
 }
 
-/// Finds the only hamlet with this code or name. Tries the exact name, then the normalised name, then other spellings, then the group number.
+/// Finds the only hamlet with this code or name. Tries the exact name, then the normalised name, then other spellings, then the group number,
+/// then an address that names it.
 pub(super) fn find_hamlet(typed: &str, roll: &CurrentResidentRegister<'_>, today: Day) -> Option<PlaceId> {
     let number =
         |name: &str| table::whole(name.trim_start_matches('第').trim_end_matches(['村', '民', '小', '组'])).ok();
     let (code, seen) = (PlaceCode::parse(typed), plain(typed));
     let own = seen.strip_prefix(&roll.village.name).filter(|rest| !rest.is_empty()).unwrap_or(&seen);
     let folded = [seen.as_str(), own].map(fold_spelling);
-    let tests: [&dyn Fn(&Place) -> bool; 4] = [
+    // 柳塆12号 and 柳塆组 are in 柳塆, but 柳塆2组 may be a place of its own.
+    let address = fold_spelling(seen.rsplit(&roll.village.name).next().unwrap_or(own));
+    let names_in_address = |name: &str| {
+        let rest = address.strip_prefix(&fold_spelling(&plain(name))).unwrap_or("?");
+        ["", "组", "小组"].contains(&rest) || (rest.ends_with('号') && rest.starts_with(|c: char| c.is_ascii_digit()))
+    };
+    let tests: [&dyn Fn(&Place) -> bool; 5] = [
         &|place| place.name == typed || Some(place.code) == code,
         &|place| [seen.as_str(), own].contains(&plain(&place.name).as_str()),
         &|place| folded.contains(&fold_spelling(&plain(&place.name))),
         &|place| number(own).is_some_and(|own| number(&plain(&place.name)) == Some(own)),
+        &|place| names_in_address(&place.name),
     ];
     let places = || roll.hamlets.iter().chain([roll.village]).filter(|place| place.is_valid_on(today));
     let test = tests.into_iter().find(|test| places().any(test))?;

@@ -32,6 +32,7 @@ pub fn review_register(
     let names_estates = table.has(ESTATE_COLUMN) && !table.has(HAMLET_COLUMN);
     let has_unused_column = table.unread().next().is_some();
     super::flats::join_addresses(table, review);
+    super::names::tidy_names(table, review, &roll.people.iter().map(|listed| plain(&listed.resident.name)).collect());
 
     let lacks = |columns: [usize; 4]| !columns.iter().any(|column| table.has(*column));
     let has_blocks = review.repeated_columns.contains(&NAME_COLUMN);
@@ -154,8 +155,9 @@ fn ask_about_spellings(table: &mut Table, review: &mut TableReview, roll: &Curre
     let mut same = BTreeMap::new();
     for row in table.rows.iter().filter(|row| !known.contains(&plain(row.get(column)))) {
         let name = row.get(column);
-        let Some(old) = missing.get(&blur_name(name)).or_else(|| by_folded.get(&fold_spelling(&plain(name)))).copied()
-        else {
+        let bare = name.split(['(', '（']).next().unwrap_or(name);
+        let find = |name: &str| missing.get(&blur_name(name)).or_else(|| by_folded.get(&fold_spelling(&plain(name))));
+        let Some(old) = find(name).or_else(|| find(bare)).copied() else {
             continue;
         };
         let options = || {

@@ -9,7 +9,7 @@ use app::{Lang, Locale};
 use civic::people::table::{
     RowError, clear_unused_columns, drop_skipped_rows, format_as_tsv, mask_long_numbers, mask_text_if_safe_to_echo,
 };
-use civic::people::table_marks::RowMark;
+use civic::people::table_marks::{RowMark, restore_notes};
 use civic::people::table_review::{TableReview, WORD_PREFIX};
 use civic::people::table_shape::{names_state, review_shape};
 use civic::time::Day;
@@ -106,7 +106,7 @@ impl TableReader {
         review: &mut TableReview,
     ) -> Result<(Table, String), Error> {
         let guess = &sheet.guess;
-        if let Some(at) = marks.find_surplus_column(self.columns) {
+        if let Some(at) = guess.find_surplus_column(self.columns, marks) {
             let wanted = marks.meanings.get(at).copied().flatten().and_then(|wanted| self.columns.get(wanted));
             let name = wanted.map(|column| self.name_column(column)).unwrap_or_default();
             return Err(Error::Doubled { row: guess.header.number, column: at + 1, name });
@@ -143,6 +143,11 @@ impl TableReader {
         let mut review = TableReview {
             answers: self.marks.0.clone(),
             marks: self.marks.list_row_marks().collect(),
+            private_columns: (0..)
+                .zip(&sheet.privacy)
+                .filter(|(_, column)| column.samples.is_none())
+                .map(|(at, _)| at)
+                .collect(),
             comments: sheet.comments.clone(),
             struck_rows: sheet.struck_rows.clone(),
             merged: sheet.merged.clone(),
@@ -151,6 +156,7 @@ impl TableReader {
         let guessed = guess_columns(&sheet.guess, &review);
         let marks = self.mark_columns(sheet, &guessed, &mut review);
         review.repeated_columns = marks.list_repeated();
+        review.has_equal_blocks = marks.has_equal_blocks(self.columns, &sheet.guess.header);
         review.given_values.clone_from(&marks.values);
 
         let (whole, source) = match self.read_table(sheet, &marks, &mut review) {
@@ -215,6 +221,9 @@ impl TableReader {
 
     /// Leaves what may be shown and read, and notes everything that goes.
     fn reduce_table(&mut self, mut table: Table, review: &mut TableReview, review_table: ReviewTable) -> Table {
+        let is_marked = |number: usize| review.marks.get(&number).is_some_and(|mark| *mark != RowMark::LeftOut);
+        restore_notes(&mut table, |row| is_marked(row.number));
+
         review_shape(&mut table, review, self.columns, self.village.as_deref());
         let unread: Vec<_> = table
             .unread()

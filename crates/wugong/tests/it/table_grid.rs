@@ -47,6 +47,51 @@ fn columns_are_guessed_by_their_values_on_sqlite() {
 }
 
 #[test]
+fn people_are_found_wherever_an_office_writes_them_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+
+    for (table, marks, balance) in [
+        (
+            "序号,姓名,关系,年龄\n甲、柳塆\n1,荆立夏,户主,50\n小计,1人\n二、石埠\n2,蒲芒种,户主,50",
+            "",
+            "柳塆 0 1 0 1 石埠 0 1 0 1",
+        ),
+        ("塆,户主姓名,姓名,年龄\n柳塆,荆立夏,,50\n,,芦小满,48\n石埠,蒲芒种,,70", "", "柳塆 0 1 0 2 石埠 0 1 0 1"),
+        ("塆,甲,乙,年龄\n柳塆,荆立夏,,50\n,,芦小满,48\n石埠,蒲芒种,,70", "塆 姓名 姓名", "柳塆 0 1 0 2 石埠 0 1 0 1"),
+        (
+            "塆,甲,年龄,乙\n柳塆,荆立夏,50,芦小满（妻，48岁）、荆幼（孙，3岁）、荆芒种20岁\n石埠,蒲芒种,70,无",
+            "塆 姓名 年龄 姓名",
+            "柳塆 0 1 0 3 石埠 0 1 0 1",
+        ),
+        (
+            "塆,户号,姓名,男,女\n柳塆,1,荆立夏,50,\n柳塆,1,芦小满,,48\n柳塆,1,荆幼,,3",
+            "塆 户号 姓名 年龄 年龄",
+            "柳塆 0 1 0 2",
+        ),
+        ("塆,姓名,年龄,姓名,年龄\n柳塆,荆立夏,50,芦小满,48", "塆", "柳塆 0 2 0 2"),
+        ("户号,姓名,年龄,住址\n1,荆立夏,50,嘉禾县竹溪村柳塆12号\n2,蒲芒种,70,石埠组", "", "柳塆 0 1 0 1 石埠 0 1 0 1"),
+    ] {
+        let first = add(&clerk, table);
+        let marked = marks.split_terminator(' ').enumerate();
+        let form = marked.fold(find_grid(&first), |form, (at, meaning)| form.set(&format!("ask-column-{at}"), meaning));
+
+        let page = if first.status == 422 { form.send() } else { form.press("grid", "again") };
+        page.ok().says(balance);
+    }
+}
+
+#[test]
+fn a_relation_or_a_phone_number_beside_a_name_makes_no_second_person_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+    take(add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏13900000001,70\n柳塆,1,芦小满,68").hides("13900000001"));
+
+    add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏 男,70\n柳塆,1,芦小满（配偶）,68").ok().shows("import-empty");
+    add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏（老）,70").is(422).shows("table-ask-spelling");
+}
+
+#[test]
 fn a_row_holds_a_household_and_one_value_fills_a_column() {
     on_both(|town| {
         let clerk = committee(town);
@@ -99,17 +144,17 @@ fn a_long_table_is_paged_and_keeps_the_marks_of_other_pages_on_sqlite() {
 #[test]
 fn no_mark_unmasks_a_private_column_on_sqlite() {
     let town = &Town::on_sqlite();
-    let table = "塆,户号,姓名,年龄,民族,甲,联系,乙\n柳塆,1,荆立夏,70,苗族,党员,13900000001,苹果\n柳塆,2,芦小满,68,苗族,党员,13900000002,橘子";
+    let table = "塆,户号,姓名,年龄,民族,甲,联系,乙,本人情况\n柳塆,1,荆立夏,70,苗族,党员,139 0000 0001,苹果,肾炎\n柳塆,2,芦小满,68,苗族,党员,13900000002,橘子,正常";
     let shown = add(&committee(town), table).ok().hides("苹果");
 
     let mut pages = vec![find_grid(&shown).press("review", "1").says("苹果")];
     for meaning in ["姓名", "户", "塆", "state"] {
-        pages.extend((4..7).map(|at| find_grid(&shown).forge(&format!("ask-column-{at}"), meaning).send()));
+        pages.extend([4, 5, 6, 8].map(|at| find_grid(&shown).forge(&format!("ask-column-{at}"), meaning).send()));
     }
     pages.extend(["headings", "subheading", "note"].map(|mark| find_grid(&shown).forge("ask-mark-2", mark).send()));
 
     for page in pages {
-        page.hides("苗族").hides("党员").hides("1390000000");
+        page.hides("苗族").hides("党员").hides("1390000000").hides("139 0000").hides("肾炎");
     }
 }
 
