@@ -151,3 +151,4 @@ row-note-no-shares = Row { $row } has 0 shares, so it gets no certificate.
 task-answer-register = Register the office now: { $name }
 import-total-balance = Balance of the book
 import-total-entries = Entries in the ledger
+table-value-lacks-column = Choose the column for this value, or delete it.

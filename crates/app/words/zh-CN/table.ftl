@@ -151,3 +151,4 @@ row-note-no-shares = 第{ $row }行的股数是0，不登记股权证。
 task-answer-register = 现在就登记单位：{ $name }
 import-total-balance = 账面余额
 import-total-entries = 台账记录数
+table-value-lacks-column = 请选这个值填到哪一列；不填就把它删掉。

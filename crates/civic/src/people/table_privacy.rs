@@ -4,8 +4,10 @@ use super::table::mask_long_numbers;
 use table::{Column, ColumnGuess, Row, plain};
 
 /// No page quotes a text with one of these, and no mark gives such a column a meaning.
-const FORBIDDEN_WORDS: &str = "族 政治 面貌 党 团员 群众 教 信仰 健康 身体 病 疾 症 癌 瘤 炎 肝 瘫 艾滋 精神 智障 孕 残 低保 五保 贫 特困 婚 刑 矫正 \
+const FORBIDDEN_WORDS: &str = "族 政治 面貌 党 团员 群众 教 信仰 健康 身体 病 疾 症 癌 瘤 炎 肝 瘫 艾滋 精神 智障 痴呆 聋 哑 盲 肾 透析 孕 残 低保 五保 贫 特困 婚 刑 矫正 \
     信访 上访 电话 手机 ethnic relig party health phone";
+/// Offices write these without the word 族. They are too short to be looked for inside a text.
+const FORBIDDEN_CELLS: &str = "汉 回 满 壮 苗 藏 彝 侗 瑶 傣 畲 羌 土家 蒙古 维吾尔 布依 朝鲜 哈尼 哈萨克 傈僳";
 /// Such a column shows no samples, but it may be one that the reader wants.
 const DISCREET_WORDS: &str = "备注 证 对方 摘要 用途 附言";
 const SAMPLED_ROWS: usize = 50;
@@ -16,7 +18,8 @@ pub(super) fn contains_any(text: &str, words: &str) -> bool {
 }
 
 fn is_forbidden(text: &str) -> bool {
-    contains_any(&plain(text), FORBIDDEN_WORDS)
+    let text = plain(text);
+    contains_any(&text, FORBIDDEN_WORDS) || FORBIDDEN_CELLS.split(' ').any(|name| text.trim_matches(['(', ')']) == name)
 }
 
 pub fn is_private(text: &str) -> bool {
@@ -30,7 +33,9 @@ fn is_long_number(cell: &str) -> bool {
 
 fn is_phone_number(cell: &str) -> bool {
     let digits = cell.replace([' ', '-'], "");
-    digits.len() == 11 && digits.starts_with('1') && digits.bytes().all(|byte| byte.is_ascii_digit())
+    let is_mobile = digits.len() == 11 && digits.starts_with('1');
+    let is_landline = matches!(digits.len(), 11 | 12) && digits.starts_with('0') && cell.contains('-');
+    (is_mobile || is_landline) && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
@@ -41,6 +46,8 @@ pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
 pub struct ColumnPrivacy {
     /// Whether it can get no meaning.
     pub is_locked: bool,
+    /// Whether it holds numbers that are never shown. No mark makes it a column whose cells are.
+    is_secret: bool,
     /// Whether its heading is one that the reader knows.
     is_known: bool,
     /// `None` if the column may be private.
@@ -67,7 +74,14 @@ impl ColumnPrivacy {
         first.dedup();
         let samples = first.iter().take(SAMPLES_MAX).map(|cell| format!("{:.20}", table::visible(cell)));
 
-        Self { is_locked, is_known, samples: (!is_hidden).then(|| samples.collect()) }
+        let meaning = guess.meanings.get(at).copied().flatten().and_then(|meaning| wanted.get(meaning));
+        let is_secret = meaning.is_some_and(|column| !column.is_shown) && cells().any(is_long_number);
+
+        Self { is_locked, is_secret, is_known, samples: (!is_hidden).then(|| samples.collect()) }
+    }
+
+    pub const fn may_mean(&self, column: &Column<'_>) -> bool {
+        !(self.is_locked || self.is_secret && column.is_shown)
     }
 
     /// A cell of a record. `None` if it must be masked.
@@ -75,7 +89,9 @@ impl ColumnPrivacy {
         let column = meaning.filter(|column| column.is_shown)?;
         let is_suspect = !self.is_known || column.names.contains(&"remark");
         let is_masked = is_long_number(cell) || (is_suspect && is_forbidden(cell));
-        (!is_masked).then(|| shorten(cell))
+        let bracket = cell.find(['(', '（']).and_then(|at| cell.split_at_checked(at));
+        let shown = bracket.filter(|(_, addition)| is_forbidden(addition)).map_or(cell, |(front, _)| front);
+        (!is_masked).then(|| shorten(shown))
     }
 
     /// A cell of a title, a subheading or a row that was marked as headings. A mark can make any row one.

@@ -39,8 +39,9 @@ pub struct TableReview {
     pub lacking_value: Option<usize>,
     /// The positions of the columns in which, as the person says, a value decides whether its row counts.
     pub state_columns: BTreeSet<usize>,
-    /// The positions of the columns that no page may quote.
+    /// The positions of the columns that may be private, and of those that surely are.
     pub private_columns: BTreeSet<usize>,
+    pub locked_columns: BTreeSet<usize>,
     /// Whether a row's records stand under equal headings, as the blocks of a printed list do.
     pub has_equal_blocks: bool,
     pub comments: BTreeMap<usize, String>,

@@ -167,7 +167,10 @@ fn shape_column(
 
     let warning = find_warning_word(&heading).filter(|_| !matches!(shape, ColumnShape::Read | ColumnShape::Remark));
     let shape = if is_memo { ColumnShape::Unread } else { shape };
-    ShapedColumn { heading, shape, warning, is_private: review.private_columns.contains(&at) }
+
+    // Any column of remarks may be private. One that has a private remark has others that no list of words knows.
+    let unquoted = if shape == ColumnShape::Remark { &review.locked_columns } else { &review.private_columns };
+    ShapedColumn { heading, shape, warning, is_private: unquoted.contains(&at) }
 }
 
 impl TableShape<'_> {
@@ -195,17 +198,16 @@ impl TableShape<'_> {
         let warning = find_warning_word(searched).or(column.warning);
         let is_address = column.shape == ColumnShape::Unread && column.heading.contains(['村', '址', '籍']);
 
+        let is_private = column.is_private || is_private(cell);
+
         Some(match (column.shape, warning) {
-            (ColumnShape::Remark, None) if is_private(cell) => {
+            (ColumnShape::Remark | ColumnShape::State, None) if is_private => {
                 Doubt { key: "table-ask-private-remark", subject: cell.to_owned(), quoted: String::new() }
             }
-            (ColumnShape::Remark, _) if !is_private(cell) => {
+            (ColumnShape::Remark, _) if !is_private => {
                 Doubt { key: "table-ask-remark", subject: cell.to_owned(), quoted: cell.to_owned() }
             }
             (_, Some(word)) => about_person("table-ask-left", word),
-            (ColumnShape::State, None) if column.is_private || is_private(cell) => {
-                Doubt { key: "table-ask-private-remark", subject: cell.to_owned(), quoted: String::new() }
-            }
             (ColumnShape::State, None) => {
                 let state = format!("{}：{cell}", column.heading);
                 Doubt { key: "table-ask-state", subject: state.clone(), quoted: state }

@@ -94,11 +94,18 @@ fn needs_scrubbing(cell: &str) -> bool {
 pub(super) fn read_encoded_date(number: &str) -> Option<Day> {
     let digits = match (number.strip_suffix("e+17").or_else(|| number.strip_suffix("e17")), number.len()) {
         (Some(figures), _) => figures.replace('.', "").get(6..14)?.to_owned(),
-        (None, 18) => number.get(6..14)?.to_owned(),
+        // Other cards add two or four places to the number.
+        (None, 18 | 20 | 22) => number.get(6..14)?.to_owned(),
         (None, 15) => format!("19{}", number.get(6..12)?),
         _ => return None,
     };
-    digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| parse_day(&digits)).flatten()
+
+    // Where the day is starred out, the last of the month keeps a minor from voting early.
+    let days = match digits.strip_suffix("**") {
+        Some(month) => (28..=31).rev().map(|day| format!("{month}{day}")).collect(),
+        None => vec![digits],
+    };
+    days.iter().filter(|day| day.bytes().all(|byte| byte.is_ascii_digit())).find_map(|day| parse_day(day))
 }
 
 /// Returns the number of an earlier row with the same identity number. The table must have been through `scrub_to_adulthood`.

@@ -23,7 +23,7 @@ pub(super) fn placeholder_household_number(row: usize) -> String {
 const PLACEHOLDER_NUMBER_PREFIX: char = '※';
 
 pub(super) fn is_word_for_head(cell: &str) -> bool {
-    ["户主", "本人", "户主本人", "本人或户主", "是", "head", "self"].contains(&plain(cell).as_str())
+    ["户主", "本人", "户主本人", "本人或户主", "是", "√", "✓", "✔", "head", "self"].contains(&plain(cell).as_str())
 }
 
 fn is_head_row(table: &Table, row: &Row) -> bool {

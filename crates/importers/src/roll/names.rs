@@ -3,6 +3,7 @@
 use super::columns::{AGE_COLUMN, BIRTH_COLUMN, HOUSEHOLD_HEAD_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN};
 use super::grouping::is_word_for_head;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, set_cell};
+use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::is_blank;
 use civic::text::is_chinese_char;
@@ -86,6 +87,26 @@ fn name_heads(table: &mut Table, name_at: usize) {
     }
 }
 
+/// Brackets can hold anything about a person. They stay only where they tell namesakes apart, or give an age.
+fn cut_brackets(table: &mut Table, name_at: usize, known: &BTreeSet<String>) {
+    let find_front = |cell: &str| plain(cell.split(['(', '（']).next().unwrap_or_default());
+    let fronts = table::group(table.rows.iter().map(|row| find_front(row.get(name_at))), Clone::clone);
+    let repeated: BTreeSet<String> = fronts.into_iter().filter(|same| same.len() > 1).flatten().collect();
+
+    for row in table.rows.iter_mut().filter(|row| !known.contains(&plain(row.get(name_at)))) {
+        let cell = row.get(name_at).to_owned();
+        let Some((front, addition)) = cell.split_once(['(', '（']).filter(|(front, _)| !front.is_empty()) else {
+            continue;
+        };
+
+        let has_namesake = repeated.contains(&plain(front)) || known.contains(&plain(front));
+        let is_last = !addition.trim_end_matches([')', '）']).contains([')', '）']);
+        if is_last && list_people(&cell).is_none() && (!has_namesake || is_private(addition)) {
+            set_cell(row, name_at, front.trim_end());
+        }
+    }
+}
+
 fn write_person(table: &mut Table, row: &mut Row, name_at: usize, person: &Person) {
     set_cell(row, name_at, &person.name);
     if let Some(age) = &person.age {
@@ -106,6 +127,8 @@ pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BT
         review.sources.remove(&row.number);
     }
 
+    cut_brackets(table, name_at, known);
+
     let is_new = |row: &&Row| !known.contains(&plain(row.get(name_at)));
     let mut untidy = Vec::new();
     for row in table.rows.iter().filter(is_new) {
@@ -118,8 +141,10 @@ pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BT
             [person] if person.name == row.get(name_at) => {}
             [_] => untidy.push((row.clone(), people)),
             [_, ..] if is_further => untidy.push((row.clone(), people)),
-            _ if row.get(name_at).contains('岁') => {
-                let name = mask_long_numbers(row.get(name_at));
+            _ if row.get(name_at).contains('岁')
+                || is_private(row.get(name_at).split_once(['(', '（']).unzip().1.unwrap_or_default()) =>
+            {
+                let name = mask_long_numbers(row.get(name_at).split(['(', '（']).next().unwrap_or_default());
                 review.ask_to_skip(&name, RowError::new(row.number, 0, "table-ask-name", &name));
             }
             _ => {}

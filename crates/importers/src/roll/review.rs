@@ -235,10 +235,10 @@ fn append_adults(table: &mut Table, added: &BTreeMap<usize, Vec<String>>, column
     let mut new = Vec::new();
     set_cell(&mut home, adult, "是");
     for row in &table.rows {
-        // Another head's household does not inherit the label or number above.
-        if !["", table.text(&home, HOUSEHOLD_HEAD_COLUMN)].contains(&table.text(row, HOUSEHOLD_HEAD_COLUMN)) {
-            let marks = [HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN].map(|wanted| table.header.index(wanted));
-            for at in marks.into_iter().flatten() {
+        // Another household inherits no label, number or head from the one above.
+        let keys = [HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN];
+        if keys.iter().any(|key| !["", table.text(&home, *key)].contains(&table.text(row, *key))) {
+            for at in keys.into_iter().filter_map(|key| table.header.index(key)) {
                 set_cell(&mut home, at, "");
             }
         }

@@ -1,6 +1,6 @@
 //! The uploaded table as a page draws it: each column with its meaning, and each row with how it was read.
 
-use super::marks::{COLUMN_PREFIX, ROW_PREFIX, STATE_MEANING, VALUE_PREFIX, name_meaning};
+use super::marks::{COLUMN_PREFIX, NEW_MEANING_FIELD, ROW_PREFIX, STATE_MEANING, VALUE_PREFIX, name_meaning};
 use super::reader::TableReader;
 use super::sheet::OpenSheet;
 use civic::people::table_marks::{RowMark, RowReading};
@@ -110,7 +110,10 @@ impl<'a> GridDrawer<'a> {
 
             let mut options = vec![(String::new(), w.t("table-column-unused"))];
             if !privacy.is_locked {
-                options.extend(self.list_meanings().chain([(STATE_MEANING.to_owned(), w.t("table-column-state"))]));
+                let possible =
+                    self.list_meanings().zip(self.reader.columns).filter(|(_, column)| privacy.may_mean(column));
+                options.extend(possible.map(|(option, _)| option));
+                options.push((STATE_MEANING.to_owned(), w.t("table-column-state")));
             }
             let hint = match &privacy.samples {
                 _ if self.marks.meanings.get(at).is_some_and(Option::is_some) => String::new(),
@@ -343,7 +346,7 @@ impl<'a> GridDrawer<'a> {
 
         let lacking = self.review.lacking_value.filter(|wanted| !self.marks.values.contains_key(wanted));
         grid.new_value = Menu {
-            field: "ask-new-meaning".to_owned(),
+            field: NEW_MEANING_FIELD.to_owned(),
             label: w.t("table-value-column"),
             hint: String::new(),
             options: [(String::new(), w.t("field-choose"))].into_iter().chain(self.list_meanings()).collect(),

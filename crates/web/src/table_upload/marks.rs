@@ -14,6 +14,9 @@ const RELEASED_ROW_PREFIX: &str = "row-";
 pub(super) const COLUMN_PREFIX: &str = "ask-column-";
 pub(super) const ROW_PREFIX: &str = "ask-mark-";
 pub(super) const VALUE_PREFIX: &str = "ask-all-";
+pub(super) const NEW_MEANING_FIELD: &str = "ask-new-meaning";
+/// It stays among the marks only while it has no meaning.
+pub(super) const NEW_VALUE_FIELD: &str = "ask-new-value";
 pub(super) const SKIPPED_FIELD: &str = "ask-skipped";
 /// The meaning of a column that is not kept, but whose values decide whether a row counts.
 pub(super) const STATE_MEANING: &str = "state";
@@ -38,8 +41,9 @@ impl Marks {
 
         let mut marks = kept.clone();
         marks.0.extend(form.remove_fields(|name| name.starts_with(MARK_PREFIX)).into_iter().rev());
-        let new_value = marks.0.remove("ask-new-meaning").zip(marks.0.remove("ask-new-value"));
-        if let Some((meaning, value)) = new_value.filter(|(meaning, value)| !meaning.is_empty() && !value.is_empty()) {
+        let new_meaning = marks.0.remove(NEW_MEANING_FIELD).filter(|meaning| !meaning.is_empty());
+        if let Some(meaning) = new_meaning.filter(|_| !marks.value(NEW_VALUE_FIELD).is_empty()) {
+            let value = marks.0.remove(NEW_VALUE_FIELD).unwrap_or_default();
             marks.0.insert(format!("{VALUE_PREFIX}{meaning}"), value);
         }
         marks.0.retain(|name, value| !value.trim().is_empty() || name.starts_with(COLUMN_PREFIX));
@@ -62,7 +66,9 @@ impl Marks {
     pub fn put_back(&self, form: &mut FormState) {
         let own = self.0.iter().filter(|(name, _)| name.starts_with(MARK_PREFIX));
         form.push_value(KEPT_FIELD, &form_urlencoded::Serializer::new(String::new()).extend_pairs(own).finish());
-        form.push_value(SKIPPED_FIELD, self.value(SKIPPED_FIELD));
+        for field in [SKIPPED_FIELD, NEW_VALUE_FIELD] {
+            form.push_value(field, self.value(field));
+        }
     }
 
     pub fn value(&self, field: &str) -> &str {

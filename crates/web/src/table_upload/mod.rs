@@ -197,8 +197,8 @@ pub async fn read_guessed_table_upload(
     Ok(text.filter(|_| is_in_preview || !is_redrawn))
 }
 
-/// The meanings of columns are remembered at once, since some imports only fill a form, and the grid shows them again.
-/// Returns what must wait for the saving.
+/// Meanings for unknown columns are remembered at once, since some imports only fill a form. What can spoil the next file
+/// waits for the saving, and is returned.
 async fn remember_columns(
     ctx: &RequestContext,
     subject: String,
@@ -208,13 +208,12 @@ async fn remember_columns(
     let mut choices = known.clone();
     choices.retain(|name, _| name.starts_with(WORD_PREFIX));
     choices.extend(read.chosen_meanings.clone());
-    if choices != *known {
+    if choices != *known && !read.overrules_guess {
         save_choices(ctx, &subject, choices.clone()).await?;
     }
 
-    let has_new_words = read.word_answers.iter().any(|(name, value)| known.get(name) != Some(value));
     choices.extend(read.word_answers.clone());
-    Ok(has_new_words.then_some((subject, choices)))
+    Ok((choices != *known).then_some((subject, choices)))
 }
 
 /// Reads the field `people`, which takes one person per line. A table with a header is converted into such lines, in

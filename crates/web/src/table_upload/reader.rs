@@ -1,7 +1,7 @@
 //! Reads an open sheet by its marks into the text of a table, and notes how each row was read.
 
 use super::grid::GRID_FIELD;
-use super::marks::{COLUMN_PREFIX, Marks, SKIPPED_FIELD, STATE_MEANING, name_meaning};
+use super::marks::{COLUMN_PREFIX, Marks, NEW_VALUE_FIELD, SKIPPED_FIELD, STATE_MEANING, name_meaning};
 use super::sheet::OpenSheet;
 use crate::FormState;
 use app::table_errors::describe_row_errors;
@@ -38,6 +38,8 @@ pub(super) struct ReadTable {
     pub text: String,
     /// The meanings of the columns, if the person changed or confirmed them.
     pub chosen_meanings: BTreeMap<String, String>,
+    /// Whether she took a meaning from a column that the guess had given one.
+    pub overrules_guess: bool,
     pub word_answers: BTreeMap<String, String>,
 }
 
@@ -79,7 +81,8 @@ impl TableReader {
             if let Some(name) = marked {
                 *meaning = self.columns.iter().position(|column| name_meaning(column) == name);
             }
-            *meaning = meaning.filter(|_| !privacy.is_locked);
+            *meaning =
+                meaning.filter(|wanted| self.columns.get(*wanted).is_some_and(|column| privacy.may_mean(column)));
 
             // Released forms know no such meaning, and send every column that they do not read as unused.
             let is_open = marked.is_none() || !self.was_drawn;
@@ -139,6 +142,9 @@ impl TableReader {
         let error_count = self.form.errors().len();
         let is_confirmed = self.marks.find_meaning(0).is_some();
         let wants_review = !self.form.remove_field("review").is_empty();
+        if !self.marks.value(NEW_VALUE_FIELD).is_empty() {
+            self.form.add_error(NEW_VALUE_FIELD, self.w.t("table-value-lacks-column"));
+        }
 
         let mut review = TableReview {
             answers: self.marks.0.clone(),
@@ -146,6 +152,11 @@ impl TableReader {
             private_columns: (0..)
                 .zip(&sheet.privacy)
                 .filter(|(_, column)| column.samples.is_none())
+                .map(|(at, _)| at)
+                .collect(),
+            locked_columns: (0..)
+                .zip(&sheet.privacy)
+                .filter(|(_, column)| column.is_locked)
                 .map(|(at, _)| at)
                 .collect(),
             comments: sheet.comments.clone(),
@@ -197,6 +208,7 @@ impl TableReader {
         (self.form.errors().len() == error_count).then(|| ReadTable {
             text,
             chosen_meanings: if is_chosen { list_marks(COLUMN_PREFIX) } else { BTreeMap::new() },
+            overrules_guess: guessed.iter().zip(&marks.meanings).any(|(guess, mark)| guess.is_some() && guess != mark),
             word_answers: list_marks(WORD_PREFIX),
         })
     }

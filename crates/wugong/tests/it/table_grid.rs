@@ -70,6 +70,11 @@ fn people_are_found_wherever_an_office_writes_them_on_sqlite() {
             "柳塆 0 1 0 2",
         ),
         ("塆,姓名,年龄,姓名,年龄\n柳塆,荆立夏,50,芦小满,48", "塆", "柳塆 0 2 0 2"),
+        (
+            "塆,户主,姓名,证件号\n柳塆,√,荆立夏,990000197503******\n柳塆,,荆幼,990000202003******\n柳塆,√,蒲芒种,99000019600304123442",
+            "",
+            "柳塆 0 2 0 2",
+        ),
         ("户号,姓名,年龄,住址\n1,荆立夏,50,嘉禾县竹溪村柳塆12号\n2,蒲芒种,70,石埠组", "", "柳塆 0 1 0 1 石埠 0 1 0 1"),
     ] {
         let first = add(&clerk, table);
@@ -89,6 +94,35 @@ fn a_relation_or_a_phone_number_beside_a_name_makes_no_second_person_on_sqlite()
 
     add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏 男,70\n柳塆,1,芦小满（配偶）,68").ok().shows("import-empty");
     add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏（老）,70").is(422).shows("table-ask-spelling");
+}
+
+#[test]
+fn nothing_private_comes_with_a_name_or_beside_a_private_remark_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+
+    let table = "塆,户号,姓名,年龄,备注\n柳塆,1,荆立夏（党员）,70,残疾\n柳塆,1,芦小满（耳背）,68,腿脚不便";
+    let asked = add(&clerk, table).hides("党员").hides("腿脚");
+    take(answer_questions(asked, &["keep", "keep"])).says("在册1户，2人").hides("党员").hides("耳背");
+}
+
+#[test]
+fn names_that_are_split_stay_in_their_own_flat_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let first = add(&committee(town), "塆,房号,姓名,共有人\n柳塆,101,荆立夏,芦小满\n柳塆,201,蒲芒种、竹寒露,");
+
+    let marked = find_grid(&first).set("ask-column-3", "姓名").set("ask-new-value", "是").send();
+    answer_questions(marked, &["add"]).ok().says("柳塆 0 2 0 4");
+}
+
+#[test]
+fn a_wrong_mark_is_forgotten_unless_it_was_saved_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+    let table = "塆,户号,姓名,年龄\n柳塆,1,荆立夏,70";
+
+    find_grid(&add(&clerk, table)).set("ask-column-0", "户").send();
+    assert_eq!(find_grid(&add(&clerk, table)).value("ask-column-0"), Some("塆"));
 }
 
 #[test]
