@@ -539,7 +539,7 @@ export async function run({ page: anybody, before: { number, codes, spot }, comm
     await button(p, "rectification-do-put").click();
     await second.goto(at);
     await field(second, "rectification-finding").fill("晚上去看了，照得到");
-    await pick(second, t("rectification-right-yes"));
+    await pick(second, new RegExp(`^\\s*${t("rectification-right-yes")}`));
     await look(second);
     await button(second, "rectification-recheck-put").click();
     await anybody.goto(at);

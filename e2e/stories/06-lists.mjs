@@ -113,7 +113,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     if (!mode.startsWith("elder")) {
       await menu(anybody, "public", "rules");
       await anybody.locator("summary", { hasText: t("rules-below") }).click();
-      await anybody.locator("main nav").getByRole("link", { name: town, exact: true }).click();
+      await anybody.locator("main .acts").getByRole("link", { name: town, exact: true }).click();
       const here = anybody.locator("section", { has: anybody.getByRole("heading", { name: t("rules-packs-title"), exact: true }) });
       await here.getByRole("link", { name: pack }).waitFor();
     }
