@@ -27,13 +27,13 @@ fn set_password(town: &Town, path: &str) -> Visitor {
 fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
     on_both(|town| {
         let officer = town.staff(StaffRole::County, town.root);
-        let page = officer.get("/standings").ok().says("嘉禾县的任职").shows("demo-text-town");
+        let page = officer.get("/standings").ok().says("嘉禾县任职人员").shows("demo-text-town");
         let page = page
             .choose("demo-text-town")
             .ok()
             .choose("demo-text-village")
             .ok()
-            .says("竹溪村的任职")
+            .says("竹溪村任职人员")
             .shows("standing-none");
         let form = begin(&page, "committee", "王芳", "2026-04-01");
         for (name, value, sentence) in [
@@ -77,7 +77,7 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
 fn a_township_gives_posts_of_its_villages_and_none_of_its_own() {
     on_both(|town| {
         let township = town.staff(StaffRole::Township, town.township);
-        township.get("/standings").ok().says("官桥镇的任职").hides("嘉禾县的任职");
+        township.get("/standings").ok().says("官桥镇任职人员").hides("嘉禾县任职人员");
         township.get("/standings?at=429990000000").is(404);
         let page = township.get("/standings?at=429990101000").ok();
         assert!(page.form("/standings").values("post").iter().all(|p| *p == "facilitator"));

@@ -307,7 +307,7 @@ fn after_a_resolution_only_the_township_drops_the_conditions_of_works_and_no_pro
         let another = who.get(&format!("/m/{}/project", passed.number)).ok().form_ending("/project");
         change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-decided");
         change_kind(town, &town.staff(StaffRole::Township, town.township), &passed.number, "service").is(303);
-        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("按“服务”来办");
+        town.visitor().get(&format!("/m/{}", passed.number)).ok().says("按服务类程序办理");
         who.get(&draft).ok().form_ending("/publish").send().shows("refusal-project-not-works");
         crate::project::road(crate::project::said(another), "").send().is(422).shows("refusal-project-not-works");
         assert_eq!(town.verify().problems, []);

@@ -31,7 +31,7 @@ fn in_the_second_a_neighbour_promises_something_to_what_is_being_built() {
         crate::resolution::committee(town);
         stage(&town.visitor(), "build").open("/need").ok().need_form();
         let (_, _, project) = crate::project::building(town);
-        let kinds = stage(&neighbour(town), "build").click("给“西巷水泥路”出一份").ok();
+        let kinds = stage(&neighbour(town), "build").click("为“西巷水泥路”出钱出力").ok();
         kinds.open("/projects/{id}/pledge?kind=cash").ok().form_ending("/pledge").set("amount", "300").send().is(303);
         town.visitor().get(&format!("{project}/book")).ok().says("已认捐未到位的有1笔（300元）");
     });

@@ -1,5 +1,5 @@
-notification-title = 给本人的告知条
-notification-how = 有人用这些人的名字办了事，短信不一定到得了本人。请打印、剪开，交到本人手里，不要让经办的人转交。
+notification-title = 代办告知单
+notification-how = 以下村民的事项由他人代办，本人可能收不到短信。请打印、剪开，交到本人手里，不要让经办人转交。
 notification-none = 没有要送的。
 notification-which = 哪些交到本人手里了
 notification-delivered = 确认送达
