@@ -326,7 +326,7 @@ impl<'a> GridDrawer<'a> {
                 && (other == 0
                     || other + 1 == pages.len()
                     || other.abs_diff(at) <= 2
-                    || other % pages.len().div_ceil(6) == 0)
+                    || other.is_multiple_of(pages.len().div_ceil(6)))
         };
         for (other, rows) in pages.iter().enumerate().filter(|(other, _)| is_offered(*other)) {
             let [first, last] = [rows.first(), rows.last()].map(|row| row.map_or(0, |row| row.number));

@@ -35,13 +35,16 @@ impl Marks {
     }
 
     /// Takes the marks out of a form. Also returns whether they differ from those that its page was drawn with.
-    pub fn take(form: &mut FormState) -> (Self, bool) {
+    pub fn take(form: &mut FormState, columns: &[Column<'_>]) -> (Self, bool) {
         let packed = form.remove_field(KEPT_FIELD).concat();
         let kept = Self(form_urlencoded::parse(packed.as_bytes()).into_owned().collect());
 
         let mut marks = kept.clone();
         marks.0.extend(form.remove_fields(|name| name.starts_with(MARK_PREFIX)).into_iter().rev());
-        let new_meaning = marks.0.remove(NEW_MEANING_FIELD).filter(|meaning| !meaning.is_empty());
+        let new_meaning = marks
+            .0
+            .remove(NEW_MEANING_FIELD)
+            .filter(|meaning| columns.iter().any(|column| name_meaning(column) == meaning));
         if let Some(meaning) = new_meaning.filter(|_| !marks.value(NEW_VALUE_FIELD).is_empty()) {
             let value = marks.0.remove(NEW_VALUE_FIELD).unwrap_or_default();
             marks.0.insert(format!("{VALUE_PREFIX}{meaning}"), value);
@@ -52,7 +55,8 @@ impl Marks {
         if let Some(row) = marks.list_header_rows().find(|row| !kept.list_header_rows().any(|old| old == *row)) {
             marks.0.retain(|name, value| {
                 let is_stale = name.starts_with(COLUMN_PREFIX) && kept.0.get(name) == Some(value);
-                !is_stale && !(name.starts_with(ROW_PREFIX) && value == RowMark::Headings.as_str())
+                let is_old_header = name.starts_with(ROW_PREFIX) && value == RowMark::Headings.as_str();
+                !is_stale && !is_old_header
             });
             marks.0.insert(format!("{ROW_PREFIX}{row}"), RowMark::Headings.as_str().to_owned());
         }

@@ -151,7 +151,7 @@ pub async fn read_guessed_table_upload(
 ) -> Result<Option<String>> {
     let (bytes, is_file) = take_source(ctx, fields).await?;
     let was_drawn = !fields.value(KEPT_FIELD).is_empty();
-    let (marks, has_new_marks) = Marks::take(fields);
+    let (marks, has_new_marks) = Marks::take(fields, columns);
     let is_in_preview = !fields.remove_field(PREVIEW_FIELD).is_empty();
     let is_redrawn = fields.all_values(GRID_FIELD).next().is_some() || (is_in_preview && was_drawn && has_new_marks);
 
