@@ -152,3 +152,4 @@ task-answer-register = Register the office now: { $name }
 import-total-balance = Balance of the book
 import-total-entries = Entries in the ledger
 table-value-lacks-column = Choose the column for this value, or delete it.
+import-total-places = Places

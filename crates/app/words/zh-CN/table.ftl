@@ -152,3 +152,4 @@ task-answer-register = 现在就登记单位：{ $name }
 import-total-balance = 账面余额
 import-total-entries = 台账记录数
 table-value-lacks-column = 请选这个值填到哪一列；不填就把它删掉。
+import-total-places = 区划数

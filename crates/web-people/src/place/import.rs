@@ -27,12 +27,22 @@ struct ImportPage {
     /// Name and code of each new place.
     added: Vec<(String, String)>,
     count: usize,
+    count_before: usize,
 }
 
 impl ImportPage {
     fn blank(ctx: &RequestContext, county: &Place, form: FormState) -> Self {
         let layout = PageLayout::for_place(ctx, std::slice::from_ref(county));
-        Self { layout, form, faults: Vec::new(), read: false, notes: Vec::new(), added: Vec::new(), count: 0 }
+        Self {
+            layout,
+            form,
+            faults: Vec::new(),
+            read: false,
+            notes: Vec::new(),
+            added: Vec::new(),
+            count: 0,
+            count_before: 0,
+        }
     }
 }
 
@@ -66,6 +76,7 @@ pub(super) async fn preview_import(ctx: RequestContext, mut fields: FormState) -
 async fn show_preview(ctx: &RequestContext, county: &Place, fields: FormState, source: String) -> Result<Response> {
     let today = ctx.today;
     let there: Vec<Place> = ctx.read_transaction(|tx| Ok(place::list_all_including_ended(tx)?)).await?;
+    let count_before = there.iter().filter(|place| place.is_valid_on(today)).count();
     let planned = run_blocking(move || Ok::<_, Error>(law::find_new_place_rows(&source, &there, today))).await?;
     let mut page = ImportPage::blank(ctx, county, fields);
     match planned {
@@ -76,7 +87,9 @@ async fn show_preview(ctx: &RequestContext, county: &Place, fields: FormState, s
             page.notes = describe_row_errors(&ctx.locale(), &notes, &today);
             page.added =
                 rows.iter().take(PREVIEW_ROWS_MAX).map(|row| (row.name.clone(), row.code.to_string())).collect();
-            (page.read, page.count) = (true, rows.len());
+            page.read = true;
+            page.count = rows.len();
+            page.count_before = count_before;
         }
     }
     if page.read && page.form.is_valid() { Page(page).render_ok() } else { Page(page).render_unprocessable() }

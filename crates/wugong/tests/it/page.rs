@@ -175,7 +175,7 @@ impl Page {
     pub fn without_grid(mut self) -> Self {
         let html = self.html();
         let (before, grid) = html.split_once("<section class=\"table-grid\"").expect("a grid");
-        self.bytes = format!("{before}{}", grid.split_once("</section>").unwrap().1).into_bytes().into();
+        self.bytes = format!("{before}{}", grid.split_once("</section>").unwrap().1).into_bytes();
         self
     }
     /// A header.

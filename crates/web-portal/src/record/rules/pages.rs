@@ -115,7 +115,7 @@ fn build_rules_record(ancestors: &[Place], children: &[Place], may_write: bool, 
     record.head.location = Some(place.name.clone());
     record.head.lead = Some(w.t1("rules-lead", "place", &place.name));
     record.head.folds.push(Fold { label: w.t("rules-below"), links: below.map(link_place).collect() });
-    record.head.add_exports(&Address::new("/rules").with("at", &place.code), w);
+    record.head.add_exports(&Address::new("/rules").with("at", place.code), w);
 
     let local_rules = [
         ("/overlays/clocks", "overlay-clocks"),
