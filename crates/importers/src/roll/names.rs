@@ -12,7 +12,7 @@ use table::{Row, Table, plain};
 
 /// Words for a relation or a sex are made of these.
 const KIN_CHARS: &str = "户主本人配偶妻夫丈子女儿媳婿孙父母亲公婆岳兄弟姐妹长次三之外男";
-/// No family name is one of these, so it can be cut from the front of a name.
+/// In a list of members with their ages, one of these can stand before a name.
 const KIN_PREFIXES: [char; 6] = ['妻', '夫', '子', '女', '媳', '婿'];
 const PHONE_DIGITS_MIN: usize = 7;
 const SEPARATORS: &str = "、,;/&+:";
@@ -36,6 +36,14 @@ fn split_figure(word: &str) -> (&str, Option<&str>) {
     }
 }
 
+/// Outside brackets, 孙三 is somebody's name.
+fn is_word_for_kin(word: &str, is_in_brackets: bool) -> bool {
+    let may_be_name = word.starts_with(['孙', '岳', '公', '母'])
+        && word.chars().count() > 1
+        && !["孙子", "孙女", "孙媳", "岳父", "岳母", "母亲", "公公"].contains(&word);
+    word.chars().all(|c| KIN_CHARS.contains(c)) && (is_in_brackets || !may_be_name)
+}
+
 /// `None` if the cell holds anything but names and such additions.
 fn list_people(cell: &str) -> Option<Vec<Person>> {
     if cell.contains(|c: char| c.is_control() && !c.is_whitespace()) {
@@ -51,11 +59,8 @@ fn list_people(cell: &str) -> Option<Vec<Person>> {
             let (word, age) = split_figure(word);
             let length = word.chars().count();
 
-            // Some family names are also words for a relation.
-            let is_kin = word.chars().all(|c| KIN_CHARS.contains(c))
-                && (is_in_brackets || length < 3 || !word.starts_with(['孙', '岳', '公', '母']));
-            if !is_kin {
-                let name = word.strip_prefix(KIN_PREFIXES).filter(|_| length > 2).unwrap_or(word);
+            if !is_word_for_kin(word, is_in_brackets) {
+                let name = word.strip_prefix(KIN_PREFIXES).filter(|_| length > 2 && age.is_some()).unwrap_or(word);
                 if is_in_brackets || length < 2 || !name.chars().all(is_chinese_char) {
                     return None;
                 }
@@ -85,6 +90,14 @@ fn name_heads(table: &mut Table, name_at: usize) {
             relation_at.into_iter().for_each(|at| set_cell(row, at, "户主"));
         }
     }
+}
+
+/// Offices write 无 or a stroke where a household has no further member.
+fn drop_absent_people(table: &mut Table, review: &mut TableReview, name_at: usize) {
+    table.rows.retain(|row| {
+        let says_nobody = !row.get(name_at).is_empty() && is_blank(row.get(name_at));
+        !(says_nobody && review.sources.remove(&row.number).is_some())
+    });
 }
 
 /// Brackets can hold anything about a person. They stay only where they tell namesakes apart, or give an age.
@@ -118,33 +131,25 @@ fn write_person(table: &mut Table, row: &mut Row, name_at: usize, person: &Perso
 pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BTreeSet<String>) {
     let Some(name_at) = table.header.index(NAME_COLUMN) else { return };
     name_heads(table, name_at);
-    let says_nobody = |row: &Row| !row.get(name_at).is_empty() && is_blank(row.get(name_at));
-    for row in table
-        .rows
-        .extract_if(.., |row| review.sources.contains_key(&row.number) && says_nobody(row))
-        .collect::<Vec<_>>()
-    {
-        review.sources.remove(&row.number);
-    }
-
+    drop_absent_people(table, review, name_at);
     cut_brackets(table, name_at, known);
 
     let is_new = |row: &&Row| !known.contains(&plain(row.get(name_at)));
     let mut untidy = Vec::new();
     for row in table.rows.iter().filter(is_new) {
-        let people = list_people(row.get(name_at)).unwrap_or_default();
+        let cell = row.get(name_at);
+        let (front, addition) = cell.split_once(['(', '（']).unwrap_or((cell, ""));
+        let people = list_people(cell).unwrap_or_default();
         let is_further = review.sources.contains_key(&row.number);
 
         match people.as_slice() {
             // A caption such as 户主：… heads the rows of a household, among them her own.
-            _ if !is_further && row.get(name_at).contains(['：', ':']) => {}
-            [person] if person.name == row.get(name_at) => {}
+            _ if !is_further && cell.contains(['：', ':']) => {}
+            [person] if person.name == cell => {}
             [_] => untidy.push((row.clone(), people)),
             [_, ..] if is_further => untidy.push((row.clone(), people)),
-            _ if row.get(name_at).contains('岁')
-                || is_private(row.get(name_at).split_once(['(', '（']).unzip().1.unwrap_or_default()) =>
-            {
-                let name = mask_long_numbers(row.get(name_at).split(['(', '（']).next().unwrap_or_default());
+            _ if cell.contains('岁') || is_private(addition) => {
+                let name = mask_long_numbers(front);
                 review.ask_to_skip(&name, RowError::new(row.number, 0, "table-ask-name", &name));
             }
             _ => {}
@@ -154,6 +159,11 @@ pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BT
     let split: BTreeSet<usize> = untidy.iter().map(|(row, _)| row.number).collect();
     review.questions.retain(|_, question| question.about.key != "table-ask-two" || !question.rows.is_subset(&split));
 
+    write_people(table, review, name_at, untidy);
+}
+
+/// The first person of a cell takes its row. The others follow the last row, so that all rows keep their numbers.
+fn write_people(table: &mut Table, review: &mut TableReview, name_at: usize, untidy: Vec<(Row, Vec<Person>)>) {
     let mut next_number = table.last_row_number() + 1;
     for (row, people) in untidy {
         for (rank, person) in people.iter().enumerate() {
@@ -194,7 +204,8 @@ mod tests {
             ("荆立夏139-0000-0001", "荆立夏"),
             ("荆立夏（长子，30岁）、孙小满(9周岁)", "荆立夏30 孙小满9"),
             ("妻芦小满44岁；子荆芒种14岁", "芦小满44 荆芒种14"),
-            ("孙长子", "孙长子"),
+            ("孙三、孙长子", "孙三 孙长子"),
+            ("夫拉提", "夫拉提"),
         ] {
             assert_eq!(read(cell).as_deref(), Some(people), "{cell}");
         }
