@@ -266,11 +266,17 @@ impl Run {
                     obstacles.push((causes, errors.clone()));
                 }
 
+                // A story has answered that question, so its answer gets a try before any invented one.
+                let is_known = |name: &&str| !blank.asks().contains(name) && filling.answers.get(name).is_some();
+                let knows_answer = further.as_ref().is_some_and(|form| form.asks().iter().any(is_known));
+
                 blank = further.unwrap_or(blank);
                 if blank.asks().is_empty() || !matches!(answer.status.as_u16(), 409 | 422) {
                     break;
                 }
-                filling.correct(&blank, &answer, attempt, seed);
+                if !knows_answer {
+                    filling.correct(&blank, &answer, attempt, seed);
+                }
             }
         }
 
