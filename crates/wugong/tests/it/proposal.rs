@@ -76,7 +76,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         pass_night(town);
         people[4..9].iter().for_each(|who| support(who, &page));
         crate::resolution::sweep(town);
-        anybody.get(&page).ok().shows("proposal-few-option").says("够10户");
+        anybody.get(&page).ok().shows("proposal-few-option").says("支持满10户");
         let stranger =
             town.resident(town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山"));
         stranger.post(&format!("{page}/support"), &[("csrf", &stranger.csrf())]).is(403);
