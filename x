@@ -41,7 +41,7 @@ help() {
 ./x help             this text
 
 What is missing is installed with apt-get: a C compiler always.
-The wider tests add Node.js, PostgreSQL, nginx, rsync, Go, age, ShellCheck, Chromium and Noto CJK fonts.
+The wider tests add PostgreSQL, nginx, rsync, Go, age, ShellCheck, Chromium and Noto CJK fonts. They need Node.js 26, which you install yourself.
 The test of the package also installs mmdebstrap and systemd-container, and keeps a clean system of 200 MB in ~/.cache/wugong.
 The wider tests install Python 3 as well, and with pip the checkers of our formats, into ~/.cache/wugong/checkers.
 maturin and the libraries that the Python package converts for go into ~/.cache/wugong/wheel-tools.

@@ -1,6 +1,6 @@
 // Actions that many stories share: find controls by their text, sign in with a role, advance the demo's clock.
 import assert from "node:assert/strict";
-import { deflateSync } from "node:zlib";
+import { crc32, deflateSync } from "node:zlib";
 import { openFold } from "./browser.mjs";
 import { evaluate } from "./devtools.mjs";
 import { tryShortcut } from "./shortcuts.mjs";
@@ -188,7 +188,7 @@ export function photo(shade = 0xd0) {
     const body = Buffer.concat([Buffer.from(kind), data]);
     const [size, sum] = [Buffer.alloc(4), Buffer.alloc(4)];
     size.writeUInt32BE(data.length);
-    sum.writeUInt32BE(computeCrc32(body));
+    sum.writeUInt32BE(crc32(body));
     return Buffer.concat([size, body, sum]);
   };
   const head = Buffer.alloc(13);
@@ -198,16 +198,6 @@ export function photo(shade = 0xd0) {
   const rows = Buffer.alloc((width + 1) * height, shade);
   for (let y = 0; y < height; y += 1) rows[y * (width + 1)] = 0;
   return Buffer.concat([Buffer.from("\x89PNG\r\n\x1a\n", "latin1"), encodeChunk("IHDR", head), encodeChunk("IDAT", deflateSync(rows)), encodeChunk("IEND", Buffer.alloc(0))]);
-}
-
-/** The checksum of a PNG chunk. Node 18 has no `zlib.crc32`. */
-function computeCrc32(bytes) {
-  let sum = ~0;
-  for (const byte of bytes) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) sum = (sum >>> 1) ^ (sum & 1 ? 0xedb88320 : 0);
-  }
-  return ~sum >>> 0;
 }
 
 /** Gives the usual answer to each question about the deciding body that is still open. */

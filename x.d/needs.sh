@@ -39,10 +39,9 @@ node_version() { { node --version 2>/dev/null || true; } | sed -n 's/^v\([0-9]*\
 need_node() {
   local version
   version=$(node_version)
-  if [ "${version:-0}" -lt 18 ]; then install nodejs; fi
-  have npm || install npm
-  version=$(node_version)
-  [ "${version:-0}" -ge 18 ] || die "Node.js 18 or newer is needed, this is ${version:-none}"
+  # Debian's own package is too old.
+  [ "${version:-0}" -ge 26 ] || die "Node.js 26 or newer is needed, this is ${version:-none}. Install it from https://nodejs.org and run this again"
+  have npm || die "npm is missing. It comes with Node.js from https://nodejs.org"
 }
 
 need_postgres() {
