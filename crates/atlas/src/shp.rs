@@ -31,7 +31,9 @@ impl<'b> AttributeTable<'b> {
         let width = number(10).filter(|width| *width > 0)?;
         // Columns start at offset 1, because the first byte of each row is its deletion flag.
         let (mut columns, mut from) = (Vec::new(), 1);
-        for block in head.chunks_exact(DBF_BLOCK_BYTES).skip(1).take_while(|block| block.first() != Some(&b'\r')) {
+        for block in
+            head.as_chunks::<DBF_BLOCK_BYTES>().0.iter().skip(1).take_while(|block| block.first() != Some(&b'\r'))
+        {
             let to = from + usize::from(*block.get(16)?);
             columns.push((trim_padding(block.get(..11)?), from..to));
             from = to;

@@ -47,7 +47,7 @@ fn watched(line: &Line) -> Ended {
     }
     // The thread ends with the program.
     std::thread::spawn(move || {
-        for seconds in 1_u32.. {
+        for seconds in 1..=u32::MAX {
             std::thread::sleep(Duration::from_secs(1));
             eprint!("{}", count::command::waiting(lang, seconds));
         }

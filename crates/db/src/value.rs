@@ -76,17 +76,16 @@ impl<T: Into<Value>> From<Option<T>> for Value {
 }
 
 impl rusqlite::ToSql for Value {
-    fn to_sql(&self) -> rusqlite::Result<rusqlite::types::ToSqlOutput<'_>> {
-        use rusqlite::types::{ToSqlOutput, ValueRef};
-        Ok(ToSqlOutput::Borrowed(match self {
-            Self::Null => ValueRef::Null,
-            Self::Int(v) => ValueRef::Integer(*v),
-            Self::Text(v) => ValueRef::Text(v.as_bytes()),
-            Self::Bool(v) => ValueRef::Integer(i64::from(*v)),
-            Self::Real(v) => ValueRef::Real(*v),
-            Self::Id(v) => ValueRef::Blob(v.as_bytes()),
-            Self::Bytes(v) => ValueRef::Blob(v),
-        }))
+    fn to_sql(&self, parameter: rusqlite::types::Assign<'_>) -> rusqlite::Result<()> {
+        match self {
+            Self::Null => parameter.assign_null(),
+            Self::Int(v) => parameter.assign_int(*v),
+            Self::Text(v) => parameter.assign_transient_text(v),
+            Self::Bool(v) => parameter.assign_int(i64::from(*v)),
+            Self::Real(v) => parameter.assign_real(*v),
+            Self::Id(v) => parameter.assign_transient_blob(v.as_bytes()),
+            Self::Bytes(v) => parameter.assign_transient_blob(v),
+        }
     }
 }
 

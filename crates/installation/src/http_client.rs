@@ -3,7 +3,7 @@
 //! It follows no redirects, because that could send a key or a secret to a host that the operator did not name.
 
 use std::net::IpAddr;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 use ureq::tls::{PemItem, RootCerts, TlsConfig, parse_pem};
 use ureq::{Agent, Proxy};
@@ -20,7 +20,7 @@ pub fn build_client_for_url(url: &str, patience: Duration) -> Agent {
 
 /// The client between a county and its witness. A witness fetches leaves while it answers a post, so posts wait longer.
 pub fn build_log_client() -> app::record::log::LogClient {
-    std::sync::Arc::new(|url, body| {
+    Arc::new(|url, body| {
         let answer = match body {
             Some(body) => build_client_for_url(url, Duration::from_secs(15)).post(url).send(body),
             None => build_client_for_url(url, Duration::from_secs(10)).get(url).call(),
@@ -72,9 +72,11 @@ static ROOT_CERTIFICATES: LazyLock<RootCerts> = LazyLock::new(|| {
 });
 
 fn build_agent(patience: Duration, proxy: Option<Proxy>) -> Agent {
-    let config = Agent::config_builder()
-        .timeout_global(Some(patience))
-        .proxy(proxy)
-        .tls_config(TlsConfig::builder().root_certs(ROOT_CERTIFICATES.clone()).build());
+    #[expect(deprecated, reason = "post-quantum key exchange would need a second library of cryptography")]
+    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let tls =
+        TlsConfig::builder().unversioned_rustls_crypto_provider(provider).root_certs(ROOT_CERTIFICATES.clone()).build();
+
+    let config = Agent::config_builder().timeout_global(Some(patience)).proxy(proxy).tls_config(tls);
     config.max_redirects(0).http_status_as_error(false).build().into()
 }

@@ -444,9 +444,9 @@ impl Document {
         let mut room = self.stream.len();
         let mut runs = Vec::new();
 
-        for number in list.get(4 * (page_count + 1)..)?.chunks_exact(4) {
+        for number in list.get(4 * (page_count + 1)..)?.as_chunks::<4>().0 {
             room = room.checked_sub(PAGE_BYTES)?;
-            let page = self.stream.chunks_exact(PAGE_BYTES).nth(read_u32(number, 0)? & 0x3F_FFFF)?;
+            let page = self.stream.as_chunks::<PAGE_BYTES>().0.get(read_u32(number, 0)? & 0x3F_FFFF)?;
             let count = read_u8(page, PAGE_BYTES - 1)?;
 
             for index in 0..count {
@@ -531,7 +531,7 @@ fn blank_strings(mut strings: &mut [u8], blanked: &Range<usize>) {
         let Some((string, rest)) = strings.split_at_mut_checked(2 + 2 * length) else { return };
 
         if blanked.contains(&index) {
-            string.chunks_exact_mut(2).skip(1).for_each(|character| character.copy_from_slice(b" \0"));
+            string.as_chunks_mut::<2>().0.iter_mut().skip(1).for_each(|character| *character = *b" \0");
         }
         strings = rest;
     }

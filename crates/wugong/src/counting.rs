@@ -33,7 +33,7 @@ pub fn run_count_command(command: &Command, lang: Option<&str>) -> Result<(), Co
     if watched {
         // This thread is never joined; it ends when the process exits.
         std::thread::spawn(move || {
-            for seconds in 1_u32.. {
+            for seconds in 1..=u32::MAX {
                 std::thread::sleep(Duration::from_secs(1));
                 eprint!("{}", count::command::waiting(lang, seconds));
             }

@@ -229,7 +229,7 @@ const TICKS_PER_DISK_AND_MEMORY_SAMPLE: u32 = 60;
 async fn run_housekeeping(app: App) {
     let mut was_one_address = None;
 
-    for turn in 0_u32.. {
+    for turn in 0..=u32::MAX {
         let is_one_address = app.metrics().client_spread.is_one_address();
         if was_one_address.replace(is_one_address) != Some(is_one_address) {
             let path = app.setup().data.join(crate::health::ONE_ADDRESS_FILE_NAME);

@@ -314,7 +314,7 @@ impl Waits for Task {
         let duty = PendingTask::new_staff_task(PendingTaskKind::TaskDo, owner.place)
             .with_addressee(self.owner.doer.addressee())
             .with_page(self.programme)
-            .with_due_day(Some(self.due).filter(|_| !self.is_standing));
+            .with_due_day((!self.is_standing).then_some(self.due));
 
         // A late task still needs them.
         let last_shown = if self.is_standing { self.due } else { self.due.plus_years(1) };

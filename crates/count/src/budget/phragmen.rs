@@ -79,8 +79,10 @@ impl PurchaseTimes {
 /// Sums the loads of the given ballots. Uses four accumulators, so that the additions can be pipelined.
 fn sum_ballot_loads(loads: &[f64], ballots: &[u32]) -> f64 {
     let load = |ballot: &u32| loads.get(u32_to_index(*ballot)).copied().unwrap_or(0.0);
-    let (mut sums, fours) = ([0.0; 4], ballots.chunks_exact(4));
-    let rest: f64 = fours.remainder().iter().map(load).sum();
+    let (fours, remainder) = ballots.as_chunks::<4>();
+    let rest: f64 = remainder.iter().map(load).sum();
+
+    let mut sums = [0.0; 4];
     for four in fours {
         sums.iter_mut().zip(four).for_each(|(sum, ballot)| *sum += load(ballot));
     }

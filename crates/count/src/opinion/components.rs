@@ -125,7 +125,7 @@ fn multiply_by_gram_matrix(votes: &Votes, counts: &[(f64, bool)], vector: &[f64]
         all
     };
     let out = parts::parallel_map_people_ranges(votes, part).into_iter().reduce(sum).unwrap_or_default();
-    let said = out.chunks_exact(4).zip(counts);
+    let said = out.as_chunks::<4>().0.iter().zip(counts);
     said.map(|(said, (mean, counts))| if *counts { dot_product(said, &off(*mean)) } else { 0.0 }).collect()
 }
 

@@ -206,6 +206,7 @@ fn build_tls_connector(root: Option<&str>) -> Result<MakeRustlsConnect> {
         }
     }
     // Choose the crypto provider explicitly, because a process-wide default would be a hidden setting.
+    #[expect(deprecated, reason = "post-quantum key exchange would need a second library of cryptography")]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let config = rustls::ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()

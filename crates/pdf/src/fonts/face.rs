@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use az::SaturatingAs;
-use harfrust::{GlyphBuffer, ShapeOptions, ShaperData, ShaperInstance, UnicodeBuffer};
+use harfrust::{Buffer, ShapeOptions, ShaperFont};
 use skrifa::instance::{Location, Size};
 use skrifa::outline::{DrawSettings, OutlinePen};
 use skrifa::string::StringId;
@@ -86,12 +86,15 @@ impl FontFace {
         let location = font.axes().location([(Tag::new(WEIGHT_AXIS), weight)]);
         let metrics = font.metrics(Size::new(1.0), &location);
         let axes = Vec::from_iter((!font.axes().is_empty()).then(|| (krilla::text::Tag::new(WEIGHT_AXIS), weight)));
+
+        let shared: Arc<dyn AsRef<[u8]> + Send + Sync> = bytes.clone();
+        let instance = harfrust::Font::new(shared, self.index)?.instance_builder();
+
         Some(Font {
             stand_in: if self.has_char(GETA_MARK) { GETA_MARK } else { '?' },
             embedded: krilla::text::Font::new_variable(bytes.clone().into(), self.index, &axes)?,
             cap_height: metrics.cap_height.filter(|height| *height > 0.0).unwrap_or(metrics.ascent),
-            shaper: ShaperData::new(&font),
-            instance: ShaperInstance::from_coords(&font, location.coords().iter().copied()),
+            instance: instance.normalized_coords(location.coords().iter().copied()).build(),
             location,
             index: self.index,
             bytes,
@@ -115,15 +118,14 @@ pub(crate) struct Font {
     bytes: Arc<Vec<u8>>,
     index: u32,
     location: Location,
-    shaper: ShaperData,
-    instance: ShaperInstance,
+    instance: harfrust::Font,
 }
 
 impl Font {
     /// Shapes a text buffer into glyphs, with positions in the font's own units.
-    pub fn shape_buffer(&self, buffer: UnicodeBuffer) -> Option<GlyphBuffer> {
-        let font = FontRef::from_index(&self.bytes, self.index).ok()?;
-        Some(self.shaper.shaper(&font).instance(Some(&self.instance)).build().shape(buffer, ShapeOptions::new()))
+    pub fn shape_buffer(&self, mut buffer: Buffer) -> Option<Buffer> {
+        harfrust::shape(&ShaperFont::new(&self.instance), &mut buffer, ShapeOptions::new()).ok()?;
+        Some(buffer)
     }
 
     /// Draws a glyph's outline with `pen`. The y axis points up.

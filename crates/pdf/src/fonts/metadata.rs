@@ -3,9 +3,9 @@
 use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
 
-use skrifa::raw::types::TTC_HEADER_TAG;
-use skrifa::raw::{FontData, FontRead, TTCHeader, TableDirectory};
 use write_fonts::FontBuilder;
+use write_fonts::read::{FontData, FontRead, TTCHeader, TableDirectory};
+use write_fonts::types::TTC_HEADER_TAG;
 
 const METADATA_TABLES: [&[u8; 4]; 7] = [b"OS/2", b"cmap", b"fvar", b"head", b"maxp", b"name", b"post"];
 /// Enough for 255 tables, or for 1,000 faces.

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use az::{Az, SaturatingAs};
-use harfrust::{Direction, UnicodeBuffer};
+use harfrust::{Buffer, Direction};
 use krilla::text::{GlyphId, KrillaGlyph};
 use unicode_bidi::{Level, ParagraphBidiInfo};
 use unicode_linebreak::{BreakClass, break_property};
@@ -82,12 +82,10 @@ impl<'f> Typesetter<'f> {
 
     fn shape_segment(&self, text: &str, segment: &ShapingSegment<'f>) -> Option<Vec<GlyphCluster<'f>>> {
         let ShapingSegment { range, font, level, .. } = segment;
-        let mut buffer = UnicodeBuffer::new();
+        let mut buffer = Buffer::new();
         buffer.push_str(text.get(range.clone())?);
         buffer.set_direction(if level.is_rtl() { Direction::RightToLeft } else { Direction::LeftToRight });
-        if let Some(language) = &self.language {
-            buffer.set_language(language.clone());
-        }
+        buffer.set_language(self.language.clone());
         // Remove invisible characters such as joiners and variation selectors. They would otherwise become spaces,
         // which show up in copied text.
         buffer.set_flags(harfrust::BufferFlags::REMOVE_DEFAULT_IGNORABLES);

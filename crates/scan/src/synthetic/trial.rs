@@ -52,7 +52,7 @@ fn generate_marks(boxes: usize, chosen: Option<usize>, dice: &mut SeededRng) -> 
         _ if Some(at) == chosen => Some((at, pick_affirmative_pen_mark(dice))),
         _ if Some(at) == regretted => Some((at, PenMarkKind::CrossedOut)),
         _ if dice.is_true_with_probability(0.001) => {
-            Some((at, PenMarkKind::RedPrint)).filter(|_| dice.is_true_with_probability(0.3))
+            dice.is_true_with_probability(0.3).then_some((at, PenMarkKind::RedPrint))
         }
         _ => dice.is_true_with_probability(0.03).then_some((at, PenMarkKind::Speck)),
     };

@@ -101,8 +101,8 @@ pub fn insert_frozen_voter_list(uow: &mut UnitOfWork<'_, '_>, frozen: &FrozenVot
     let place = tx.get(roll.meeting)?.place;
     crate::people::roll_import::rely_on_last_import(tx, place)?;
     entity::insert(tx, roll, &[])?;
-    let mut chunks = frozen.rows.chunks_exact(ROWS_PER_INSERT);
-    for chunk in &mut chunks {
+    let (chunks, remainder) = frozen.rows.as_chunks::<ROWS_PER_INSERT>();
+    for chunk in chunks {
         let mut values = vec![crate::Value::from(roll.id)];
         for row in chunk {
             values.push(row.unit.into());
@@ -118,7 +118,7 @@ pub fn insert_frozen_voter_list(uow: &mut UnitOfWork<'_, '_>, frozen: &FrozenVot
             &values,
         )?;
     }
-    for row in chunks.remainder() {
+    for row in remainder {
         tx.execute(
             sql!("INSERT INTO roll_row (county_id, roll_id, unit_id, weight) VALUES ($1, $2, $3, $4)"),
             args![roll.id, row.unit, row.weight],

@@ -62,7 +62,7 @@ pub(super) fn split_at_markers(line: &str, before: usize) -> (&str, Vec<&str>) {
         });
         // In 其他□(请注明) the bracket belongs to the option before the box.
         if is_marker && !after.trim_start().starts_with("(请") && !after.trim_start().starts_with("（请") {
-            parts.extend(Some(text.trim()).filter(|_| !is_same_option));
+            parts.extend((!is_same_option).then(|| text.trim()));
             start = whole.end();
         }
     }

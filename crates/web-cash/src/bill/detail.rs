@@ -162,7 +162,7 @@ impl BillDetail {
         );
         let purse = names.purses.iter().find(|one| one.purse.id == says.purse);
         add("bill-purse", purse.map(|one| fund_display_name(w, one)), None);
-        add("bill-item", Some(w.enum_label(says.item)).filter(|_| bill.project.is_none()), None);
+        add("bill-item", bill.project.is_none().then(|| w.enum_label(says.item)), None);
         let project = self
             .facing
             .project_title
@@ -201,7 +201,7 @@ impl BillDetail {
                 .unwrap_or_default();
             let text = w.join_list(&[&w.format_full_day(&paid.on), &w.format_money(&paid.amount), &till]);
             add("bill-paid", Some(text), (says.item != CashCategory::Levy).then(|| fund_movement_href(paid.movement)));
-            add("bill-approved-sum", Some(w.format_money(&says.amount)).filter(|_| paid.amount != says.amount), None);
+            add("bill-approved-sum", (paid.amount != says.amount).then(|| w.format_money(&says.amount)), None);
             add("bill-reference", private(paid.reference.as_ref()), None);
         }
         add("bill-voucher", private(bill.voucher.as_ref()), None);

@@ -137,7 +137,8 @@ pub(super) async fn submit_proposal(ctx: RequestContext, mut form: FormState) ->
     let (kind, matter, varies, village) =
         (*kind, *matter, *varies, find_village(&target.ancestors).map_or(at, |one| one.id));
     let due = compute_reply_deadline(&rules, &ctx.principal().home, ctx.today);
-    let named = Some(ctx.require_acting_resident_id()?).filter(|_| form.has_value("named", "1"));
+    let proposer = ctx.require_acting_resident_id()?;
+    let named = form.has_value("named", "1").then_some(proposer);
     let limited = build_limit_key(&ctx);
     let written = idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one =

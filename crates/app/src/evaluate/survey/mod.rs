@@ -267,9 +267,9 @@ pub fn raise_need_from_theme(
         true => GovernmentLevel::Township,
         false => GovernmentLevel::Village,
     };
-    let category = Some(theme.category).filter(|_| desk == GovernmentLevel::Village);
+    let category = (desk == GovernmentLevel::Village).then_some(theme.category);
     // A survey's result says only that there was a complaint, so nothing leads from the survey to it.
-    let survey = Some(survey).filter(|_| desk == GovernmentLevel::Village);
+    let survey = (desk == GovernmentLevel::Village).then_some(survey);
     let input = NewNeedInput {
         desk,
         category,

@@ -32,7 +32,7 @@ impl Promise {
             ResidentVerdictOnPromise::NotYet => {
                 let objector = speaker.filter(|_| others_no.is_none()).unwrap_or_else(|| Uuid::nil().into());
                 // The office that set a task is its only judge.
-                let objector = Some(objector).filter(|_| self.source.kind() != PromiseSourceKind::Task);
+                let objector = (self.source.kind() != PromiseSourceKind::Task).then_some(objector);
 
                 Ok(Self { disputed: Some(today), objector, lifted: None, ..self.mark_undone() })
             }

@@ -75,7 +75,7 @@ fn build_works_detail_rows(one: &HouseholdWorksJob, w: &Locale, today: Day) -> V
         ("doorstep-doer", Some(one.doer.clone())),
         ("doorstep-estimate", Some(w.format_money(&one.estimate))),
         ("doorstep-cost", one.cost.map(|cost| w.format_money(&cost))),
-        ("doorstep-due", day(Some(one.due).filter(|_| one.ended_on.is_none()))),
+        ("doorstep-due", day(one.ended_on.is_none().then_some(one.due))),
         (if dropped { "doorstep-state-dropped" } else { "doorstep-done-on" }, said(one.ended_on, one.note.as_deref())),
         ("doorstep-opinion", said(one.looked_on, Some(one.opinion.as_deref().unwrap_or(&in_order)))),
     ];

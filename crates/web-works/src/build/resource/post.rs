@@ -66,7 +66,7 @@ fn parse_terms(form: &mut FormState, choice: &str, options: &Options, w: &Locale
     }
     let (trade, units, until) =
         (form.parse_enum("trade", w), form.parse_count("units", 5000, w), form.parse_day("until", w));
-    Some((trade?, units?.into(), until?)).filter(|_| form.is_valid())
+    form.is_valid().then_some((trade?, units?.into(), until?))
 }
 
 fn insert_within_limit(uow: &mut UnitOfWork<'_, '_>, made: &Resource) -> Result<()> {

@@ -151,7 +151,7 @@ async fn parse_terms_form(
     // A meeting on a matter that was merged into this one counts as this matter's meeting.
     let own = meeting.and_then(|one| one.matters.first().copied()).or(loaded.matter.as_ref().map(|one| one.id));
     match law::parse_upkeep_agreement_terms(&form, own) {
-        Ok(terms) => Ok(Some(terms).filter(|_| f.is_valid())),
+        Ok(terms) => Ok(f.is_valid().then_some(terms)),
         Err(faults) => {
             for fault in &faults {
                 // An unparsable date already has its error message.
