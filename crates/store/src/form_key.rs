@@ -107,10 +107,12 @@ pub(crate) fn delete_sent_text(tx: &mut Tx<'_>, mark: Uuid) -> Result<()> {
 
 /// Deletes up to `rows_max` sent-text rows older than `before`.
 pub fn delete_old_sent_texts(tx: &mut Tx<'_>, before: Timestamp, rows_max: u32) -> Result<u64> {
+    // SQLite looks up a pair by its key only if the list itself has no LIMIT.
     tx.execute(
         sql!(
             "DELETE FROM form_key WHERE county_id = $1 AND (owner, form) IN
-             (SELECT owner, form FROM form_key WHERE county_id = $1 AND at < $2 AND owner = $4 ORDER BY at LIMIT $3)"
+             (SELECT owner, form FROM
+              (SELECT owner, form FROM form_key WHERE county_id = $1 AND at < $2 AND owner = $4 ORDER BY at LIMIT $3) oldest)"
         ),
         args![before, rows_max, DUPLICATE_TEXT_PLACEHOLDER_OWNER],
     )
@@ -121,7 +123,8 @@ pub fn delete_old_idempotency_keys(tx: &mut Tx<'_>, before: Timestamp, rows_max:
     tx.execute(
         sql!(
             "DELETE FROM form_key WHERE county_id = $1 AND (owner, form) IN
-             (SELECT owner, form FROM form_key WHERE county_id = $1 AND at < $2 ORDER BY at LIMIT $3)"
+             (SELECT owner, form FROM
+              (SELECT owner, form FROM form_key WHERE county_id = $1 AND at < $2 ORDER BY at LIMIT $3) oldest)"
         ),
         args![before, rows_max],
     )

@@ -250,10 +250,13 @@ pub fn delete_expired(tx: &mut Tx<'_>, now: Timestamp, rows_max: u32) -> Result<
         ),
         args![Step::oldest_kept_at(now), rows_max],
     )?;
+
+    // SQLite looks up a pair by its key only if the list itself has no LIMIT.
     let names = tx.execute(
         sql!(
             "DELETE FROM step_name WHERE county_id = $1 AND (named_id, step_id) IN
-             (SELECT named_id, step_id FROM step_name WHERE county_id = $1 AND made_at < $2 ORDER BY made_at LIMIT $3)"
+             (SELECT named_id, step_id FROM
+              (SELECT named_id, step_id FROM step_name WHERE county_id = $1 AND made_at < $2 ORDER BY made_at LIMIT $3) oldest)"
         ),
         args![Step::oldest_kept_at(now), rows_max],
     )?;
