@@ -38,8 +38,8 @@ pub(super) fn build_moved_or_closed_response(
         (CountyHostingState::Moved, Some(address)) => {
             let here =
                 uri.path_and_query().map(|here| here.as_str()).filter(|here| here.starts_with('/')).unwrap_or("/");
-            let to = (header::LOCATION, format!("{address}{here}"));
-            Some((StatusCode::PERMANENT_REDIRECT, [to, unkept]).into_response())
+            let to = (header::LOCATION, crate::idempotency::format_location(&format!("{address}{here}")));
+            Some((StatusCode::PERMANENT_REDIRECT, [to], [unkept]).into_response())
         }
         (CountyHostingState::Closed, _) => {
             let w = app.locale(find_cookie(headers, "lang").and_then(Lang::parse).unwrap_or_default());

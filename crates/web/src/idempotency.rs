@@ -386,15 +386,32 @@ pub(super) async fn find_stored_redirect(ctx: &RequestContext, path: &str, key: 
     Ok(kept.map(|kept| cover.decrypt(&kept)))
 }
 
+/// An address can hold Chinese, such as the words of a search, and a header only ASCII.
+pub(crate) fn format_location(to: &str) -> HeaderValue {
+    let mut encoded = String::with_capacity(to.len());
+    for c in to.chars() {
+        if c.is_ascii() {
+            encoded.push(c);
+        } else {
+            encoded.extend(form_urlencoded::byte_serialize(c.encode_utf8(&mut [0; 4]).as_bytes()));
+        }
+    }
+    HeaderValue::try_from(encoded).unwrap_or_else(|_| HeaderValue::from_static("/"))
+}
+
 /// Builds a 303 redirect to a path of this site.
 pub fn redirect_see_other(to: &str) -> Response {
-    let to = HeaderValue::try_from(to).unwrap_or_else(|_| HeaderValue::from_static("/"));
-    (StatusCode::SEE_OTHER, [(header::LOCATION, to)]).into_response()
+    (StatusCode::SEE_OTHER, [(header::LOCATION, format_location(to))]).into_response()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_redirect_keeps_the_chinese_of_its_address() {
+        assert_eq!(format_location("/search?q=路%20灯#top"), "/search?q=%E8%B7%AF%20%E7%81%AF#top");
+    }
 
     #[test]
     fn an_address_says_that_it_was_sent_before_whatever_else_it_says() {

@@ -543,7 +543,7 @@ impl Form {
         let origin = format!("https://{}", self.visitor.host);
         let request = Request::post(&self.action)
             .header(header::ORIGIN, &origin)
-            .header(header::REFERER, format!("{origin}{}", self.page_path));
+            .header(header::REFERER, format!("{origin}{}", self.page_path).into_bytes());
         if !self.multipart {
             let request = request.header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
             return self.visitor.ask(request, Body::from(encode_form(sent.into_iter())));
