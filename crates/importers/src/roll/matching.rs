@@ -266,15 +266,23 @@ impl<'r, 't> Matcher<'r, 't> {
         if is_inhabited && !is_bare_number(&known.label) { usize::MAX } else { 0 }
     }
 
+    /// A household follows its people into another hamlet only if none of them stays behind.
+    fn is_vacated(&self, known: &Household, leaves: &dyn Fn(&RegisteredResident) -> bool) -> bool {
+        let mut members = self.members.get(&known.id).into_iter().flatten();
+        members.all(|listed| self.found.contains(&listed.membership.id) || leaves(listed))
+    }
+
     /// A household that is left is the one from which most people came with it, or else the one with its label.
-    fn match_remaining_households(&mut self) {
+    fn match_remaining_households(&mut self, leaves: &dyn Fn(&RegisteredResident) -> bool) {
         let mut claims = Vec::new();
         for (at, household) in self.households.iter().enumerate().filter(|(_, household)| household.known.is_none()) {
             let people = household.rows.iter().filter_map(|row| self.people.get(*row)?.as_ref());
             for same in table::group(people.filter_map(|listed| listed.membership.household), |home| *home) {
                 let known = same.first().and_then(|home| self.homes.get(home));
                 let has_most = |known: &&&Household| same.len() * 2 > self.members.get(&known.id).map_or(0, Vec::len);
-                let known = known.filter(has_most).filter(|known| self.may_lie_in(household, known));
+                let may_follow =
+                    |known: &&&Household| self.may_lie_in(household, known) || self.is_vacated(known, leaves);
+                let known = known.filter(has_most).filter(may_follow);
                 claims.extend(known.map(|known| (Reverse(same.len()), at, known.id)));
             }
 
@@ -290,10 +298,12 @@ impl<'r, 't> Matcher<'r, 't> {
     }
 }
 
+/// `is_expected` says of a person whether she leaves the roll if the table lacks her.
 pub(super) fn match_with_roll<'r>(
     rows: &[PersonRow],
     roll: &CurrentResidentRegister<'r>,
     answers: &NameAnswers,
+    is_expected: &dyn Fn(&RegisteredResident) -> bool,
 ) -> Matches<'r> {
     let mut matcher = Matcher::new(rows, roll);
     matcher.match_households();
@@ -303,7 +313,10 @@ pub(super) fn match_with_roll<'r>(
     for (at, known_name) in &mut known_names {
         matcher.apply_answer(*at, known_name, answers);
     }
-    matcher.match_remaining_households();
+
+    let unanswered = known_names.iter().filter(|(_, known_name)| known_name.answer.is_none());
+    let in_doubt: BTreeSet<MembershipId> = unanswered.flat_map(|(_, known_name)| known_name.bearers.clone()).collect();
+    matcher.match_remaining_households(&|listed| is_expected(listed) && !in_doubt.contains(&listed.membership.id));
 
     let is_held = |known_name: &KnownName| matches!(known_name.answer, None | Some(NameAnswer::Repeated));
     let held: BTreeSet<usize> = known_names.iter().filter(|(_, name)| is_held(name)).map(|(at, _)| *at).collect();
@@ -315,9 +328,8 @@ pub(super) fn match_with_roll<'r>(
 
     let mut known_names: Vec<KnownName> = known_names.into_iter().map(|(_, known_name)| known_name).collect();
     known_names.sort_by_key(|known_name| known_name.row);
-    let unanswered = known_names.iter().filter(|known_name| known_name.answer.is_none());
     let mut accounted_for = matcher.found;
-    accounted_for.extend(unanswered.flat_map(|known_name| &known_name.bearers));
+    accounted_for.extend(in_doubt);
 
     let identities = matcher.people.iter().enumerate().map(identify).collect();
     Matches { households: matcher.households, identities, known_names, accounted_for }

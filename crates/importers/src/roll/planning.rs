@@ -47,7 +47,14 @@ pub fn plan_chosen_import(
 
     let mut plan = ResidentRegisterImportPlan::default();
     let rows = parse_person_rows(&table, roll, today, &mut plan.notes)?;
-    let matches = match_with_roll(&rows, roll, &choices.answers);
+
+    let named: BTreeSet<PlaceId> = rows.iter().map(|row| row.place).collect();
+    let is_expected = |listed: &RegisteredResident| match choices.extent {
+        ImportScope::Whole => true,
+        ImportScope::Hamlets => named.contains(&listed.membership.place),
+        ImportScope::Additions => false,
+    };
+    let matches = match_with_roll(&rows, roll, &choices.answers, &is_expected);
 
     let mut planner = Planner { plan, since: &choices.since, today };
     let mut homes = BTreeMap::new();
@@ -60,15 +67,9 @@ pub fn plan_chosen_import(
     }
 
     let mut plan = planner.plan;
-    let named: BTreeSet<PlaceId> = rows.iter().map(|row| row.place).collect();
     let missing = roll.people.iter().filter(|listed| !matches.accounted_for.contains(&listed.membership.id));
-    let is_expected = |listed: &&RegisteredResident| match choices.extent {
-        ImportScope::Whole => true,
-        ImportScope::Hamlets => named.contains(&listed.membership.place),
-        ImportScope::Additions => false,
-    };
     let met: BTreeSet<PlaceId> = homes.values().map(|home| home.place).collect();
-    for listed in missing.filter(is_expected) {
+    for listed in missing.filter(|listed| is_expected(listed)) {
         plan.ended.push((listed.resident.id, listed.membership.id));
         if !met.contains(&listed.membership.place) {
             *plan.left_out.entry(listed.membership.place).or_default() += 1;
@@ -88,6 +89,13 @@ pub fn plan_chosen_import(
 struct Home {
     place: PlaceId,
     household: HouseholdRef,
+    is_relocated: bool,
+}
+
+impl Home {
+    fn already_holds(self, listed: &RegisteredResident) -> bool {
+        !self.is_relocated && listed.membership.household.map(HouseholdRef::Known) == Some(self.household)
+    }
 }
 
 struct Planner<'c> {
@@ -104,7 +112,12 @@ impl Planner<'_> {
         village: PlaceId,
     ) -> Home {
         if let Some(known) = household.known {
-            return Home { place: known.place, household: HouseholdRef::Known(known.id) };
+            let place = if household.place == village { known.place } else { household.place };
+            let is_relocated = place != known.place;
+            if is_relocated {
+                self.plan.relocated.insert(known.id, place);
+            }
+            return Home { place, household: HouseholdRef::Known(known.id), is_relocated };
         }
 
         // A table that names no hamlet takes nobody out of hers.
@@ -115,14 +128,12 @@ impl Planner<'_> {
         let place = former_place.filter(|_| household.place == village).unwrap_or(household.place);
 
         self.plan.households.push(NewHousehold { place, label: household.label.clone() });
-        Home { place, household: HouseholdRef::New(self.plan.households.len() - 1) }
+        Home { place, household: HouseholdRef::New(self.plan.households.len() - 1), is_relocated: false }
     }
 
     fn add_row(&mut self, row: &PersonRow, identity: Identity<'_>, home: Home) {
         match identity {
-            Identity::Known(listed) if listed.membership.household.map(HouseholdRef::Known) == Some(home.household) => {
-                self.keep(row, listed);
-            }
+            Identity::Known(listed) if home.already_holds(listed) => self.keep(row, listed),
             Identity::Known(listed) => self.move_to(row, listed, home),
             Identity::New => self.add_person(row, home),
             Identity::Held => {}

@@ -91,6 +91,8 @@ struct Describer<'a> {
     plan: &'a ResidentRegisterImportPlan,
     places: BTreeMap<PlaceId, &'a str>,
     homes: BTreeMap<HouseholdId, String>,
+    /// What those with a new label or hamlet will be called.
+    changed_homes: BTreeMap<HouseholdId, String>,
     people: BTreeMap<MembershipId, &'a RegisteredResident>,
 }
 
@@ -102,7 +104,12 @@ impl<'a> Describer<'a> {
         let homes = roll.households.iter().map(|home| (home.id, name_home(home.place, &home.label))).collect();
         let people = roll.people.iter().map(|listed| (listed.membership.id, listed)).collect();
 
-        Self { w, plan, places, homes, people }
+        let mut future_places: BTreeMap<_, _> = roll.households.iter().map(|home| (home.id, home.place)).collect();
+        future_places.extend(&plan.relocated);
+        let rename = |(id, label): &(HouseholdId, String)| Some((*id, name_home(*future_places.get(id)?, label)));
+        let changed_homes = plan.relabelled.iter().filter_map(rename).collect();
+
+        Self { w, plan, places, homes, changed_homes, people }
     }
 
     fn name_place(&self, id: PlaceId) -> &str {
@@ -171,29 +178,31 @@ impl<'a> Describer<'a> {
             .ended
             .iter()
             .map(|(_, id)| w.t2("import-line", "who", self.name_present_home(*id), "what", self.name_person(*id)));
+        let name_future_home = |household: HouseholdRef| match household {
+            HouseholdRef::Known(id) if let Some(name) = self.changed_homes.get(&id) => name.clone(),
+            _ => self.name_household(household),
+        };
         let moves = plan.moves.iter().map(|moved| {
-            let way = w.t2(
-                "import-from-to",
-                "from",
-                self.name_present_home(moved.membership),
-                "to",
-                self.name_household(moved.household),
-            );
+            let from = self.name_present_home(moved.membership);
+            let way = w.t2("import-from-to", "from", from, "to", name_future_home(moved.household));
             w.t2("import-line", "who", self.name_person(moved.membership), "what", way)
         });
-        let labels = plan.relabelled.iter().map(|(id, label)| {
-            w.t2("import-from-to", "from", self.name_household(HouseholdRef::Known(*id)), "to", label)
-        });
+        let describe_change = |id: &HouseholdId| {
+            let household = HouseholdRef::Known(*id);
+            w.t2("import-from-to", "from", self.name_household(household), "to", name_future_home(household))
+        };
+        let renamed = plan.relabelled.iter().map(|(id, _)| id).filter(|id| !plan.relocated.contains_key(id));
         let arrivals = table::group(&plan.people, |new| new.household).into_iter().filter_map(|people| {
             let names: Vec<&str> = people.iter().map(|new| new.name.as_str()).collect();
-            Some(w.t2("import-line", "who", self.name_household(people.first()?.household), "what", names.join(" ")))
+            Some(w.t2("import-line", "who", name_future_home(people.first()?.household), "what", names.join(" ")))
         });
 
-        let lists: [(&str, Vec<String>); 4] = [
+        let lists: [(&str, Vec<String>); 5] = [
             ("import-ended-who", ended.collect()),
+            ("import-relocated", plan.relocated.keys().map(describe_change).collect()),
             ("import-moves", moves.collect()),
             ("import-new-who", arrivals.collect()),
-            ("import-relabelled", labels.collect()),
+            ("import-relabelled", renamed.map(describe_change).collect()),
         ];
         let cut = |(key, mut lines): (&str, Vec<String>)| {
             let unlisted_count = lines.len().saturating_sub(PREVIEW_ROWS_MAX);
@@ -213,7 +222,8 @@ fn count_changes(plan: &ResidentRegisterImportPlan, balance: &RollBalance, w: &L
         ("import-households", plan.households.len()),
         ("import-people", plan.people.len()),
         ("import-moves", plan.moves.len()),
-        ("import-relabelled", plan.relabelled.len()),
+        ("import-relocated", plan.relocated.len()),
+        ("import-relabelled", plan.relabelled.len().saturating_sub(plan.relocated.len())),
         ("import-corrections", plan.corrections.len()),
         ("import-since-new", plan.people.iter().filter(|new| new.since.is_some()).count()),
         ("import-backdated", plan.backdated.len()),

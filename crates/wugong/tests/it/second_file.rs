@@ -63,6 +63,22 @@ fn a_move_on_the_day_of_the_first_import_leaves_nobody_in_two_households() {
 }
 
 #[test]
+fn a_household_that_moves_to_another_hamlet_stays_the_same_household() {
+    on_both(|town| {
+        settle(town);
+        town.at("2026-05-01 10:00");
+        let clerk = town.staff(StaffRole::Committee, town.village);
+        let moved = FIRST.replace("柳塆", "石埠");
+
+        assert_round_trip(town, &clerk, || {
+            let preview = import(&clerk, &moved, "whole").ok().says("石埠 2 3 3 5").shows("import-relocated");
+            take(preview.omits("import-emptied")).says("在册3户，5人");
+            assert_eq!(town.verify().problems, []);
+        });
+    });
+}
+
+#[test]
 fn an_import_is_taken_back_whole() {
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village);

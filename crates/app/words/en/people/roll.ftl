@@ -298,6 +298,7 @@ import-people-after = People after
 import-total = Total
 import-no-hamlet = In no hamlet
 import-counts = Changes
+import-relocated = Households that move to another hamlet
 import-relabelled = New labels
 import-lost-votes = Lose their vote
 import-line = { $who }: { $what }

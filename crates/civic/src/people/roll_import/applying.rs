@@ -107,7 +107,7 @@ pub struct ResidentRegisterChanges {
     pub memberships_new: Vec<Membership>,
     /// Those with an earlier first day, or moved on their first day.
     pub memberships_corrected: Vec<Membership>,
-    /// With a new label or an earlier start, in the order of writing.
+    /// With a new label, a new hamlet or an earlier start, in the order of writing.
     pub households_changed: Vec<Household>,
     /// Digests of all new rows.
     pub rows: Vec<ImportedRowDigest>,
@@ -270,7 +270,8 @@ fn list_changed_households(
     let mut changed = Vec::new();
     for (id, label) in &plan.relabelled {
         let Some(home) = others.remove(id) else { continue };
-        changed.push(Household { label: label.clone(), ..backdate(home).unwrap_or_else(|| home.clone()) });
+        let place = *plan.relocated.get(id).unwrap_or(&home.place);
+        changed.push(Household { place, label: label.clone(), ..backdate(home).unwrap_or_else(|| home.clone()) });
     }
 
     changed.extend(others.into_values().filter_map(backdate));

@@ -42,11 +42,11 @@ impl RollBalance {
     pub fn draw_up(plan: &ResidentRegisterImportPlan, roll: &CurrentResidentRegister<'_>, today: Day) -> Self {
         let mut balance = Self::default();
         for home in roll.households.iter().filter(|home| home.until.is_none()) {
-            let stays = plan.emptied.binary_search(&home.id).is_err();
+            let stays = plan.emptied.binary_search(&home.id).is_err() && !plan.relocated.contains_key(&home.id);
             balance.count(home.place, |place| place.households.count_known(stays));
         }
-        for new in &plan.households {
-            balance.count(new.place, |place| place.households.after += 1);
+        for arrival in plan.households.iter().map(|new| new.place).chain(plan.relocated.values().copied()) {
+            balance.count(arrival, |place| place.households.after += 1);
         }
 
         let ended: BTreeSet<MembershipId> = plan.ended.iter().map(|(_, membership)| *membership).collect();

@@ -109,8 +109,10 @@ pub struct ResidentRegisterImportPlan {
     pub left_out: BTreeMap<PlaceId, usize>,
     /// Households left without members, in ascending order.
     pub emptied: Vec<HouseholdId>,
-    /// Households with a new label, in an order in which each label is free.
+    /// Households with a new label or hamlet, in an order in which each label is free.
     pub relabelled: Vec<(HouseholdId, String)>,
+    /// The new hamlets among them. Such a household keeps its id, and with it its shares and dues.
+    pub relocated: BTreeMap<HouseholdId, PlaceId>,
     /// Those without an answer change nothing, and saving waits for them.
     pub known_names: Vec<KnownName>,
     /// Number of rows that change nothing.
@@ -181,6 +183,9 @@ impl ResidentRegisterImportPlan {
         }
         for (household, label) in &self.relabelled {
             let _ = writeln!(text, "label\t{household}\t{label}");
+        }
+        for (household, place) in &self.relocated {
+            let _ = writeln!(text, "relocate\t{household}\t{place}");
         }
         Sha256::digest(text.as_bytes()).into()
     }

@@ -116,6 +116,40 @@ fn the_balance_counts_each_hamlet_before_and_after() {
     assert_eq!((balance.total.people, balance.lost_votes), (Figure { before: 6, after: 6 }, 2));
 }
 
+#[test]
+fn a_household_follows_its_people_into_another_hamlet_unless_somebody_stays() {
+    let two_of_three = "塆,户主,姓名,年龄\n葛家湾,麦冬青,麦冬青,66\n葛家湾,麦冬青,蒲小满,64\n";
+    let village = settle();
+    let home = village.households[0].id;
+
+    let third_stays = village.plan(two_of_three, ImportScope::Additions, today()).unwrap();
+    assert_eq!((third_stays.relocated.len(), third_stays.households.len(), third_stays.moves.len()), (0, 1, 2));
+
+    let whole = FIRST.replace("柳塆,麦冬青,麦立夏,38\n", "").replace("柳塆", "葛家湾");
+    let third_leaves = village.plan(&whole, ImportScope::Whole, today()).unwrap();
+    assert_eq!(third_leaves.relocated, BTreeMap::from([(home, village.hamlets[1].id)]));
+    assert!(third_leaves.households.is_empty() && third_leaves.emptied.is_empty());
+
+    let balance = RollBalance::draw_up(&third_leaves, &village.roll(), today());
+    assert_eq!(balance.by_place[&village.hamlets[1].id].households, Figure { before: 2, after: 3 });
+    assert_eq!(balance.total.households, Figure { before: 3, after: 3 });
+}
+
+#[test]
+fn two_households_of_one_number_can_swap_their_hamlets() {
+    let table = |first: &str, second: &str| {
+        format!(
+            "塆,户号,姓名,年龄\n{first},1,麦冬青,66\n{first},1,蒲小满,64\n{second},1,荆白露,52\n{second},1,荆谷雨,25\n"
+        )
+    };
+    let mut village = Village::new();
+    village.take(&table("柳塆", "葛家湾"), ImportScope::Whole, today());
+
+    let plan = village.take(&table("葛家湾", "柳塆"), ImportScope::Whole, today());
+    assert_eq!((plan.relocated.len(), plan.households.len()), (2, 0));
+    assert_eq!(plan.relabelled.iter().map(|(_, label)| label).collect::<Vec<_>>(), ["1（2）", "1"]);
+}
+
 /// Each household has its hamlet and size. Every name is different.
 fn write_roll(homes: &[(bool, usize)], label_column: &str, names_hamlets: bool, is_reversed: bool) -> String {
     let mut rows = Vec::new();
@@ -162,5 +196,31 @@ proptest! {
         prop_assert!(!plan.awaits_answers() && plan.households.is_empty() && plan.emptied.is_empty());
         prop_assert_eq!(&village.people, &before);
         prop_assert!(village.take_answered(&table, extent, today(), answer_all(true)).is_empty());
+    }
+
+    #[test]
+    fn households_keep_their_ids_in_whichever_hamlets_a_table_puts_them(
+        homes in prop::collection::vec((any::<[bool; 2]>(), 1_usize..5), 1..12),
+        label_columns in [0_usize..3, 0_usize..3],
+        extent in prop::sample::select(&EXTENTS[..]),
+    ) {
+        let [first, second] = [0, 1].map(|at| {
+            let homes: Vec<_> = homes.iter().map(|(hamlets, size)| (hamlets[at], *size)).collect();
+            write_roll(&homes, ["户主", "户号", "户名"][label_columns[at]], true, false)
+        });
+        let list_homes = |village: &Village| -> BTreeMap<_, _> {
+            village.people.iter().map(|listed| (listed.resident.id, listed.membership.household)).collect()
+        };
+        let mut village = Village::new();
+        village.take(&first, ImportScope::Whole, today());
+        let before = list_homes(&village);
+
+        village.take_answered(&second, extent, today().plus_days(3), answer_all(true));
+        prop_assert_eq!(list_homes(&village), before);
+        for listed in &village.people {
+            let home = village.households.iter().find(|home| Some(home.id) == listed.membership.household).unwrap();
+            prop_assert_eq!(home.place, listed.membership.place);
+        }
+        prop_assert!(village.take_answered(&second, extent, today().plus_days(4), answer_all(true)).is_empty());
     }
 }
