@@ -7,6 +7,7 @@ use crate::{Column, Error, HEADER_ROWS_MAX, Header, Limits, Row, header_name, na
 
 /// Put before the name of a column that must not be read.
 pub const IGNORED_MARK: char = '×';
+const COMPARED_ROWS_MAX: usize = 20;
 
 /// A table's rows with the likeliest header, even if needed columns are missing or doubled.
 #[derive(Clone, Debug)]
@@ -48,6 +49,31 @@ impl ColumnGuess {
             })
         };
         Self { meanings: headings.iter().map(find_meaning).collect(), header, rows }
+    }
+
+    /// Whether the row that was taken for the header reads like those below it.
+    pub fn has_record_as_header(&self) -> bool {
+        let below: Vec<&Row> = self.list_records().take(COMPARED_ROWS_MAX).collect();
+        let cells = || self.header.cells.iter().enumerate().filter(|(_, cell)| !cell.is_empty());
+
+        // A year or a month can be a heading, but hardly a whole date or a long number.
+        let is_figure = |cell: &str| cell.starts_with(char::is_numeric) && cell.matches(char::is_numeric).count() > 4;
+        let shares_figures =
+            cells().any(|(at, cell)| is_figure(cell) && below.iter().any(|row| is_figure(row.get(at))));
+
+        // One word can be both a heading and a value, as 户主 is.
+        let recurring_count = cells().filter(|(at, cell)| below.iter().any(|row| row.get(*at) == *cell)).count();
+        shares_figures || recurring_count > 1
+    }
+
+    /// Where the records begin, if the table seems to have no header.
+    pub fn find_start_without_header(&self, columns: &[Column<'_>]) -> Option<usize> {
+        let is_missing =
+            |(wanted, column): (usize, &Column<'_>)| column.needed && !self.meanings.contains(&Some(wanted));
+        let is_headless = columns.iter().enumerate().any(is_missing) && self.has_record_as_header();
+
+        let is_no_title = |row: &&Row| row.filled().count() * 2 > self.header.filled().count();
+        self.rows.iter().find(is_no_title).filter(|_| is_headless).map(|row| row.number)
     }
 
     /// The rows below the header, without totals, signatures and repeated headers.

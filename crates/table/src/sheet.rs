@@ -134,6 +134,31 @@ impl Sheet {
         self.source.clone().unwrap_or_else(|| rows_to_text(&self.rows_with_merged_values_counted_once(columns)))
     }
 
+    /// The sheet with a row of the columns' letters at `number`. The rows from there on move down by one.
+    #[must_use]
+    pub fn with_lettered_header(&self, number: usize) -> Self {
+        let shift = |row: usize| row + usize::from(row >= number);
+        let shift_all = |rows: &[usize]| rows.iter().copied().map(shift).collect();
+
+        let width = self.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
+        let header = Row { number, line: number, cells: (1..=width).map(crate::column_name).collect() };
+        let mut rows: Vec<Row> = self.rows.iter().map(|row| Row { number: shift(row.number), ..row.clone() }).collect();
+        rows.insert(rows.partition_point(|row| row.number < number), header);
+
+        let shift_area = |area: &Area| Area { top: shift(area.top), bottom: shift(area.bottom), ..*area };
+        Self {
+            name: self.name.clone(),
+            rows,
+            hidden_rows: shift_all(&self.hidden_rows),
+            struck_rows: shift_all(&self.struck_rows),
+            coloured_rows: shift_all(&self.coloured_rows),
+            comments: self.comments.iter().map(|(row, comment)| (shift(*row), comment.clone())).collect(),
+            hidden_columns: self.hidden_columns.clone(),
+            merged: self.merged.iter().map(shift_area).collect(),
+            source: None,
+        }
+    }
+
     /// The sheet's rows. In columns marked with `Column::once`, a merged cell's value appears only in its first row.
     pub(crate) fn rows_with_merged_values_counted_once(&self, columns: &[Column<'_>]) -> Vec<Row> {
         let mut rows = self.rows.clone();

@@ -10,6 +10,8 @@ use table::{Row, Table, plain};
 str_enum! {
     pub enum RowMark = "row-mark" {
         Headings = "headings",
+        /// The table has no headings, and its records begin here.
+        Headless = "headless",
         /// It names the place of the rows below.
         Subheading = "subheading",
         Record = "record",
@@ -68,6 +70,14 @@ pub fn restore_notes(table: &mut Table, is_restored: impl Fn(&Row) -> bool) {
     table.rows.sort_by_key(|row| row.number);
 }
 
+/// The first subheading often stands above the headings. It ends as the others do, such as in 组.
+fn find_like_title(table: &Table, places: &BTreeMap<usize, String>) -> Option<(usize, String)> {
+    let at = table.header.above.len().checked_sub(1)?;
+    let word = read_lone_text(table.header.above.get(at)?, usize::MAX)?;
+    let ending = word.chars().next_back()?;
+    places.values().any(|place| place.ends_with(ending)).then(|| (at, word.to_owned()))
+}
+
 /// The wanted column that subheadings stand for, and the places that it can name.
 pub struct PlaceColumn<'a> {
     pub wanted: usize,
@@ -83,6 +93,9 @@ impl PlaceColumn<'_> {
     pub fn write_subheadings(&self, table: &mut Table, review: &mut TableReview, mut places: BTreeMap<usize, String>) {
         review.offered_marks.insert(0, RowMark::Subheading);
         places.extend(self.restore_subheadings(table));
+        let marked =
+            table.header.above.extract_if(.., |row| review.marks.get(&row.number) == Some(&RowMark::Subheading));
+        table.rows.splice(..0, marked);
         places.retain(|number, _| review.marks.get(number).is_none_or(|mark| *mark == RowMark::Subheading));
 
         for row in table.rows.iter().filter(|row| review.marks.get(&row.number) == Some(&RowMark::Subheading)) {
@@ -94,7 +107,8 @@ impl PlaceColumn<'_> {
 
         let lacks_place = |row: &Row| table.text(row, self.wanted).is_empty() && !places.contains_key(&row.number);
         if table.rows.first().is_some_and(lacks_place)
-            && let Some((at, place)) = self.find_in_titles(&table.header.above, review)
+            && let Some((at, place)) =
+                self.find_in_titles(&table.header.above, review).or_else(|| find_like_title(table, &places))
         {
             let row = table.header.above.remove(at);
             places.insert(row.number, place);
@@ -105,8 +119,18 @@ impl PlaceColumn<'_> {
         }
 
         let at = add_missing_column(table, self.wanted, self.heading);
+        let given = review.given_values.get(&self.wanted).map(String::as_str);
+        let mut is_headed = false;
         for row in &mut table.rows {
-            let Some(place) = places.remove(&row.number) else { continue };
+            let Some(place) = places.remove(&row.number) else {
+                // A value for the whole column fills only what no subheading does.
+                if is_headed && Some(row.get(at)) == given {
+                    set_cell(row, at, "");
+                }
+                continue;
+            };
+
+            is_headed = true;
             row.cells.clear();
             set_cell(row, at, &place);
             review.readings.insert(row.number, RowReading { mark: RowMark::Subheading, detail: place });

@@ -38,6 +38,11 @@ fn is_phone_number(cell: &str) -> bool {
     (is_mobile || is_landline) && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
+/// Whether a cell must be masked even as a title or a heading that may be somebody's row.
+pub fn is_unfit_for_label(cell: &str) -> bool {
+    is_forbidden(cell) || is_long_number(cell)
+}
+
 pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
     wanted.iter().any(|column| column.names.contains(&"金额"))
 }
@@ -80,6 +85,15 @@ impl ColumnPrivacy {
         Self { is_locked, is_secret, is_known, samples: (!is_hidden).then(|| samples.collect()) }
     }
 
+    /// Hides also what an earlier judgement of the column hid.
+    pub fn tighten(&mut self, earlier: &Self) {
+        self.is_locked |= earlier.is_locked;
+        self.is_secret |= earlier.is_secret;
+        if earlier.samples.is_none() {
+            self.samples = None;
+        }
+    }
+
     pub const fn may_mean(&self, column: &Column<'_>) -> bool {
         !(self.is_locked || self.is_secret && column.is_shown)
     }
@@ -97,7 +111,7 @@ impl ColumnPrivacy {
     /// A cell of a title, a subheading or a row that was marked as headings. A mark can make any row one.
     pub fn show_label(&self, cell: &str, row: &Row) -> Option<String> {
         let is_open = self.samples.is_some() || row.filled().count() == 1;
-        (is_open && !is_forbidden(cell) && !is_long_number(cell)).then(|| shorten(cell))
+        (is_open && !is_unfit_for_label(cell)).then(|| shorten(cell))
     }
 }
 

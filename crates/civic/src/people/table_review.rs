@@ -31,6 +31,8 @@ pub struct TableReview {
     pub readings: BTreeMap<usize, RowReading>,
     /// For each further record of a row, the row's own number.
     pub sources: BTreeMap<usize, usize>,
+    /// The rows that hold only further records.
+    pub rows_without_first_record: BTreeSet<usize>,
     /// The wanted columns that stand several times in a row.
     pub repeated_columns: BTreeSet<usize>,
     /// The wanted columns for which the person gave one value.
@@ -95,6 +97,22 @@ impl TableReview {
             question.options = options();
         }
         answer.filter(|answer| question.options.iter().any(|(value, ..)| value == *answer)).cloned()
+    }
+
+    /// A workbook strikes through or comments on its own rows, in which the further records stand too.
+    pub fn pass_signs_to_further_records(&mut self, table: &table::Table) {
+        let records: BTreeSet<usize> = table.rows.iter().map(|row| row.number).collect();
+        for (record, source) in &self.sources {
+            if self.struck_rows.contains(source) {
+                self.struck_rows.insert(*record);
+            }
+
+            if !records.contains(source) {
+                self.rows_without_first_record.insert(*source);
+                let comment = self.comments.remove(source);
+                self.comments.extend(comment.map(|comment| (*record, comment)));
+            }
+        }
     }
 
     /// The answer to a question that released versions asked. It now counts as a mark.

@@ -9,7 +9,9 @@ use super::grouping::{ImportedHouseholds, is_head, is_word_for_head, placeholder
 use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column, set_cell, unmarked};
-use civic::people::table_marks::{PlaceColumn, RowMark, RowReading, list_heading_words, list_words, read_lone_text};
+use civic::people::table_marks::{
+    PlaceColumn, RowMark, RowReading, list_heading_words, list_words, read_lone_text, restore_notes,
+};
 use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
 use civic::time::Day;
@@ -248,6 +250,10 @@ impl HouseholdMarker<'_> {
     }
 
     pub fn mark_subheadings(&self, table: &mut Table, review: &mut TableReview, name_at: usize) {
+        let names_hamlet = |text: &&str| text.ends_with(['塆', '湾', '组']);
+        let last = table.rows.last().map_or(0, |row| row.number);
+        restore_notes(table, |row| row.number < last && read_lone_text(row, name_at).filter(names_hamlet).is_some());
+
         let mut hamlets = BTreeMap::new();
         for row in table.rows.iter().filter(|row| table.text(row, HAMLET_COLUMN).is_empty()) {
             // A caption such as 户主：… has the hamlet in any of its cells.
@@ -256,7 +262,7 @@ impl HouseholdMarker<'_> {
             let mut words =
                 list_heading_words(row, name_at).chain(row.filled().filter(|_| is_caption).flat_map(list_words));
             let known = words.find(|word| find_hamlet(word, self.roll, self.today).is_some());
-            let hamlet = known.or(read_lone_text(row, name_at).filter(|text| text.ends_with(['塆', '湾', '组'])));
+            let hamlet = known.or(read_lone_text(row, name_at).filter(names_hamlet));
             hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
         }
 
@@ -306,7 +312,8 @@ impl HouseholdMarker<'_> {
         ask_about_namesakes(&mut households, review);
 
         let known: BTreeSet<String> = self.roll.people.iter().map(|listed| plain(&listed.resident.name)).collect();
-        let expects_hamlets = !table.has(HAMLET_COLUMN)
+        let has_subheadings = review.readings.values().any(|reading| reading.mark == RowMark::Subheading);
+        let expects_hamlets = (!table.has(HAMLET_COLUMN) || has_subheadings)
             && self.has_unused_column
             && self.list_hamlets().next().is_some()
             && self.roll.households.iter().all(|home| home.place != self.roll.village.id);

@@ -84,6 +84,13 @@ fn keep_own_ages(table: &mut Table, review: &TableReview) {
     rewrite_column(table, at, &cleared);
 }
 
+/// An address without its house number, so that one answer covers a whole hamlet.
+fn cut_house_number(address: &str) -> Option<&str> {
+    let numbered = address.strip_suffix('号')?;
+    let hamlet = numbered.trim_end_matches(|c: char| c.is_ascii_digit() || c == '-');
+    (hamlet.len() < numbered.len() && hamlet.ends_with(['塆', '湾', '组'])).then_some(hamlet)
+}
+
 /// With `names_estates`, the column of hamlets holds the estates of a town.
 fn ask_about_hamlets(
     table: &mut Table,
@@ -101,6 +108,10 @@ fn ask_about_hamlets(
         // An empty cell continues the hamlet above.
         if !row.get(column).is_empty() {
             unmarked(row.get(column)).clone_into(&mut name);
+            if let Some(hamlet) = cut_house_number(&name).filter(|_| find_hamlet(&name, roll, today).is_none()) {
+                name = hamlet.to_owned();
+                set_cell(row, column, &name);
+            }
         }
         if name.is_empty()
             || review.skipped_rows.contains(&row.number)

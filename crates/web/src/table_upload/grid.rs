@@ -3,11 +3,12 @@
 use super::marks::{COLUMN_PREFIX, NEW_MEANING_FIELD, ROW_PREFIX, STATE_MEANING, VALUE_PREFIX, name_meaning};
 use super::reader::TableReader;
 use super::sheet::OpenSheet;
+use civic::people::table::RowError;
 use civic::people::table_marks::{RowMark, RowReading};
 use civic::people::table_privacy::{shorten, show_comment};
 use civic::people::table_review::{TableQuestion, TableReview};
 use civic::token::StrEnum;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::{ColumnMarks, HEADER_ROWS_MAX, Row};
 
 /// The buttons that draw the grid again. Their value is the page to show.
@@ -132,6 +133,7 @@ impl<'a> GridDrawer<'a> {
     fn find_reading(&self, number: usize) -> RowReading {
         let header = self.sheet.guess.header.number;
         let by_place = match number {
+            _ if Some(number) == self.sheet.added_header => RowMark::Headless,
             _ if number == header => RowMark::Headings,
             _ if number < header => RowMark::Note,
             _ => RowMark::Record,
@@ -154,6 +156,10 @@ impl<'a> GridDrawer<'a> {
                 offered.push(RowMark::Record);
             }
             offered.push(RowMark::LeftOut);
+        } else {
+            let heads_rows = mark == RowMark::Note && self.review.offered_marks.contains(&RowMark::Subheading);
+            offered.extend(heads_rows.then_some(RowMark::Subheading));
+            offered.extend(self.sheet.added_header.is_none().then_some(RowMark::Headless));
         }
         offered.extend(may_be_header.then_some(RowMark::Headings));
         offered.retain(|other| *other != mark && Some(*other) != chosen);
@@ -171,11 +177,15 @@ impl<'a> GridDrawer<'a> {
 
     fn draw_doubt(&self, question: &TableQuestion) -> Menu {
         let w = &self.reader.w;
-        let quote = |(row, text): &(usize, String)| w.t2("table-quote", "row", row, "text", text) + " ";
+        let to_drawn_row = |row: &usize| *self.review.sources.get(row).unwrap_or(row);
+        let about = RowError { row: to_drawn_row(&question.about.row), ..question.about.clone() };
+
+        let quote = |(row, text): &(usize, String)| w.t2("table-quote", "row", to_drawn_row(row), "text", text) + " ";
         let hint = if !question.quotes.is_empty() {
             question.quotes.iter().map(quote).collect()
         } else if question.rows.len() > 1 {
-            w.t1("table-ask-rows", "names", table::row_ranges(question.rows.iter().copied()))
+            let rows: BTreeSet<usize> = question.rows.iter().map(to_drawn_row).collect();
+            w.t1("table-ask-rows", "names", table::row_ranges(rows))
         } else {
             String::new()
         };
@@ -185,7 +195,7 @@ impl<'a> GridDrawer<'a> {
         let answer = self.reader.marks.value(&question.field);
         Menu {
             field: question.field.clone(),
-            label: w.refusal_message(&question.about, &self.reader.today),
+            label: w.refusal_message(&about, &self.reader.today),
             hint,
             chosen: if options.iter().any(|(value, _)| value == answer) { answer } else { "" }.to_owned(),
             options: [(String::new(), w.t("field-choose"))].into_iter().chain(options).collect(),
@@ -194,11 +204,12 @@ impl<'a> GridDrawer<'a> {
 
     fn draw_cells(&self, row: &Row, mark: RowMark) -> Vec<Option<String>> {
         let is_label = matches!(mark, RowMark::Headings | RowMark::Subheading | RowMark::Note | RowMark::Total);
-        let is_found_header = self.sheet.found_header == Some(row.number);
+        // Its private cells are masked already.
+        let is_header = self.sheet.guess.header.number == row.number;
 
         let draw = |(at, privacy): (usize, &civic::people::table_privacy::ColumnPrivacy)| {
             let cell = row.get(at);
-            if cell.is_empty() || is_found_header {
+            if cell.is_empty() || is_header {
                 return Some(shorten(cell));
             }
 
@@ -225,20 +236,32 @@ impl<'a> GridDrawer<'a> {
         signs.into_iter().filter(|(rows, _)| rows.contains(&number)).map(|(_, key)| w.t(key)).chain(comment).collect()
     }
 
+    /// A phone shows few columns, so the first needed cell also stands under the row's mark.
+    fn name_record(&self, cells: &[Option<String>]) -> String {
+        let wanted = self.reader.columns.iter().position(|column| column.needed);
+        let at = self.marks.meanings.iter().position(|meaning| meaning.is_some() && *meaning == wanted);
+        let cell = at.and_then(|at| cells.get(at)?.as_deref());
+        format!("{:.12}", cell.unwrap_or_default())
+    }
+
     fn draw_row(&self, row: &Row) -> GridRow {
         let rows = &self.sheet.guess.rows;
         let may_be_header = rows.get(HEADER_ROWS_MAX).is_none_or(|first_beyond| row.number < first_beyond.number);
         let further = self.further_records.get(&row.number).into_iter().flatten();
         let mark = self.find_reading(row.number).mark;
+        let cells = self.draw_cells(row, mark);
+
+        let has_first_record = !self.review.rows_without_first_record.contains(&row.number);
+        let mut first = has_first_record.then(|| self.draw_mark(row.number, may_be_header));
+        if let Some(menu) = first.as_mut().filter(|menu| menu.hint.is_empty() && mark == RowMark::Record) {
+            menu.hint = self.name_record(&cells);
+        }
 
         GridRow {
             number: row.number,
             mark: mark.as_str(),
-            menus: [self.draw_mark(row.number, may_be_header)]
-                .into_iter()
-                .chain(further.map(|number| self.draw_mark(*number, false)))
-                .collect(),
-            cells: self.draw_cells(row, mark),
+            menus: first.into_iter().chain(further.map(|number| self.draw_mark(*number, false))).collect(),
+            cells,
             signs: self.list_signs(row.number),
             doubts: self
                 .questions

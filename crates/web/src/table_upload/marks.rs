@@ -51,6 +51,18 @@ impl Marks {
         }
         marks.0.retain(|name, value| !value.trim().is_empty() || name.starts_with(COLUMN_PREFIX));
 
+        // A header that is added or taken away gives the rows other numbers.
+        let is_headless = |value: &String| value == RowMark::Headless.as_str();
+        let is_new_start = |name: &String, value: &String| is_headless(value) && kept.0.get(name) != Some(value);
+        if marks.0.iter().any(|(name, value)| is_new_start(name, value))
+            || marks.find_row(RowMark::Headless) != kept.find_row(RowMark::Headless)
+        {
+            marks.0.retain(|name, value| {
+                let is_stale = name.starts_with(ROW_PREFIX) || name == SKIPPED_FIELD;
+                !is_stale || is_new_start(name, value)
+            });
+        }
+
         // The meanings were guessed from other headings, and the row that was marked before is no longer the header.
         if let Some(row) = marks.list_header_rows().find(|row| !kept.list_header_rows().any(|old| old == *row)) {
             marks.0.retain(|name, value| {
@@ -88,6 +100,10 @@ impl Marks {
             Some((name.strip_prefix(ROW_PREFIX)?.parse().ok()?, RowMark::parse(value)?))
         };
         self.0.iter().filter_map(parse)
+    }
+
+    pub fn find_row(&self, wanted: RowMark) -> Option<usize> {
+        self.list_row_marks().find(|(_, mark)| *mark == wanted).map(|(row, _)| row)
     }
 
     pub fn list_header_rows(&self) -> std::vec::IntoIter<usize> {

@@ -170,7 +170,9 @@ pub async fn read_guessed_table_upload(
     if let Some(sheet) = sheet {
         let names: Vec<_> = columns.iter().map(|column| column.names.first()).collect();
         let subject = serde_json::json!([owner.to_string(), names, sheet.guess.header.cells]).to_string();
-        let known = load_choices(ctx, &subject).await?;
+        // The next table without headings may be quite another one.
+        let is_remembered = sheet.added_header.is_none();
+        let known = if is_remembered { load_choices(ctx, &subject).await? } else { BTreeMap::new() };
         for (name, value) in &known {
             reader.marks.0.entry(name.clone()).or_insert_with(|| value.clone());
         }
@@ -180,7 +182,9 @@ pub async fn read_guessed_table_upload(
         (read, reader) =
             run_blocking(move || Ok::<_, Error>((reader.read_sheet(&sheet, guess_columns, review), reader))).await?;
         if let Some(read) = read {
-            reader.form.table_step.choices_to_save = remember_columns(ctx, subject, &known, &read).await?;
+            if is_remembered {
+                reader.form.table_step.choices_to_save = remember_columns(ctx, subject, &known, &read).await?;
+            }
             text = Some(read.text);
         }
     }

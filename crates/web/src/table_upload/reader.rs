@@ -116,7 +116,7 @@ impl TableReader {
         }
 
         let is_plain = marks.meanings == guess.meanings && marks.values.is_empty() && marks.list_repeated().is_empty();
-        let text = if is_plain && self.marks.list_header_rows().next().is_none() {
+        let text = if is_plain && !sheet.is_header_rewritten {
             sheet.text.clone()
         } else {
             let mut plain = guess.apply_marks(self.columns, marks, Limits::OFFICE)?;
@@ -178,6 +178,7 @@ impl TableReader {
                 return None;
             }
         };
+        review.pass_signs_to_further_records(&whole);
         self.mark_left_out_rows(&whole, &mut review);
 
         let less = self.reduce_table(whole.clone(), &mut review, review_table);
@@ -189,7 +190,10 @@ impl TableReader {
         let is_side_by_side = review.repeated_columns.len() > 1
             && marks.meanings.iter().flatten().all(|wanted| review.repeated_columns.contains(wanted));
         let has_unclear_blocks = marks.count_blocks(self.columns) > 1 && !is_side_by_side;
-        let column_doubt = has_unclear_blocks.then_some("table-doubt-blocks").or(review.column_doubt);
+        let column_doubt = has_unclear_blocks
+            .then_some("table-doubt-blocks")
+            .or(review.column_doubt)
+            .or(sheet.added_header.map(|_| "table-doubt-asked"));
 
         let doubt = column_doubt.filter(|_| !is_confirmed).or(wants_review.then_some("table-doubt-asked"));
         if let Some(key) = doubt {

@@ -2,7 +2,8 @@
 
 use super::reader::TableReader;
 use app::table_errors::describe_hidden_and_skipped_parts;
-use civic::people::table_privacy::ColumnPrivacy;
+use civic::people::table_marks::RowMark;
+use civic::people::table_privacy::{ColumnPrivacy, is_unfit_for_label};
 use paper::file_format::{FormatFamily, detect_format};
 use std::collections::{BTreeMap, BTreeSet};
 use table::{Book, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Row};
@@ -11,12 +12,16 @@ const SHEETS_MAX: usize = 100;
 const ALL_SHEETS: &str = "all";
 /// A form has at most 400 fields. Further columns keep their guess.
 const COLUMNS_MAX: usize = 80;
+/// A person's row can hold one word that is also a heading.
+const SURE_HEADINGS_MIN: usize = 2;
 
 pub(super) struct OpenSheet {
     /// Under the header that the person marked, if she did.
     pub guess: ColumnGuess,
-    /// The header that the program found by itself, unless it looks like a person's row.
-    pub found_header: Option<usize>,
+    /// Whether the header differs from the one in `text`.
+    pub is_header_rewritten: bool,
+    /// The row of letters that a table without headings got.
+    pub added_header: Option<usize>,
     /// Rows above a marked header that hold records, or the header that was found first.
     pub dropped_rows: BTreeSet<usize>,
     pub text: String,
@@ -35,12 +40,20 @@ fn is_cut_off(format: &str, bytes: &[u8]) -> bool {
     format == "Office" || format == "ZIP" && !bytes.windows(4).rev().any(|mark| mark == b"PK\x05\x06")
 }
 
-/// Pages quote headings, and a person may have marked somebody's row as the header.
-fn mask_private_headings(guess: &mut ColumnGuess, privacy: &[ColumnPrivacy]) {
+fn count_columns(guess: &ColumnGuess) -> usize {
+    guess.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(guess.meanings.len())
+}
+
+/// Pages quote headings, and the header may be somebody's row. One that a person marked also keeps the `privacy` of its
+/// columns, so that no mark uncovers one.
+fn mask_private_headings(guess: &mut ColumnGuess, privacy: Option<&Vec<ColumnPrivacy>>) {
     let marked = guess.header.clone();
     for (at, heading) in guess.header.cells.iter_mut().enumerate().filter(|(_, heading)| !heading.is_empty()) {
         let is_known = guess.meanings.get(at).is_some_and(Option::is_some);
-        let is_open = privacy.get(at).is_some_and(|privacy| privacy.show_label(heading, &marked).is_some());
+        let is_open = match privacy {
+            Some(privacy) => privacy.get(at).is_some_and(|column| column.show_label(heading, &marked).is_some()),
+            None => !is_unfit_for_label(heading),
+        };
         if !is_known && !is_open {
             "···".clone_into(heading);
         }
@@ -122,25 +135,57 @@ impl TableReader {
         self.guess_columns(&book, sheet).map(Some)
     }
 
+    /// Gives a table without headings a row of letters, so that its first person is neither lost nor shown whole.
     fn guess_columns(&mut self, book: &Book, sheet: &table::Sheet) -> Result<OpenSheet, Error> {
         describe_hidden_and_skipped_parts(&self.w, book, sheet).iter().for_each(|note| self.add_note(note));
         let text = sheet.to_text(self.columns);
-        let mut guess = ColumnGuess::from_text(&text, self.columns, Limits::OFFICE)?;
+        let guess = ColumnGuess::from_text(&text, self.columns, Limits::OFFICE)?;
 
-        let width = guess.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(guess.meanings.len());
+        let is_near_top = |number: &usize| guess.rows.iter().take(HEADER_ROWS_MAX).any(|row| row.number == *number);
+        let marked = self.marks.find_row(RowMark::Headless).filter(is_near_top);
+        let Some(start) = marked.or_else(|| guess.find_start_without_header(self.columns)) else {
+            return Ok(self.apply_marked_header(sheet, guess, text));
+        };
+
+        // Unless its first row was a person's, the old header still tells which columns are private.
+        let had_header = !guess.has_record_as_header();
+        let old_privacy = self.judge_columns(&guess);
+
+        self.add_note(&self.w.t1("table-header-added", "row", start));
+        let lettered = table::Sheet { rows: guess.rows, ..sheet.clone() }.with_lettered_header(start);
+        let header = lettered.rows.iter().find(|row| row.number == start).ok_or(Error::Empty)?.clone();
+        let guess = ColumnGuess::under_header(header, lettered.rows.clone(), self.columns);
+
+        let mut open = self.apply_marked_header(&lettered, guess, lettered.to_text(self.columns));
+        for (privacy, old) in open.privacy.iter_mut().zip(&old_privacy).filter(|_| had_header) {
+            privacy.tighten(old);
+        }
+        Ok(OpenSheet { added_header: Some(start), ..open })
+    }
+
+    fn judge_columns(&self, guess: &ColumnGuess) -> Vec<ColumnPrivacy> {
         let records: Vec<&Row> = guess.list_records().collect();
-        let privacy = (0..width.min(COLUMNS_MAX)).map(|at| ColumnPrivacy::judge(&guess, &records, at, self.columns));
-        let privacy: Vec<ColumnPrivacy> = privacy.collect();
+        let judge = |at| ColumnPrivacy::judge(guess, &records, at, self.columns);
+        (0..count_columns(guess).min(COLUMNS_MAX)).map(judge).collect()
+    }
 
+    fn apply_marked_header(&self, sheet: &table::Sheet, mut guess: ColumnGuess, text: String) -> OpenSheet {
+        let width = count_columns(&guess);
+        let privacy = self.judge_columns(&guess);
         let found = guess.header.number;
-        let begins_with_figure = |cell: &str| cell.starts_with(char::is_numeric);
-        let is_header = guess.meanings.iter().any(Option::is_some) || !guess.header.filled().any(begins_with_figure);
 
         let marked = self.marks.list_header_rows().find(|number| *number != found);
         let marked = guess.rows.iter().take(HEADER_ROWS_MAX).find(|row| Some(row.number) == marked).cloned();
+        let is_marked = marked.is_some();
         if let Some(header) = marked {
             guess = ColumnGuess::under_header(header, guess.rows, self.columns);
-            mask_private_headings(&mut guess, &privacy);
+        }
+
+        let is_header_sure =
+            !is_marked && guess.meanings.iter().flatten().count() >= SURE_HEADINGS_MIN && !guess.has_record_as_header();
+        let unmasked = guess.header.cells.clone();
+        if !is_header_sure {
+            mask_private_headings(&mut guess, is_marked.then_some(&privacy));
         }
         guess.meanings.resize(width, None);
 
@@ -148,8 +193,9 @@ impl TableReader {
         let dropped = guess.rows.iter().filter(|row| (found..guess.header.number).contains(&row.number));
         let dropped_rows = dropped.filter(|row| row.filled().count() > 1).map(|row| row.number).collect();
 
-        Ok(OpenSheet {
-            found_header: is_header.then_some(found),
+        OpenSheet {
+            is_header_rewritten: is_marked || unmasked != guess.header.cells,
+            added_header: None,
             dropped_rows,
             guess,
             text,
@@ -159,6 +205,6 @@ impl TableReader {
             coloured_rows: sheet.coloured_rows.iter().copied().collect(),
             comments: sheet.comments.clone(),
             merged: sheet.merged.clone(),
-        })
+        }
     }
 }

@@ -21,6 +21,11 @@ fn add(clerk: &Visitor, table: &str) -> Page {
     import(clerk, table, "additions")
 }
 
+fn upload_workbook(clerk: &Visitor, mut book: Workbook) -> Page {
+    let form = crate::people_tables::form(clerk);
+    form.upload("file", "a.xlsx", "application/octet-stream", &book.save_to_buffer().unwrap()).send()
+}
+
 fn write_long_roll(count: usize) -> String {
     let rows = (0..count).map(|n| format!("\n柳塆,{n},{},40", crate::roll_layouts::invent_name(n)));
     "塆,户号,姓名,年龄".to_owned() + &rows.collect::<String>()
@@ -140,6 +145,72 @@ fn a_row_holds_a_household_and_one_value_fills_a_column() {
 }
 
 #[test]
+fn a_table_without_headings_keeps_its_first_person_and_her_secrets_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+    let table = "柳塆,荆立夏,户主,1961-04-02,畲族,13900000001\n柳塆,芦小满,妻,1963-09-30,畲族,13900000002\n\
+        石埠,蒲芒种,户主,1970-01-09,畲族,13900000003";
+
+    let page = add(&clerk, table).is(422).shows("table-header-added").hides("畲族").hides("13900000001");
+    let form = find_grid(&page).set("ask-column-3", "出生日期");
+    let as_header = form.clone().set("ask-mark-2", "headings").send();
+    as_header.hides("畲族").hides("13900000001");
+    take(form.send().says("柳塆 0 1 0 2 石埠 0 1 0 1")).says("在册2户，3人");
+}
+
+#[test]
+fn she_can_say_that_the_first_row_is_a_person_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let page = add(&committee(town), "柳塆,荆立夏,东头,61,党员\n石埠,蒲芒种,西头,57,").is(422).hides("党员");
+
+    let lettered = find_grid(&page).set("ask-mark-1", "headless").send().hides("党员");
+    let marks = ["塆", "姓名", "户", "年龄"].into_iter().enumerate();
+    let form = marks.fold(find_grid(&lettered), |form, (at, meaning)| form.set(&format!("ask-column-{at}"), meaning));
+    form.send().ok().says("柳塆 0 1 0 1 石埠 0 1 0 1");
+}
+
+#[test]
+fn calling_the_headings_a_record_uncovers_no_column_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let page = add(&committee(town), "塆,户号,姓名,年龄,健康状况\n柳塆,1,荆立夏,70,耳背");
+
+    let lettered = find_grid(&page).set("ask-mark-1", "headless").press("grid", "again");
+    find_grid(&lettered).press("grid", "again").hides("耳背");
+}
+
+#[test]
+fn each_subheading_keeps_its_rows_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let clerk = committee(town);
+    let hamlets = ["429990101201-H01", "429990101201-H02"];
+
+    let banners =
+        "第一小组（组长：某）\n序号,姓名,关系,年龄\n1,荆立夏,户主,50\n小计,1人\n第二小组（组长：某）\n2,蒲芒种,户主,50";
+    answer_questions(add(&clerk, banners), &hamlets).ok().says("柳塆 0 1 0 1 石埠 0 1 0 1");
+
+    let addresses =
+        "塆,姓名,关系,年龄\n北山3组1号,荆立夏,户主,50\n北山3组2号,芦小满,户主,50\n北山4组1号,蒲芒种,户主,50";
+    answer_questions(add(&clerk, addresses), &hamlets).ok().says("柳塆 0 2 0 2 石埠 0 1 0 1");
+
+    let second_only = add(&clerk, "序号,姓名,关系,年龄\n1,荆立夏,户主,50\n石埠\n2,蒲芒种,户主,50");
+    let filled = find_grid(&second_only).set("ask-new-meaning", "塆").set("ask-new-value", "柳塆");
+    filled.send().ok().says("柳塆 0 1 0 1 石埠 0 1 0 1");
+}
+
+#[test]
+fn a_struck_row_asks_also_about_its_further_record_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let mut book = Workbook::new();
+    let sheet = book.add_worksheet();
+    sheet.write_row(0, 0, ["塆", "户主姓名", "配偶姓名", "成年"]).unwrap();
+    sheet.write_row(1, 0, ["柳塆", "荆立夏", "", "是"]).unwrap();
+    sheet.write_row_with_format(2, 2, ["芦小满", "是"], &Format::new().set_font_strikethrough()).unwrap();
+
+    let page = upload_workbook(&committee(town), book);
+    find_grid(&page).send().is(422).shows("table-ask-struck").says("第3行芦小满");
+}
+
+#[test]
 fn posts_stand_in_the_headings_on_sqlite() {
     let town = &Town::on_sqlite();
     let officer = town.staff(StaffRole::Township, town.township);
@@ -202,8 +273,7 @@ fn comments_and_colours_show_in_their_row_and_are_never_stored() {
         sheet.insert_note(1, 2, &Note::new("在外打工")).unwrap().insert_note(2, 2, &Note::new("重病，已故")).unwrap();
         sheet.write_with_format(3, 2, "蒲芒种", &Format::new().set_background_color(Color::Red)).unwrap();
 
-        let form = crate::people_tables::form(&committee(town));
-        let asked = form.upload("file", "a.xlsx", "application/octet-stream", &book.save_to_buffer().unwrap()).send();
+        let asked = upload_workbook(&committee(town), book);
         let asked = asked.says("在外打工").says("芦小满 已故").hides("重病").shows("table-sign-coloured");
 
         take(answer_questions(asked, &["keep", "skip"])).says("在册3户，3人");
