@@ -49,6 +49,7 @@ column-answered = Answered
 column-held-since = Held since
 column-agreed = Agreed
 column-summary = Summary
+column-value = Value
 column-money = Amount
 column-code = Division code
 column-members = Members

@@ -49,6 +49,7 @@ column-answered = 答复日期
 column-held-since = 接手日期
 column-agreed = 已对接
 column-summary = 摘要
+column-value = 数值
 column-money = 金额
 column-code = 区划代码
 column-members = 家庭成员

@@ -33,8 +33,9 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
             .says("县知联会的18个分会开展活动72次")
             .hides("第1分会")
             .path;
-        let rows = anybody.get(&path).choose("annual-figure-activities").links("帮着量水沟");
-        assert_eq!(rows.len(), 72);
+        let list = anybody.get(&path).choose("annual-figure-activities");
+        assert_eq!(crate::overview_figures::add_up_rows(&anybody, &list.path), 72);
+        let rows = list.links("帮着量水沟");
         let word = || anybody.get(&format!("{path}?as=docx")).ok().bytes;
         let first = word();
         host.get(rows[0].trim_end_matches("/details")).form_ending("/strike").set("reason", "记重了").send().is(303);

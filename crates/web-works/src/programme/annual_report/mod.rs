@@ -4,6 +4,7 @@ mod choices;
 mod document;
 mod first_layout;
 mod forms;
+mod lists;
 mod pages;
 pub(super) mod records;
 mod second_layout;
@@ -26,7 +27,7 @@ const ANNUAL_REPORT_TEXTS: Texts = Texts::public(
 
 pub fn routes() -> Vec<Route> {
     vec![
-        Route::get("/annual-reports", Action::ReadPublic, MenuEntry::AnnualReports, pages::list_reports),
+        Route::get("/annual-reports", Action::ReadPublic, MenuEntry::AnnualReports, lists::list_reports),
         Route::get("/annual-reports/new", Action::KeepOrganisation, MenuEntry::AnnualReports, forms::show_form),
         Route::post("/annual-reports/new", Action::KeepOrganisation, forms::save_draft)
             .way_back(WayBack::Final("way-back-draft"))
@@ -39,7 +40,7 @@ pub fn routes() -> Vec<Route> {
             "/annual-reports/{id}/{figure}",
             Action::ReadPublic,
             MenuEntry::AnnualReports,
-            pages::list_figure_records,
+            lists::list_figure_records,
         ),
     ]
 }

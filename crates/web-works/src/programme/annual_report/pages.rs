@@ -1,74 +1,22 @@
-//! The list of reports, a report, and the records behind one figure.
+//! A report, as a page and as its files.
 
 use super::document::{ReportBlock, ReportDocument};
-use super::records::{format_record_title, format_record_url};
-use super::{list_own_subjects, load_report};
-use app::list_limits::truncate_to_page;
+use super::load_report;
 use app::programme::report;
-use app::{Error, Result, cells};
+use app::{Result, cells};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::people::standing::Visibility;
 use civic::programme::annual_report::{AnnualReport, CountedFigure, Measure};
 use civic::programme::measure::Unit;
-use civic::share::case::CaseStudyState;
 use civic::token::StrEnum;
 use importers::report_file::{BRAND_ROW, CASE_ROW, hundredths_per_unit};
 use paper::sheet::SheetCell;
 use store::programme::annual_report;
-use store::programme::annual_report::FigureRecord;
-use uuid::Uuid;
-use web::parts::place::read_at_requested_place;
 use web::{
-    ExportFormat, FormState, ListItemLinkView, Page, PageLayout, RequestContext, export_list, render_pdf_or_docx,
-    wants_pdf_or_docx,
+    ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, render_pdf_or_docx, wants_pdf_or_docx,
 };
-
-const RECORDS_PER_PAGE: u32 = 100;
-
-#[derive(Template)]
-#[template(path = "programme/annual_report/list.html")]
-struct ListPage {
-    layout: PageLayout,
-    title: String,
-    lead: String,
-    items: Vec<ListItemLinkView>,
-    /// Each link with the key of its text.
-    links: Vec<(String, &'static str)>,
-}
-
-/// Lists the reports of a place and of those above it. No list shows which places below have written one.
-pub(super) async fn list_reports(ctx: RequestContext, asked: FormState) -> Result<Response> {
-    ctx.authorise(&[], Visibility::Public)?;
-    let (own, w) = (list_own_subjects(&ctx).await?, ctx.locale());
-    let (ancestors, by_place) = read_at_requested_place(&ctx, &asked, |tx, _, ancestors| {
-        ancestors.iter().map(|at| Ok(annual_report::list_by_place(tx, at.id)?)).collect::<Result<Vec<_>>>()
-    })
-    .await?;
-    let is_listed = |one: &AnnualReport| {
-        one.state == CaseStudyState::Published
-            || (!one.is_public() && own.iter().any(|own| own.key == (one.place, one.organisation)))
-    };
-    let rows = ancestors
-        .iter()
-        .zip(&by_place)
-        .flat_map(|(at, rows)| rows.iter().map(move |row| (&row.0, row.1.as_ref().unwrap_or(&at.name))));
-    let items = rows.filter(|(one, _)| is_listed(one)).map(|(one, name)| ListItemLinkView {
-        href: format!("/annual-reports/{}", one.id),
-        name: report::format_title(name, one.until, &w),
-        text: w.join_list(&[&w.enum_label(one.state), &w.format_full_day(&one.counted_on)]),
-    });
-    let links = Vec::from_iter(own.first().map(|_| ("/annual-reports/new".to_owned(), "annual-new")));
-    Page(ListPage {
-        layout: PageLayout::for_place(&ctx, &ancestors),
-        title: w.t("noun-annual_report"),
-        lead: w.t("annual-lead"),
-        items: items.collect(),
-        links,
-    })
-    .render_ok()
-}
 
 #[derive(Template)]
 #[template(path = "programme/annual_report/report.html")]
@@ -180,53 +128,6 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
         other_editions,
         may_edit,
         may_publish: own.is_some_and(|own| own.may_publish),
-    })
-    .render_ok()
-}
-
-pub(super) async fn list_figure_records(
-    ctx: RequestContext,
-    Path((id, figure)): Path<(String, String)>,
-    asked: FormState,
-) -> Result<Response> {
-    ctx.authorise(&[], Visibility::Public)?;
-    let ((loaded, _), figure, w) = (
-        load_report(&ctx, &id).await?,
-        Measure::parse(&figure).filter(|measure| !measure.is_state_of_today()).ok_or(Error::NotFound)?,
-        ctx.locale(),
-    );
-    let (one, after) = (loaded.noun.clone(), Uuid::try_parse(asked.value("after")).unwrap_or_default());
-    let mut records = ctx
-        .read_transaction(move |tx| Ok(annual_report::list_records(tx, &one, figure, after, RECORDS_PER_PAGE + 1)?))
-        .await?;
-    let more = truncate_to_page(&mut records, RECORDS_PER_PAGE);
-    let next = records.last().filter(|_| more).map(|last| (format!("{}?after={}", ctx.path, last.id), "pager-next"));
-    let to_item = |one: &FigureRecord| ListItemLinkView {
-        href: format_record_url(figure, one),
-        name: format_record_title(figure, one, &w),
-        text: w.join_list(&[
-            &one.place_name,
-            &if one.amount == 1 && figure.unit() == Unit::Count {
-                String::new()
-            } else {
-                report::format_amount(figure, one.amount, &w)
-            },
-            &one.day.map(|day| w.format_full_day(&day)).unwrap_or_default(),
-            &if one.still_counts { String::new() } else { w.t("annual-changed-since") },
-        ]),
-    };
-    Page(ListPage {
-        layout: loaded.page_layout(&ctx),
-        title: w.t2(
-            "survey-labelled",
-            "label",
-            w.enum_label(figure),
-            "text",
-            report::format_amount(figure, loaded.noun.count(figure), &w),
-        ),
-        lead: report::describe_method(&loaded.noun, figure, &w),
-        items: records.iter().map(to_item).collect(),
-        links: next.into_iter().chain([(format!("/annual-reports/{}", loaded.noun.id), "annual-back")]).collect(),
     })
     .render_ok()
 }
