@@ -213,6 +213,7 @@ cash-purses-says = Three cases pass: own money set aside for upkeep; the rest of
 cash-one-till = The book has only one till. Add another first.
 cash-for = What it is for
 cash-which = Which purse
+cash-present-tills = Accounts
 cash-where = Where the money lies
 cash-corrects = Number of the wrong movement
 cash-corrects-hint = For a wrong payment, move from the purse that should have paid to the one that did. Leave it empty otherwise.

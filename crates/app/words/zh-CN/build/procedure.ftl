@@ -26,7 +26,7 @@ thresholds-say-township = { $money }起，乡镇审核
 thresholds-say-county = { $money }起，乡镇审核以后县里批准
 thresholds-say-tender = { $money }起，至少{ $n }家报价，签合同
 thresholds-say-retention = 质保金最多{ $share }
-thresholds-say-together = 同一件事{ $n }天以内的几期，合起来算
+thresholds-say-together = 同一事项{ $n }天内分期实施的，金额合并计算
 
 ## The sum of a resolution
 
