@@ -1,6 +1,6 @@
 //! Acceptance inspections of finished works: planned versus built, residents' opinion, and defects to repair.
 //!
-//! A photo of the report that the inspectors signed is compulsory; no other form requires a photo (AF3). The person who
+//! A photo of the report that the inspectors signed is compulsory, as a paper and not as proof of presence (AF3). The person who
 //! entered the numbers cannot confirm them. A conditional acceptance passes once every defect is repaired and rechecked
 //! by another person. States and what is left out: `docs/reference/projects.md`.
 

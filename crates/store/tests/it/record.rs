@@ -430,5 +430,5 @@ fn every_noun_of_the_record_is_checked() {
         // A file's row is its digest; its bytes are compared with it whenever they are read.
         .filter(|noun| *noun != "file")
         .collect();
-    assert_eq!(unchecked, [""; 0], "these have a table and no line in kept/nouns.rs");
+    assert_eq!(unchecked, [""; 0], "these have a table and no line in entity/nouns.rs");
 }

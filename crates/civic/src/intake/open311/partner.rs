@@ -37,7 +37,7 @@ pub struct Endpoint {
     pub address: String,
     /// The Open311 jurisdiction id; empty if the server needs none.
     pub jurisdiction: String,
-    /// Our key for that server, encrypted with the installation's secret.
+    /// Our key for that server, encrypted with the county's key.
     pub sealed_key: Option<String>,
     /// Whether the server has FixMyStreet's extension for updates.
     pub updates: bool,
