@@ -266,6 +266,20 @@ impl<'r, 't> Matcher<'r, 't> {
         if is_inhabited && !is_bare_number(&known.label) { usize::MAX } else { 0 }
     }
 
+    /// A family that shares only a label with a household would get that household's shares, or lose its own vote.
+    fn may_join_by_label(
+        &self,
+        household: &TableHousehold<'_>,
+        known: &Household,
+        leaves: &dyn Fn(&RegisteredResident) -> bool,
+    ) -> bool {
+        let mut rows = household.rows.iter().filter_map(|at| self.rows.get(*at));
+        let has_other_head = rows.any(|row| row.is_head && plain(&row.name) != plain(&known.label));
+        let is_number_reused = is_bare_number(&known.label) && self.is_vacated(known, leaves);
+
+        !self.members.contains_key(&known.id) || !(has_other_head || is_number_reused)
+    }
+
     /// A household follows its people into another hamlet only if none of them stays behind.
     fn is_vacated(&self, known: &Household, leaves: &dyn Fn(&RegisteredResident) -> bool) -> bool {
         let mut members = self.members.get(&known.id).into_iter().flatten();
@@ -288,6 +302,7 @@ impl<'r, 't> Matcher<'r, 't> {
 
             let labelled = self.by_label.get(&plain(&household.label)).into_iter().flatten();
             let labelled = labelled.filter(|known| known.place == household.place && known.label == household.label);
+            let labelled = labelled.filter(|known| self.may_join_by_label(household, known, leaves));
             claims.extend(labelled.map(|known| (Reverse(self.weigh_label(known)), at, known.id)));
         }
 

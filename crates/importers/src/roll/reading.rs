@@ -5,7 +5,7 @@ use super::columns::{
     AGE_COLUMN, BIRTH_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN,
     IS_ADULT_COLUMN, NAME_COLUMN, REGISTERED_SINCE_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
-use super::grouping::ImportedHouseholds;
+use super::grouping::{ImportedHouseholds, is_head};
 use super::planning::derive_adulthood_date;
 use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceCode};
@@ -25,6 +25,7 @@ pub(super) struct PersonRow {
     pub place: PlaceId,
     pub label: String,
     pub name: String,
+    pub is_head: bool,
     pub age: AgeInfo,
     /// A child is counted, and never put on the roll.
     pub is_old_enough: bool,
@@ -139,8 +140,10 @@ pub(super) fn parse_person_rows(
         }
 
         let is_old_enough = derive_adulthood_date(age, today).is_some_and(|day| check_min_age(day, today).is_ok());
-        people
-            .push((group, PersonRow { row: row.number, place, label: String::new(), name, age, is_old_enough, since }));
+        let is_head = is_head(table, row);
+        let person =
+            PersonRow { row: row.number, place, label: String::new(), name, is_head, age, is_old_enough, since };
+        people.push((group, person));
     }
     notes.append(&mut groups.notes);
     let rows = apply_registered_spellings(people, &groups, roll, notes);

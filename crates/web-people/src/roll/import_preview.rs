@@ -11,7 +11,7 @@ use civic::people::roll_import::plan::{KnownName, NameAnswer, NameAnswers};
 use civic::people::roll_import::{
     CurrentResidentRegister, HouseholdRef, RegisteredResident, ResidentRegisterImportPlan,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use store::people::roll_import::ResidentRegisterSnapshot;
 use web::{FormState, PageLayout, RequestContext};
 
@@ -197,8 +197,14 @@ impl<'a> Describer<'a> {
             Some(w.t2("import-line", "who", name_future_home(people.first()?.household), "what", names.join(" ")))
         });
 
-        let lists: [(&str, Vec<String>); 5] = [
+        let corrected: BTreeSet<_> = plan.corrections.iter().map(|(resident, _)| *resident).collect();
+        let corrections = self.people.iter().filter(|(_, listed)| corrected.contains(&listed.resident.id));
+        let corrections = corrections
+            .map(|(id, listed)| w.t2("import-line", "who", self.name_present_home(*id), "what", &listed.resident.name));
+
+        let lists: [(&str, Vec<String>); 6] = [
             ("import-ended-who", ended.collect()),
+            ("import-corrections", corrections.collect()),
             ("import-relocated", plan.relocated.keys().map(describe_change).collect()),
             ("import-moves", moves.collect()),
             ("import-new-who", arrivals.collect()),

@@ -91,7 +91,8 @@ fn an_import_is_taken_back_whole() {
         town.at("2026-05-01 10:00");
         let clerk = town.staff(StaffRole::Committee, town.village);
         assert_round_trip(town, &clerk, || {
-            take(answer_same(&import(&clerk, changed, "whole")).says("失去表决权的人 2")).says("在册2户，5人");
+            let preview = answer_same(&import(&clerk, changed, "whole"));
+            take(preview.says("失去表决权的人 2").says("石埠 荆白露：荆白露")).says("在册2户，5人");
             clerk.get(&find_latest(&clerk)).ok().hides("麦幼苗");
         });
         clerk.get(LIST).says("在册3户，5人");

@@ -136,6 +136,19 @@ fn a_household_follows_its_people_into_another_hamlet_unless_somebody_stays() {
 }
 
 #[test]
+fn a_family_that_shares_only_a_number_with_a_household_is_another_one() {
+    let mut village = Village::new();
+    village.take("塆,户号,姓名,关系,年龄\n柳塆,1,麦冬青,户主,66\n柳塆,1,蒲小满,妻,64\n", ImportScope::Whole, today());
+    let count_new = |table: &str, extent| village.plan(table, extent, today()).unwrap().households.len();
+
+    for extent in EXTENTS {
+        assert_eq!(count_new("塆,户号,姓名,关系,年龄\n柳塆,1,荆白露,户主,52\n柳塆,1,荆谷雨,子,25\n", extent), 1);
+    }
+    assert_eq!(count_new("塆,户号,姓名,年龄\n柳塆,1,荆白露,52\n", ImportScope::Whole), 1);
+    assert_eq!(count_new("塆,户号,姓名,年龄\n柳塆,1,麦立夏,38\n", ImportScope::Additions), 0);
+}
+
+#[test]
 fn two_households_of_one_number_can_swap_their_hamlets() {
     let table = |first: &str, second: &str| {
         format!(
