@@ -4,6 +4,7 @@ use crate::footer::{is_note_row, is_total_row};
 use crate::names::text_before_bracket;
 use crate::sheet::parse_rows;
 use crate::{Column, Error, HEADER_ROWS_MAX, Header, Limits, Row, header_name, narrow, separator};
+use std::collections::BTreeSet;
 
 /// Put before the name of a column that must not be read.
 pub const IGNORED_MARK: char = '×';
@@ -31,7 +32,13 @@ impl ColumnGuess {
 
         // A header has more words than a title, and fewer figures than a row of data.
         let count_words = |row: &&Row| row.filled().filter(|cell| !cell.contains(|c: char| c.is_ascii_digit())).count();
-        let header = rows.iter().take(HEADER_ROWS_MAX).rev().max_by_key(count_words).ok_or(Error::Empty)?.clone();
+        // One known word can also be a value, as 户主 is.
+        let count_known = |row: &Row| {
+            let meanings = Self::under_header(row.clone(), Vec::new(), columns).meanings;
+            meanings.into_iter().flatten().collect::<BTreeSet<_>>().len().max(1)
+        };
+        let candidates = rows.iter().take(HEADER_ROWS_MAX).rev();
+        let header = candidates.max_by_key(|row| (count_known(row), count_words(row))).ok_or(Error::Empty)?.clone();
         Ok(Self::under_header(header, rows, columns))
     }
 

@@ -1,7 +1,7 @@
 //! What a page may show of an uploaded table. A roll may hold what we must never show or keep (limits E1 and E8).
 
 use super::table::mask_long_numbers;
-use table::{Column, ColumnGuess, Row, plain};
+use table::{Column, ColumnGuess, Row, Table, plain};
 
 /// No page quotes a text with one of these, and no mark gives such a column a meaning.
 const FORBIDDEN_WORDS: &str = "族 政治 面貌 党 团员 群众 教 信仰 健康 身体 病 疾 症 癌 瘤 炎 肝 瘫 艾滋 精神 智障 痴呆 聋 哑 盲 肾 透析 孕 残 低保 五保 贫 特困 婚 刑 矫正 \
@@ -103,15 +103,28 @@ impl ColumnPrivacy {
         let column = meaning.filter(|column| column.is_shown)?;
         let is_suspect = !self.is_known || column.names.contains(&"remark");
         let is_masked = is_long_number(cell) || (is_suspect && is_forbidden(cell));
-        let bracket = cell.find(['(', '（']).and_then(|at| cell.split_at_checked(at));
-        let shown = bracket.filter(|(_, addition)| is_forbidden(addition)).map_or(cell, |(front, _)| front);
-        (!is_masked).then(|| shorten(shown))
+        (!is_masked).then(|| shorten(cut_private_addition(cell)))
     }
 
     /// A cell of a title, a subheading or a row that was marked as headings. A mark can make any row one.
     pub fn show_label(&self, cell: &str, row: &Row) -> Option<String> {
         let is_open = self.samples.is_some() || row.filled().count() == 1;
         (is_open && !is_unfit_for_label(cell)).then(|| shorten(cell))
+    }
+}
+
+fn cut_private_addition(cell: &str) -> &str {
+    let bracket = cell.find(['(', '（']).and_then(|at| cell.split_at_checked(at));
+    bracket.filter(|(_, addition)| is_forbidden(addition)).map_or(cell, |(front, _)| front)
+}
+
+/// The form carries the table's text, which must hold no more about a person than the grid shows.
+pub fn cut_private_additions(table: &mut Table, wanted: &[Column<'_>]) {
+    let personal = wanted.iter().zip(&table.header.columns).filter(|(column, _)| column.is_personal);
+    for at in personal.filter_map(|(_, at)| *at) {
+        for cell in table.rows.iter_mut().filter_map(|row| row.cells.get_mut(at)) {
+            cell.truncate(cut_private_addition(cell).len());
+        }
     }
 }
 

@@ -1,6 +1,8 @@
 //! Leaves only a name in each cell of names. Offices add a relation, an age or a phone number, or list a whole family.
 
-use super::columns::{AGE_COLUMN, BIRTH_COLUMN, HOUSEHOLD_HEAD_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN};
+use super::columns::{
+    AGE_COLUMN, BIRTH_COLUMN, HOUSEHOLD_HEAD_COLUMN, IS_ADULT_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
+};
 use super::grouping::is_word_for_head;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, set_cell};
 use civic::people::table_privacy::is_private;
@@ -75,18 +77,24 @@ fn list_people(cell: &str) -> Option<Vec<Person>> {
 }
 
 /// Where the members stand below their head, the head's own row has her name only under 户主.
-fn name_heads(table: &mut Table, name_at: usize) {
+fn name_heads(table: &mut Table, review: &TableReview, name_at: usize) {
     let Some(head_at) = table.header.index(HOUSEHOLD_HEAD_COLUMN) else { return };
     let relation_at = table.header.index(RELATION_COLUMN);
     let ages = [BIRTH_COLUMN, SCRUBBED_COLUMN, AGE_COLUMN].map(|wanted| table.header.index(wanted));
+    let given_adult = table.header.index(IS_ADULT_COLUMN).zip(review.given_values.get(&IS_ADULT_COLUMN));
+    let listed: BTreeSet<String> = table.rows.iter().map(|row| plain(row.get(name_at))).collect();
 
     for row in table.rows.iter_mut().filter(|row| row.get(name_at).is_empty()) {
         let head = row.get(head_at).to_owned();
         let has_age = ages.iter().flatten().any(|at| !row.get(*at).is_empty());
         let is_own_row = relation_at.is_none_or(|at| row.get(at).is_empty() || is_word_for_head(row.get(at)));
 
-        if has_age && is_own_row && !head.is_empty() && !is_word_for_head(&head) {
+        // Without an age, the row may also be a subheading, or a caption above the head's own row.
+        let given_adult = given_adult.filter(|_| row.filled().count() > 1 && !listed.contains(&plain(&head)));
+
+        if (has_age || given_adult.is_some()) && is_own_row && !head.is_empty() && !is_word_for_head(&head) {
             set_cell(row, name_at, &head);
+            given_adult.into_iter().for_each(|(at, value)| set_cell(row, at, value));
             relation_at.into_iter().for_each(|at| set_cell(row, at, "户主"));
         }
     }
@@ -130,7 +138,7 @@ fn write_person(table: &mut Table, row: &mut Row, name_at: usize, person: &Perso
 /// A name that is on the roll stays as it is written. In a further column of names, each person of a cell becomes a record.
 pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BTreeSet<String>) {
     let Some(name_at) = table.header.index(NAME_COLUMN) else { return };
-    name_heads(table, name_at);
+    name_heads(table, review, name_at);
     drop_absent_people(table, review, name_at);
     cut_brackets(table, name_at, known);
 

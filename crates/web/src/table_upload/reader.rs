@@ -10,6 +10,7 @@ use civic::people::table::{
     RowError, clear_unused_columns, drop_skipped_rows, format_as_tsv, mask_long_numbers, mask_text_if_safe_to_echo,
 };
 use civic::people::table_marks::{RowMark, restore_notes};
+use civic::people::table_privacy::cut_private_additions;
 use civic::people::table_review::{TableReview, WORD_PREFIX};
 use civic::people::table_shape::{names_state, review_shape};
 use civic::time::Day;
@@ -274,6 +275,7 @@ impl TableReader {
         table.notes.retain(|row| !review.skipped_rows.contains(&row.number));
         table.totals.retain(|total| !review.skipped_rows.contains(&total.row.number));
         clear_unused_columns(&mut table);
+        cut_private_additions(&mut table, self.columns);
         let notes = [
             ("table-unread", mask_long_numbers(&self.w.join_names(&unread))),
             ("table-skipped-rows", table::row_ranges(headings)),

@@ -170,6 +170,22 @@ fn she_can_say_that_the_first_row_is_a_person_on_sqlite() {
 }
 
 #[test]
+fn a_header_with_numbered_members_is_no_record_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let table = "组别,户主,性别,成员1,关系\n柳塆,荆立夏,男,荆小满,长子\n柳塆,蒲芒种,男,蒲谷雨,长子";
+    assert_eq!(find_grid(&add(&committee(town), table)).value("ask-column-0"), Some("塆"));
+}
+
+#[test]
+fn a_head_above_her_members_needs_no_age_if_all_are_adults_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let table = "塆,户主姓名,成员姓名,关系\n柳塆,荆立夏,,\n,,芦小满,妻（残疾）\n石埠,蒲芒种,,";
+
+    let page = find_grid(&add(&committee(town), table)).set("ask-new-value", "是").send();
+    assert!(!page.ok().says("柳塆 0 1 0 2 石埠 0 1 0 1").html().contains("残疾"));
+}
+
+#[test]
 fn calling_the_headings_a_record_uncovers_no_column_on_sqlite() {
     let town = &Town::on_sqlite();
     let page = add(&committee(town), "塆,户号,姓名,年龄,健康状况\n柳塆,1,荆立夏,70,耳背");
