@@ -1,10 +1,10 @@
 services-title = 短信、微信和语音识别
-services-go = 接上本县的账号
+services-go = 接入本县的账号
 carrier-aliyun = 阿里云
 carrier-tencent = 腾讯云
 services-speech = 语音识别
 services-on = 正在用。
-services-off = 还没有用。
+services-off = 尚未启用。
 services-carrier-about = 保存以后，本县的短信都从这一家发。能进短信服务商后台的人看得到验证码，那个账号要交给不办村务的人管。
 services-wechat-about = 要用认证过的服务号。村民同意以后，可以用微信登录、收消息。换号或者停用，大家的绑定都会删除。
 services-speech-about = 本县自己的机器把录音转成草稿，由人核对以后才算数。投诉的录音不送过去。

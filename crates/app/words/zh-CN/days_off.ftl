@@ -1,11 +1,11 @@
 days-off-title = 填写放假安排
-days-off-lead = 照国务院办公厅每年的放假通知填。按工作日算的期限靠它来数。
-days-off-year = 哪一年
+days-off-lead = 请按国务院办公厅每年的放假通知填写。以工作日计的期限据此计算。
+days-off-year = 年度
 days-off-holidays = 放假的日期
 days-off-holidays-hint = 可以把通知里的各条直接贴进来，也可以一行写一天或者一段，比如“1月1日”“10月1日至7日”。平常的周末不用写。
 days-off-workdays = 调休上班的日期
 days-off-workdays-hint = 要上班的周六、周日，写法同上。没有就空着。
-days-off-evidence = 这些日子是哪里来的
+days-off-evidence = 日期来源
 days-off-from-original = 已经公布，照通知原文填的
 days-off-from-copy = 已经公布，照转载填的
 days-off-expected = 还没有公布，先暂定

@@ -1,11 +1,11 @@
 download-for = 下载的用途：{ $purpose }
 download-purpose-roll = 核对户册。不得另作他用，不得交给别的单位。
-download-purpose-roll-members = 核对开会该到的人。不得另作他用，不得交给别的单位。
+download-purpose-roll-members = 核对应到会人员。不得另作他用，不得交给别的单位。
 download-purpose-needs = 办理和答复这些事。不得另作他用，不得交给别的单位。
 download-purpose-work = 安排待办的事。不得用来考核个人。
 download-purpose-standings = 核对谁任什么职务。不得另作他用。
 download-purpose-projects-gifts = 对账、开收据。不得用来催人出钱出工。
-download-purpose-openings = 检查个人信息有没有被乱看。不得用来考核个人。
+download-purpose-openings = 核查个人信息的查阅情况。不得用于考核个人。
 download-purpose-record = 核对记录有没有被改过。不得另作他用。
 download-purpose-m-dossier = 审计和存档。不得另作他用。
 download-purpose-mine-data = 给您自己留底，或带到别处用。

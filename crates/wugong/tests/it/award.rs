@@ -112,13 +112,13 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
             .ok()
             .says("按这个办法可奖补73,000.50元")
             .says("村民自筹：75,000元")
-            .says("75,000元，全算");
+            .says("75,000元，全额计入");
         let shown = shown.says("造价148,000.50元 − 其他资金75,000元，最多奖73,000.50元");
-        let shown = shown.says("奖补 = 75,000元，200,000元，300,000元，73,000.50元里最小的一个 = 73,000.50元");
+        let shown = shown.says("奖补 = 75,000元，200,000元，300,000元，73,000.50元中的最小值 = 73,000.50元");
         // Three tenths, thirteen twentieths and one twentieth are the whole, to the last fen.
         shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").shows("award-ready").hides("还不能申报");
         // Schemes of other places are examples until a county takes them into force, each with its base.
-        anybody.get("/rules/award-schemes").ok().says("按村民自筹算").says("投工每个工日折30元").says("每人25元");
+        anybody.get("/rules/award-schemes").ok().says("按村民自筹计算").says("投工每个工日折30元").says("每人25元");
         town.activate("award-schemes", 1, town.township, "2026-01-01");
         anybody.get(&page).ok().says("核定的造价：148,000.50元").says("缺少数据：一事一议筹资筹劳总额");
         // The roll says how many people there are, whatever the address says.
@@ -149,8 +149,8 @@ fn anybody_reckons_with_the_schemes_of_the_county_without_a_sign_in() {
             anybody.get("/awards").ok().says("演示〔2026〕1号").says("每个项目最多200,000元").hides("按这个办法可奖补");
         let form = page.form("/awards#schemes");
         let asked = "/awards?cash=250000&cost=500000&planned=520000&came=35&roll=48&content=9&asked=9";
-        let shown = anybody.get(asked).ok().says("按这个办法可奖补200,000元").says("250,000元，全算");
-        shown.says("每个项目最多200,000元").says("至少问10人").shows("award-asks");
+        let shown = anybody.get(asked).ok().says("按这个办法可奖补200,000元").says("250,000元，全额计入");
+        shown.says("每个项目最多200,000元").says("受访不少于10人").shows("award-asks");
         anybody.get("/awards?cash=200000&cost=6000").ok().says("按这个办法可奖补0元");
         anybody.get("/awards?cash=5万&other=1万&planned=150000&came=35&roll=48").ok().says("还需自筹20,000元");
         anybody.get("/awards?cash=many").ok().shows("award-no-money");
@@ -165,14 +165,18 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         let (officer, anybody) = (town.staff(StaffRole::Township, town.township), town.visitor());
         accepted(&who, &supervision, &project, "60000");
         town.at("2026-07-01 9:00");
-        let new =
-            who.get(&format!("{project}/award")).ok().open("/projects/{id}/award/claim").ok().says("60,000元，全算");
+        let new = who
+            .get(&format!("{project}/award"))
+            .ok()
+            .open("/projects/{id}/award/claim")
+            .ok()
+            .says("60,000元，全额计入");
         let new = new.form_ending("/claim");
         new.clone().forge("account", "").send().is(422).says("请选择一项");
         let person = new.set("account", "collective").set("account_name", "6222021234567890");
         person.send().is(422).says("账号");
         let claim = claimed(&who, &project);
-        anybody.get(&claim).ok().says("申报奖补60,000元：待审批").says("60,000元，全算").says("竹溪村集体经济组织");
+        anybody.get(&claim).ok().says("申报奖补60,000元：待审批").says("60,000元，全额计入").says("竹溪村集体经济组织");
         officer.get("/work").ok().shows("work-kind-claim_decide").links("西巷水泥路");
         // A scheme gives once, and who claimed sees no button to approve.
         who.get(&format!("{project}/award")).ok().omits("claim-by-this");

@@ -277,7 +277,7 @@ fn a_bill_is_signed_held_paid_twice_and_taken_by_the_agency() {
         twice().send().is(422).says("请加上票据");
 
         let bundle = handed(&handler, cash);
-        township.get(&bundle).ok().says("单子1张，票据2张，一共7,600元").says("ZZ0002").says("潘丽琴");
+        township.get(&bundle).ok().says("报账单1张，票据2张，合计7,600元").says("ZZ0002").says("潘丽琴");
         township.get("/work").ok().says("报账单待代理中心入账");
         step(&township, &bill, "take").set("reason", "缺过磅单").press("step", "back").is(303);
         let more = step(&handler, &bill, "answer").set("reason", "补上了").upload(
@@ -318,11 +318,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
             rule.tick("band-1-two_committees", "1").tick("band-2-group_heads", "1").tick("band-3-resolution", "1");
         rule.clone().set("band-2-from", "5000").set("band-3-from", "5000").send().is(422).says("须高于上一档的5,000元");
         let preview = rule.set("band-2-from", "5000").set("band-3-from", "5万").send().ok();
-        preview
-            .says("5,000元以上、不到50,000元，要经过小组长")
-            .form("/overlays/spending")
-            .press("step", "adopt")
-            .is(303);
+        preview.says("5,000元以上、不到50,000元，须经小组长").form("/overlays/spending").press("step", "adopt").is(303);
 
         paid(town, cash.id, &about, purse, "2000");
         let held = app::cash::bill::bill_url(approved(town, cash.id, &about, purse, "2000"));

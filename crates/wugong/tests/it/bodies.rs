@@ -66,7 +66,7 @@ fn representatives_are_listed_with_their_households_and_dates_and_everything_wro
             "葛长2\t西巷2号\t西巷1号\t西巷2号\t西巷3号\t西巷4号\t西巷5号\t西巷6号\n葛长8，西巷8号，西巷7号 西巷8号";
         let sent = form.clone().set("people", lines).send().is(303);
         form.clone().set("people", lines).send().is(303);
-        let page = sent.follow().ok().says("一共2人，其中推选的代表2人").says("代表6户").says("到2030年12月31日");
+        let page = sent.follow().ok().says("共2人，其中推选的代表2人").says("代表6户").says("到2030年12月31日");
         page.says("有1位代表写的户数比规定的少").says("妇女代表至少要1人").says("4/5以上");
         let office = members(&who, VILLAGE, "representative").form("/roll/members").set("basis", "office");
         office

@@ -354,7 +354,7 @@ fn nothing_public_narrows_down_the_author_of_a_need() {
             let paths = [format!("{matter}/feed.atom"), matter.replace("/m/", "/api/v1/matters/"), matter];
             let public = paths.map(|path| town.visitor().get(&path).ok().html()).concat()
                 + &lists(town, &town.visitor()).concat();
-            for hint in ["我一家", "上门听到", "由帮办的人代填"] {
+            for hint in ["我一家", "入户走访", "由帮办的人代填"] {
                 assert_eq!(public.contains(hint), shown, "{hint} of {name:?}");
             }
         }

@@ -314,7 +314,7 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         motion(&committee, &id);
         visitor.get(&id).ok().says("换大管，每户自愿出一半").shows("motion-state-put").shows("ballot-mode-hands");
         count_form(&committee, &id, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);
-        let result = visitor.get(&id).ok().says("到场要32户").says("到了39户").says("赞成要20户").says("有35户");
+        let result = visitor.get(&id).ok().says("需有32户").says("实到39户").says("通过需有20户").says("实际赞成35户");
         result.shows("outcome-passed").says("怕水排到后墙").says("村民委员会组织法第三十二条").says("R-VG-1-decision");
         committee.get(&format!("{id}/roll")).ok().form_ending("/close").send().is(303);
         committee.get(&id).ok().shows("meeting-step-resolve");
@@ -325,14 +325,15 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         visitor.get(&format!("{id}/minutes")).is(303);
         visitor.get(&id).ok().says("已结束").hides("西巷7号").hides("葛长").hides("/resolve");
         let chain = visitor.get(&format!("/m/{number}")).ok().says("通知4月16日开村民小组会议").says("35户赞成");
-        chain.says("村民小组会议定了：换大管").says("赞成要20户").open("/talks/{id}").ok();
+        chain.says("村民小组会议定了：换大管").says("通过需有20户").open("/talks/{id}").ok();
 
         // Two days later somebody finds that a hand was counted twice.
         town.at("2026-04-18 9:00");
         let again = count_form(&committee, &id, ["34", "3", "2"]).set("reason", "后排一只手数了两回");
         again.send().is(303);
-        let result = visitor.get(&id).ok().says("有34户").says("后排一只手数了两回").shows("meeting-counts-before");
-        result.says("有35户");
+        let result =
+            visitor.get(&id).ok().says("实际赞成34户").says("后排一只手数了两回").shows("meeting-counts-before");
+        result.says("实际赞成35户");
         let chain = visitor.get(&format!("/m/{number}")).ok().shows("chain-recount").says("赞成原来是35户，改成34户");
         chain.says("34户赞成");
         visitor.set_cookie("lang", "en");

@@ -49,7 +49,7 @@ fn whoever_is_concerned_sees_day_and_post_of_every_opening_and_auditors_see_numb
         let post = |key: &str| app::Locale::new(app::locale::Translations::load(), app::Lang::Zh).t(key);
         for says in [
             format!("{}看了个人资料，3次", post("post-committee")),
-            format!("{}看了户的资料，1次", post("post-committee")),
+            format!("{}看了家庭资料，1次", post("post-committee")),
             format!("{}看了花名册，1次", post("post-committee")),
             format!("{}看了提的事和联系办法，1次", post("post-committee")),
             format!("{}看了个人资料，1次", post("post-supervision")),
@@ -59,7 +59,7 @@ fn whoever_is_concerned_sees_day_and_post_of_every_opening_and_auditors_see_numb
         page.says("4月14日").says("400天");
         // Who lives in the same household sees what concerns that, and nothing about the other person.
         let hers = town.resident(wife).get("/mine/openings").ok();
-        hers.says("看了户的资料").says("看了花名册").hides("看了个人资料").hides("提的事");
+        hers.says("看了家庭资料").says("看了花名册").hides("看了个人资料").hides("提的事");
         town.resident(stranger).get("/mine/openings").ok().shows("openings-none");
         // A helper does not look into it.
         town.visitor().get("/mine/openings").is(303);

@@ -155,7 +155,7 @@ fn coverage_is_two_shares_with_their_definitions_beside_its_own_past_and_the_cou
         judge("worthies", "yes", "在外的人多").is(303);
         let visitor = town.visitor();
         let page = visitor.get("/coverage?at=429990101201").ok().says("2个里有1个").shows("coverage-gap");
-        page.says("不用建：店都搬到镇上去了").says("统计口径").shows("coverage-lead").says("嘉禾县");
+        page.says("无需建立：店都搬到镇上去了").says("统计口径").shows("coverage-lead").says("嘉禾县");
         // Four activities, one of which carried a matter on to its answer.
         let number = town.public_matter(town.hamlet, "柳塆巷子排水");
         for _ in 0..3 {

@@ -255,7 +255,7 @@ fn a_consent_that_the_approver_types_for_supervision_counts_for_nothing() {
         assert!(!form.values("body").contains(&"supervision"));
         form.forge("body", "supervision").set("minutes", "记录本第12页").send().is(303);
 
-        clerk.get(&bill).says("监督委员会还没").offers_no("/pay");
+        clerk.get(&bill).says("监督委员会尚未").offers_no("/pay");
         supervision(town).get(&bill).form_ending("/check").set("reason", "不同意").press("step", "back").is(303);
         clerk.get(&bill).offers_no("/approve").offers_no("/pay");
     });
@@ -363,10 +363,10 @@ fn a_monthly_wage_sheet_is_no_split_purchase() {
         for day in ["2026-04-25", "2026-05-25", "2026-06-25"] {
             let wages = write(day);
             bill::sign(town, &wages);
-            committee(town).get(&wages).says("按17,000元算").form_ending("/pay");
+            committee(town).get(&wages).says("按17,000元计").form_ending("/pay");
         }
 
         let twice = write("2026-06-26");
-        committee(town).get(&twice).says("按34,000元算");
+        committee(town).get(&twice).says("按34,000元计");
     });
 }

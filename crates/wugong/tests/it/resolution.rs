@@ -86,8 +86,8 @@ fn a_passed_motion_becomes_a_resolution_that_says_why_and_leads_back_to_the_firs
             MOTION,
             "村委会牵头，理事会施工",
             "6月30日",
-            "到场要32户（应到的三分之二），到了39户。",
-            "赞成要20户（到场的过半数），有35户。",
+            "需有32户（应到的三分之二）到场，实到39户。",
+            "通过需有20户（到场的过半数）赞成，实际赞成35户。",
             "通过，35户赞成",
             "怕水排到后墙",
             "村民委员会组织法",
@@ -218,7 +218,7 @@ fn a_resolution_hangs_fifteen_full_days_and_nobody_can_take_it_down_before() {
         let (who, passed, _, posting) = resolved_and_posted(town);
         assert_eq!(plan(town, &passed), DecisionStageState::Posted);
         let anybody = town.visitor();
-        anybody.get(&posting).ok().says("4月13日到4月28日").says("还剩15天").says("有异议，4月28日24点前提");
+        anybody.get(&posting).ok().says("4月13日到4月28日").says("还剩15天").says("有异议，请在4月28日24点前提出");
 
         // There is no way to withdraw it, not even one that is refused.
         for end in ["withdraw", "delete", "cancel"] {
@@ -529,9 +529,9 @@ fn the_sheet_says_everything_on_paper_with_a_code_that_leads_to_the_matter() {
             "竹溪村 柳塆",
             MOTION,
             "48户",
-            "赞成要20户",
+            "通过需有20户",
             "怕水排到后墙",
-            "有异议，4月28日24点前提",
+            "有异议，请在4月28日24点前提出",
             "0715-6300000",
             passed.number.as_str(),
             "村委会5天内答复",

@@ -58,7 +58,7 @@ fn a_matrix_is_edited_handed_over_and_read_by_everybody() {
         assign(&staff, &page, "lead", "committee").is(303);
         assign(&staff, &page, "lead", firm).is(422).shows("refusal-responsibility-led");
         assign(&staff, &page, "do", council).is(303);
-        assign(&staff, &page, "check", council).is(422).says("不能检查自己");
+        assign(&staff, &page, "check", council).is(422).shows("refusal-responsibility-checks-itself");
         town.visitor().get(&format!("/organisations/{council}")).ok().says("村口修桥").says("承办");
 
         let hand = || line(&staff, &page, 1, "/hand-over").set("office", &firm.to_string());

@@ -191,8 +191,14 @@ fn the_village_raises_its_hands(here: &Village<'_>, meeting: &str) {
     put.set("option", &larger_pipe).set("text", MOTION).set("ballot_mode", "hands").send().is(303);
     count_form(&here.committee, meeting, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);
     here.committee.get(&roll).ok().form_ending("/close").send().is(303);
-    let result =
-        here.anybody.get(meeting).ok().says("赞成要20户").says("有35户").shows("outcome-passed").says("怕水排到后墙");
+    let result = here
+        .anybody
+        .get(meeting)
+        .ok()
+        .says("通过需有20户")
+        .says("实际赞成35户")
+        .shows("outcome-passed")
+        .says("怕水排到后墙");
     result.hides("葛小川").hides("西巷7号");
 }
 
@@ -294,7 +300,7 @@ fn the_road_is_built_and_looked_at_twice(here: &Village<'_>, number: &str, proje
 
 fn the_award_comes_and_the_books_hang_out(here: &Village<'_>, number: &str, project: &str) {
     here.town.at("2026-07-01 9:00");
-    here.anybody.get(&format!("{project}/award")).ok().says("按这个办法可奖补73,000.50元").says("75,000元，全算");
+    here.anybody.get(&format!("{project}/award")).ok().says("按这个办法可奖补73,000.50元").says("75,000元，全额计入");
     let claim = award::claimed(&here.committee, project);
     let office = here.town.staff(StaffRole::Township, here.town.township);
     office.get(&claim).ok().form_ending("/approve").send().is(303);

@@ -147,8 +147,9 @@ fn a_facility_has_its_own_money_and_carries_it_into_the_next_year() {
         assert_eq!(account(2026), [0, 750, 180, 570]);
         town.at("2027-01-05 9:00");
         assert_eq!(account(2027), [570, 0, 0, 570]);
-        let page = anybody.get(&format!("{facility}/upkeep")).ok().says("2027年的账").says("570元").hides("收600元");
-        page.click("2026年的账").ok().says("收入600元").says("用180元");
+        let page =
+            anybody.get(&format!("{facility}/upkeep")).ok().says("2027年管护收支").says("570元").hides("收600元");
+        page.click("2026年管护收支").ok().says("收入600元").says("用180元");
         assert_eq!(town.verify().problems, []);
     });
 }

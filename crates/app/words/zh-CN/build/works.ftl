@@ -30,5 +30,5 @@ works-voice-hint = 只有记日志的人听得到。录音整理成文字后，�
 works-spoken = 这一条有录音，还没记成文字。
 works-heard-hint = 整理的文字会公开，不写人名。保存后录音即删除。
 works-milestone = 当天完成的节点
-works-milestone-none = 没有完成的节点
+works-milestone-none = 当天未完成任何节点
 work-kind-works_transcribe = 把施工日志的录音记成文字

@@ -3,7 +3,7 @@
 # On the usual pages: taking the kit.
 kit-offer-title = 没有网，也能开会
 kit-offer-blank-title = 没有网，也能随时记一场屋场会
-kit-offer-names = 带走以后，名册上的姓名就在这部手机里，请给手机设锁屏。送完、退出登录，或者会后三天，姓名自动删除。
+kit-offer-names = 下载后，名册上的姓名会存入这部手机，请设置锁屏。记录全部送出、退出登录或会后三天，姓名自动删除。
 kit-offer-take = 下载到这部手机
 kit-offer-again = 重新下载最新内容
 kit-offer-open = 打开随身包
@@ -15,15 +15,15 @@ kit-offer-leave = 还有{"{n}"}笔会议记录没送出，先送。再按一次�
 
 # The three checks.
 kit-tick-title = 离线检查
-kit-tick-pack-yes = 会议在手机里了
-kit-tick-pack-no = 会议没有存全
+kit-tick-pack-yes = 会议资料已存入手机
+kit-tick-pack-no = 会议资料下载不完整
 kit-tick-pack-do = 有网时请返回会议页面重新下载。仍不行，请在会前印好纸质名册。
 kit-tick-offline-yes = 没网也能打开
 kit-tick-offline-no = 没网的时候打不开
-kit-tick-offline-do = 开会前，点右上角⋯，选“在浏览器中打开”，登录，再带一次。不然就趁有网打开随身包，一直别关。
+kit-tick-offline-do = 开会前，点右上角⋯，选“在浏览器中打开”，登录后重新下载。也可在有网时打开随身包，一直不要关闭。
 kit-tick-kept-yes = 浏览器允许长期保存
 kit-tick-kept-no = 浏览器不保证长期保存
-kit-tick-kept-do = 照样能用。送出以前别清理手机，别退出微信。苹果手机七天不打开会清掉：把随身包添加到主屏幕，从那个图标里登录，再带一次。
+kit-tick-kept-do = 仍可使用。记录送出前，请勿清理手机或退出微信。苹果手机七天不打开会清除数据：请把随身包添加到主屏幕，从该图标登录后重新下载。
 kit-tick-try = 开会前，开飞行模式试一试。
 
 # The kit's page.

@@ -35,9 +35,9 @@ factor-confirm-demo = 演示账号没有密码，直接确认
 factor-confirm-code = 用动态码确认
 factor-password-wrong = 密码不对。
 factor-kept-what = 验证用的密钥、您填的名称、添加日期。不收集指纹和锁屏密码
-factor-kept-why = 登录时认出是您
-factor-kept-until = 您删除它，或者账号注销为止
-factor-kept-who = 您自己。给您开户的乡镇和县里只看得到有哪几种
+factor-kept-why = 登录时核实您的身份
+factor-kept-until = 到您删除或账号注销为止
+factor-kept-who = 您本人。负责开通账号的乡镇和县里只能看到验证方式的种类
 
 # 验证器
 factor-app-text = 手机上的应用或小程序，每半分钟出6个数字，没有网也能用。

@@ -1,7 +1,7 @@
 notification-title = 代办告知单
 notification-how = 以下村民的事项由他人代办，本人可能收不到短信。请打印、剪开，交到本人手里，不要让经办人转交。
 notification-none = 没有要送的。
-notification-which = 哪些交到本人手里了
+notification-which = 已交到本人手中的告知单
 notification-delivered = 确认送达
 notification-mine = 他人代我办理的事
 notification-wrong = 不是您的意思？请告诉村务监督委员会或者乡镇。如果是替您填了问卷，也可以在问卷页面上反映。

@@ -1,6 +1,6 @@
 # 我的资料打开记录
 opened-roll = 花名册
-opened-household = 户的资料
+opened-household = 家庭资料
 opened-resident = 个人资料
 opened-need = 提的事和联系办法
 opened-objection = 提的异议

@@ -34,7 +34,7 @@ holding-minutes = 主持、记录、提议、计票、验收和负责的人，�
 holding-slip = 没登录时留的名字和电话，要凭查询条上的查询号查
 holding-wait = 等您回复的事
 holding-opening = 干部哪天打开过您的资料
-holding-record = 防止改账的记录里有编号，没有名字
+holding-record = 防止篡改的记录里有编号，没有名字
 holding-technical = 验证码、待发的短信，还有防止乱试和重复提交的记号
 
 kept-until-files = 作为凭据，跟档案一起长期保存

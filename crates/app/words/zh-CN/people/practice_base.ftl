@@ -2,7 +2,7 @@
 bases-title = 实践创新基地
 bases-none = 还没有基地。
 base-new = 登记基地
-base-new-lead = 有服务事项和相关会议后，才能登记为运行，仅挂牌不算。
+base-new-lead = 有服务事项和相关会议后，才能登记为“运行中”，仅挂牌不算。
 base-go = 登记
 base-back = 返回基地名单
 base-is = 实践创新基地
@@ -16,7 +16,7 @@ base-services-hint = 写明服务时间、内容和联系的办公室，不写�
 base-links = 服务事项和相关会议
 base-links-hint = 一行写一个：事项编号（如 ZX-2026-017），或者会议页面的网址。
 base-results = 成效
-base-results-hint = 做成的、没做成的都写。还没有就空着。
+base-results-hint = 做成的、未做成的均请填写。暂无可不填。
 base-served = 基地填报的服务事项，{ $n }件
 base-served-none = 还没有列出来。
 base-met = 基地填报的议事会，{ $n }次
