@@ -83,6 +83,7 @@ group-term = Term
 group-verdict = Verdict
 group-doing = Doing
 group-schedule = Schedule
+group-budget = Budget
 group-afterwards = Afterwards
 group-progress = Progress
 group-checks = Checks

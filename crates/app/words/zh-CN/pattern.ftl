@@ -83,6 +83,7 @@ group-term = 任期
 group-verdict = 验收结论
 group-doing = 承办
 group-schedule = 时间安排
+group-budget = 预算
 group-afterwards = 建成以后
 group-progress = 进度
 group-checks = 检查
