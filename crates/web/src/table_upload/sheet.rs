@@ -144,22 +144,18 @@ impl TableReader {
         let is_near_top = |number: &usize| guess.rows.iter().take(HEADER_ROWS_MAX).any(|row| row.number == *number);
         let marked = self.marks.find_row(RowMark::Headless).filter(is_near_top);
         let Some(start) = marked.or_else(|| guess.find_start_without_header(self.columns)) else {
-            return Ok(self.apply_marked_header(sheet, guess, text));
+            return Ok(self.apply_marked_header(sheet, guess, text, &[]));
         };
 
         // Unless its first row was a person's, the old header still tells which columns are private.
-        let had_header = !guess.has_record_as_header();
-        let old_privacy = self.judge_columns(&guess);
+        let old_privacy = if guess.has_record_as_header() { Vec::new() } else { self.judge_columns(&guess) };
 
         self.add_note(&self.w.t1("table-header-added", "row", start));
         let lettered = table::Sheet { rows: guess.rows, ..sheet.clone() }.with_lettered_header(start);
         let header = lettered.rows.iter().find(|row| row.number == start).ok_or(Error::Empty)?.clone();
         let guess = ColumnGuess::under_header(header, lettered.rows.clone(), self.columns);
 
-        let mut open = self.apply_marked_header(&lettered, guess, lettered.to_text(self.columns));
-        for (privacy, old) in open.privacy.iter_mut().zip(&old_privacy).filter(|_| had_header) {
-            privacy.tighten(old);
-        }
+        let open = self.apply_marked_header(&lettered, guess, lettered.to_text(self.columns), &old_privacy);
         Ok(OpenSheet { added_header: Some(start), ..open })
     }
 
@@ -169,10 +165,18 @@ impl TableReader {
         (0..count_columns(guess).min(COLUMNS_MAX)).map(judge).collect()
     }
 
-    fn apply_marked_header(&self, sheet: &table::Sheet, mut guess: ColumnGuess, text: String) -> OpenSheet {
+    fn apply_marked_header(
+        &self,
+        sheet: &table::Sheet,
+        mut guess: ColumnGuess,
+        text: String,
+        old_privacy: &[ColumnPrivacy],
+    ) -> OpenSheet {
         let width = count_columns(&guess);
-        let privacy = self.judge_columns(&guess);
         let found = guess.header.number;
+
+        let mut privacy = self.judge_columns(&guess);
+        privacy.iter_mut().zip(old_privacy).for_each(|(column, old)| column.tighten(old));
 
         let marked = self.marks.list_header_rows().find(|number| *number != found);
         let marked = guess.rows.iter().take(HEADER_ROWS_MAX).find(|row| Some(row.number) == marked).cloned();

@@ -195,6 +195,17 @@ fn calling_the_headings_a_record_uncovers_no_column_on_sqlite() {
 }
 
 #[test]
+fn a_row_marked_as_headings_below_an_added_header_uncovers_no_column_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let table = "塆,户号,姓名,年龄,健康状况\n柳塆,1,荆立夏,70,耳背\n柳塆,2,芦小满,68,耳背";
+
+    let mut page = add(&committee(town), table);
+    for (field, mark) in [("ask-mark-2", "headings"), ("ask-mark-2", "headless"), ("ask-mark-3", "headings")] {
+        page = find_grid(&page).set(field, mark).send().hides("耳背");
+    }
+}
+
+#[test]
 fn each_subheading_keeps_its_rows_on_sqlite() {
     let town = &Town::on_sqlite();
     let clerk = committee(town);
