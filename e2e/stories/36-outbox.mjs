@@ -47,7 +47,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
   /** Lets the phone try again until something holds. */
   const until = async (holds) => {
     for (let n = 0; !(await holds()); n += 1) {
-      assert.ok(n < 100, `never: ${holds}`);
+      assert.ok(n < 100, `never at ${p.url()}: ${holds}`);
       await p.evaluate(`dispatchEvent(new Event("online"))`);
       await p.waitForTimeout(150);
     }
@@ -200,6 +200,8 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await signIn("resident");
       await says(p, t("outbox-arrived"));
       await shot("arrived", p);
+      // The browser was closed meanwhile, so the slip opens by its code and under a new path.
+      await context.clearCookies({ name: "slip_key" });
       await link(p.locator(".unsent"), "outbox-look").click();
       await says(p, "我家门口的坑");
       await untilOutboxIsEmpty();

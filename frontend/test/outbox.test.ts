@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ends, voiceFor } from "../src/aloud";
-import { type Content, goes, isOwn, type Letter, same, verdict } from "../src/outbox/letter";
+import { type Content, goes, isOwn, isResultAt, type Letter, same, verdict } from "../src/outbox/letter";
 
 const DAY = 86_400_000;
 const letter = (writer: string): Letter => ({ id: "1", action: "/need", key: "k", writer, label: "", at: 0, state: "waiting", result: "" });
@@ -18,6 +18,14 @@ test("a letter goes under its writer's sign-in, and not after its key may be for
   assert.deepEqual(["", "a", "a+y", "b"].map((now) => isOwn(letter("a+x"), now)), [false, true, true, false]);
   assert.deepEqual([-400, 60, 61].map((days) => goes(letter(""), "b", days * DAY)), [true, true, false]);
   assert.equal(goes({ ...letter(""), state: "refused" }, "", 0), false);
+});
+
+test("a letter knows its slip under another path, and no other slip", () => {
+  const isAt = (result: string, here: string): boolean => isResultAt({ ...letter(""), result }, new URL(here, "https://x.test"));
+  const pages = ["/s/aa", "/s/bb#123456789012", "/s/bb#123456789013", "/look-up"];
+  assert.deepEqual(pages.map((here) => isAt("/s/aa#123456789012", here)), [true, true, false, false]);
+  assert.deepEqual(["/talks/1?slip=a", "/talks/1?slip=b"].map((here) => isAt("/talks/1?slip=a", here)), [true, false]);
+  assert.equal(isAt("/postings/1#objections", "/postings/2#objections"), false);
 });
 
 test("two recordings of one length are two letters", () => {

@@ -43,6 +43,16 @@ export function goes(letter: Letter, writer: string, now: number): boolean {
   return letter.state === "waiting" && !isOld(letter, now) && (letter.writer === "" || letter.writer === writer);
 }
 
+/** Whether the page at `here` is the slip or answer of a letter that has arrived. */
+export function isResultAt(letter: Letter, here: URL): boolean {
+  const result = new URL(letter.result, here.href);
+  // A slip's path changes with a cookie that ends with the browser. The code in its fragment stays.
+  if (/^#\d{12}$/.test(result.hash) && result.hash === here.hash) return true;
+
+  // The points of one talk share a path, and each has its own slip in the query.
+  return result.pathname === here.pathname && (!result.searchParams.has("slip") || result.search === here.search);
+}
+
 /** What an answer means. Only one that repeats the request's mark is our server's; a busy or failing server has not decided. */
 export function verdict(status: number, repeated: boolean): Letter["state"] {
   if (!repeated || status === 408 || status === 429 || status >= 500) return "waiting";

@@ -1,6 +1,6 @@
 // The outbox, on every page: forms stand on the phone until they arrive (docs/reference/offline.md).
 import { forms, tell } from "./form";
-import { goes, isOld, isOwn, type Letter } from "./letter";
+import { goes, isOld, isOwn, isResultAt, type Letter } from "./letter";
 import { draw } from "./list";
 import { prepare, stand } from "./offline";
 import { flush, type Round } from "./send";
@@ -42,11 +42,9 @@ function again(): void {
 /** Whether this page ends a letter: it is the slip or answer, or it holds the refused form with all that was typed. */
 function ends(letter: Letter): boolean {
   if (letter.state === "arrived") {
-    const to = new URL(letter.result, location.href);
-    // The points of one talk share a path, and each has its own slip in the query.
-    const shown = to.pathname === location.pathname && (!to.searchParams.has("slip") || to.search === location.search);
-    return isOld(letter, Date.now() - 30 * 86_400_000) || (isOwn(letter, writer) && shown);
+    return isOld(letter, Date.now() - 30 * 86_400_000) || (isOwn(letter, writer) && isResultAt(letter, new URL(location.href)));
   }
+
   const keys = Array.from(document.querySelectorAll<HTMLInputElement>("main input[name=form]"), (one) => one.value);
   return letter.state === "refused" && keys.includes(letter.key) && document.querySelector("main .bad-sum[role=alert]") !== null;
 }
