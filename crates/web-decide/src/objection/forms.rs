@@ -407,7 +407,7 @@ fn mark_final_account_disputed(uow: &mut UnitOfWork<'_, '_>, id: FinalAccountId)
 }
 
 /// Answers an objection. `ToMeeting` sends the matter back to deliberation; `Changed` redirects to the form for a
-/// correction or a new final account.
+/// correction or a new final account, if the reader may send that.
 pub(super) async fn submit_answer(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -419,12 +419,9 @@ pub(super) async fn submit_answer(
     let outcome = form.parse_enum::<ObjectionOutcome>("outcome", &w);
     let on = form.parse_day("answered_on", &w);
     if let (Some(text), Some(outcome), Some(on)) = (text, outcome, on) {
-        let (id, base, page, project) = (
-            answering.objection.id,
-            answering.hung.base_href(),
-            answering.hung.page_href(),
-            answering.hung.project_id(),
-        );
+        let id = answering.objection.id;
+        let change = answering.hung.find_change_form(&ctx).filter(|_| outcome == ObjectionOutcome::Changed);
+        let to = change.unwrap_or_else(|| format!("{}#o-{}", answering.hung.page_href(), id.public_alias()));
         let names_user = answering.names_user;
         let written = idempotent_write(&ctx, answering.role, &form, move |uow| {
             let waiting = uow.get(id)?;
@@ -435,19 +432,12 @@ pub(super) async fn submit_answer(
             if let (ObjectionTarget::FinalAccount(account), ObjectionOutcome::Changed) = (answered.against, outcome) {
                 mark_final_account_disputed(uow, account)?;
             }
-            let Some(about) = answered.matter else { return Ok(format!("{page}#o-{}", id.public_alias())) };
-            let living = matter::get_following_merge(uow.tx, about)?;
 
-            uow.touch_matter_last_activity(living.id)?;
-            let to = match (outcome, project) {
-                (ObjectionOutcome::Changed, Some(project)) => format!("/projects/{project}/account/new"),
-                (ObjectionOutcome::Changed, None) if matches!(answered.against, ObjectionTarget::Levy(_)) => {
-                    format!("{base}/keep")
-                }
-                (ObjectionOutcome::Changed, None) => format!("{base}/correct"),
-                _ => format!("{page}#o-{}", id.public_alias()),
-            };
-            Ok(to)
+            if let Some(about) = answered.matter {
+                let living = matter::get_following_merge(uow.tx, about)?;
+                uow.touch_matter_last_activity(living.id)?;
+            }
+            Ok(to.clone())
         })
         .await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "answer", &ctx)? {

@@ -9,7 +9,7 @@ use civic::decide::objection::{ObjectionOutcome, ObjectionTarget, ObjectionWindo
 use civic::id::{FinalAccountId, LevyId, PlaceId, PostingId, ProjectId, SurveyId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
-use civic::people::standing::{StaffRole, Visibility};
+use civic::people::standing::{Action, StaffRole, Visibility};
 use store::Tx;
 use store::people::place;
 use surveys::survey::{SubjectState, SurveyTemplate};
@@ -191,8 +191,21 @@ impl ObjectionTargetData {
     pub(super) fn page_href(&self) -> String {
         self.project_id().map_or_else(|| self.base_href(), |project| format!("/projects/{project}/account"))
     }
+    /// The form that changes the target. An office above can order a change, but the village makes it.
+    pub(super) fn find_change_form(&self, ctx: &RequestContext) -> Option<String> {
+        let (action, href) = match &self.sheet {
+            ObjectionTargetContent::Posting(..) => (Action::Post, format!("{}/correct", self.base_href())),
+            ObjectionTargetContent::Levy(_) => (Action::KeepLevy, format!("{}/keep", self.base_href())),
+            ObjectionTargetContent::Account(account) => {
+                (Action::KeepAccount, format!("/projects/{}/account/new", account.project))
+            }
+            ObjectionTargetContent::Selection(_) => return None,
+        };
+
+        ctx.is_allowed(action, &self.place_path()).then_some(href)
+    }
     /// The project's id, if the item being objected to is a project's final account.
-    pub(super) fn project_id(&self) -> Option<ProjectId> {
+    fn project_id(&self) -> Option<ProjectId> {
         match &self.sheet {
             ObjectionTargetContent::Posting(..)
             | ObjectionTargetContent::Selection(_)
