@@ -1,6 +1,6 @@
 //! The pages, lists, figures and JSON of a resolution, project, levy or bill say the same as its base facts.
 
-use super::offers::name_route;
+use super::offers::{name_route, remove_history};
 use super::rules::{Rule, with_fallen};
 use super::run::Run;
 use civic::money::Fen;
@@ -19,7 +19,7 @@ impl Rule for PagesAgree {
 
 impl Run {
     fn read(&self, path: &str) -> String {
-        self.anybody().visitor.get(path).html()
+        remove_history(&self.anybody().visitor.get(path).html())
     }
 
     /// A list that does not hold the thing on its first page passes.

@@ -65,3 +65,11 @@ pub fn read_beginning(page: &Page) -> String {
 
     testkit::html::extract_text(main).chars().take(400).collect()
 }
+
+/// A record's history rightly names earlier states, and steps that were taken back.
+pub fn remove_history(html: &str) -> String {
+    let Some((before, rest)) = html.split_once("<section id=\"record-history\">") else { return html.to_owned() };
+    let after = rest.split_once("</section>").map_or("", |(_, after)| after);
+
+    format!("{before}{after}")
+}

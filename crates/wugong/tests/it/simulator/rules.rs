@@ -132,6 +132,7 @@ struct TitlesCarryTheirGround {
 /// Pages by the beginning of their route, each with its reason.
 const WITHOUT_GROUND: &[(&str, &str)] = &[
     ("/annual-reports/{id}", "a report gives each project's state on the day on which it was counted"),
+    ("/m/{number}/check", "a small job rests on a talk's points, which a motion may have repeated"),
     ("/meetings/{id}/", "the papers of a meeting name the motion that was put, which stays true"),
     ("/steps", "a fall closes all earlier steps of its matter, so only the step that made it fall is left"),
     ("/talks/{id}", "a talk shows the points that were raised, which a motion may have repeated"),
@@ -216,6 +217,7 @@ const STRANDED: [(&str, &str); 6] = [
          WHERE p.state IN ('stopped', 'accepted')
              AND NOT EXISTS (SELECT 1 FROM duty WHERE (page_id = p.id AND noun IN ('project', 'final_account', 'tender'))
              OR noun_id IN (SELECT id FROM bill WHERE project_id = p.id AND paid_on IS NULL)
+             OR (kind = 'levy_close' AND from_on < '1' AND noun_id IN (SELECT id FROM levy WHERE project_id = p.id))
              OR (kind IN ('award_return', 'payment_confirm') AND noun_id IN (SELECT id FROM claim WHERE project_id = p.id)))
          GROUP BY u.id HAVING SUM(c.change_fen) > 0"),
     ("a levy collects on a fallen ground without a duty",

@@ -2,7 +2,7 @@
 
 use super::acts::{find_recorded, list_hubs, send_recorded_form};
 use super::filler::Filling;
-use super::offers::{Offer, list_offers, read_errors};
+use super::offers::{Offer, list_offers, read_errors, remove_history};
 use super::plan::Step;
 use super::run::{Actor, Outcome, Run};
 use crate::page::Page;
@@ -27,13 +27,8 @@ fn read_pages(run: &mut Run, actor: &Actor, hubs: &[String]) -> Vec<String> {
     let words = run.town.app.locale(app::Lang::Zh);
     let links = ["revision-link-read", "revision-link-write", "step-link", "desk-next"].map(|key| words.t(key));
     let read = |page: Page| {
-        // A record's history rightly tells of the step, and that it was taken back.
-        let html = page.html();
-        let history =
-            html.split_once("<section id=\"record-history\">").and_then(|(_, rest)| rest.split("</section>").next());
-        let rest = history.map_or_else(|| html.clone(), |history| html.replace(history, ""));
-
-        let text = links.iter().fold(testkit::html::extract_text(&rest), |text, link| text.replace(link, ""));
+        let html = remove_history(&page.html());
+        let text = links.iter().fold(testkit::html::extract_text(&html), |text, link| text.replace(link, ""));
         Vec::from_iter(text.split_whitespace()).join(" ")
     };
 
