@@ -171,7 +171,10 @@ fn behind_two_named_proxies_limits_count_each_client_and_no_log_keeps_an_address
         std::thread::sleep(Duration::from_secs(1));
         false
     }));
-    assert!((131..=131 + limit.min(120)).all(|n| send("127.0.0.2", n).status == 303));
+    for n in 131..=131 + limit.min(120) {
+        let answer = send("127.0.0.2", n);
+        assert_eq!(answer.status, 303, "need {n}, after a limit of {limit}: {}\n{}", answer.head, answer.body);
+    }
 
     // nginx would log each request that fails, and each one without TLS.
     drop(server);
