@@ -216,7 +216,7 @@ const STRANDED: [(&str, &str); 6] = [
         "SELECT p.id FROM project p JOIN purse u ON u.project_id = p.id JOIN cash_cell c ON c.purse_id = u.id
          WHERE p.state IN ('stopped', 'accepted')
              AND NOT EXISTS (SELECT 1 FROM duty WHERE (page_id = p.id AND noun IN ('project', 'final_account', 'tender'))
-             OR noun_id IN (SELECT id FROM bill WHERE project_id = p.id AND paid_on IS NULL)
+             OR noun_id IN (SELECT id FROM bill WHERE p.id IN (project_id, subject_id) AND paid_on IS NULL)
              OR (kind = 'levy_close' AND from_on < '1' AND noun_id IN (SELECT id FROM levy WHERE project_id = p.id))
              OR (kind IN ('award_return', 'payment_confirm') AND noun_id IN (SELECT id FROM claim WHERE project_id = p.id)))
          GROUP BY u.id HAVING SUM(c.change_fen) > 0"),
