@@ -131,10 +131,11 @@ impl Run {
             self.expect("the list of levies", id, find_row(&list, id), "筹集中", collects);
         }
 
-        // A refund books one movement for each gift or award, under one voucher.
+        // A refund books one movement for each gift or award, under one voucher. A transfer there only covers it.
         let bills: Vec<(Uuid, String, Fen)> = self.query(
             "SELECT b.id, b.state, CASE WHEN b.refunds = '' THEN m.amount_fen ELSE (SELECT SUM(line.amount_fen)
-                 FROM movement line WHERE (line.cashbook_id, line.voucher) = (m.cashbook_id, m.voucher)) END
+                 FROM movement line WHERE (line.cashbook_id, line.voucher) = (m.cashbook_id, m.voucher)
+                     AND line.to_purse_id IS NULL) END
              FROM bill b JOIN movement m ON m.id = b.movement_id
              WHERE b.county_id = $1 AND b.item <> 'dividend' ORDER BY b.moved_on DESC, b.id LIMIT 3",
         );
