@@ -2,6 +2,7 @@
 //!
 //! The site is crawled in this process as an anonymous visitor, so the copy holds nothing that the pages withhold.
 
+use crate::progress::ProgressLine;
 use anyhow::{Result, bail};
 use app::{App, Lang};
 use axum::body::Body;
@@ -35,11 +36,8 @@ pub fn write_static_site_copy(app: &App, county: &County, folder: &Path) -> Resu
     let body = format!("<body><div class=\"strip screen\"><div class=\"wrap\"><p>{note}</p></div></div>");
     let files: BTreeSet<&String> = names.values().collect();
     for path in files.iter().filter(|name| name.ends_with(".html")).map(|name| folder.join(name)) {
-        let page = rewrite_links(&std::fs::read_to_string(&path)?, |address| names.get(address).cloned()).replacen(
-            "</head>",
-            DEAD_LINK_STYLE,
-            1,
-        );
+        let page = rewrite_links(&std::fs::read_to_string(&path)?, |link| names.get(link.address).cloned());
+        let page = page.replacen("</head>", DEAD_LINK_STYLE, 1);
         std::fs::write(&path, strip_elements(&strip_elements(&page, "script"), "form").replacen("<body>", &body, 1))?;
     }
     let list: Vec<String> = names.iter().map(|(address, name)| format!("{address}\t{name}\n")).collect();
@@ -72,7 +70,10 @@ fn crawl_site(app: &App, county: &County, folder: &Path) -> Result<BTreeMap<Stri
     let (mut names, mut moved) = (BTreeMap::new(), Vec::new());
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
     let router = site::build_router(app.clone());
+    let progress = ProgressLine::start_counter("Copying public pages", None);
+
     while let Some(address) = queue.pop_front() {
+        progress.increment_counter();
         if seen.len() > CRAWLED_URLS_MAX {
             bail!("there are more than {CRAWLED_URLS_MAX} public addresses; the copy is not whole");
         }
@@ -92,8 +93,10 @@ fn crawl_site(app: &App, county: &County, folder: &Path) -> Result<BTreeMap<Stri
             200 => {
                 let ending = file_extension_for_media_type(said(header::CONTENT_TYPE));
                 if ending == "html" {
-                    rewrite_links(&String::from_utf8_lossy(&bytes), |next| {
-                        follow(next);
+                    rewrite_links(&String::from_utf8_lossy(&bytes), |link| {
+                        if !link.is_nofollow {
+                            follow(link.address);
+                        }
                         None
                     });
                 }
@@ -123,9 +126,15 @@ fn file_extension_for_media_type(media_type: &str) -> &'static str {
     known.into_iter().find(|ending| media_type.contains(ending)).unwrap_or("txt")
 }
 
+struct FoundLink<'p> {
+    address: &'p str,
+    /// Lists mark their filters and empty views so. Their combinations are hundreds of pages for each place.
+    is_nofollow: bool,
+}
+
 /// Replaces each URL of this site by its file name, or drops the attribute if there is no file. Templates quote every
 /// attribute and escape quotes in user text, so no text is mistaken for a link.
-fn rewrite_links(page: &str, mut file_of: impl FnMut(&str) -> Option<String>) -> String {
+fn rewrite_links(page: &str, mut file_of: impl FnMut(FoundLink<'_>) -> Option<String>) -> String {
     [" href=\"", " src=\""].into_iter().fold(page.to_owned(), |page, attribute| {
         let mut pieces = page.split(attribute);
         let mut out = pieces.next().unwrap_or_default().to_owned();
@@ -136,7 +145,8 @@ fn rewrite_links(page: &str, mut file_of: impl FnMut(&str) -> Option<String>) ->
             };
             let link = link.replace("&amp;", "&").replace("&#38;", "&");
             let (address, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-            if let Some(file) = file_of(address) {
+            let is_nofollow = rest.starts_with(" rel=\"nofollow\"");
+            if let Some(file) = file_of(FoundLink { address, is_nofollow }) {
                 out.extend([attribute, file.as_str(), fragment, "\""]);
             }
             out.push_str(rest);

@@ -21,7 +21,9 @@ pub enum Chip {
     Counted(Link, usize),
     /// A filter that is set. Its link lifts it.
     Set(Link),
-    /// A filter that is not set, with its choices.
+    /// A filter that is not set, with its choices. Crawlers skip them, because the list has all their rows.
+    Filter(Fold),
+    /// Leads to one of several other lists, such as those of the places below.
     Choices(Fold),
 }
 
@@ -51,7 +53,7 @@ impl Finder {
 
         self.chips.push(match choices.iter().find(|(value, _)| value == here.value(field)) {
             Some((_, text)) => Chip::Set(link_to("", text.clone())),
-            None => Chip::Choices(Fold {
+            None => Chip::Filter(Fold {
                 label,
                 links: choices.into_iter().map(|(value, text)| link_to(&value, text)).collect(),
             }),

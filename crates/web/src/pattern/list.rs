@@ -25,6 +25,8 @@ struct ViewLink {
     link: Link,
     count: Option<String>,
     is_open: bool,
+    /// Crawlers skip it.
+    is_empty: bool,
 }
 
 struct ExportedColumn {
@@ -175,6 +177,7 @@ impl ListFrame {
             link: Link::new(self.here.with(field, &value).href(), label),
             value,
             count: counts.get(at).map(format_count),
+            is_empty: counts.get(at) == Some(&RowCount::Exactly(0)),
         };
         self.views = views.into_iter().enumerate().map(build).collect();
     }

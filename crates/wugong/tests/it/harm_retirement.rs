@@ -190,6 +190,11 @@ fn the_export_restores_and_its_public_pages_open_without_the_program() {
             list.lines().map(|line| line.split_once('\t').unwrap()).collect();
         assert!(read(files[format!("/m/{number}").as_str()]).contains("西巷排水沟"));
         assert!(read(files["/retirements"]).contains("镇便民中心") && read("index.html").contains(".css\""));
+
+        let of_village = files.keys().filter(|address| address.contains("429990101201") && !address.contains("-H"));
+        let of_village = Vec::from_iter(of_village);
+        assert!((10..100).contains(&of_village.len()), "{of_village:#?}");
+
         for (address, name) in files.iter().filter(|(_, name)| name.ends_with(".html")) {
             let page = read(name);
             for absent in ["葛长山", "没有公开的原话", "<form", "<script"] {
