@@ -2,7 +2,9 @@
 //! one is refused with a message that gives both dates, and the typed text is kept
 //! (docs/reference/postings.md).
 
-use super::target::{ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target};
+use super::target::{
+    ObjectionTargetData, ObjectionTargetId, load_authorised_target, load_objection_target, load_target_for_recording,
+};
 use app::intake::need::is_account_named_in_text;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
@@ -231,7 +233,7 @@ pub(super) async fn show_record_objection_form<T: ObjectionTargetId>(
     ctx: RequestContext,
     Path(id): Path<String>,
 ) -> Result<Response> {
-    let (hung, _) = load_authorised_target::<T>(&ctx, &id).await?;
+    let (hung, _) = load_target_for_recording::<T>(&ctx, &id).await?;
     let form = FormState::empty(&ctx.app).with_value("received_on", ctx.today.to_string());
     build_record_objection_page(&ctx, &hung, form).render_ok()
 }
@@ -242,7 +244,7 @@ pub(super) async fn record_objection<T: ObjectionTargetId>(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (hung, role) = load_authorised_target::<T>(&ctx, &id).await?;
+    let (hung, role) = load_target_for_recording::<T>(&ctx, &id).await?;
     let w = ctx.locale();
     let text = form.parse_multiline_text("text", OBJECTION_TEXT_CHARS_MAX, &w);
     let received_on = form.parse_day("received_on", &w);

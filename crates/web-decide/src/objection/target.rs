@@ -6,7 +6,7 @@ use app::decide::resolution::status::ResolutionStatus;
 use app::{Error, Locale, Result};
 use civic::build::final_account::FinalAccount;
 use civic::decide::objection::{ObjectionOutcome, ObjectionTarget, ObjectionWindow};
-use civic::id::{FinalAccountId, LevyId, PlaceId, PostingId, ProjectId, SurveyId};
+use civic::id::{FinalAccountId, LevyId, OrganisationId, PlaceId, PostingId, ProjectId, SurveyId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -51,7 +51,8 @@ impl ObjectionTargetId for SurveyId {
 enum ObjectionTargetContent {
     Levy(Box<civic::cash::levy::Levy>),
     Posting(String, ResolutionStatus),
-    Selection(String),
+    /// With the organisation that hosts it.
+    Selection(String, Option<OrganisationId>),
     Account(Box<FinalAccount>),
 }
 
@@ -91,7 +92,7 @@ pub(super) fn load_objection_target(tx: &mut Tx<'_>, what: ObjectionTarget) -> R
                 matter: None,
                 ancestors: place::ancestors(tx, round.place)?,
                 visibility: Visibility::Public,
-                sheet: ObjectionTargetContent::Selection(text),
+                sheet: ObjectionTargetContent::Selection(text, round.organisation),
             })
         }
         ObjectionTarget::Levy(id) => {
@@ -127,10 +128,26 @@ pub(super) async fn load_authorised_target<T: ObjectionTargetId>(
     ctx: &RequestContext,
     id: &str,
 ) -> Result<(ObjectionTargetData, Option<StaffRole>)> {
-    let what = T::read(id).ok_or(Error::NotFound)?;
-    let hung = ctx.read_transaction(move |tx| load_objection_target(tx, what)).await?;
+    let hung = load_target::<T>(ctx, id).await?;
     let role = hung.authorise(ctx)?;
     Ok((hung, role))
+}
+
+/// Like `load_authorised_target`, but also lets in the host of a selection, who receives its objections on paper.
+pub(super) async fn load_target_for_recording<T: ObjectionTargetId>(
+    ctx: &RequestContext,
+    id: &str,
+) -> Result<(ObjectionTargetData, Option<StaffRole>)> {
+    let hung = load_target::<T>(ctx, id).await?;
+    let host = if let ObjectionTargetContent::Selection(_, host) = hung.sheet { host } else { None };
+
+    let role = ctx.authorise_with_owning_organisation(host, &hung.place_path(), hung.visibility)?;
+    Ok((hung, role))
+}
+
+async fn load_target<T: ObjectionTargetId>(ctx: &RequestContext, id: &str) -> Result<ObjectionTargetData> {
+    let what = T::read(id).ok_or(Error::NotFound)?;
+    ctx.read_transaction(move |tx| load_objection_target(tx, what)).await
 }
 
 impl ObjectionTargetData {
@@ -171,7 +188,7 @@ impl ObjectionTargetData {
             ObjectionTargetContent::Posting(text, status) if status.is_overturned() => {
                 w.t1("sheet-void-words", "text", text)
             }
-            ObjectionTargetContent::Posting(text, _) | ObjectionTargetContent::Selection(text) => text.clone(),
+            ObjectionTargetContent::Posting(text, _) | ObjectionTargetContent::Selection(text, _) => text.clone(),
             ObjectionTargetContent::Account(one) => summarise_final_account(one, w),
             ObjectionTargetContent::Levy(one) => {
                 w.join_list(&[&w.format_title(&**one), &web::parts::levy::describe_rate(w, one.plan.rate)])
@@ -199,7 +216,7 @@ impl ObjectionTargetData {
             ObjectionTargetContent::Account(account) => {
                 (Action::KeepAccount, format!("/projects/{}/account/new", account.project))
             }
-            ObjectionTargetContent::Selection(_) => return None,
+            ObjectionTargetContent::Selection(..) => return None,
         };
 
         ctx.is_allowed(action, &self.place_path()).then_some(href)
@@ -208,7 +225,7 @@ impl ObjectionTargetData {
     fn project_id(&self) -> Option<ProjectId> {
         match &self.sheet {
             ObjectionTargetContent::Posting(..)
-            | ObjectionTargetContent::Selection(_)
+            | ObjectionTargetContent::Selection(..)
             | ObjectionTargetContent::Levy(_) => None,
             ObjectionTargetContent::Account(one) => Some(one.project),
         }
