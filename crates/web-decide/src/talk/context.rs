@@ -63,8 +63,9 @@ fn find_hosting_organisation(ctx: &RequestContext, ancestors: &[Place]) -> Optio
 /// The links to start a talk at a place; empty if the current user may not. `query` selects the place or the matter.
 pub fn build_new_meeting_links(ctx: &RequestContext, ancestors: &[Place], query: &str) -> Vec<(String, String)> {
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let lives = is_village_or_hamlet(ancestors)
-        && (ctx.is_allowed(Action::CallTalk, &path) || find_hosting_organisation(ctx, ancestors).is_some());
+    // A helper calls no talk in a resident's name.
+    let may_call = ctx.is_allowed(Action::CallTalk, &path) && ctx.signed_in_resident_id().is_ok();
+    let lives = is_village_or_hamlet(ancestors) && (may_call || find_hosting_organisation(ctx, ancestors).is_some());
     if !lives && !ctx.is_allowed(Action::HoldTalk, &path) {
         return Vec::new();
     }
