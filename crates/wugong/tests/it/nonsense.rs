@@ -295,6 +295,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     keeper.get(&format!("{building}/state")).ok().form_ending("/begin").send().is(303);
     pages.extend([&planned, &building].map(|one| keeper.get(&format!("{one}/state")).ok()));
     pages.extend(crate::procedure::every_form(town, &project));
+
+    let stopped = project();
+    keeper.get(&format!("{stopped}/state")).form_ending("/stop").set("reason", "路改线了").send().is(303);
+    pages.push(keeper.get(&format!("{stopped}/account/new")).ok());
     pages.extend(crate::doorstep::every_form(town));
 
     // Gifts: of each kind to be promised, promised, and come.

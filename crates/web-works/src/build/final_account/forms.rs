@@ -11,11 +11,12 @@ use civic::build::closing::ProjectClosingRefusal;
 use civic::build::final_account::{
     self as law, ConfirmedProjectTotals, FinalAccountForm, SpendingLineForm, build_income_lines,
 };
-use civic::build::project::{BudgetResourceKind, ProjectState};
+use civic::build::project::{BudgetResourceKind, ProjectState, ProjectStep};
 use civic::decide::resolution::Resolution;
 use civic::id::ResolutionId;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use store::build::{acceptance, final_account};
 
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
@@ -167,7 +168,7 @@ pub(super) fn build_form_page(
         back: format!("/projects/{}/account", loaded.project.id),
         action: format!("/projects/{}/account/new", loaded.project.id),
         income: rows,
-        obstacle: known.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
+        obstacle: describe_obstacle(ctx, known),
         unconfirmed: (known.unconfirmed > 0).then(|| w.t1("final-account-confirm-first", "n", known.unconfirmed)),
         lines,
         cash,
@@ -175,6 +176,16 @@ pub(super) fn build_form_page(
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
+}
+
+fn describe_obstacle(ctx: &RequestContext, known: &FinalAccountFormData) -> Option<String> {
+    let w = ctx.locale();
+    let project = &known.loaded.project;
+    if !project.allows(ProjectStep::Account) {
+        return Some(w.refusal_message(&law::FinalAccountRefusal::Project { state: project.state }, &ctx.today));
+    }
+
+    known.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today))
 }
 
 /// Shows the form, prefilled with the figures of the acceptance.
