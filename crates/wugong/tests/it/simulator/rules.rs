@@ -138,7 +138,8 @@ const WITHOUT_GROUND: &[(&str, &str)] = &[
     ("/talks/{id}", "a talk shows the points that were raised, which a motion may have repeated"),
 ];
 
-const GROUND_WORDS: [&str; 7] = ["已失效", "作废", "停建", "待重议", "没办成", "overturned", "stopped"];
+const GROUND_WORDS: [&str; 8] =
+    ["已失效", "作废", "停建", "待重议", "没办成", "没有生效的决议", "overturned", "stopped"];
 
 impl Rule for TitlesCarryTheirGround {
     fn before_step(&mut self, run: &mut Run) {
