@@ -297,14 +297,18 @@ impl MonthEnd {
         next
     }
 
+    /// Allows the month's last day itself, because people count the cash box that evening.
+    pub fn check_takes_balance(&self, today: Day) -> Result<(), MonthEndRefusal> {
+        let last = self.month.last_day();
+        if today < last { Err(MonthEndRefusal::NotOver { last }) } else { Ok(()) }
+    }
+
     /// Records a typed closing balance or a cash count. It replaces an imported bank statement that has balances of its
     /// own.
     pub fn with_closing_balance(&self, till: TillId, balance: Fen, today: Day) -> Result<Self, MonthEndRefusal> {
         self.check_step(MonthEndStep::Reconcile)?;
-        // Allow the month's last day itself, because people count the cash box that evening.
-        if today < self.month.last_day() {
-            return Err(MonthEndRefusal::NotOver { last: self.month.last_day() });
-        }
+        self.check_takes_balance(today)?;
+
         let mut lines = self.statement_for_account(till).map(|one| one.lines.clone()).unwrap_or_default();
         if lines.iter().any(|line| line.balance.is_some()) {
             lines.clear();

@@ -46,6 +46,8 @@ pub(super) struct AccountReconciliationPage {
     till: ReconciliationView,
     bank: bool,
     keeps: bool,
+    /// Why no closing balance can be typed yet.
+    balance_obstacle: Option<String>,
     version: i64,
     exported: bool,
     notes: Vec<String>,
@@ -142,6 +144,7 @@ pub(super) async fn build_reconciliation_page(
         till: build_reconciliation_view(end, compared, &w, ctx.today),
         bank: compared.till.kind == CashOrBankKind::Bank,
         keeps: found.can_edit(ctx),
+        balance_obstacle: end.check_takes_balance(ctx.today).err().map(|why| w.refusal_message(&why, &ctx.today)),
         version: end.version,
         exported: !notes.is_empty(),
         unmatched_title: w.t(if compared.matched.is_some() { "month-unmatched" } else { "month-likely" }),

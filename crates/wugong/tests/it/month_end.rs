@@ -76,7 +76,9 @@ fn a_month_is_named_closed_checked_disclosed_questioned_and_corrected() {
         let till = format!("{month}/tills/{}", cash.bank);
         let reporter = town.signed_in(cash.reporter);
         assert!(!reporter.get("/work?tab=all").ok().html().contains(&month));
-        reporter.get(&till).ok().form_ending("/balance").set("balance", "1").send().is(422).says("5月31日才过完");
+        let early = reporter.get(&till).ok().says("5月31日才过完");
+        assert!(early.forms().iter().all(|form| !form.action.ends_with("/balance")));
+        reporter.force(&format!("{till}/balance"), &[("balance", "1")]).is(422).says("5月31日才过完");
 
         town.at("2026-06-02 9:00");
         let (reporter, supervisor) = (town.signed_in(cash.reporter), town.staff(StaffRole::Supervision, town.village));
