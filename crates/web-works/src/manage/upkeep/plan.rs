@@ -9,10 +9,12 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::id::InspectionPlanId;
 use civic::intake::remit::routing_category_for_facility;
+use civic::manage::facility::FacilityStep;
 use civic::manage::inspection::{self as notes, InspectionFinding, InspectionForm};
 use civic::manage::inspection_plan::{self as law, InspectionInterval, InspectionPlan, InspectionPlanForm};
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
+use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::files::FileKind;
 use store::intake::referral::{TicketId, route_to_office};
@@ -105,6 +107,8 @@ struct InspectionPlanPage {
     id: InspectionPlanId,
     one: UpkeepItemView,
     findings: Vec<(String, String)>,
+    /// Why its facility cannot be inspected.
+    obstacle: Option<String>,
 }
 
 fn build_plan_page(
@@ -114,7 +118,10 @@ fn build_plan_page(
     form: FormState,
 ) -> Page<InspectionPlanPage> {
     let w = ctx.locale();
+    let refusal = loaded.facility.check_step(FacilityStep::Report).err();
+
     Page(InspectionPlanPage {
+        obstacle: refusal.map(|why| w.refusal_message(&why, &ctx.today)),
         about: loaded.caption(&w),
         href: format!("{}/upkeep", loaded.href()),
         id: one.id,
