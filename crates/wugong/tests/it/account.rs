@@ -48,7 +48,9 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         let (who, supervision, number, project) = finished(town);
         let (officer, anybody) = (town.staff(StaffRole::Township, town.township), town.visitor());
         let page = format!("{project}/account");
-        form(&who, &project).send().is(422).says("验收合格或停建以后才能写决算");
+        let early = format!("{page}/new");
+        who.get(&early).ok().says("验收合格或停建以后才能写决算");
+        who.force(&early, &[]).is(422).says("验收合格或停建以后才能写决算");
         accepted(&who, &supervision, &project, "75000");
         let claim = claimed(&who, &project);
         officer.get(&claim).ok().form_ending("/approve").send().is(303);

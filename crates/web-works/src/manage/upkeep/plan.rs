@@ -14,7 +14,6 @@ use civic::manage::inspection::{self as notes, InspectionFinding, InspectionForm
 use civic::manage::inspection_plan::{self as law, InspectionInterval, InspectionPlan, InspectionPlanForm};
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
-use civic::steps::Steps;
 use civic::token::StrEnum;
 use store::files::FileKind;
 use store::intake::referral::{TicketId, route_to_office};
