@@ -186,6 +186,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     490 "0490_second_party"
     491 "0491_books_on_paper"
     492 "0492_steps"
+    493 "0493_agency_source"
 };
 
 /// The result of all migrations. PostgreSQL has the same tables, columns and keys.

@@ -100,6 +100,14 @@ pub fn group<T, K: Ord>(faults: impl IntoIterator<Item = T>, key: impl Fn(&T) ->
 /// Formats ascending row numbers as `2–97, 104`. An ellipsis follows the first six ranges.
 pub fn row_ranges(rows: impl IntoIterator<Item = usize>) -> String {
     const SHOWN: usize = 6;
+    let ranges = list_row_ranges(rows);
+
+    let more = (ranges.len() > SHOWN).then(|| "…".to_owned());
+    ranges.into_iter().take(SHOWN).chain(more).collect::<Vec<_>>().join(", ")
+}
+
+/// Each run of ascending row numbers, such as `2–97` and `104`.
+pub fn list_row_ranges(rows: impl IntoIterator<Item = usize>) -> Vec<String> {
     let mut ranges: Vec<(usize, usize)> = Vec::new();
     for row in rows {
         match ranges.last_mut() {
@@ -109,6 +117,5 @@ pub fn row_ranges(rows: impl IntoIterator<Item = usize>) -> String {
     }
     let text =
         |(first, last): &(usize, usize)| if first == last { first.to_string() } else { format!("{first}–{last}") };
-    let more = (ranges.len() > SHOWN).then(|| "…".to_owned());
-    ranges.iter().take(SHOWN).map(text).chain(more).collect::<Vec<_>>().join(", ")
+    ranges.iter().map(text).collect()
 }

@@ -56,7 +56,7 @@ pub struct JoinedSheets {
 }
 
 impl JoinedSheets {
-    /// Columns are matched by meaning, or else by heading. A sheet's name stands for a missing column of groups or buildings.
+    /// Columns are matched by meaning, or else by heading. A sheet's name stands for a missing column of groups, buildings or accounts.
     /// `None` if the sheets differ in their wanted columns or their unit.
     pub fn join(sheets: &[&Sheet], columns: &[Column<'_>]) -> Option<Self> {
         let headers: Vec<Header> =
@@ -77,7 +77,11 @@ impl JoinedSheets {
 
         let mut headings = first.row.cells.clone();
         let by_building = sheets.iter().all(|one| one.name.ends_with(['栋', '幢', '#']) || one.name.ends_with("号楼"));
-        let group_heading = if by_building && is_wanted("楼栋", columns) { "楼栋" } else { "组别" };
+        let group_heading = match by_building {
+            true if is_wanted("楼栋", columns) => "楼栋",
+            _ if is_wanted("账簿", columns) => "账簿",
+            _ => "组别",
+        };
         let lacks_group = columns
             .iter()
             .zip(&first.columns)

@@ -37,7 +37,7 @@ mod workbook;
 pub use blocks::{ColumnMarks, PlainRows};
 pub use date::{Date, DateError, date, date_range};
 pub use encoding::decode;
-pub use faults::{Error, cell_name, column_name, group, row_ranges};
+pub use faults::{Error, cell_name, column_name, group, list_row_ranges, row_ranges};
 pub use footer::{Mismatch, Total};
 pub use formula::{is_formula, marked, unmarked};
 pub use header::{Column, HEADER_ROWS_MAX, Header, Kind};

@@ -23,6 +23,8 @@ pub(super) const UPLOAD_REQUEST_BYTES_MAX: usize = 24 * 1024 * 1024;
 const TEXT_FIELDS_BYTES_MAX: usize = 2 * FORM_BYTES_MAX;
 /// Maximum number of fields in one form.
 const FORM_FIELDS_MAX: usize = 400;
+/// The same for a form with up to five fields for each of 300 rows.
+const ROW_FORM_FIELDS_MAX: usize = 1600;
 
 /// Marks a request to a route that accepts file uploads. Any other request has the smaller limit `FORM_BYTES_MAX`.
 #[derive(Clone, Copy)]
@@ -35,6 +37,10 @@ pub(super) struct OptionalFilesRouteMarker;
 /// Marks a request whose text fields may be as large as its files, because they hold a pasted table.
 #[derive(Clone, Copy)]
 pub(super) struct PastedTableRouteMarker;
+
+/// Marks a request whose form has several fields for each row of a long list.
+#[derive(Clone, Copy)]
+pub(super) struct RowFieldsRouteMarker;
 
 /// A file that came with a form.
 #[derive(Clone, Debug)]
@@ -298,7 +304,7 @@ impl FormState {
             .and_then(|v| v.to_str().ok())
             .is_some_and(|v| v.starts_with("multipart/form-data"));
         if request.method() == Method::GET || request.method() == Method::HEAD {
-            return parse_urlencoded(request.uri().query().unwrap_or_default().as_bytes());
+            return parse_urlencoded(request.uri().query().unwrap_or_default().as_bytes(), FORM_FIELDS_MAX);
         }
         // Check every form's CSRF token here, so that no handler can forget it.
         let ctx = request.extensions().get::<RequestContext>().cloned();
@@ -318,7 +324,7 @@ impl FormState {
 /// Reads a request body into `fields`. If that fails half-way, they hold what was read so far.
 async fn read_form(request: Request, app: &App, multipart: bool, fields: &mut FormState) -> Result<(), Error> {
     let files = request.extensions().get::<FileUploadRouteMarker>().is_some();
-    let max = if files { UPLOAD_REQUEST_BYTES_MAX } else { FORM_BYTES_MAX };
+    let max = if files { UPLOAD_REQUEST_BYTES_MAX } else { find_urlencoded_bytes_max(&request) };
     // A form that is somewhat too large is still read, so that the error page can show what was typed.
     let readable = if request.headers().contains_key(header::EXPECT) { max } else { 2 * max };
     if declared_length(request.headers()).is_some_and(|length| length > readable) {
@@ -327,15 +333,20 @@ async fn read_form(request: Request, app: &App, multipart: bool, fields: &mut Fo
     if multipart { read_multipart(request, app, max, fields).await } else { read_urlencoded(request, fields).await }
 }
 
+fn find_urlencoded_bytes_max(request: &Request) -> usize {
+    let marks = request.extensions();
+    let is_long = marks.get::<PastedTableRouteMarker>().is_some() || marks.get::<RowFieldsRouteMarker>().is_some();
+
+    if is_long { 8 * FORM_BYTES_MAX } else { FORM_BYTES_MAX }
+}
+
 /// Reads a URL-encoded form.
 async fn read_urlencoded(request: Request, fields: &mut FormState) -> Result<(), Error> {
-    let max = if request.extensions().get::<PastedTableRouteMarker>().is_some() {
-        8 * FORM_BYTES_MAX
-    } else {
-        FORM_BYTES_MAX
-    };
+    let max = find_urlencoded_bytes_max(&request);
+    let has_rows = request.extensions().get::<RowFieldsRouteMarker>().is_some();
+
     let bytes = axum::body::to_bytes(request.into_body(), 2 * max).await.map_err(|_| Error::TooLarge)?;
-    *fields = parse_urlencoded(&bytes)?;
+    *fields = parse_urlencoded(&bytes, if has_rows { ROW_FORM_FIELDS_MAX } else { FORM_FIELDS_MAX })?;
     if bytes.len() > max { Err(Error::TooLarge) } else { Ok(()) }
 }
 
@@ -381,10 +392,10 @@ async fn read_multipart(request: Request, app: &App, max: usize, fields: &mut Fo
     if all > max && !may_cut_files { Err(Error::TooLarge) } else { Ok(()) }
 }
 
-fn parse_urlencoded(bytes: &[u8]) -> Result<FormState, Error> {
+fn parse_urlencoded(bytes: &[u8], fields_max: usize) -> Result<FormState, Error> {
     let mut values = Vec::new();
     for (name, value) in form_urlencoded::parse(bytes) {
-        if values.len() >= FORM_FIELDS_MAX {
+        if values.len() >= fields_max {
             return Err(Error::TooLarge);
         }
         values.push((name.into_owned(), value.into_owned()));

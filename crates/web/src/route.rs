@@ -2,7 +2,7 @@
 
 use super::form_state::{
     FORM_BYTES_MAX, FileUploadRouteMarker, FormState, OptionalFilesRouteMarker, PastedTableRouteMarker,
-    UPLOAD_REQUEST_BYTES_MAX,
+    RowFieldsRouteMarker, UPLOAD_REQUEST_BYTES_MAX,
 };
 use super::handler::{PageHandler, ResponseFuture, error_to_response};
 use super::page_cache::CacheableResponseMarker;
@@ -169,6 +169,12 @@ impl Route {
     pub fn with_table_upload(mut self) -> Self {
         self.handler = self.handler.layer(axum::Extension(PastedTableRouteMarker));
         self.with_file_uploads()
+    }
+    /// Allows a form that has several fields for each row of a long list.
+    #[must_use]
+    pub fn with_fields_for_each_row(mut self) -> Self {
+        self.handler = self.handler.layer(axum::Extension(RowFieldsRouteMarker));
+        self
     }
     /// Passes each response to a GET request through `rewrite`, before it is cached.
     #[must_use]

@@ -1,8 +1,8 @@
 //! The end of a month whose bills were signed on paper. The agency's list stands for the bank's statement.
 
-use super::{MonthEnd, MonthEndRefusal, MonthEndStep, MonthEndTotals};
+use super::{MonthEnd, MonthEndRefusal, MonthEndStep, MonthEndTotals, SupervisionVerdict};
 use civic::cash::CashRefusal;
-use civic::cash::agency_list::{AgencyList, AgencyListRefusal};
+use civic::cash::agency_list::{AgencyList, AgencyListRefusal, ListSource};
 use civic::cash::cashbook::{Cashbook, SigningWay};
 use civic::money::Fen;
 use civic::time::Day;
@@ -32,16 +32,37 @@ impl MonthEnd {
         }
     }
 
-    pub fn check_may_upload(&self, book: &Cashbook, is_office: bool, today: Day) -> Result<(), MonthEndRefusal> {
-        self.check_takes_list(book, today)?;
-        if self.is_list_confirmed() && !is_office { Err(AgencyListRefusal::Confirmed.into()) } else { Ok(()) }
+    pub fn find_list_source(&self) -> Option<ListSource> {
+        self.agency.as_ref()?.source
     }
 
-    /// An office's upload confirms the list, if it begins with the book's balance. Otherwise it may be another book's.
-    #[must_use]
-    pub fn with_uploaded_list(&self, list: AgencyList, opening: Fen, is_office: bool, today: Day) -> Self {
-        let confirmed_on = (is_office && list.opening == opening).then_some(today);
-        Self { agency: Some(AgencyList { confirmed_on, ..list }), ..self.clone() }
+    pub fn is_list_from_village(&self) -> bool {
+        self.find_list_source() == Some(ListSource::Village)
+    }
+
+    /// The township's file, and one that it has confirmed, give way only to another of the township.
+    pub fn check_may_upload(&self, book: &Cashbook, source: ListSource, today: Day) -> Result<(), MonthEndRefusal> {
+        self.check_takes_list(book, today)?;
+
+        let is_townships = self.is_list_confirmed() || self.find_list_source() == Some(ListSource::Township);
+        if is_townships && source == ListSource::Village { Err(AgencyListRefusal::Confirmed.into()) } else { Ok(()) }
+    }
+
+    /// The township's upload confirms the list, if it begins with the book's balance. Otherwise it may be another book's.
+    pub fn take_uploaded_list(&self, list: AgencyList, opening: Fen, source: ListSource, today: Day) -> AgencyList {
+        let confirmed_on = (source == ListSource::Township && list.opening == opening).then_some(today);
+        let list = AgencyList { source: Some(source), confirmed_on, ..list };
+
+        match &self.agency {
+            Some(earlier) => list.keep_ties_of(earlier),
+            None => list,
+        }
+    }
+
+    /// The township confirms only the totals of a village's file, so supervision must vouch for its lines or doubt them.
+    pub fn check_list_compared(&self, verdict: SupervisionVerdict, is_compared: bool) -> Result<(), MonthEndRefusal> {
+        let is_due = self.is_list_from_village() && verdict == SupervisionVerdict::Agreed;
+        if is_due && !is_compared { Err(AgencyListRefusal::NotCompared.into()) } else { Ok(()) }
     }
 
     /// The list that a form showed. Without an upload that is a month in which no money moved.

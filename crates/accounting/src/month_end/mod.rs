@@ -604,6 +604,10 @@ impl Auditable for MonthEnd {
             sheet.write_optional_day("agency_confirmed_on", list.confirmed_on);
             sheet.write_optional_day("agency_tied_on", list.tied_on);
             sheet.write_money("agency_gap", list.gap);
+            if let Some(source) = list.source {
+                sheet.write_enum("agency_source", source);
+                sheet.write_text_digest("agency_left_out", &list.left_out);
+            }
         }
         if let Some(review) = &self.review {
             sheet.write_day("reviewed_on", review.on);

@@ -46,6 +46,7 @@ fn month_end_to_json(end: &law::MonthEnd) -> MonthEnd {
             closing_fen: it.totals.closing.as_i64(),
         }),
         copied: end.agency.is_some().then_some(true),
+        uploaded_by: end.find_list_source().map(|source| source.as_str().to_owned()),
         checked_on: end.check.as_ref().map(|check| check.on.to_string()),
         verdict: end.check.as_ref().map(|check| check.verdict.as_str().to_owned()),
         remark: end.check.as_ref().and_then(|check| check.remark.clone()),

@@ -18,6 +18,9 @@ pub struct MonthEnd {
     /// `true` if its figures are copied from the agency's list, and its bills were signed on paper.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub copied: Option<bool>,
+    /// Who uploaded that list: `township` or `village`. Absent without an upload, and where it was not recorded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub uploaded_by: Option<String>,
     /// The day of the supervision committee's check.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checked_on: Option<String>,

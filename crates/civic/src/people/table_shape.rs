@@ -51,7 +51,7 @@ fn find_warning_word(text: &str) -> Option<&'static str> {
 }
 
 /// Words such as 农村 and 村民 name no village.
-fn names_other_village(text: &str, own: &str) -> bool {
+pub fn names_other_village(text: &str, own: &str) -> bool {
     let text = plain(text);
     let is_name = |(before, after): (&str, &str)| {
         before.chars().rev().take_while(|c| crate::text::is_chinese_char(*c)).count() > 1

@@ -44,7 +44,8 @@ pub(super) fn routes() -> Vec<Route> {
             .no_public_text(),
         Route::post("/month-ends/{id}/ties", Action::KeepCash, agency::tie_lines)
             .way_back(WayBack::FinalForOthers("way-back-agency"))
-            .texts(Texts::public("words-#").in_templates("cash/month_end/agency")),
+            .texts(Texts::public("words-# copy-#").in_templates("cash/month_end/agency"))
+            .with_fields_for_each_row(),
         Route::get("/month-ends/{id}/sheet", Action::ReadPublic, MenuEntry::Months, sheet::show_sheet)
             .with_page_caching(),
         Route::get("/month-ends/{id}/print", Action::ReadPublic, MenuEntry::Months, sheet::print_sheet)

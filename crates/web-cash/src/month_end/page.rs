@@ -87,8 +87,16 @@ pub(super) struct MonthPage {
 }
 
 impl MonthPage {
+    fn needs_comparing(&self) -> bool {
+        self.agency.as_ref().is_some_and(|agency| agency.needs_comparing)
+    }
+
     fn describe_check(&self) -> String {
-        self.layout.t(if self.agency.is_some() { "agency-check-says" } else { "month-check-says" })
+        self.layout.t(match self.agency {
+            _ if self.needs_comparing() => "agency-check-says-village",
+            Some(_) => "agency-check-says",
+            None => "month-check-says",
+        })
     }
 }
 
@@ -194,7 +202,9 @@ pub(super) async fn record_verdict(
         form.parse_optional_multiline_text("remark", CHECK_REMARK_CHARS_MAX, &ctx.locale()).and(verdict)
     {
         let (id, remark) = (found.end.id, form.value("remark").to_owned());
+        let is_compared = form.has_value("compared", "1");
         let written = idempotent_write(&ctx, role, &form, move |uow| {
+            uow.get(id)?.check_list_compared(verdict, is_compared).refuse()?;
             month_end::record_supervision_verdict(uow, id, verdict, &remark)??;
             Ok(monthly_statement_url(id))
         })

@@ -45,6 +45,7 @@ pub fn payee_label(w: &Locale, bill: &Bill, staff: bool) -> String {
 /// The bill's state, or the signature that it awaits.
 pub fn state_label(w: &Locale, bill: &Bill) -> String {
     match (bill.state, bill.next_signer_role()) {
+        (BillState::Withdrawn, _) if bill.is_copied() => w.t("bill-copied-reversed"),
         _ if bill.is_copied() => w.t("bill-copied"),
         (BillState::Paid, Some(_)) => w.t("bill-paid-unchecked"),
         (_, Some(role)) => w.t1("bill-waits-for", "role", w.enum_label(role)),

@@ -20,6 +20,8 @@ const SECTION_LINES_MAX: usize = 1000;
 pub struct ImportPageConfig<'a> {
     /// The translation keys of the heading, the explanation and the hint about columns.
     pub words: [&'static str; 3],
+    /// The translation key of the upload's button. An import that has no preview must not promise one.
+    pub button: &'static str,
     /// URL and title of the parent page.
     pub back: (String, String),
     pub ancestors: &'a [Place],
@@ -53,6 +55,7 @@ struct ImportUploadPage {
     heading: String,
     about: String,
     columns: String,
+    button: String,
     back: (String, String),
     action: String,
     problems: Vec<String>,
@@ -82,7 +85,7 @@ struct ImportReportPage {
 
 /// Translates `key` into both languages, for matching against spreadsheet cells. The `document` placeholder is left
 /// empty.
-fn labels_in_both_languages(w: &Locale, key: &str) -> [String; 2] {
+pub fn labels_in_both_languages(w: &Locale, key: &str) -> [String; 2] {
     [w.t1(key, "document", ""), w.other_language_locale().t1(key, "document", "")]
 }
 
@@ -105,7 +108,16 @@ pub async fn parse_upload<T: Send + 'static>(
 
 impl<'a> ImportPageConfig<'a> {
     pub fn new(words: [&'static str; 3], back: (String, String), ancestors: &'a [Place]) -> Self {
-        Self { words, back, ancestors, ledgers: Vec::new(), accounts: Vec::new(), go_on: None, totals: Vec::new() }
+        Self {
+            words,
+            button: "ledger-import-look",
+            back,
+            ancestors,
+            ledgers: Vec::new(),
+            accounts: Vec::new(),
+            go_on: None,
+            totals: Vec::new(),
+        }
     }
 
     #[must_use]
@@ -123,7 +135,7 @@ impl<'a> ImportPageConfig<'a> {
     }
 
     fn build_upload_page(self, ctx: &RequestContext, form: FormState, problems: Vec<String>) -> Page<ImportUploadPage> {
-        let Self { words, back, ancestors, ledgers, accounts, .. } = self;
+        let Self { words, button, back, ancestors, ledgers, accounts, .. } = self;
         let [heading, about, columns] = words.map(|key| ctx.locale().t(key));
         Page(ImportUploadPage {
             layout: PageLayout::for_place(ctx, ancestors),
@@ -131,6 +143,7 @@ impl<'a> ImportPageConfig<'a> {
             heading,
             about,
             columns,
+            button: ctx.locale().t(button),
             back,
             action: ctx.path.clone(),
             problems,

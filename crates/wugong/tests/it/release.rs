@@ -313,6 +313,61 @@ fn the_programme_table_of_06a37b19_gives_the_following_programme_on_sqlite() {
     draft.send().is(303).follow().ok().says("同心行动").says("开展大调研").says("常开屋场会").shows("task-standing");
 }
 
+/// Commit `9f6e041d` wrote these files from one village whose book is on paper. November 2026 is checked.
+/// In `backup.zip` December is tied. The township then confirmed it, which only the five-minute copy in `copy.zip` knows.
+fn locate_0492(name: &str) -> String {
+    format!("{}/tests/it/release-0492/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+const NOVEMBER_0492: &str = "/month-ends/515b0000-0000-802b-9928-16fd4e53b61d";
+const DECEMBER_0492: &str = "/month-ends/515b0000-0000-8046-af51-58f3455d65b6";
+
+#[test]
+#[ignore = "ci: starts the program"]
+fn the_backup_and_the_copy_of_9f6e041d_are_restored_with_their_book_on_paper() {
+    let folder = Place::new();
+    zip::ZipArchive::new(std::fs::File::open(locate_0492("copy.zip")).unwrap()).unwrap().extract(&folder.0).unwrap();
+    let key = folder.file("keys/backup.key");
+
+    for (backup, closed_count) in [(locate_0492("backup.zip"), 1), (folder.file("backups"), 2)] {
+        crate::trouble::on_empty("release_0492", |engine, place, url| {
+            runs(place, &["restore", &backup, "--backup-key-file", &key, "--database", url]);
+            ends(place.run(&["verify", "--database", url]), 0, "Nothing was changed");
+
+            let db = store::Db::open(&store::DbOptions { url: url.to_owned(), threads: 1 }).unwrap();
+            let county = installation::select_county(&db, None).unwrap().id;
+            let sql = "SELECT COUNT(*) FROM month_end WHERE county_id = $1 AND closed_on IS NOT NULL";
+            assert_eq!(db.read_blocking(county, move |tx| tx.fetch_number(sql, &[])), Ok(closed_count), "{engine}");
+
+            let server = place.serve(&["serve", "--no-worker", "--database", url]);
+            let (status, sheet) = server.get(&format!("{NOVEMBER_0492}/sheet"));
+            assert!(status == 200 && sheet.contains("水渠维修") && sheet.contains("52,340"), "{engine}: {sheet}");
+        });
+    }
+}
+
+#[test]
+#[ignore = "ci: starts the program"]
+fn a_month_that_9f6e041d_left_open_keeps_its_ties_and_is_asked_about_its_red_ink() {
+    let place = Place::new();
+    runs(&place, &["restore", &locate_0492("backup.zip")]);
+
+    let file = rusqlite::Connection::open(place.file("data/wugong.db")).unwrap();
+    let find_id = |sql: &str| file.query_row(sql, [], |row| row.get::<_, uuid::Uuid>(0)).unwrap();
+    let places = ["000000", "101000", "101201", "101201-H01", "101201-H02", "101202"]
+        .map(|code| find_id(&format!("SELECT id FROM place WHERE code = '429990{code}'")).into());
+
+    let town = Town::restore(place.0.join("data"), find_id("SELECT id FROM county").into(), places, false);
+    town.at("2027-01-10 9:00");
+    let totals = town.staff(StaffRole::Township, town.township).get(DECEMBER_0492).form_ending("/totals");
+    totals.set("went", "930").set("closing", "51410").send().is(303).follow().shows("agency-partly-tied");
+
+    let ties = town.staff(StaffRole::Committee, town.village).get(DECEMBER_0492).form_ending("/ties");
+    assert_eq!(ties.value("copy-1"), Some("打印费"));
+    let month = ties.set("link-3", "line:1").send().is(303).follow();
+    month.open("/month-ends/{id}/sheet").says("支出810元").says("51,410元");
+}
+
 #[test]
 fn every_released_chapter_of_the_manual_keeps_its_address_on_sqlite() {
     let town = Town::on_sqlite();

@@ -73,7 +73,7 @@ const COMPUTED: &[(&str, &str, &str)] = &[
     ("build/project/rows", "row.quantity", "line-1-quantity"),
     ("build/project/rows", "row.whose", "source-1-whose"),
     ("build/project/rows", "row.document", "source-1-document"),
-    ("cash/month_end/agency", "line.words_field", "words-1"),
+    ("cash/month_end/agency", "line.fields.words", "words-1"),
     ("chat_list/list", "row.name.as_str()", "name"),
     ("chat_list/list", "row.said.as_str()", "said"),
     ("decide/kit/join", "one.field.as_str()", "said-1"),
@@ -154,7 +154,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       levy.aim levy.changes levy.nature levy.proposer levy.rest_use due.opinion due.signed due.signer
       danger alert meeting.caller point.became
       cashbook cash_cell hold movement.item movement.cause movement.month till.digits
-      month_end.month month_end.verdict month_end_till
+      month_end.month month_end.verdict month_end.agency_source month_end_till
       competence.affair authorisation.affairs
       project_source.things final_account_income.things rectification.cause log_day log_state schema_version statement.fault survey.steps
       revision.noun revision.field survey.root survey.template survey.host survey.details
@@ -168,7 +168,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       bill_note bill.receipt bill.reference bill.voucher
       due.asked_by due_head receipt.task receipt.reason
       hand_over pile_photo second_count tick_sheet
-      movement.reference month_end.agency_lines
+      movement.reference month_end.agency_lines month_end.agency_left_out
       removal resident roll_import roll_import_row session standing subscription follow_up survey_choice survey_remark survey_tally visit_note"),
     ("a removal makes it anew from the texts", "listing look_alike look_alike_word matter_piece poll_file search_text wait"),
     ("decisions cite the digest of its text; the form checks title and source before they become public", "overlay"),

@@ -9,6 +9,7 @@ use crate::list_limits::truncate_to_page;
 use crate::{Error, Locale, Result};
 use accounting::month_end::{MonthEnd, MonthEndState, MonthEndTotals};
 use civic::cash::Month;
+use civic::cash::agency_list::ListSource;
 use civic::cash::movement::{AccountFundPair, CategoryGroup, Movement};
 use civic::id::{AccountId, MonthEndId, MovementId};
 use civic::money::Fen;
@@ -129,7 +130,13 @@ impl MonthlyStatementData {
     /// Describes the result of the month's check in one sentence.
     pub fn describe_verdict(&self, w: &Locale) -> String {
         let check = self.describe_check(w);
-        if self.end.agency.is_some() { w.t1("agency-copied-with", "check", check) } else { check }
+        let key = match self.end.find_list_source() {
+            _ if self.end.agency.is_none() => return check,
+            Some(ListSource::Township) => "agency-copied-from-township",
+            Some(ListSource::Village) => "agency-copied-from-village",
+            None => "agency-copied-with",
+        };
+        w.t1(key, "check", check)
     }
 
     fn describe_check(&self, w: &Locale) -> String {

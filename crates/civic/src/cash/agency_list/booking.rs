@@ -1,10 +1,11 @@
 //! Works out what must be booked so that a book ends its month with the agency's balance.
 
-use super::{AgencyLine, AgencyList, Tie};
+use super::known::find_net_amount;
+use super::{AgencyLine, AgencyList, KnownEntries, LineLink, Tie};
 use crate::cash::Month;
-use crate::cash::movement::{CashCategory, Movement};
+use crate::cash::movement::CashCategory;
 use crate::cash::purse::FundPurpose;
-use crate::id::ProjectId;
+use crate::id::{BillId, MovementId, ProjectId};
 use crate::money::{Fen, sum_amounts};
 use crate::time::Day;
 use std::collections::BTreeMap;
@@ -12,6 +13,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EntryKind {
     Line(AgencyLine),
+    PaysBill(BillId, AgencyLine),
+    /// Red ink against the earlier entry that begins with this movement.
+    Reversal(MovementId),
     /// All of a month's private lines of one category.
     Sum,
     /// What the list has more or less than the book had.
@@ -22,70 +26,50 @@ pub enum EntryKind {
 pub struct Entry {
     pub kind: EntryKind,
     pub day: Day,
-    /// Negative if the money went out.
+    /// Negative if the money went out. Red ink of the same month is taken off.
     pub amount: Fen,
     pub item: CashCategory,
     pub tie: Option<Tie>,
 }
 
-/// `None` for a transfer and an opening balance.
-fn find_net_amount(movement: &Movement) -> Option<Fen> {
-    match (movement.from, movement.to) {
-        _ if movement.item == CashCategory::Opening => None,
-        (None, Some(_)) => Some(movement.amount),
-        (Some(_), None) => Some(Fen::new(-movement.amount.as_i64())),
-        _ => None,
-    }
-}
-
 impl AgencyList {
-    /// For each line, whether the book has it already. Also returns the movements that no line matches.
-    pub fn match_lines(&self, booked: &[Movement]) -> (Vec<bool>, Vec<(CashCategory, Fen)>) {
-        let mut is_known = vec![false; self.lines.len()];
-        let mut unmatched: Vec<(CashCategory, Fen)> =
-            booked.iter().filter_map(|movement| Some((movement.item, find_net_amount(movement)?))).collect();
-
-        for needs_same_item in [true, false] {
-            for (line, is_known) in self.lines.iter().zip(&mut is_known).filter(|(_, is_known)| !**is_known) {
-                let is_vague = matches!(line.item, CashCategory::OtherIncome | CashCategory::OtherSpending);
-                let fits = |&(item, amount): &(CashCategory, Fen)| {
-                    let may_differ = is_vague || !(item.has_own_list() || line.item.has_own_list());
-                    amount == line.amount && (item == line.item || (!needs_same_item && may_differ))
-                };
-
-                if let Some(at) = unmatched.iter().position(fits) {
-                    unmatched.swap_remove(at);
-                    *is_known = true;
-                }
-            }
-        }
-        (is_known, unmatched)
-    }
-
-    /// `booked` are the month's movements, and `opening` is the book's balance before them. Income comes first.
-    pub fn plan_entries(&self, month: Month, opening: Fen, booked: &[Movement]) -> Vec<Entry> {
-        let (is_known, unmatched) = self.match_lines(booked);
-        let mut entries = Vec::new();
+    /// Income comes first, and then the bills, which free the money that they hold. A line with a fault gives no entry.
+    pub fn plan_entries(&self, month: Month, known: &KnownEntries) -> Vec<Entry> {
+        let mut entries: Vec<Entry> = Vec::new();
         let mut sums: BTreeMap<(CashCategory, Option<Tie>), i64> = BTreeMap::new();
-        let mut differences = BTreeMap::from([(CashCategory::Opening, self.opening.as_i64() - opening.as_i64())]);
+        let mut differences = BTreeMap::from([(CashCategory::Opening, self.opening.as_i64() - known.opening.as_i64())]);
 
-        for (item, amount) in unmatched {
-            *differences.entry(item).or_default() -= amount.as_i64();
+        for movement in &known.booked {
+            *differences.entry(movement.item).or_default() -= find_net_amount(movement).unwrap_or_default().as_i64();
         }
-        for (line, _) in self.lines.iter().zip(is_known).filter(|(_, is_known)| !is_known) {
-            if line.item.has_own_list() {
-                *differences.entry(line.item).or_default() += line.amount.as_i64();
-            } else if line.item.is_public_as_sum() {
-                *sums.entry((line.item, line.tie)).or_default() += line.amount.as_i64();
-            } else {
-                let item = if line.tie.is_some() { CashCategory::Works } else { line.item };
-                entries.push(Entry {
-                    kind: EntryKind::Line(line.clone()),
-                    day: line.day,
-                    amount: line.amount,
-                    item,
-                    tie: line.tie,
-                });
+
+        for (position, line) in self.lines.iter().enumerate() {
+            let amount = self.compute_net_amount(position);
+            let entry = |kind, item| Entry { kind, day: line.day, amount, item, tie: line.tie };
+
+            match (line.link, line.find_category()) {
+                (Some(LineLink::ReversesLine(_)), _) => {}
+                (Some(link @ LineLink::ReversesEarlier(id)), _) => {
+                    let kind = EntryKind::Reversal(id);
+                    let reversed = known.find_earlier(id).filter(|_| entries.iter().all(|entry| entry.kind != kind));
+                    let amount = self.sum_linked(link);
+                    entries.extend(reversed.map(|earlier| Entry { amount, ..entry(kind, earlier.movement.item) }));
+                }
+                (Some(LineLink::PaysBill(id)), _) => {
+                    let kind = EntryKind::PaysBill(id, line.clone());
+                    entries.extend(known.find_unpaid(id).map(|bill| entry(kind, bill.says.item)));
+                }
+                (Some(LineLink::Booked(id)), _) => {
+                    if let Some(movement) = known.find_booked(id) {
+                        *differences.entry(movement.item).or_default() += amount.as_i64();
+                    }
+                }
+                (_, None | Some(CashCategory::Transfer)) => {}
+                (_, Some(item)) if item.has_own_list() => *differences.entry(item).or_default() += amount.as_i64(),
+                (_, Some(item)) if item.is_public_as_sum() => {
+                    *sums.entry((item, line.tie)).or_default() += amount.as_i64();
+                }
+                (_, Some(item)) => entries.push(entry(EntryKind::Line(line.clone()), item)),
             }
         }
 
@@ -94,7 +78,7 @@ impl AgencyList {
         entries.extend(differences.into_iter().map(|(item, fen)| at_end(EntryKind::Difference, item, None, fen)));
 
         entries.retain(|entry| entry.amount != Fen::default());
-        entries.sort_by_key(|entry| entry.amount.as_i64() < 0);
+        entries.sort_by_key(|entry| (entry.amount.as_i64() < 0, !matches!(entry.kind, EntryKind::PaysBill(..))));
         entries
     }
 }

@@ -6,6 +6,7 @@ use super::{
     NewBillContext, Signature,
 };
 use crate::id::BillId;
+use crate::money::Fen;
 use crate::people::standing::StaffRole;
 use crate::time::{Day, Timestamp};
 
@@ -39,5 +40,41 @@ impl Bill {
             voucher,
             ..self
         }
+    }
+
+    /// Whether the signatures that were given here cover a payment which the agency has made.
+    pub fn is_signed_for(&self, amount: Fen) -> bool {
+        self.state == BillState::Approved && self.checker.is_some() && amount <= self.says.amount
+    }
+
+    /// The agency has paid the bill and booked it, so nothing is left to hand over.
+    #[must_use]
+    pub fn with_agency_payment(self, paid: BillPayment, voucher: Option<String>, today: Day) -> Self {
+        Self { state: BillState::Taken, paid: Some(paid), hold: None, voucher, moved_on: today, ..self }
+    }
+
+    /// Lowers the payment by what the agency reversed. A bill of which nothing stays paid counts as withdrawn.
+    #[must_use]
+    pub fn deduct_red_ink(mut self, amount: Fen, words: String, today: Day) -> Self {
+        let kind = BillHistoryEntryKind::RedInk;
+        self.notes.push(BillHistoryEntry {
+            kind,
+            body: None,
+            on: today,
+            role: StaffRole::Township,
+            words: Some(words),
+        });
+
+        let lower =
+            |paid: BillPayment| BillPayment { amount: Fen::new(paid.amount.as_i64() - amount.as_i64()), ..paid };
+        self.paid = self.paid.map(lower).filter(|paid| paid.amount > Fen::default());
+
+        match &self.paid {
+            None => self.state = BillState::Withdrawn,
+            // Nobody approved a sum here, so the limits must count what stays paid.
+            Some(paid) if self.is_copied() => self.says.amount = paid.amount,
+            Some(_) => {}
+        }
+        Self { moved_on: today, ..self }
     }
 }

@@ -137,6 +137,8 @@ str_enum! {
         Settled = "settled",
         /// A copied line breaks a spending limit.
         OverLimit = "over_limit",
+        /// The agency reversed the payment, or a part of it.
+        RedInk = "red_ink",
         /// Why a gift goes back.
         Reason = "reason",
     }

@@ -10,7 +10,10 @@ mod steps;
 mod subject;
 mod tell;
 
-pub use copied::{CopiedPayment, book_copied_bill, draft_copied_bill, list_breaches_in_month};
+pub use copied::{
+    CopiedPayment, book_copied_bill, deduct_red_ink, draft_copied_bill, give_way_to_copy, list_breaches_in_month,
+    may_be_paid_as_signed, pay_from_agency_line,
+};
 pub use ground::{
     BillChargeTarget, BillReviewRequirements, judge_cover, list_citable_resolutions, load_bill_form_choices,
     load_new_bill_context, load_requirements, load_signer,

@@ -1,6 +1,7 @@
 //! Storage of month ends, and the operations that reconcile, close and check a month.
 
 pub mod disclosure;
+pub mod known;
 pub mod sheet;
 pub mod status;
 
@@ -79,9 +80,11 @@ entity_table! {
             confirmed_on: mutable "agency_confirmed_on" = one.agency.as_ref().and_then(|list| list.confirmed_on),
             tied_on: mutable "agency_tied_on" = one.agency.as_ref().and_then(|list| list.tied_on),
             gap: mutable "agency_gap_fen" = one.agency.as_ref().map(|list| list.gap).unwrap_or_default(),
+            source: mutable "agency_source" as token_or_none = one.agency.as_ref().and_then(|list| list.source).map(StrEnum::as_str),
+            left_out: mutable "agency_left_out" -> String = one.agency.as_ref().map(|list| list.left_out.clone()).unwrap_or_default(),
         } => {
             let lines = AgencyList::parse_lines(&lines).ok_or_else(|| row.corrupt_error())?;
-            opening.map(|opening| AgencyList { opening, lines, confirmed_on, tied_on, gap })
+            opening.map(|opening| AgencyList { opening, lines, source, left_out, confirmed_on, tied_on, gap })
         },
         tills: {} => Vec::new(),
         differences: {} => Vec::new(),

@@ -90,7 +90,8 @@ pub fn close_month(village: &Village) {
     }
 
     let supervisor = village.employ(Supervisor, Money);
-    supervisor.send(supervisor.take_task("", "/month-ends/").form_ending("/check").set("verdict", "agreed"));
+    let check = supervisor.take_task("", "/month-ends/").form_ending("/check").set("verdict", "agreed");
+    supervisor.send(if village.is_on_paper() { check.tick("compared", "1") } else { check });
 }
 
 fn reconcile(village: &Village) {

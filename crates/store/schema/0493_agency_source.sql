@@ -1,0 +1,7 @@
+-- Stop all servers: older programs cannot read a line of the agency's list that names what it pays or reverses.
+
+-- Who uploaded the list. NULL without an upload, and for the lists that are stored already.
+ALTER TABLE month_end ADD COLUMN agency_source TEXT;
+
+-- Sentences that name the rows of the file which were left out, one on each line.
+ALTER TABLE month_end ADD COLUMN agency_left_out TEXT NOT NULL DEFAULT '';
