@@ -22,6 +22,8 @@ static EMPTY_BRACKETS: LazyLock<Regex> = LazyLock::new(|| compile(r"[（(\[]\s*[
 static SECTION: LazyLock<Regex> =
     LazyLock::new(|| compile("^([一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[）)]|第.部分)"));
 
+static TABLE_CORNER: LazyLock<Regex> = LazyLock::new(|| compile("^(.{0,2}(项目|内容|事项|指标|方面|类别|名称))?$"));
+
 pub(super) static TAG: LazyLock<Regex> =
     LazyLock::new(|| compile(r"[\[【]([^\[\]【】第]{2,8}题|段落说明)(?:[，,][^\]】]*)?[\]】]"));
 
@@ -115,8 +117,23 @@ pub(super) fn find_row_label(line: &str) -> Option<(usize, &str)> {
 /// The steps of a scale, if these lines begin a table.
 pub(super) fn find_table_steps<'t>(lines: &[(usize, &'t str)]) -> Option<Vec<&'t str>> {
     let [(_, header), (_, row), ..] = lines else { return None };
-    let steps = header.split('\t').skip(find_row_label(row)?.0 + 1).filter(|cell| cell.contains(char::is_alphanumeric));
+    let label_column =
+        find_row_label(row).map(|(at, _)| at).or_else(|| is_row_without_cells(header, row).then_some(0))?;
+
+    let steps = header.split('\t').skip(label_column + 1).filter(|cell| cell.contains(char::is_alphanumeric));
     Some(steps.collect::<Vec<_>>()).filter(|steps| steps.len() > 1)
+}
+
+/// Chat programs cut a row's empty cells off. Only the header's corner then tells a table from a line of options.
+fn is_row_without_cells(header: &str, row: &str) -> bool {
+    let is_bare = |line: &str| split_at_markers(line.trim(), 0).1.is_empty();
+    let corner = header.split('\t').next().unwrap_or_default().trim();
+
+    TABLE_CORNER.is_match(corner)
+        && is_bare(header)
+        && is_bare(row)
+        && !row.trim().contains('\t')
+        && !NUMBERED.is_match(row)
 }
 
 fn ends_in_question_mark(line: &str) -> bool {

@@ -17,14 +17,20 @@ use std::sync::LazyLock;
 static BRACKETS: LazyLock<Regex> = LazyLock::new(|| compile(r"[\[【（(]([^\[\]【】（）()]*)[\]】）)]"));
 
 static LIMIT: LazyLock<Regex> = LazyLock::new(|| {
-    compile(
-        "(最多|至多|限|不超过|最少|至少|选)[可以能只选择 ]*([0-9]{1,2}|[一二两三四五六七八九十])(?:[-~至到]([0-9]{1,2}))? ?[项个]",
-    )
+    let count = "([0-9]{1,2}|[一二两三四五六七八九十]{1,3})";
+    compile(&format!("(最多|至多|限|不超过|最少|至少|选)[可以能只选择 ]*{count}(?:[-~至到或]{count})? ?[项个]"))
 });
+/// A remark in brackets that allows several ticks and names no number.
+static ANY_NUMBER: LazyLock<Regex> =
+    LazyLock::new(|| compile(r"[\[【（(][^\]】）)不]*(选[^\]】）)]{0,2}[多几][项个]|不限项?数?[\]】）)]|不定项)"));
+const ARROWS: &str = "(?:[→⇒⇨➔➜➡►▶]|[-=—＝]+[>＞])";
+static ARROW: LazyLock<Regex> = LazyLock::new(|| compile(ARROWS));
 static JUMP: LazyLock<Regex> = LazyLock::new(|| {
-    compile(
-        r"[（(【\[→]?\s*请?(?:直接)?(?:[跳转]+[至到答问]?\s*(?:第?\s*(\d{1,3}\s*题|[A-Z]\d{1,3}题?)|第?问卷末尾[^）)]*)|结束(?:问卷|作答|答题|调查))\s*[）)】\]]?",
-    )
+    let verb = format!("(?:[跳转]+[至到答问]?|{ARROWS})");
+    let target = r"(?:第?\s*((?:\d{1,3}|[一二三四五六七八九十]{1,3})\s*题|[A-Z]\d{1,3}题?)|第?问卷末尾[^）)]*)";
+    compile(&format!(
+        r"[（(【\[]?\s*{ARROWS}?\s*请?(?:直接)?(?:{verb}\s*{target}|结束(?:问卷|作答|答题|调查))\s*[）)】\]]?"
+    ))
 });
 static DEPENDS: LazyLock<Regex> = LazyLock::new(|| {
     compile("[（(]?(?:依赖于第([0-9]+)题第([0-9;；,，、]+)个选项|第([0-9]+)题选“([^”]+)”的才答)[）)]?")
@@ -45,6 +51,14 @@ struct Heading {
     limits: Vec<(Comparison, usize)>,
 }
 
+/// In 两三项 two numerals stand side by side, and the higher one is the limit.
+fn parse_tick_count(text: &str) -> Option<usize> {
+    if text.is_ascii() || text.contains('十') {
+        return parse_count(text);
+    }
+    parse_count(&text.chars().next_back()?.to_string())
+}
+
 fn parse_heading(text: &str) -> Heading {
     let mut head = Heading {
         tag: TAG.captures(text).and_then(|found| found.get(1)).map_or("", |tag| tag.as_str()).to_owned(),
@@ -52,14 +66,17 @@ fn parse_heading(text: &str) -> Heading {
     };
     let text = TAG.replace_all(text, "");
     for found in LIMIT.captures_iter(&to_half_width(&text)) {
-        let [first, second] = [2, 3].map(|at| found.get(at).and_then(|n| parse_count(n.as_str())));
+        let [first, second] = [2, 3].map(|at| found.get(at).and_then(|n| parse_tick_count(n.as_str())));
         let is_least = second.is_some() || found.get(1).is_some_and(|word| word.as_str().ends_with('少'));
         head.limits.extend(first.map(|n| (if is_least { Comparison::AtLeast } else { Comparison::AtMost }, n)));
         head.limits.extend(second.map(|n| (Comparison::AtMost, n)));
     }
     if text.contains("单选") || head.limits == [(Comparison::AtMost, 1)] {
         head.worded = Some(PastedType::One);
-    } else if !head.limits.is_empty() || ["多选", "多项", "复选"].iter().any(|word| text.contains(word)) {
+    } else if !head.limits.is_empty()
+        || ANY_NUMBER.is_match(&text)
+        || ["多选", "多项", "复选"].iter().any(|word| text.contains(word))
+    {
         head.worded = Some(PastedType::Several);
     }
     let label = BRACKETS.replace_all(&text, |found: &regex::Captures<'_>| {
@@ -271,6 +288,9 @@ impl PasteReader {
         {
             self.report(FindingKind::FewOptions, block.line, &head.label);
         }
+        if let Some(reading) = self.readings.last_mut().filter(|_| named.or(head.worded).is_none()) {
+            reading.is_guessed |= holds_unread_signs(block, &question);
+        }
 
         for ((line, item), n) in items.iter().zip(1_usize..) {
             let label = Label::new([item.replace(['○', '□'], "").as_str()]);
@@ -403,6 +423,19 @@ fn split_off_options(label: &mut String, line: &str) -> Option<String> {
 
     let options = label.split_off(lead.len());
     Some(options.trim().to_owned() + if line.ends_with(['_', '＿']) { "__" } else { "" })
+}
+
+/// Brackets, arrows and a table's tabs that nothing has explained may say that a question is no plain single choice.
+fn holds_unread_signs(block: &Block<'_>, question: &Question) -> bool {
+    let has_remark = |text: &str| {
+        BRACKETS.find_iter(text).any(|found| found.as_str().contains(char::is_alphanumeric)) || ARROW.is_match(text)
+    };
+    // Word also puts tabs between options that have letters or boxes.
+    let has_cells = |line: &str| line.trim().contains('\t') && !split_at_markers(line.trim(), 0).0.is_empty();
+
+    has_remark(question.label.as_str())
+        || question.choices.iter().any(|option| !option.opens_words && has_remark(option.label.as_str()))
+        || block.body.first().is_some_and(|(_, line)| has_cells(line))
 }
 
 fn guess_type(block: &Block<'_>, head: &Heading, body: &[(usize, String)]) -> PastedType {

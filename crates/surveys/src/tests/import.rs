@@ -226,3 +226,59 @@ fn a_note_with_spaces_for_blanks_is_pointed_out() {
     assert_eq!(count_doubts("您家种田  亩，养鸡 只。"), 1);
     assert_eq!(count_doubts("请照实填写，不用写名字。"), 0);
 }
+
+#[test]
+fn a_remark_that_allows_several_ticks_is_read_with_its_limit() {
+    for (remark, ticks_max) in [
+        ("（请选三四项）", Some(4)),
+        ("【选二至三个】", Some(3)),
+        ("(选1或2项)", Some(2)),
+        ("（可以选几个）", None),
+        ("（不限项）", None),
+    ] {
+        let read = parse_pasted_text(&format!("问卷\n1. 农闲做什么？{remark}\n□打工 □带孩子 □养鸭 □编筐 □歇着"));
+        let reading = &read.readings[0];
+        assert_eq!((reading.kind, reading.ticks_max), (PastedType::Several, ticks_max), "{remark}");
+    }
+}
+
+#[test]
+fn an_arrow_to_a_question_is_a_jump() {
+    for jump in ["⇒第3题", " → 3题", "->第三题", "（=>Q3）", "➔跳至第3题"] {
+        let read = parse_pasted_text(&format!(
+            "问卷\n1. 种稻吗？\nA.种 B.不种{jump}\n2. 几季？\nA.单季 B.双季\n3. 还想说什么？"
+        ));
+        let reading = &read.readings[0];
+
+        assert_eq!(reading.options[1].1, "不种", "{jump}");
+        assert_eq!(Vec::from_iter(&reading.jumps), [(&"2".to_owned(), &read.readings[2].key)], "{jump}");
+        assert_eq!(findings(&read), [], "{jump}");
+    }
+}
+
+#[test]
+fn a_table_whose_rows_lost_their_empty_cells_is_a_table() {
+    for header in ["评价内容\t好\t差", "\t好\t差"] {
+        let read = parse_pasted_text(&format!("问卷\n1. 请评价\n{header}\n班车\n邮政\t\n2. 还想说什么？"));
+        let scales = read.questionnaire.questions.iter().filter(|question| question.kind == QuestionKind::Scale);
+        let scales: Vec<_> =
+            scales.map(|scale| format!("{}{}", scale.label, scale.list_box_labels(0).concat())).collect();
+
+        assert_eq!(scales, ["班车好差", "邮政好差"], "{header}");
+    }
+}
+
+#[test]
+fn a_single_choice_is_marked_only_where_something_in_it_was_not_understood() {
+    for (question, is_marked) in [
+        ("先办哪件？（按轻重排一排）\nA.修路 B.清塘", true),
+        ("种稻吗？\nA.种 B.不种→往后翻", true),
+        ("种稻吗？\nA.种 B.不种（下面不用填）", true),
+        ("请评价\n服务\t好\t差\n班车\n邮政", true),
+        ("种稻吗？（ ）\nA.种\tB.不种\tC.其他（请注明）", false),
+        ("种稻吗？（今年）[单选题]\nA.种 B.不种", false),
+    ] {
+        let read = parse_pasted_text(&format!("问卷\n1. {question}"));
+        assert_eq!((read.readings[0].kind, read.readings[0].is_guessed), (PastedType::One, is_marked), "{question}");
+    }
+}
