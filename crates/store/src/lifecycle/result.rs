@@ -1,7 +1,7 @@
 //! Loads the results of finished matters. Three statements serve twelve results.
 
 use super::matter::{PlaceListScope, PlaceScopeSqlParams};
-use crate::people::household::build_contains_like_pattern;
+use crate::people::household::{build_contains_like_pattern, build_folded_like_pattern};
 use crate::{FromRow, Result, RowReader, Tx, args, pad_id_list, sql};
 use civic::build::workday::Workdays;
 use civic::decide::promise::source::PromiseSource;
@@ -54,7 +54,8 @@ macro_rules! filtered {
             " FROM matter m WHERE m.county_id = $1 AND m.outcome IS NOT NULL AND m.ended_on BETWEEN $2 AND $3
                 AND (CAST($4 AS TEXT) IS NULL OR m.outcome = $4)
                 AND (CAST($5 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $5 || ',%', FALSE))
-                AND (CAST($6 AS TEXT) IS NULL OR COALESCE(m.title || ' ' || COALESCE(m.result_name, '') LIKE $6 ESCAPE '!', FALSE))
+                AND (CAST($6 AS TEXT) IS NULL OR COALESCE(m.title || ' ' || COALESCE(m.result_name, '') LIKE $6 ESCAPE '!'
+                    OR m.title || ' ' || COALESCE(m.result_name, '') LIKE $11 ESCAPE '!', FALSE))
                 AND (NOT $10 OR m.id IN (SELECT c.matter_id FROM matter_case c WHERE c.county_id = $1 AND c.state = 'published')) AND ",
             $scope,
             $end
@@ -97,7 +98,7 @@ fn fetch_filtered<T: FromRow>(
     let mut values =
         args![from, until, filter.outcome.map(StrEnum::as_str), filter.category.map(StrEnum::as_str), pattern].to_vec();
     values.extend(scope);
-    values.push(filter.has_case.into());
+    values.extend_from_slice(args![filter.has_case, build_folded_like_pattern(&filter.words)]);
     values.extend_from_slice(page);
     tx.fetch_all(text, &values)
 }
@@ -105,7 +106,7 @@ fn fetch_filtered<T: FromRow>(
 const COUNT_SQL: ScopedStatement = scoped!("SELECT COUNT(*)", " LIMIT 1");
 const IDS_SQL: ScopedStatement = scoped!(
     "SELECT m.id",
-    " AND m.ended_on <= $11 AND (m.ended_on, m.number) < ($11, $12) ORDER BY m.ended_on DESC, m.number DESC LIMIT $13"
+    " AND m.ended_on <= $12 AND (m.ended_on, m.number) < ($12, $13) ORDER BY m.ended_on DESC, m.number DESC LIMIT $14"
 );
 
 /// For the tests that check every statement.

@@ -186,7 +186,7 @@ impl TaskListQuery {
             near,
             format!(",{},", join_values(&self.kinds)),
             &self.said,
-            civic::text::to_half_width(&self.said).to_uppercase(),
+            civic::spelling::fold_spelling(&self.said).to_uppercase(),
             whose,
             join_values(&self.posts),
             format!(",{},", join_values(&shared))

@@ -162,9 +162,10 @@ pub fn list_page(
         sql!(Household, "SELECT {h}, p.name, p.code FROM household h JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
              WHERE h.county_id = $1 AND h.village_id = $2 AND (h.until_day IS NULL OR h.until_day >= $3)
                  AND ($4 OR h.place_id = $5)
-                 AND ($6 OR h.label LIKE $7 ESCAPE '!' OR EXISTS
+                 AND ($6 OR h.label LIKE $7 ESCAPE '!' OR h.label LIKE $13 ESCAPE '!' OR EXISTS
                      (SELECT 1 FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
-                      WHERE m.county_id = $1 AND m.household_id = h.id AND (r.name LIKE $7 ESCAPE '!' OR r.name_sound LIKE $12)
+                      WHERE m.county_id = $1 AND m.household_id = h.id
+                          AND (r.name LIKE $7 ESCAPE '!' OR r.name LIKE $13 ESCAPE '!' OR r.name_sound LIKE $12)
                           AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)))
                  AND (p.code, h.label, h.id) > ($8, $9, $10)
              ORDER BY p.code, h.label, h.id LIMIT $11"
@@ -180,7 +181,8 @@ pub fn list_page(
             label,
             id,
             rows_max,
-            super::sound::pinyin_like_pattern(filter.text)
+            super::sound::pinyin_like_pattern(filter.text),
+            build_folded_like_pattern(filter.text)
         ],
     )?;
     let ids: Vec<HouseholdId> = lines.iter().map(|line| line.household.id).collect();
@@ -255,6 +257,11 @@ pub fn count_place_households_and_people(
         args![place.id, day],
     )?;
     Ok((count_by_place(tx, place.id, day)?, people))
+}
+
+/// SQL cannot fold a stored text. So a statement tries the words as typed, and also in this usual spelling.
+pub(crate) fn build_folded_like_pattern(text: &str) -> String {
+    build_contains_like_pattern(&civic::spelling::fold_spelling(text))
 }
 
 /// Builds a LIKE pattern that matches `text` anywhere. Wildcards are escaped with `!`.

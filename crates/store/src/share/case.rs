@@ -2,7 +2,7 @@
 
 use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter::PlaceListScope;
-use crate::people::household::build_contains_like_pattern;
+use crate::people::household::{build_contains_like_pattern, build_folded_like_pattern};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{CaseId, MatterId, PlaceId};
 use civic::people::place::shorten_place_name;
@@ -97,13 +97,15 @@ pub fn count_published_case_studies(
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE c.county_id = $1 AND c.state = 'published' AND m.number IS NOT NULL
                  AND ($2 OR $3 IN (p.id, p.village_id, p.township_id, p.root_id)) AND m.categories LIKE $4 ESCAPE '!'
-                 AND (c.title LIKE $5 ESCAPE '!' OR c.problem LIKE $5 ESCAPE '!' OR c.result LIKE $5 ESCAPE '!' OR c.failed LIKE $5 ESCAPE '!')"
+                 AND (c.title LIKE $5 ESCAPE '!' OR c.problem LIKE $5 ESCAPE '!' OR c.result LIKE $5 ESCAPE '!' OR c.failed LIKE $5 ESCAPE '!'
+                     OR c.title LIKE $6 ESCAPE '!' OR c.problem LIKE $6 ESCAPE '!' OR c.result LIKE $6 ESCAPE '!' OR c.failed LIKE $6 ESCAPE '!')"
         ),
         args![
             place.is_none(),
             place.map_or_else(Uuid::nil, |id| id.uuid()),
             build_contains_like_pattern(category.unwrap_or_default()),
-            build_contains_like_pattern(words)
+            build_contains_like_pattern(words),
+            build_folded_like_pattern(words)
         ],
     )
 }
@@ -129,8 +131,8 @@ pub fn search_published_case_studies(
              WHERE c.county_id = $1 AND c.state = 'published' AND c.id < $2 AND m.number IS NOT NULL
                  AND ($3 OR p.id = $4 OR p.village_id = $4 OR p.township_id = $4 OR p.root_id = $4)
                  AND m.categories LIKE $5 ESCAPE '!'
-                 AND (c.title LIKE $6 ESCAPE '!' OR c.problem LIKE $6 ESCAPE '!' OR c.result LIKE $6 ESCAPE '!'
-                     OR c.failed LIKE $6 ESCAPE '!')
+                 AND (c.title LIKE $6 ESCAPE '!' OR c.problem LIKE $6 ESCAPE '!' OR c.result LIKE $6 ESCAPE '!' OR c.failed LIKE $6 ESCAPE '!'
+                     OR c.title LIKE $8 ESCAPE '!' OR c.problem LIKE $8 ESCAPE '!' OR c.result LIKE $8 ESCAPE '!' OR c.failed LIKE $8 ESCAPE '!')
              ORDER BY c.id DESC LIMIT $7"
         ),
         args![
@@ -139,7 +141,8 @@ pub fn search_published_case_studies(
             place.map_or_else(Uuid::nil, |id| id.uuid()),
             build_contains_like_pattern(category.unwrap_or_default()),
             build_contains_like_pattern(words),
-            rows_max
+            rows_max,
+            build_folded_like_pattern(words)
         ],
     )
 }

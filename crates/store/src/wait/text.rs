@@ -218,9 +218,10 @@ macro_rules! duties {
             " FROM wait w WHERE ", $scope, " AND", current!(), "AND w.due_on >= $7 AND w.due_on <= $8
             AND CASE WHEN COALESCE($4, w.place_id) IN (w.place_id, w.village_id, w.township_id) AND (w.due_on <= $9 OR w.due_on = '9999-12-31' OR w.urgent)
             AND (CAST($10 AS TEXT) = ',,' OR REPLACE($10, ',' || w.kind || ',', '') <> $10) AND", may_know!(), "
-            AND (CAST($11 AS TEXT) = '' OR REPLACE(w.title, $11, '') <> w.title
+            AND (CAST($11 AS TEXT) = '' OR REPLACE(w.title, $11, '') <> w.title OR REPLACE(w.title, $12, '') <> w.title
                 OR EXISTS (SELECT 1 FROM matter a JOIN matter b ON b.county_id = $1 AND b.id = COALESCE(a.merged_into, a.id)
-                    WHERE a.county_id = $1 AND a.id = w.matter_id AND (REPLACE(b.title, $11, '') <> b.title OR REPLACE(b.number, $12, '') <> b.number)))
+                    WHERE a.county_id = $1 AND a.id = w.matter_id AND (REPLACE(b.title, $11, '') <> b.title
+                        OR REPLACE(b.title, $12, '') <> b.title OR REPLACE(b.number, $12, '') <> b.number)))
             AND (CAST($13 AS TEXT) = '' OR $13 = CASE WHEN w.barred_id = $5 OR (w.noun = 'survey' AND w.whom_id <> $5
                 AND NOT EXISTS (SELECT 1 FROM organisation g WHERE g.county_id = $1 AND g.id = w.whom_id AND g.state = 'dissolved')) THEN 'others'
                 WHEN w.whom_id = $5 OR REPLACE($14, w.post, '') <> $14 THEN 'mine'

@@ -14,6 +14,7 @@ use civic::money::Fen;
 use civic::people::standing::Action;
 use store::cash::{distribution, holding};
 use web::parts::cashbook::load_authorised_cashbook;
+use web::pattern::fold_for_search;
 use web::{ExportFormat, export_list};
 use web::{FormState, Page, PageLayout, RequestContext};
 
@@ -40,7 +41,9 @@ fn render_rows<'h>(
     all: impl Iterator<Item = (&'h Holding, String, String)>,
 ) -> Result<Response> {
     let (skipped, sought) = (form.value("after").parse::<u16>().map_or(0, usize::from), form.value("q").trim());
-    let mut found = all.filter(|(_, name, text)| name.contains(sought) || text.contains(sought)).skip(skipped);
+    let folded = fold_for_search(sought);
+    let matches = |text: &str| folded.is_empty() || fold_for_search(text).contains(&folded);
+    let mut found = all.filter(|(_, name, text)| matches(name) || matches(text)).skip(skipped);
     let shown: Vec<_> = found.by_ref().take(ROWS_PER_PAGE).collect();
     let next = found.next().map(|_| {
         format!(

@@ -13,7 +13,7 @@ use store::Tx;
 use store::intake::need::{self, ListedNeed, NeedFilter, NeedStateCount};
 use store::people::place;
 use web::pattern::{
-    Address, Cell, Chip, Column, Fold, FoundRows, Head, Link, List, ListQuery, ListWords, RowCount, Tag, TagKind, Views,
+    Address, Cell, Column, FoundRows, Head, Link, List, ListQuery, ListWords, RowCount, Tag, TagKind, Views,
 };
 use web::{FormState, PageLayout, RequestContext};
 
@@ -225,10 +225,10 @@ pub(super) async fn list_needs(ctx: RequestContext, asked: FormState) -> Result<
     list.page.note = asked.has_value("done", "passed").then(|| w.t("needs-done-passed"));
     list.page.html_above = web::parts::danger::list::render_danger_banner(&ctx, &ground.ancestors).await?;
 
-    let places = ground.places.iter().map(|(code, name)| Link::new(here.with("v", code).href(), name)).collect();
+    let places = ground.places.iter().map(|(code, name)| (code.to_string(), name.clone()));
     let sortings: Vec<TriageDecision> =
         TriageDecision::ALL.iter().copied().filter(|sorting| sorting.is_public() || private).collect();
-    list.page.finder.chips.push(Chip::Choices(Fold { label: own.name.clone(), links: places }));
+    list.page.add_choices("v", own.name.clone(), places);
     list.page.add_filter("sorting", "column-way", w.enum_select_options(&sortings));
 
     add_columns(&mut list, &w, today);

@@ -12,7 +12,7 @@ use civic::token::StrEnum;
 use store::people::standing::AppointmentWithHolder;
 use web::parts::duty::LegalDutyView;
 use web::parts::place::requested_or_own_place_code;
-use web::pattern::{Address, Cell, Chip, Column, Fold, Head, Link, List, ListQuery, ListWords, RowCount, TagKind};
+use web::pattern::{Address, Cell, Column, Head, Link, List, ListQuery, ListWords, RowCount, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, staff_role_label};
 
 const WORDS: ListWords = ListWords { search_hint: "finder-by-name", empty: "standing-none" };
@@ -146,10 +146,8 @@ fn build_list(
     list.set_views("view", vec![("now".to_owned(), w.t("standings-now")), ("past".to_owned(), w.t("standings-past"))]);
     list.page.file_name = Some(format!("posts-{code}"));
     list.page.note = asked.has_value("done", "1").then(|| w.t("standing-done"));
-    list.page
-        .finder
-        .chips
-        .push(Chip::Choices(Fold { label: w.t("standing-below"), links: seat.below.iter().map(link_to).collect() }));
+    let below = seat.below.iter().map(|place| (place.code.to_string(), place.name.clone()));
+    list.page.add_choices("at", w.t("standing-below"), below);
     list.page.place_form(render_forms(ctx, layout, seat, forms)?, forms.refused.is_some());
 
     list.add_column(Column::title("finder-by-name").exported_as("standing-name"), |held| {

@@ -13,6 +13,11 @@ pub fn parse_search_words(asked: &FormState) -> String {
     asked.value("q").trim().chars().filter(|c| !c.is_control()).take(SEARCH_TEXT_CHARS_MAX).collect()
 }
 
+/// The form in which a search and a row are compared. Spellings fold as in the site's search.
+pub fn fold_for_search(text: &str) -> String {
+    civic::spelling::fold_spelling(&table::plain(text))
+}
+
 #[derive(Clone, Debug)]
 pub enum Chip {
     /// Leads to another list or view.

@@ -212,6 +212,12 @@ impl ListFrame {
         self.finder.add_filter(&self.here, field, self.w.t(label_key), choices);
     }
 
+    /// Adds a chip whose `choices` set a query field that always has a value. The search and the filters stay.
+    pub fn add_choices(&mut self, field: &str, label: String, choices: impl Iterator<Item = (String, String)>) {
+        let links = choices.map(|(value, text)| Link::new(self.here.with(field, value).href(), text)).collect();
+        self.finder.chips.push(Chip::Choices(Fold { label, links }));
+    }
+
     /// Adds the chips that lead to the place above and to those below. `ancestors` begins with the list's place.
     pub async fn add_places(&mut self, ancestors: &[Place], move_to: fn(&Address, &Place) -> Address) -> Result<()> {
         let Some(own) = ancestors.first() else { return Ok(()) };

@@ -1,6 +1,6 @@
 //! What a reader asks of a list: a page, a search or a file. All three and the total come from one function of `store`.
 
-use super::finder::parse_search_words;
+use super::finder::{fold_for_search, parse_search_words};
 use super::pager::Pager;
 use crate::export::EXPORT_ROWS_MAX;
 use crate::{ExportFormat, FormState};
@@ -163,9 +163,9 @@ impl ListQuery {
     /// Searches and pages a list that was read whole.
     pub fn select<R>(&self, mut rows: Vec<R>, searched: SearchedText<'_, R>) -> FoundRows<R> {
         if self.searches_rows() {
-            let words: Vec<String> = self.words.split_whitespace().map(table::plain).collect();
+            let words: Vec<String> = self.words.split_whitespace().map(fold_for_search).collect();
             rows.retain(|row| {
-                let text = table::plain(&searched(row));
+                let text = fold_for_search(&searched(row));
                 words.iter().all(|word| text.contains(word))
             });
         }
@@ -219,6 +219,16 @@ mod tests {
         assert_eq!(select(&[("q", "路灯　ｚｘ－４")]).total, RowCount::Exactly(7));
         assert_eq!(select(&[("q", "路灯 zx-4")]).total, RowCount::Exactly(7));
         assert_eq!(select(&[("q", "路灯 水沟")]).total, RowCount::Exactly(0));
+    }
+
+    #[test]
+    fn a_search_and_a_row_may_spell_a_word_differently() {
+        let count = |words: &str| {
+            let query = ListQuery::parse(&FormState::from_pairs(vec![("q".to_owned(), words.to_owned())]));
+            query.select(vec!["陈家塆修桥", "陳家灣修橋", "陈家塆修路"], &|row| (*row).to_owned()).total
+        };
+
+        assert_eq!(["修橋", "陈家湾 修桥", "陳家垸"].map(count), [2, 2, 3].map(RowCount::Exactly));
     }
 
     #[test]

@@ -22,7 +22,7 @@ mod rows;
 pub use address::Address;
 pub use board::{Board, BoardPage, Figure, Part, PartWidth};
 pub use column::{Cell, Column, Face};
-pub use finder::{Chip, Finder, parse_search_words};
+pub use finder::{Chip, Finder, fold_for_search, parse_search_words};
 pub use gallery::{Card, CardFace, Diptych, Gallery, GallerySize};
 pub use head::{Fold, Head, Link, Tag, TagKind};
 pub use history::HistoryLine;

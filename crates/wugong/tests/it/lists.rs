@@ -106,6 +106,23 @@ fn pages_searches_and_files_of_a_long_list_agree() {
 }
 
 #[test]
+fn a_search_takes_traditional_characters_and_survives_a_change_of_hamlet() {
+    on_both(|town| {
+        town.public_matter(town.village, "晒场围墙");
+        town.villager(town.hamlet, town.household(town.hamlet, "桥头1号"), "龙云");
+        let clerk = town.staff(StaffRole::Committee, town.village);
+
+        clerk.get("/p/429990101201/matters?q=圍牆").ok().says("晒场围墙");
+        for words in ["橋頭", "龍雲"] {
+            clerk.get(&format!("/roll?village=429990101201&q={words}")).ok().says("桥头1号");
+        }
+
+        let hamlets = clerk.get("/needs?q=ditch").ok().links("柳塆");
+        assert!(!hamlets.is_empty() && hamlets.iter().all(|href| href.contains("q=ditch")), "{hamlets:?}");
+    });
+}
+
+#[test]
 fn a_search_does_not_read_a_residents_own_words() {
     let town = Town::on_sqlite();
     raise_needs(&town, 3);

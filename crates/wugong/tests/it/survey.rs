@@ -308,6 +308,7 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         town.visitor().get(&matter).ok().says("写成了案例：西巷不淹了");
         town.visitor().get(&format!("{matter}/stages/share")).ok().says("已完成");
         town.visitor().get("/cases?q=%E6%B2%9F%E7%9B%96%E6%9D%BF").ok().says("西巷不淹了");
+        town.visitor().get("/cases?q=溝蓋板").ok().says("西巷不淹了");
         town.visitor().get("/cases?q=%E6%B2%A1%E6%9C%89%E7%9A%84").ok().shows("error-missing-title");
         town.visitor().get("/cases?at=429990101201").ok().says("西巷不淹了");
 
