@@ -41,6 +41,11 @@ impl PayoutLine {
     pub const fn is_open(&self) -> bool {
         matches!(self.state, LineState::Due | LineState::Failed | LineState::Restored)
     }
+
+    /// Whether the township can open or end an inquiry into it.
+    pub const fn takes_inquiry(&self) -> bool {
+        matches!(self.state, LineState::Paid | LineState::Disputed | LineState::Missing)
+    }
 }
 
 /// The stored form: `holding fen state batch` on each line.

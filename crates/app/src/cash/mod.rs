@@ -5,6 +5,7 @@ pub mod audit_bundle;
 pub mod bill;
 pub mod cashbook;
 pub mod export;
+pub mod household_payouts;
 pub mod levy;
 pub mod load;
 pub mod month_end;

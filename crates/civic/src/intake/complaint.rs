@@ -2,11 +2,11 @@
 //! higher office handles it, and it never reaches the person concerned (Regulations on Petition Work art. 30). Reasons
 //! and limits: `docs/reference/complaints.md`.
 
-use crate::id::AccountId;
+use crate::id::{AccountId, ResidentId};
 use crate::intake::answer::ReplyChannel;
 use crate::intake::need::{
-    self, AnswerForm, Need, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, ReplyDeadline, SubmissionChannel,
-    TriageDecision,
+    self, AnswerForm, NameDisclosure, Need, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, ReplyDeadline,
+    SubmissionChannel, TriageDecision,
 };
 use crate::lifecycle::matter::Matter;
 use crate::people::place::PlaceLevel;
@@ -213,4 +213,17 @@ pub fn answer_complaint(
     let (need, matter) = assign_case_handler(need, matter, by, today).map_err(|refusal| vec![refusal])?;
     let need = Need { reply_channel: choose_complaint_reply_channel(&need), ..need };
     need::answer_need(&need, &matter, &AnswerForm { reply, adoption: None, reason: "" }, today)
+}
+
+impl Need {
+    /// Whether its words speak of a dividend. That only chooses which links its reader is offered.
+    pub fn mentions_dividend(&self) -> bool {
+        let words = crate::spelling::fold_spelling(self.what.as_deref().unwrap_or_default());
+        ["收益分配", "分红", "股金", "distribution", "dividend"].iter().any(|term| words.contains(term))
+    }
+
+    /// The author, unless she kept back her full name. Her household would then reveal her.
+    pub fn find_named_author(&self) -> Option<ResidentId> {
+        self.resident.filter(|_| self.who == NameDisclosure::Named)
+    }
 }

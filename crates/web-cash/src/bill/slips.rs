@@ -100,7 +100,12 @@ pub(super) async fn print_slips(ctx: RequestContext, Path(id): Path<String>) -> 
 
     let w = ctx.locale();
     let about = w.join_list(&[&loaded.name(&w), &w.t1("bill-number", "n", bill.number), &bill.says.purpose]);
-    let address = ctx.absolute_url_for(&web::parts::bill::not_received_href(&loaded.ancestors));
+    let objection = if bill.is_payout() {
+        crate::sharing::build_objection_href(&loaded)
+    } else {
+        web::parts::bill::not_received_href(&loaded.ancestors)
+    };
+    let address = ctx.absolute_url_for(&objection);
     let qr = paper::qr::render_svg(&address, &w.t("sharing-object"))
         .map_err(|error| app::Error::Internal(error.to_string()))?;
 

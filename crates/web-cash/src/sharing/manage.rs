@@ -198,8 +198,18 @@ pub(super) async fn build_manage_page(
     }))
 }
 
-pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    build_manage_page(&ctx, &load_distribution(&ctx, &id).await?, FormState::default()).await?.render_ok()
+/// A complaint's link names a line in `dispute`, which opens the form for an inquiry into it.
+pub(super) async fn show_manage_page(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    asked: FormState,
+) -> Result<Response> {
+    let form = match asked.value("dispute").parse::<u16>() {
+        Ok(line) => FormState::empty(&ctx.app).with_value("step", "dispute").with_value("numbers", line.to_string()),
+        Err(_) => FormState::default(),
+    };
+
+    build_manage_page(&ctx, &load_distribution(&ctx, &id).await?, form).await?.render_ok()
 }
 
 pub(super) async fn download_statement(

@@ -3,11 +3,11 @@
 use accounting::sharing::distribution::DistributionState;
 use accounting::sharing::holding::format_hundredths;
 use app::Result;
+use app::cash::household_payouts::{HouseholdPayout, list_household_payouts};
 use app::cash::load::load_cashbook_with_place;
 use askama::Template;
 use axum::response::Response;
 use civic::people::standing::Visibility;
-use civic::time::Day;
 use std::collections::BTreeSet;
 use store::cash::{distribution, holding};
 use web::{ListItemLinkView, Page, PageLayout, RequestContext};
@@ -30,15 +30,10 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
             let (mut payouts, mut objection) = (Vec::new(), "/need?door=staff&about=distribution".to_owned());
             let stays =
                 who.map(|id| store::people::membership::list_by_resident(tx, id)).transpose()?.unwrap_or_default();
-            // The roll may be younger than a key day.
-            let enrolled = stays.iter().map(|one| one.from).min().unwrap_or(today);
-            let held_on = |tx: &mut store::Tx<'_>, day: Day| {
-                who.map_or(Ok(Vec::new()), |id| holding::list_by_resident(tx, id, day.max(enrolled)))
-            };
 
             let mut ever = own.clone();
             for day in stays.iter().filter_map(|one| one.until).collect::<BTreeSet<_>>() {
-                ever.extend(held_on(tx, day)?);
+                ever.extend(who.map(|id| holding::list_by_resident(tx, id, day)).transpose()?.unwrap_or_default());
             }
 
             for book in ever.iter().map(|one| one.cashbook).collect::<BTreeSet<_>>() {
@@ -51,11 +46,9 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                     let is_overturned =
                         unpaid.map(|id| store::decide::resolution::is_overturned(tx, id)).transpose()? == Some(true);
                     let warning = if is_overturned { w.t("sharing-overturned") } else { String::new() };
-                    let held = held_on(tx, one.plan.as_ref().map_or(today, |plan| plan.terms.key_day))?;
-                    let lines = (1_usize..)
-                        .zip(&one.lines)
-                        .filter_map(|(n, line)| Some((n, line, held.iter().find(|it| it.id == line.holding)?)));
-                    payouts.extend(lines.map(|(n, line, holding)| {
+                    let lines =
+                        who.map(|id| list_household_payouts(tx, one, id, today)).transpose()?.unwrap_or_default();
+                    payouts.extend(lines.iter().map(|HouseholdPayout { number, line, holding }| {
                         let state = if one.is_undecided() || is_withdrawn {
                             w.enum_label(one.state)
                         } else {
@@ -75,7 +68,7 @@ pub(super) async fn show_own_shares(ctx: RequestContext) -> Result<Response> {
                                     "shares",
                                     format_hundredths(holding.certificate.shares),
                                     "n",
-                                    n.to_string(),
+                                    number.to_string(),
                                 )
                             }),
                         }

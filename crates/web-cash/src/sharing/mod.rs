@@ -116,7 +116,7 @@ fn format_title(one: &Distribution, w: &Locale) -> String {
 }
 
 /// The complaint form. Only the township reads it, so an objection shows nobody's money and does not stop the payment.
-fn build_objection_href(loaded: &CashbookWithPlace) -> String {
+pub(crate) fn build_objection_href(loaded: &CashbookWithPlace) -> String {
     format!(
         "/need?at={}&door=staff&about=distribution",
         loaded.ancestors.first().map(|place| place.code.to_string()).unwrap_or_default()

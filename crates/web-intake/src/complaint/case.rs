@@ -1,5 +1,6 @@
 //! The page and actions of one complaint, for the officers of the township or county that handles it.
 
+use super::dividend::{DividendLinks, load_dividend_links};
 use super::pass::{self, HandlingLevelOptionView};
 use super::{hand_over, is_officer_of_handling_level};
 use crate::need::{AnswerView, build_answer_view, build_deadline_view, save_manual_answer_delivery};
@@ -24,7 +25,7 @@ use store::people::place;
 use store::{Tx, UnitOfWork, files};
 use web::parts::voice_note;
 use web::pattern::{Record, TagKind};
-use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, serve_private_photo};
+use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write, serve_private_photo};
 
 /// Finds the complaint if the current user's office handles it and it cannot be about that user.
 pub(crate) fn find_accessible_complaint(tx: &mut Tx<'_>, ctx: &RequestContext, id: NeedId) -> Result<Option<Need>> {
@@ -51,6 +52,7 @@ struct ComplaintData {
     /// Whether the complaint names the reader, who may then only pass it up.
     names_reader: bool,
     escalation_targets: &'static [civic::intake::complaint::GovernmentLevel],
+    dividends: DividendLinks,
     /// The small map, as HTML.
     map: String,
 }
@@ -69,10 +71,12 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
         let escalation_targets = need.escalation_targets();
         let need = if names_reader { hide_content_and_author(need) } else { need };
         let file = need.audio.map(|audio| files::get(tx, audio)).transpose()?;
+        let ancestors = place::ancestors(tx, need.place)?;
         Ok::<_, Error>(ComplaintData {
+            dividends: load_dividend_links(tx, &own, &need, &ancestors)?,
             names_reader,
             escalation_targets,
-            ancestors: place::ancestors(tx, need.place)?,
+            ancestors,
             answer: answer::find_by_need(tx, id)?,
             plays: file.map(|file| voice_note::is_playable_in_browser(&file.media_type)),
             need,
@@ -80,6 +84,9 @@ async fn load_complaint(ctx: &RequestContext, id: &str) -> Result<ComplaintData>
         })
     };
     let loaded = ctx.read_transaction(read).await?;
+
+    let households = loaded.dividends.households.iter().map(|household| household.uuid());
+    ctx.set_access_log_subjects([id.uuid()].into_iter().chain(households));
     Ok(ComplaintData { map: web::map::figure::render_small_map(ctx, loaded.need.point).await?, ..loaded })
 }
 
@@ -102,6 +109,7 @@ struct ComplaintPage {
     phone: Option<String>,
     waits: bool,
     names_reader: bool,
+    dividends: Vec<ListItemLinkView>,
     withdrawn: bool,
     handed: Option<String>,
     prints: bool,
@@ -147,6 +155,7 @@ fn build_complaint_page(
         phone: loaded.answer.as_ref().and_then(|one| one.number_to_call(need)).map(str::to_owned),
         waits: need.is_open(),
         names_reader: loaded.names_reader,
+        dividends: loaded.dividends.items.clone(),
         withdrawn: need.state == NeedState::Withdrawn,
         handed: hand_over::describe_hand_over(need, &w, today),
         prints: need.handed.is_some(),

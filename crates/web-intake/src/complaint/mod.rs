@@ -2,6 +2,7 @@
 
 pub mod author;
 mod case;
+mod dividend;
 pub(super) mod hand_over;
 pub(super) mod pass;
 mod register;

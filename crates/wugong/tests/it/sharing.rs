@@ -229,6 +229,30 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
 
+/// `author` lives in the household of line 2, which is booked as paid.
+fn follow_complaints_to_the_line(town: &Town, plan: &str, author: civic::id::ResidentId) {
+    let township = town.staff(StaffRole::Township, town.township);
+    let resident = town.resident(author);
+    let complain = |who: &str, words: &str| {
+        let form = resident.get("/mine/shares").open("/need?at").form("/need");
+        form.set("what", words).set("who", who).set("reply", "slip").send().is(303);
+
+        let newest = crate::survey::ids(town, "SELECT id FROM need WHERE county_id = $1 ORDER BY id DESC")[0];
+        town.wait_minutes(1);
+        township.get(&format!("/complaints/{newest}")).ok().says(words)
+    };
+
+    complain("named", "干部态度不好").omits("sharing-complaint-title").hides("29,037.04");
+    complain("surname", "分红数目不对").hides("29,037.04").hides("葛长2").open("/distributions/{id}/lines").ok();
+
+    let case = complain("named", "去年的分紅没到账").says("2026年度收益分配，2号 葛长2 29,037.04元");
+    let inquiry = crate::levy::form_of(case.click("2号 葛长2"), "dispute");
+    assert_eq!(inquiry.value("numbers"), Some("2"));
+    inquiry.send().is(303);
+    township.get(&case.path).shows("payout-line-disputed");
+    step(&township, plan, "dispute").set("numbers", "2").press("settled", "1").is(303);
+}
+
 #[test]
 fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
     on_both(|town| {
@@ -269,6 +293,9 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         assert_ne!(who.get(&format!("{plan}/lines?bank=1&as=csv")).shows("refusal-bill-bank-unchecked").status, 200);
         who.get(&format!("{plan}/keep")).ok().hides("记一批").form_ending("/bank").send().is(303);
 
+        let slips = who.get(&format!("{plan}/keep")).links_to("/bills/{id}/slips").remove(0);
+        who.get(&slips).ok().says("葛长2");
+
         send("195000", "DF1").is(422).says("加起来是196,000元");
         send("196000", "DF1").is(303);
         let table = "序号,账号,金额,结果\n1,6222000011112222333,14518.52,成功\n2,,29037.04,成功\n3,,36296.30,成功\n4,,43555.55,不成功\n5,,72592.59,成功";
@@ -293,6 +320,8 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         town.visitor().get(&format!("/m/{number}")).says("分红发完了：5户，196,000元").hides("一户说");
         assert_eq!(balance(town, cash, FundPurpose::Distribution), 0);
         report().form_ending("/done").set("note", "发了").send().is(303);
+        who.get(&slips).is(303).follow().omits("bill-slips-print");
+        follow_complaints_to_the_line(town, &plan, people[1].1);
 
         town.at("2027-02-02 9:00");
         let rows = "2027-01-15,,196000,204000,DF1\n2027-01-15,43555.55,,247555.55,TH1\n2027-01-15,,43555.55,204000,DF2";

@@ -50,7 +50,11 @@ impl Bill {
 
     /// A payee signs for money that may leave, on a slip that shows no other payee.
     pub fn has_slips(&self) -> bool {
-        (self.has_own_list() || !self.says.payees.is_empty()) && self.is_public() && self.state != BillState::Withdrawn
+        let has_many_payees = self.has_own_list() || !self.says.payees.is_empty();
+        // A dividend has slips only for the lines that are still owed.
+        let is_paid_out = self.is_payout() && self.paid.as_ref().is_some_and(|paid| paid.amount >= self.says.amount);
+
+        has_many_payees && !is_paid_out && self.is_public() && self.state != BillState::Withdrawn
     }
 
     pub const fn is_unpaid(&self) -> bool {
