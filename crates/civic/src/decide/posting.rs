@@ -245,6 +245,19 @@ pub fn mark_matter_posted(matter: &Matter) -> Result<Matter, MatterRefusal> {
     matter.advance_to_state(DecisionStageState::Posted)
 }
 
+/// A later resolution that falls before its posting leaves nothing to post, so the matter goes on from the postings of
+/// those that stand.
+pub fn resume_after_fallen_resolution(
+    matter: &Matter,
+    standing: &[Resolution],
+    postings: &[PublicNotice],
+) -> Option<Matter> {
+    let is_posted = |resolution: &Resolution| postings.iter().any(|posting| posting.resolution == resolution.id);
+    let has_nothing_to_post = matter.plan == DecisionStageState::Decided && standing.iter().all(is_posted);
+
+    mark_matter_posted(matter).ok().filter(|_| has_nothing_to_post)
+}
+
 /// Moves the matter to `Disclosed` once every valid resolution was posted, every posting period is over, and every
 /// objection is answered. The posting of a resolution voided by a recount is not enough.
 pub fn mark_matter_disclosed(

@@ -200,6 +200,8 @@ pub fn mark_matter_decided(matter: &Matter) -> Result<Matter, MatterRefusal> {
         [DecisionStageState::Topic, DecisionStageState::Deliberated, DecisionStageState::Decided];
     match matter.plan {
         DecisionStageState::Decided | DecisionStageState::Posted if matter.merged_into.is_none() => Ok(matter.clone()),
+        // It was closed after its meeting had been called, and that does not undo the vote.
+        DecisionStageState::Closed => mark_matter_decided(&matter.advance_to_state(DecisionStageState::Topic)?),
         DecisionStageState::Sorted
         | DecisionStageState::Answered
         | DecisionStageState::Topic
@@ -499,13 +501,10 @@ mod tests {
     #[test]
     fn a_resolution_brings_its_matter_to_decided_from_wherever_it_was_heard() {
         use DecisionStageState::{Answered, Closed, Decided, Deliberated, Disclosed, Posted, Sorted, Topic};
-        for plan in [Sorted, Answered, Topic, Deliberated, Decided] {
+        for plan in [Sorted, Answered, Topic, Deliberated, Decided, Disclosed, Closed] {
             assert_eq!(mark_matter_decided(&matter(plan)).unwrap().plan, Decided, "{plan:?}");
         }
         assert_eq!(mark_matter_decided(&matter(Posted)).unwrap().plan, Posted);
-        for plan in [Disclosed, Closed] {
-            assert_eq!(mark_matter_decided(&matter(plan)), Err(MatterRefusal::OutOfOrder { from: plan, to: Decided }));
-        }
         let merged = Matter { merged_into: Some(test_id(21)), ..matter(Posted) };
         assert_eq!(mark_matter_decided(&merged), Err(MatterRefusal::Merged));
     }

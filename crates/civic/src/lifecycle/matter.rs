@@ -320,8 +320,8 @@ pub const fn is_valid_transition(from: DecisionStageState, to: DecisionStageStat
         Decided => matches!(to, Deliberated | Posted | Closed),
         // An upheld objection sends the matter back to deliberation.
         Posted => matches!(to, Deliberated | Disclosed),
-        // A substantial correction of the public notice sends the matter back to `Posted`.
-        Disclosed => matches!(to, Topic | Posted | Closed),
+        // A later resolution must be posted like the first. A substantial correction restarts the posting.
+        Disclosed => matches!(to, Topic | Decided | Posted | Closed),
         // A closed matter may be reopened, with its whole history.
         Closed => matches!(to, Topic),
     }

@@ -58,7 +58,7 @@ impl Entity for Objection {
 
         match (verb, self.outcome, self.matter) {
             (AuditVerb::Answer, Some(ObjectionOutcome::ToMeeting), Some(matter)) => {
-                super::resolution::reopen_if_none_stands(uow, matter)
+                super::resolution::follow_fallen_resolution(uow, matter)
             }
             _ => Ok(()),
         }

@@ -5,7 +5,7 @@ use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter::{PlaceListScope, PlaceScopeSqlParams};
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
-use civic::decide::posting::PublicNotice;
+use civic::decide::posting::{PublicNotice, resume_after_fallen_resolution};
 use civic::decide::resolution::{PaymentRuling, Resolution, ResolutionState};
 use civic::id::{FileId, MatterId, MeetingId, MotionId, ResolutionId};
 use civic::people::place::shorten_place_name;
@@ -73,7 +73,7 @@ impl Entity for Resolution {
 
         match verb {
             AuditVerb::Resolve => mark_decided(uow, self),
-            AuditVerb::Recount if self.state == ResolutionState::Void => reopen_if_none_stands(uow, self.matter),
+            AuditVerb::Recount if self.state == ResolutionState::Void => follow_fallen_resolution(uow, self.matter),
             _ => Ok(()),
         }
     }
@@ -261,13 +261,15 @@ pub fn find_ground_of_meeting(
     Ok(civic::ground::derive_for_meeting(&resolutions))
 }
 
-/// Sends a matter and its topics back to a meeting.
-pub(super) fn reopen_if_none_stands(uow: &mut UnitOfWork<'_, '_>, id: MatterId) -> Result<()> {
+/// Sends a matter and its topics back to a meeting, unless another of its resolutions stands.
+pub(super) fn follow_fallen_resolution(uow: &mut UnitOfWork<'_, '_>, id: MatterId) -> Result<()> {
     let living = crate::lifecycle::matter::get_following_merge(uow.tx, id)?;
+    let standing = crate::effect::list_valid_resolutions(uow.tx, living.id)?;
 
-    if crate::effect::list_valid_resolutions(uow.tx, living.id)?.is_empty()
-        && uow.follow(&living, |matter| civic::decide::resolution::revert_matter_decision(matter).ok())?
-    {
+    if !standing.is_empty() {
+        let postings = super::posting::list_by_matter(uow.tx, living.id)?;
+        uow.follow(&living, |matter| resume_after_fallen_resolution(matter, &standing, &postings))?;
+    } else if uow.follow(&living, |matter| civic::decide::resolution::revert_matter_decision(matter).ok())? {
         for topic in super::topic::list_by_matter(uow.tx, living.id)? {
             uow.follow(&topic, |topic| topic.reopen().ok())?;
         }

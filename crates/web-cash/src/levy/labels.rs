@@ -24,6 +24,32 @@ pub(super) fn format_money_and_days(w: &Locale, owed: MoneyAndDays) -> String {
     if parts.is_empty() { w.t("levy-none") } else { join_list(w, &parts) }
 }
 
+/// A reader multiplies the rate by the heads, so the sum after requests stands apart from that product.
+fn describe_money_owed(w: &Locale, levy: &Levy) -> Option<String> {
+    let (rate, sums) = (levy.plan.rate, &levy.sums);
+    let owed = w.format_money(&sums.owed.money);
+    if rate.each == Fen::default() {
+        return (sums.owed.money > Fen::default()).then(|| w.t1("levy-only-instead", "all", owed));
+    }
+
+    let product = sums.before_reliefs(rate).money;
+    let rated =
+        w.t3("levy-money-is", "n", sums.payers, "each", w.format_money(&rate.each), "all", w.format_money(&product));
+    Some(if product == sums.owed.money { rated } else { w.t2("levy-after-reliefs", "rated", rated, "owed", owed) })
+}
+
+fn describe_days_owed(w: &Locale, levy: &Levy) -> Option<String> {
+    let (rate, sums) = (levy.plan.rate, &levy.sums);
+    if rate.days == Workdays::default() {
+        return None;
+    }
+
+    let owed = format_days(w, sums.owed.days);
+    let product = sums.before_reliefs(rate).days;
+    let rated = w.t3("levy-labour-is", "n", sums.labourers, "each", rate.days.to_string(), "all", product.to_string());
+    Some(if product == sums.owed.days { rated } else { w.t2("levy-after-reliefs", "rated", rated, "owed", owed) })
+}
+
 /// Returns the levy's plan as (label, value) rows, following paper form F10. `place` is the name of the levied village
 /// or hamlet.
 pub(super) fn list_plan_detail_rows(w: &Locale, levy: &Levy, place: &str) -> Vec<(String, String)> {
@@ -34,30 +60,8 @@ pub(super) fn list_plan_detail_rows(w: &Locale, levy: &Levy, place: &str) -> Vec
         (w.t("levy-scale"), plan.scale.clone()),
         (w.t("levy-asked"), w.t2("levy-asked-is", "place", place, "n", sums.households)),
     ];
-    if plan.rate.each > Fen::default() || sums.owed.money > Fen::default() {
-        let is = w.t3(
-            "levy-money-is",
-            "n",
-            sums.payers,
-            "each",
-            w.format_money(&plan.rate.each),
-            "all",
-            w.format_money(&sums.owed.money),
-        );
-        facts.push((w.t("source-levy"), is));
-    }
-    if plan.rate.days > Workdays::default() {
-        let is = w.t3(
-            "levy-labour-is",
-            "n",
-            sums.labourers,
-            "each",
-            plan.rate.days.to_string(),
-            "all",
-            sums.owed.days.to_string(),
-        );
-        facts.push((w.t("source-levy_labour"), is));
-    }
+    facts.extend(describe_money_owed(w, levy).map(|text| (w.t("source-levy"), text)));
+    facts.extend(describe_days_owed(w, levy).map(|text| (w.t("source-levy_labour"), text)));
     let others = OTHER_FUNDING_SOURCES.into_iter().zip(plan.others).filter(|(_, amount)| *amount > Fen::default());
     facts.extend(others.map(|((kind, _), amount)| (w.enum_label(kind), w.format_money(&amount))));
     let proposer = match plan.proposer {

@@ -139,6 +139,12 @@ async fn build_manage_page(
         None => None,
     };
 
+    let uses: Vec<SurplusUse> = SurplusUse::ALL
+        .iter()
+        .copied()
+        .filter(|use_of| !choices.is_empty() || one.find_refund_basis(*use_of).is_some())
+        .collect();
+
     Ok(Page(ManageLevyPage {
         refund: web::parts::bill::build_bill_items(ctx, &path, refund.as_slice()),
         waiting: (waiting > 0)
@@ -157,7 +163,7 @@ async fn build_manage_page(
         no_book: village.map(|place| format!("/cashbooks?at={}", place.code)),
         rest: (rest > Fen::default()).then(|| w.format_money(&rest)),
         is_stopped: one.ground == Ground::Stopped,
-        uses: w.enum_select_options(SurplusUse::ALL),
+        uses: w.enum_select_options(&uses),
         choices,
         requests,
         more,

@@ -32,6 +32,13 @@ pub fn resolve(who: &Visitor, passed: &Passed) -> String {
     made.location().split('?').next().unwrap().to_owned()
 }
 
+/// Like [`resolve`], for a motion that names no sum.
+pub fn resolve_without_sum(who: &Visitor, passed: &Passed) -> String {
+    let form = who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
+    let made = form.set("who_acts", "村委会").send().is(303);
+    made.location().split('?').next().unwrap().to_owned()
+}
+
 /// Posts a resolution on that day; the path of the posting's page.
 pub fn post(who: &Visitor, resolution: &str, posted_on: &str) -> String {
     let form = who.get(&format!("{resolution}/post")).ok().form_ending("/post");

@@ -2,7 +2,7 @@
 
 use crate::page::Visitor;
 use crate::passed::Passed;
-use crate::resolution::{object, plan, post, resolve, resolved_and_posted, sweep};
+use crate::resolution::{object, plan, post, resolve, resolve_without_sum, resolved_and_posted, sweep};
 use crate::town::{Town, on_both};
 use civic::decide::topic::TopicState;
 use civic::lifecycle::matter::DecisionStageState;
@@ -268,5 +268,36 @@ fn a_chosen_option_words_its_motion() {
         crate::room::come(&who, &meeting, 10);
         let form = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
         form.clone().set("option", form.values("option")[1]).send().is(303).follow().ok().says("元。谁出钱：");
+    });
+}
+
+#[test]
+fn a_later_resolution_follows_a_finished_posting_and_is_posted_in_its_turn() {
+    on_both(|town| {
+        let (who, first, _) = crate::project::building(town);
+        let later = town.passed_again(&first, town.today(), "路边再栽一排树");
+        let resolution = resolve_without_sum(&who, &later);
+        assert_eq!(plan(town, &first), DecisionStageState::Decided);
+        assert_eq!(crate::wind_up::list_tasks(&who, "post").len(), 1);
+
+        post(&who, &resolution, "2026-05-06");
+        town.at("2026-05-22 9:00");
+        sweep(town);
+        assert_eq!(plan(town, &first), DecisionStageState::Disclosed);
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_later_resolution_that_falls_before_its_posting_does_not_hold_the_matter_up() {
+    on_both(|town| {
+        let (who, first, _) = crate::project::building(town);
+        let later = town.passed_again(&first, town.today(), "路边再栽一排树");
+        resolve_without_sum(&who, &later);
+
+        town.recounted(&later, 10, "数错了");
+        sweep(town);
+        assert_eq!(plan(town, &first), DecisionStageState::Disclosed);
+        assert_eq!(town.verify().problems, []);
     });
 }

@@ -260,6 +260,32 @@ fn a_levy_that_ended_before_the_stop_asks_for_its_refund() {
 }
 
 #[test]
+fn the_rest_of_a_levy_leads_to_its_meeting_and_back_to_the_refund() {
+    on_both(|town| {
+        levy::confirm_caps(town);
+        crate::meeting::lane(town, 3);
+        let works = Works::plan(town);
+        let path = works.collect_levy();
+        works.cash.put_in(town, FundPurpose::Levy(project_id(&works.path)), "36");
+        levy::keep(&works.clerk, &path, "close").send().is(303);
+        works.begin();
+        town.at("2026-06-22 10:00");
+        works.form("state", "/built").set("day", "2026-06-20").send().is(303);
+
+        let undecided = works.clerk.get(&format!("{path}/keep")).ok().shows("levy-rest-undecided");
+        undecided.offers_no("/keep").choose("levy-call").ok().form("/meetings/new");
+
+        let passed = town.passed_again(&works.passed, town.today(), "筹资剩下的按比例退给各户");
+        let resolution = crate::resolution::resolve_without_sum(&works.clerk, &passed);
+        let rest = levy::keep(&works.clerk, &path, "rest").set("use", "back");
+        crate::bill::pay_refund(town, &rest.set("resolution", resolution.trim_start_matches("/r/")).send().is(303));
+
+        town.visitor().get(&path).says("剩下的36元");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn stopped_works_leave_the_budget_and_are_quoted_with_their_ground() {
     on_both(|town| {
         let works = Works::plan(town);
@@ -322,7 +348,8 @@ fn a_stop_halts_the_levy_and_its_rest_goes_back_without_a_vote() {
             town.visitor().get(page).says("不用再交").hides("筹集中");
         }
         levy::form_of(take_task(&works.clerk, "levy_close"), "close").send().is(303);
-        levy::keep(&works.clerk, &path, "rest").set("use", "village").send().is(422);
+        assert_eq!(levy::keep(&works.clerk, &path, "rest").values("use"), ["back"]);
+        levy::keep(&works.clerk, &path, "rest").forge("use", "village").send().is(422);
         let form = levy::keep(&works.clerk, &path, "rest").set("use", "back");
         let refund = form.send().is(303);
         assert_eq!(works.cash.free(town, FundPurpose::Levy(project)), yuan("30"));

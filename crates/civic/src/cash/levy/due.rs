@@ -183,6 +183,14 @@ impl DueTotals {
         }
         Self { exempt: small_counts::publishable_group_size(exempt), ..sums }
     }
+
+    /// What the rate alone gives. Waivers, and money in place of labour, make `owed` differ from it.
+    pub const fn before_reliefs(&self, rate: LevyRate) -> MoneyAndDays {
+        MoneyAndDays {
+            money: Fen::new(rate.each.as_i64().saturating_mul(self.payers)),
+            days: rate.days.times(self.labourers),
+        }
+    }
 }
 
 /// Refuses a levy by which one person would exceed a yearly cap. `elsewhere` holds every person's shares in the year's

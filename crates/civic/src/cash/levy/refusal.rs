@@ -81,6 +81,10 @@ refusals! {
         MoneyOver { open: Fen } => Invalid("refusal-levy-money-over").field("amount").values(open),
         /// More days than the household still owes.
         DaysOver { open: String } => Invalid("refusal-levy-days-over").field("amount").values(open),
+        /// A request to waive more money than the household still owes.
+        ReliefMoneyOver { open: Fen } => Invalid("refusal-levy-relief-money-over").field("amount").values(open),
+        /// A request to waive, or to pay for, more days than the household still owes.
+        ReliefDaysOver { open: String } => Invalid("refusal-levy-relief-days-over").field("amount").values(open),
         /// The county has published no price of a workday for the year (R-L-13).
         NoPrice { year: i16 } => Conflict("refusal-levy-no-price").values(year = year.to_string()),
         /// Staff entered money in place of labour without the household's written request (R-L-1, R-L-13).

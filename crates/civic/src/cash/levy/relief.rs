@@ -75,7 +75,14 @@ impl LevyReliefRequest {
             return Err(LevyRefusal::AskedBefore);
         }
         let less = MoneyAndDays::parse(typed, kind != LevyReliefKind::Money)?;
-        less.check_within_outstanding(due.max_reduction(levy, paid))?;
+        let open = due.max_reduction(levy, paid);
+        if less.money > open.money {
+            return Err(LevyRefusal::ReliefMoneyOver { open: open.money });
+        }
+        if less.days > open.days {
+            return Err(LevyRefusal::ReliefDaysOver { open: open.days.to_string() });
+        }
+
         let mut instead = Fen::default();
         if kind == LevyReliefKind::Instead {
             let year = levy.plan.from.year();

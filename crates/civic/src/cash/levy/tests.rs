@@ -392,7 +392,7 @@ fn money_in_place_of_labour_needs_the_households_request_and_the_years_price() {
     assert_eq!(ask("1.5", true, county()).unwrap().instead, Fen::new(6750));
     assert_eq!(ask("1.5", false, county()), Err(LevyRefusal::NoRequest));
     assert_eq!(ask("1.5", true, LevyTerms { day_year: 2025, ..county() }), Err(LevyRefusal::NoPrice { year: 2026 }));
-    assert!(matches!(ask("2.25", true, county()), Err(LevyRefusal::DaysOver { .. })));
+    assert!(matches!(ask("2.25", true, county()), Err(LevyRefusal::ReliefDaysOver { .. })));
     let mut due = HouseholdLevyDue {
         less: MoneyAndDays { days: days(2), ..MoneyAndDays::default() },
         instead: yuan(90),
