@@ -213,13 +213,12 @@ pub(super) fn generate_bills(
         uow.today = today;
 
         let about = BillChargeTarget::Project(works.id);
-        let lines = bill::load_new_bill_context(uow.tx, book.id, about)?.lines;
         let cement = Purchase {
             about,
             purse: purse::get_or_create_fund(uow, book.id, FundPurpose::Gifts(works.id))?.id,
             purpose: "水泥30吨",
             payee: "青渡建材店",
-            line: lines.first().map_or("", String::as_str),
+            line: "混凝土",
             amount: yuan(12_600),
             day: today.plus_days(-1),
             ..power
@@ -235,14 +234,24 @@ pub(super) fn generate_bills(
             ..power
         };
         create_paid_bill(uow, &folder, &ink)?;
-        let digger =
-            Purchase {
-                purpose: "挖机两个台班", payee: "顺达机械租赁部", amount: yuan(3_200), day: today, ..cement
-            };
+        let digger = Purchase {
+            purpose: "挖机两个台班",
+            payee: "顺达机械租赁部",
+            line: "机械",
+            amount: yuan(3_200),
+            day: today,
+            ..cement
+        };
         let digger = create_bill_as_facilitator(uow, (&folder, &rules), &digger, None)?;
         approve_bill(uow, &rules, digger)?;
-        let gravel =
-            Purchase { purpose: "碎石120方", payee: "石矶砂石场", amount: yuan(8_400), day: today, ..cement };
+        let gravel = Purchase {
+            purpose: "碎石120方",
+            payee: "石矶砂石场",
+            line: "碎石垫层",
+            amount: yuan(8_400),
+            day: today,
+            ..cement
+        };
         create_bill_as_facilitator(uow, (&folder, &rules), &gravel, Some(GRAVEL_DELIVERY_NOTE_JPEG))?;
         Ok::<_, Error>(uow.tx.commit_unaudited(UnauditedWriteReason::Nothing, ()))
     });

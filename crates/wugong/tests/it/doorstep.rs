@@ -146,7 +146,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let paid = crate::bill::paid(town, cash.id, &third.replace("/doorstep/", "job="), purse, "330");
         let paid = town.read(move |tx| tx.get(paid));
         assert!(paid.paid.is_some() && paid.way == civic::cash::bill::ApprovalPath::Short && paid.checker.is_some());
-        anybody.get(&third).ok().says("330元");
+        anybody.get(&third).ok().says("实际支出 330元");
         who.get(&third).ok().omits("bill-new");
         assert_eq!(town.verify().problems, []);
     });

@@ -8,7 +8,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::doorstep::{DoorstepStep, HouseholdWorksJob, HouseholdWorksState};
-use civic::cash::bill::BillSubjectKind;
+use civic::build::job::sum_spent;
+use civic::cash::bill::{Bill, BillSubjectKind};
 use civic::decide::promise::source::PromiseSource;
 use civic::id::DoorstepId;
 use civic::money::sum_amounts;
@@ -64,7 +65,8 @@ pub(super) struct HouseholdWorksPage {
     pub(super) result: Option<JobResultFields>,
 }
 
-fn build_works_detail_rows(one: &HouseholdWorksJob, w: &Locale, today: Day) -> Vec<(String, String)> {
+fn build_works_detail_rows(one: &HouseholdWorksJob, bills: &[Bill], w: &Locale, today: Day) -> Vec<(String, String)> {
+    let cost = sum_spent(&[], std::slice::from_ref(one), bills);
     let dropped = one.state == HouseholdWorksState::Dropped;
     let day = |day: Option<Day>| day.map(|day| w.format_day(&day, &today));
     let said =
@@ -74,7 +76,7 @@ fn build_works_detail_rows(one: &HouseholdWorksJob, w: &Locale, today: Day) -> V
         ("doorstep-spot", Some(one.spot.clone())),
         ("doorstep-doer", Some(one.doer.clone())),
         ("doorstep-estimate", Some(w.format_money(&one.estimate))),
-        ("doorstep-cost", one.cost.map(|cost| w.format_money(&cost))),
+        ("doorstep-cost", cost.map(|cost| w.format_money(&cost))),
         ("doorstep-due", day(one.ended_on.is_none().then_some(one.due))),
         (if dropped { "doorstep-state-dropped" } else { "doorstep-done-on" }, said(one.ended_on, one.note.as_deref())),
         ("doorstep-opinion", said(one.looked_on, Some(one.opinion.as_deref().unwrap_or(&in_order)))),
@@ -151,7 +153,7 @@ pub(super) async fn build_household_works_page(
     let mut record = Record::new(&one.title, &w);
     record.set_state(state, TagKind::open_if(one.allows(DoorstepStep::Report)));
     record.head.facts = vec![w.t("noun-doorstep")];
-    let mut facts = build_works_detail_rows(one, &w, today);
+    let mut facts = build_works_detail_rows(one, &bills, &w, today);
     record.promote_facts(&mut facts, &["doorstep-doer", "doorstep-estimate", "doorstep-cost", "doorstep-due"]);
     record.corrections = revision::build_history_link(ctx, RevisablePageKind::Doorstep, id, &path, revised);
     record
