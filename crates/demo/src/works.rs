@@ -432,6 +432,7 @@ fn generate_final_account(
         } else {
             pick_random_item(book, &SHORTFALL_FUNDING_TEXTS)?
         },
+        returns_rest: false,
     };
     let with = (book.new_id(at), Some(course.village.committee.account), at);
     let mut one = final_account::create_account(project, &books, &form, Some(resolution), &[], with)

@@ -177,12 +177,14 @@ refusals! {
         LeftOver { money: Fen } => Invalid("refusal-final-account-left-over").field("rest_use").values(money),
         /// There is a deficit, and who covers it is not stated.
         Short { money: Fen } => Invalid("refusal-final-account-short").field("rest_use").values(money),
-        /// A surplus needs a resolution on its use, and none was chosen.
+        /// A surplus neither goes back nor has a resolution on its use.
         NoResolution => Invalid("refusal-final-account-no-resolution").field("resolution"),
         /// Gifts are left over, and the account does not say that the givers agreed to their new use.
         Givers { money: Fen } => Invalid("refusal-final-account-givers").field("givers").values(money),
         EarlierResolution => Invalid("refusal-final-account-earlier-resolution").field("resolution"),
         GiversNotAsked => Invalid("refusal-final-account-givers-not-asked").field("givers_agreed"),
+        /// The field for the givers' consent is filled in, although their money goes back.
+        GiversOnReturn => Invalid("refusal-final-account-givers-on-return").field("givers"),
         /// The budget needed money, the cash book has no spending, and the account does not say why.
         NoSpending => Invalid("refusal-final-account-no-spending").field("rest_use"),
         /// The account's state does not allow this action.
@@ -270,6 +272,8 @@ pub struct FinalAccountForm<'a> {
     pub lines: Vec<SpendingLineForm<'a>>,
     /// How a surplus is used or who covers a deficit.
     pub rest_use: &'a str,
+    /// Whether the committee chose to give a surplus back to its sources.
+    pub returns_rest: bool,
 }
 
 /// Validates the form and creates a final account. `decided` is the resolution chosen for the surplus; `before` are the
@@ -356,8 +360,10 @@ pub fn create_account(
     // Award money in a surplus must be returned, because an award may not exceed the cost minus other money. The
     // village decides only on the rest of the surplus.
     let own = if rest > 0 { rest.saturating_sub(books.awards.as_i64()).max(0) } else { rest };
-    // What stopped works leave goes back to its sources, which needs no vote. Without a book the account says how.
-    let goes_back = is_stopped && rest > 0 && decided.is_none();
+    // Giving money back needs no vote, and without a book the account says how it is done. After a stop that is the
+    // rule, unless words that the book does not need may mean another use.
+    let goes_back_unasked = is_stopped && (books.cash.is_none() || rest_use == Some(None));
+    let goes_back = rest > 0 && decided.is_none() && (form.returns_rest || goes_back_unasked);
     if whole && own != 0 && !(goes_back && books.cash.is_some()) {
         let money = Fen::new(own.abs());
         if rest_use == Some(None) {
@@ -421,6 +427,10 @@ impl FinalAccount {
         let awards = self.income.iter().filter(|row| row.kind == FundingSourceKind::FiscalAward);
         sum_amounts(awards.map(|row| &row.amount)).min(self.surplus_or_deficit()).max(Fen::default())
     }
+    /// Whether the village's part of the surplus goes back to where it came from.
+    pub fn returns_rest(&self) -> bool {
+        self.resolution.is_none() && self.surplus_or_deficit() > self.surplus_from_awards()
+    }
     /// Adds the givers' consent to a new use of leftover gifts. It is required if the cash book shows gifts in the
     /// surplus (Law on Donations for Public Welfare art. 18).
     pub fn with_givers_consent(
@@ -432,22 +442,18 @@ impl FinalAccount {
             .map_err(TextFieldError::for_field("givers"))?;
         let surplus = super::award::remaining_amount(self.surplus_or_deficit(), self.surplus_from_awards());
         let money = books.cash.as_ref().map(|cash| cash.gifts_left.min(surplus)).unwrap_or_default();
-        // Without a resolution the gifts go back, and words alone cannot give them another use.
-        if self.resolution.is_none() && money > Fen::default() {
-            return if givers.is_none() && self.rest_use.is_none() {
-                Ok(self)
-            } else {
-                Err(FinalAccountRefusal::NoResolution)
-            };
+        // A stored consent would release the gifts, whatever its words say.
+        if self.returns_rest() {
+            return if givers.is_none() { Ok(self) } else { Err(FinalAccountRefusal::GiversOnReturn) };
         }
         if givers.is_none() && money > Fen::default() {
             return Err(FinalAccountRefusal::Givers { money });
         }
         Ok(Self { givers: givers.filter(|_| surplus > Fen::default()), ..self })
     }
-    /// Words cannot be checked, so whoever keeps the gifts of stopped works also vouches that every giver agreed.
-    pub fn check_givers_agreed(&self, project: &Project, is_vouched: bool) -> Result<(), FinalAccountRefusal> {
-        if project.state == ProjectState::Stopped && self.givers.is_some() && !is_vouched {
+    /// Words cannot be checked, so whoever keeps leftover gifts also vouches that every giver agreed.
+    pub fn check_givers_agreed(&self, is_vouched: bool) -> Result<(), FinalAccountRefusal> {
+        if self.givers.is_some() && !is_vouched {
             return Err(FinalAccountRefusal::GiversNotAsked);
         }
         Ok(())
@@ -457,7 +463,9 @@ impl FinalAccount {
     /// After a stop the givers first have their days to object.
     pub fn releases_gifts(&self, project: &Project, today: Day) -> bool {
         let has_consent = self.givers.is_some() && Some(today) > self.objections_until.max(self.posted_until);
-        self.state == FinalAccountState::Checked && (has_consent || project.state == ProjectState::Accepted)
+        let is_kept_after_acceptance = project.state == ProjectState::Accepted && !self.returns_rest();
+
+        self.state == FinalAccountState::Checked && (has_consent || is_kept_after_acceptance)
     }
 
     pub fn check_reviewable_by(&self, by: AccountId) -> Result<(), FinalAccountRefusal> {
@@ -702,6 +710,7 @@ mod tests {
             income: Vec::new(),
             lines: lines.map(|(quantity, amount, voucher)| SpendingLineForm { quantity, amount, voucher }).to_vec(),
             rest_use: "留作清沟的钱",
+            returns_rest: false,
         }
     }
     fn made(
@@ -786,6 +795,24 @@ mod tests {
         let unexplained = made(&project, &unspent, &FinalAccountForm { rest_use: "", ..form() }, &[]).unwrap_err();
         assert!(unexplained.contains(&FinalAccountRefusal::NoSpending));
         assert_eq!(made(&project, &unspent, &form(), &[]).unwrap().total_spent(), Fen::default());
+    }
+
+    #[test]
+    fn gifts_that_go_back_after_the_acceptance_need_neither_resolution_nor_consent_and_are_not_released() {
+        let cash = ProjectCashTotals { spent: yuan(61_000), gifts_left: yuan(14_000), ..ProjectCashTotals::default() };
+        let books = ConfirmedProjectTotals { awards: Fen::default(), cash: Some(cash), ..books() };
+        let enter = |returns_rest| {
+            let form = FinalAccountForm { rest_use: "退给各户", returns_rest, ..form() };
+            create_account(&accepted(), &books, &form, None, &[], (id(60), None, Timestamp::from_millis(0)))
+        };
+        assert_eq!(enter(false).unwrap_err(), [FinalAccountRefusal::NoResolution]);
+
+        let account = enter(true).unwrap();
+        assert_eq!(account.clone().with_givers_consent("没人同意", &books), Err(FinalAccountRefusal::GiversOnReturn));
+
+        let checked =
+            FinalAccount { state: FinalAccountState::Checked, ..account.with_givers_consent("", &books).unwrap() };
+        assert!(checked.returns_rest() && !checked.releases_gifts(&accepted(), day("2027-01-01")));
     }
 
     #[test]

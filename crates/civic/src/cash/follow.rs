@@ -35,6 +35,11 @@ pub fn find_account_by_typed_name<'t>(account: &str, tills: &'t [Till]) -> Optio
         .or_else(|| open().find(|till| till.kind == CashOrBankKind::Bank))
 }
 
+/// What the village's own money pays when `amount` goes back from `purse`.
+pub fn calculate_shortfall(amount: Fen, purse: PurseId, balances: &Balances) -> Fen {
+    crate::build::award::remaining_amount(amount, balances.unreserved_amount(purse))
+}
+
 /// Builds the voucher lines that book an event into the fund `purse`. `own` is the fund of the village's own money.
 ///
 /// Money from before the book's first day is part of the opening balance, so it only moves between funds. If returned
@@ -64,7 +69,7 @@ pub fn build_voucher_lines(
             ]
         }
         (true, false) => {
-            let short = Fen::new(amount.as_i64().saturating_sub(balances.unreserved_amount(purse).as_i64()));
+            let short = calculate_shortfall(amount, purse, balances);
             let made_up = (short > Fen::default()).then(|| MovementDraft::new_transfer(own, cell, short, cause));
             made_up.into_iter().chain([MovementDraft::new_outgoing(cell, amount, event.item, cause)]).collect()
         }

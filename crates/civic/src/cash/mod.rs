@@ -15,6 +15,7 @@ pub mod hold;
 pub mod levy;
 pub mod movement;
 pub mod period;
+pub mod planned_refund;
 pub mod purse;
 mod refusal;
 pub mod report;

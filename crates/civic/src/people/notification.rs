@@ -21,6 +21,8 @@ str_enum! {
         /// A contribution was recorded.
         Contribution = "gift",
         GiftStruck = "gift_struck",
+        /// Money was booked as given back to its giver.
+        GiftRefunded = "gift_refunded",
         /// Staff took back a step of which the resident had been told.
         TakenBack = "taken_back",
         /// A panel was joined or left.

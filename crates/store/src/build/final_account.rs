@@ -14,6 +14,7 @@ use civic::build::project::{Project, ProjectState};
 use civic::build::spending::ProjectCashTotals;
 use civic::build::workday::Workdays;
 use civic::cash::movement::MovementCauseKind;
+use civic::cash::planned_refund::PlannedRefund;
 use civic::cash::purse::FundKind;
 use civic::id::{AccountId, FinalAccountId, MatterId, ProjectId};
 use civic::money::Fen;
@@ -225,6 +226,15 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<FinalAcco
 
 /// Loads a project's totals from its confirmed entries.
 pub fn load_confirmed_project_totals(tx: &mut Tx<'_>, project: ProjectId) -> Result<ConfirmedProjectTotals> {
+    load_totals_after_refund(tx, project, None)
+}
+
+/// Loads a project's totals as they will be once `refund` is paid.
+pub fn load_totals_after_refund(
+    tx: &mut Tx<'_>,
+    project: ProjectId,
+    refund: Option<&PlannedRefund>,
+) -> Result<ConfirmedProjectTotals> {
     let (residents, organisations, quarters, gifts_in_kind): (Fen, Fen, i64, i64) = tx.fetch_one(
         sql!(
             "SELECT COALESCE(CAST(SUM(CASE WHEN kind = 'cash' AND giver_kind <> 'organisation' THEN amount_fen ELSE 0 END) AS BIGINT), 0),
@@ -246,29 +256,39 @@ pub fn load_confirmed_project_totals(tx: &mut Tx<'_>, project: ProjectId) -> Res
     )?
     };
     let awards = confirmed_total(&super::claim::list_project_payments(tx, project)?);
-    let cash = load_project_cash_totals(tx, project, civic::money::sum_amounts([residents, organisations, awards]))?;
-    Ok(ConfirmedProjectTotals {
+    let mut totals = ConfirmedProjectTotals {
         levy: crate::cash::levy::sum_by_project(tx, project)?,
         residents,
         organisations,
         awards,
-        cash,
+        cash: None,
         days: Workdays::from_quarter_days(quarters),
         things: things.into_iter().map(|(item, quantity)| format!("{item}{quantity}")).collect(),
-    })
+    };
+    if let Some(refund) = refund {
+        refund.deduct_from(&mut totals);
+    }
+
+    let confirmed = civic::money::sum_amounts([totals.residents, totals.organisations, totals.awards]);
+    Ok(ConfirmedProjectTotals { cash: load_project_cash_totals(tx, project, confirmed, refund)?, ..totals })
 }
 
 /// Loads a project's totals from its cash book transactions.
 ///
 /// Returns `None` without a cash book, or if the book received less than `confirmed`, the sum of contributions and
 /// awards: the rest went to another organisation's account, so the book lacks part of the spending.
-fn load_project_cash_totals(tx: &mut Tx<'_>, project: ProjectId, confirmed: Fen) -> Result<Option<ProjectCashTotals>> {
+fn load_project_cash_totals(
+    tx: &mut Tx<'_>,
+    project: ProjectId,
+    confirmed: Fen,
+    refund: Option<&PlannedRefund>,
+) -> Result<Option<ProjectCashTotals>> {
     let built = tx.get(project)?;
     if crate::cash::cashbook::find_serving(tx, &built)?.is_none() {
         return Ok(None);
     }
     // The account states the rest, so giving that back does not outdate it.
-    let mut sums = crate::cash::sums::sum_by_project(tx, project)?;
+    let mut sums = crate::cash::planned_refund::sum_movements_after(tx, project, refund)?;
     sums.0.retain(|one| one.cause != MovementCauseKind::RestReturned);
     if civic::money::sum_amounts([sums.income_of_fund_kind(FundKind::Gifts), sums.income_of_fund_kind(FundKind::Award)])
         < confirmed

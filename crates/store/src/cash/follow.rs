@@ -33,13 +33,13 @@ pub(super) const fn legal_body_for_account(account: ReceivingAccountKind) -> Opt
 
 /// Finds the cash book that tracks a project's money in `account`.
 fn find_book_for_account(
-    uow: &mut UnitOfWork<'_, '_>,
+    tx: &mut Tx<'_>,
     project: ProjectId,
     account: ReceivingAccountKind,
 ) -> Result<Option<Cashbook>> {
     let Some(body) = legal_body_for_account(account) else { return Ok(None) };
-    let project = uow.get(project)?;
-    cashbook::find_serving(uow.tx, BookSubject::from(&project).preferring(body))
+    let project = tx.get(project)?;
+    cashbook::find_serving(tx, BookSubject::from(&project).preferring(body))
 }
 
 /// Checks whether `account` belongs to a different cash book of the village than the project does. If so, returns the
@@ -77,7 +77,7 @@ pub fn check_claim_account(uow: &mut UnitOfWork<'_, '_>, claim: &Claim) -> Booki
     }
     // A claim's account never changes, so assign the project to that account's cash book now, before a contribution
     // can assign it to the village's other book.
-    if let Some(own) = find_book_for_account(uow, claim.project, claim.account)?
+    if let Some(own) = find_book_for_account(uow.tx, claim.project, claim.account)?
         && cashbook::list_by_village(uow.tx, own.village)?.len() > 1
     {
         purse::get_or_create_fund(uow, own.id, FundPurpose::Award(claim.project))?;
@@ -118,14 +118,11 @@ fn book_money_event_once(
     }))
 }
 
-pub fn find_book_holding_gift(
-    uow: &mut UnitOfWork<'_, '_>,
-    gift: &Contribution,
-) -> Result<Option<civic::id::CashbookId>> {
+pub fn find_book_holding_gift(tx: &mut Tx<'_>, gift: &Contribution) -> Result<Option<civic::id::CashbookId>> {
     let Some((account, _)) = &gift.account else { return Ok(None) };
-    let is_in_book = is_booked(uow.tx, MovementCause::with_id(MovementCauseKind::Gift, gift.id))?;
+    let is_in_book = is_booked(tx, MovementCause::with_id(MovementCauseKind::Gift, gift.id))?;
 
-    Ok(find_book_for_account(uow, gift.project, *account)?.filter(|_| is_in_book).map(|book| book.id))
+    Ok(find_book_for_account(tx, gift.project, *account)?.filter(|_| is_in_book).map(|book| book.id))
 }
 
 /// Books a confirmed money contribution and its refund. Handlers call this before saving either, so that they can show
@@ -137,7 +134,7 @@ pub fn book_gift(uow: &mut UnitOfWork<'_, '_>, gift: &Contribution) -> BookingRe
     else {
         return Ok(Ok(()));
     };
-    let Some(cashbook) = find_book_for_account(uow, gift.project, *account)? else { return Ok(Ok(())) };
+    let Some(cashbook) = find_book_for_account(uow.tx, gift.project, *account)? else { return Ok(Ok(())) };
     let came = IncomingOrReturnedMoney {
         cause: MovementCause::with_id(MovementCauseKind::Gift, gift.id),
         item: CashCategory::Gift,
@@ -180,7 +177,7 @@ pub fn book_award_payment(uow: &mut UnitOfWork<'_, '_>, payment: &Payment) -> Bo
         return Ok(Ok(()));
     }
     let claim = uow.get(payment.claim)?;
-    let Some(cashbook) = find_book_for_account(uow, payment.project, claim.account)? else { return Ok(Ok(())) };
+    let Some(cashbook) = find_book_for_account(uow.tx, payment.project, claim.account)? else { return Ok(Ok(())) };
     let leaves = payment.kind == PaymentKind::Back;
     let event = IncomingOrReturnedMoney {
         cause: MovementCause::with_id(

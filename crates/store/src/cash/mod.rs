@@ -16,6 +16,7 @@ pub mod holding;
 pub mod levy;
 pub mod month_end;
 pub mod movement;
+pub mod planned_refund;
 mod project_opening;
 pub mod purse;
 pub mod report;

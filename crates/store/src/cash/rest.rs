@@ -15,6 +15,7 @@ use civic::cash::purse::{FundKind, Purse};
 use civic::cash::rest::{RestRefusal, RestShare, check_whole_return, share_gifts};
 use civic::id::{CashbookId, PlaceId, ProjectId};
 use civic::money::{Fen, sum_amounts};
+use std::collections::BTreeMap;
 use uuid::Uuid;
 
 /// The project's purses, each with its balance.
@@ -41,6 +42,18 @@ fn list_gifts(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<(Uuid, Fen)>> {
     )
 }
 
+/// What each gift has got back of the project's rest.
+pub fn sum_returned_by_gift(tx: &mut Tx<'_>, project: ProjectId) -> Result<BTreeMap<Uuid, Fen>> {
+    let returned: Vec<(Uuid, Fen)> = tx.fetch_whole(
+        sql!(
+            "SELECT cause_id, CAST(SUM(amount_fen) AS BIGINT) FROM movement WHERE county_id = $1 AND project_id = $2
+             AND cause = 'rest_returned' AND item = 'gift' GROUP BY cause_id LIMIT 100000"
+        ),
+        args![project],
+    )?;
+    Ok(returned.into_iter().collect())
+}
+
 /// A levy and an award go back on their own pages.
 pub fn list_shares(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RestShare>> {
     let mut shares = Vec::new();
@@ -52,14 +65,8 @@ pub fn list_shares(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RestShare>
             }
             FundKind::Gifts => {
                 let gifts = list_gifts(tx, project)?;
-                let returned: Vec<(Uuid, Fen)> = tx.fetch_whole(sql!("SELECT cause_id, CAST(SUM(amount_fen) AS BIGINT) FROM movement
-                         WHERE county_id = $1 AND project_id = $2 AND cause = 'rest_returned' GROUP BY cause_id LIMIT 100000"), args![project])?;
-                shares.extend(share_gifts(
-                    &sums::sum_by_project(tx, project)?,
-                    purse.id,
-                    &gifts,
-                    &returned.into_iter().collect(),
-                ));
+                let returned = sum_returned_by_gift(tx, project)?;
+                shares.extend(share_gifts(&sums::sum_by_project(tx, project)?, purse.id, &gifts, &returned));
             }
             _ => {}
         }

@@ -125,7 +125,7 @@ impl UnitOfWork<'_, '_> {
         let passed = acceptance::list_by_project(self.tx, project.id)?.into_iter().rfind(|one| one.passed_on.is_some());
         let Some(passed) = passed.filter(|one| spent == Some(one.actual_cost())) else { return Ok(()) };
 
-        let form = FinalAccountForm { income: Vec::new(), lines: Vec::new(), rest_use: "" };
+        let form = FinalAccountForm { income: Vec::new(), lines: Vec::new(), rest_use: "", returns_rest: false };
         match create_account(project, &books, &form, None, &[], (self.new_id(), passed.entered_by, self.now)) {
             Ok(account) if final_account::list_mismatches_with_books(self.tx, &account, project)?.is_empty() => {
                 // The one who confirmed the acceptance will check this account, and must not stand as its author.

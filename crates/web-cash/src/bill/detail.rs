@@ -6,10 +6,13 @@ use app::cash::load::{CashbookWithPlace, load_cashbook_with_place};
 use app::cash::names::{account_display_name, fund_display_name};
 use app::decide::resolution::objection_status::ObjectionStatus;
 use app::{Error, Locale, Result};
+use civic::build::award::remaining_amount;
 use civic::cash::bill::{Bill, BillState, BillSubjectKind, SignerRole};
 use civic::cash::movement::CashCategory;
+use civic::cash::purse::FundKind;
 use civic::cash::till::Till;
 use civic::id::BillId;
+use civic::money::Fen;
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::rules::Rules;
 use civic::rules::spending::ReviewingBody;
@@ -18,9 +21,10 @@ use civic::title::Title;
 use store::Tx;
 use store::cash::bill::{self, BillReviewRequirements};
 use store::cash::purse::{self, FundWithTitle};
-use store::cash::till;
+use store::cash::{planned_refund, till};
 use web::RequestContext;
 use web::parts::cashbook::fund_movement_href;
+use web::parts::refund::RefundEffects;
 
 /// One label and value in a bill's details.
 pub(super) struct BillDetailRow {
@@ -90,6 +94,12 @@ pub(super) struct BillDetail {
     objections: Option<ObjectionStatus>,
     /// For a dividend: what else the members passed.
     other_motions: Vec<String>,
+    /// The numbers of other bills with the same bank reference.
+    same_reference: Vec<i64>,
+    /// What the village's own money pays of a gift that goes back.
+    village_share: Fen,
+    /// For an unpaid refund: what its payment will bring about.
+    refund_effects: Option<RefundEffects>,
 }
 
 impl BillDetail {
@@ -101,7 +111,15 @@ impl BillDetail {
             .filter(|_| bill.is_payout())
             .map(|(_, id)| tx.get(civic::id::DistributionId::from(id)))
             .transpose()?;
+        let refund = planned_refund::find_by_bill(tx, &bill)?;
+
         Ok(Self {
+            same_reference: bill::list_numbers_with_same_reference(tx, &bill)?,
+            village_share: match refund {
+                Some(refund) => refund.village_share(),
+                None => planned_refund::sum_paid_by_village(tx, &bill)?,
+            },
+            refund_effects: refund.map(|refund| RefundEffects::load(tx, rules, refund)).transpose()?,
             other_motions: payout
                 .map(|one| app::cash::sharing::list_other_passed_motions(tx, &one))
                 .transpose()?
@@ -146,6 +164,25 @@ impl BillDetail {
         build_attachment_views(&self.bill, &self.photos, w)
     }
 
+    fn describe_paying_funds(&self, w: &Locale, names: &FundsAndAccounts) -> Option<String> {
+        let says = &self.bill.says;
+        let fund = fund_display_name(w, names.purses.iter().find(|named| named.purse.id == says.purse)?);
+        if self.village_share == Fen::default() {
+            return Some(fund);
+        }
+
+        let shares = [
+            (fund, remaining_amount(says.amount, self.village_share)),
+            (w.enum_label(FundKind::Own), self.village_share),
+        ];
+        let parts: Vec<String> = shares
+            .into_iter()
+            .filter(|(_, share)| *share > Fen::default())
+            .map(|(fund, share)| w.t2("bill-fund-share", "fund", fund, "money", w.format_money(&share)))
+            .collect();
+        Some(w.join_list(&parts.iter().map(String::as_str).collect::<Vec<_>>()))
+    }
+
     /// The bill's details. Document numbers and a private payee are shown only if `staff`.
     pub(super) fn detail_rows(&self, w: &Locale, names: &FundsAndAccounts, staff: bool) -> Vec<BillDetailRow> {
         let (bill, says, paid) = (&self.bill, &self.bill.says, self.bill.paid.as_ref());
@@ -160,8 +197,7 @@ impl BillDetail {
             Some(w.join_list(&bill.says.payees.lines().collect::<Vec<_>>())).filter(|all| staff && !all.is_empty()),
             None,
         );
-        let purse = names.purses.iter().find(|one| one.purse.id == says.purse);
-        add("bill-purse", purse.map(|one| fund_display_name(w, one)), None);
+        add("bill-purse", self.describe_paying_funds(w, names), None);
         add("bill-item", bill.project.is_none().then(|| w.enum_label(says.item)), None);
         let project = self
             .facing
@@ -190,7 +226,7 @@ impl BillDetail {
         if let Some(paid) = paid.filter(|_| bill.is_payout()) {
             let batches = bill.subject.map(|(kind, id)| job_or_work_order_url(kind, id));
             add("bill-paid", Some(w.t1("bill-payout-batches", "money", w.format_money(&paid.amount))), batches);
-            let owed = civic::build::award::remaining_amount(says.amount, paid.amount);
+            let owed = remaining_amount(says.amount, paid.amount);
             add("bill-payout-owed", (paid.amount < says.amount).then(|| w.format_money(&owed)), None);
         } else if let Some(paid) = paid {
             let till = names
@@ -286,8 +322,12 @@ impl BillDetail {
             })
         });
 
+        let same_reference = self.same_reference.iter().filter(|_| staff);
+
         split
             .into_iter()
+            .chain(self.refund_effects.iter().flat_map(|effects| effects.describe(w)))
+            .chain(same_reference.map(|number| w.t1("bill-same-reference", "n", *number)))
             .chain(refusal)
             .chain(doubt)
             .chain(self.facing.stop.as_ref().map(|stop| w.refusal_message(stop, &today)))

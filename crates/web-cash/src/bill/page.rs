@@ -239,8 +239,11 @@ pub(super) async fn render_bill_page(
                 | BillRefusal::ResolutionDoubtful
         )
     ) || (lacking.is_some() && lacking == one.find_reason_for_township());
+    // Whoever wrote or witnessed the bill cannot approve it, and the other members may be away.
+    let has_signed = matches!(barred, Some(BillRefusal::Twice { .. } | BillRefusal::NotedWitness));
+    let may_refer = is_for_township || (has_signed && find_approving_post(ctx, &path) == StaffRole::Committee);
     let mut steps = one.list_steps(could);
-    steps.retain(|step| *step != BillStep::Refer || is_for_township);
+    steps.retain(|step| *step != BillStep::Refer || may_refer);
 
     let mut tills: Vec<_> = found.names.tills.iter().filter(|till| till.is_open()).collect();
     tills.sort_by_key(|till| till.kind == CashOrBankKind::CashBox);

@@ -17,8 +17,9 @@ use civic::rules::spending::ReviewingBody;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::UnitOfWork;
-use store::cash::bill;
+use store::cash::{bill, planned_refund};
 use web::parts::bill::notify_staff_of_next_step;
+use web::parts::refund::{RefundEffects, notify_givers_of_bill};
 use web::{FormState, RequestContext, idempotent_write};
 
 /// The inputs of one step of a bill.
@@ -177,6 +178,8 @@ pub(super) async fn record_bank_check(
 pub(super) async fn pay_bill(ctx: RequestContext, Path(id): Path<String>, f: FormState) -> Result<Response> {
     let found = load_authorised_bill(&ctx, &id).await?;
     let till = TillId::parse(f.value("till")).filter(|id| found.names.tills.iter().any(|one| one.id == *id));
+    let payer = ctx.clone();
+
     run_bill_step(&ctx, &found, f, ("pay", &["amount", "day", "till", "reference"]), move |uow, step| {
         let form = BillPaymentForm {
             amount: step.typed.value("amount").to_owned(),
@@ -184,7 +187,16 @@ pub(super) async fn pay_bill(ctx: RequestContext, Path(id): Path<String>, f: For
             till: till.ok_or(civic::cash::CashRefusal::Choose { field: "till" }).refuse()?,
             reference: step.typed.value("reference").to_owned(),
         };
-        Ok(bill::pay(uow, &step.rules, step.id, &form)??)
+        let unpaid = uow.get(step.id)?;
+        let refund = planned_refund::find_by_bill(uow.tx, &unpaid)?;
+        let effects = refund.map(|refund| RefundEffects::load(uow.tx, &step.rules, refund)).transpose()?;
+
+        let paid = bill::pay(uow, &step.rules, step.id, &form)??;
+        if let Some(effects) = effects {
+            effects.settle_awards(uow, &step.rules)?;
+        }
+        notify_givers_of_bill(uow.tx, &payer, &paid)?;
+        Ok(paid)
     })
     .await
 }

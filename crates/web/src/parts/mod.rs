@@ -2,6 +2,7 @@
 //! helpers.
 
 pub mod announcement;
+pub mod award;
 pub mod bill;
 pub mod cashbook;
 pub mod caster;
@@ -38,6 +39,7 @@ pub mod project;
 pub mod promise;
 pub mod proposal;
 pub mod referral;
+pub mod refund;
 pub mod remit;
 pub mod resident_search;
 pub mod resolution;

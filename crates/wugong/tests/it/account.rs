@@ -26,6 +26,7 @@ pub fn laid(town: &Town, project: &str) -> String {
             income: Vec::new(),
             lines: lines.map(|(amount, voucher)| SpendingLineForm { quantity: "", amount, voucher }).to_vec(),
             rest_use: "",
+            returns_rest: false,
         };
         let one = create_account(&built, &books, &form, None, &[], (id, None, now)).unwrap();
         let (posted_on, posted_until) = (Some(today), Some(today.period_end(15)));
@@ -63,7 +64,12 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         assert_eq!(new.form_ending("/account/new").value("amount-1"), Some("118,000.50"));
         form(&who, &project).set("voucher-1", "").send().is(422).says("第1项没有写票据号").says("还差4,000.50元");
         form(&who, &project).set("amount-2", "x").send().is(422).says("第2项的实际支出没有填写");
-        form(&who, &project).set("amount-1", "40000").send().is(422).says("还剩5,000元").says("处理结余所依据的决议");
+        form(&who, &project)
+            .set("amount-1", "40000")
+            .send()
+            .is(422)
+            .says("还剩5,000元")
+            .shows("refusal-final-account-no-resolution");
         let first = form(&who, &project).set("rest_use", "村集体先垫，质保金到了补上");
         let sent = first.send().is(303);
         assert_eq!(first.send().is(303).location(), sent.location(), "the same form once more has no second effect");
@@ -94,7 +100,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         let more = form(&who, &project).set("amount-1", "40000").set("rest_use", "留作清沟的钱");
         let resolution = more.asks().contains(&"resolution");
         assert!(resolution);
-        more.send().is(422).says("处理结余所依据的决议").hides("要写清楚怎么用");
+        more.send().is(422).shows("refusal-final-account-no-resolution").hides("要写清楚怎么用");
         let chosen = who.get(&format!("{project}/account/new")).ok();
         let html = chosen.html();
         let id = html.split("<option value=\"").find(|part| part.starts_with(|c: char| c.is_ascii_hexdigit())).unwrap();

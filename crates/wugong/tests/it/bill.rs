@@ -404,3 +404,48 @@ fn an_approver_notes_the_agreement_and_signs_with_one_form() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn the_township_approves_what_the_only_member_wrote_and_any_writer_can_ask_it() {
+    on_both(|town| {
+        let cash = crate::cash::opened(town, "5000");
+        let clerk = town.signed_in(cash.reporter);
+        let township = town.staff(StaffRole::Township, town.township);
+        let write_and_check = |amount| {
+            let bill = sent(&form(town, &clerk, cash.id, "", amount).set("witness", "任师傅"));
+            step(&town.staff(StaffRole::Supervision, town.village), &bill, "check").send().is(303);
+            bill
+        };
+        let approve_as_township =
+            || crate::wind_up::take_task(&township, "bill_approve").form_ending("/approve").send().is(303);
+
+        write_and_check("120");
+        approve_as_township();
+
+        town.staff_account(StaffRole::Committee, town.village);
+        let bill = write_and_check("130");
+        assert!(crate::wind_up::list_tasks(&township, "bill_approve").is_empty());
+        step(&clerk, &bill, "approve").press("step", "refer").is(303);
+        approve_as_township();
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn two_bills_with_one_bank_reference_point_staff_to_each_other() {
+    on_both(|town| {
+        let cash = crate::cash::opened(town, "5000");
+        let clerk = town.signed_in(cash.reporter);
+        let pay = |amount, reference| {
+            let bill = app::cash::bill::bill_url(approved(town, cash.id, "", own(town, cash), amount));
+            step(&clerk, &bill, "pay").set("reference", reference).send().is(303);
+            bill
+        };
+        let [first, second, third] = [pay("210", "NS7701"), pay("340", "ns7701"), pay("95", "NS7702")];
+
+        clerk.get(&first).says("第2号报账单用了同一个银行流水号");
+        clerk.get(&second).says("第1号报账单用了同一个银行流水号");
+        clerk.get(&third).hides("同一个银行流水号");
+        town.visitor().get(&first).ok().hides("同一个银行流水号");
+    });
+}

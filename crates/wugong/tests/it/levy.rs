@@ -198,7 +198,8 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             .is(303)
             .follow()
             .says("折45元");
-        form_of(second.get(&mine), "relief").set("kind", "money").set("amount", "16").send().is(422).says("最多15元");
+        let too_large = form_of(second.get(&mine), "relief").set("kind", "money").set("amount", "16");
+        too_large.send().is(422).says("最多15元").shows("refusal-levy-relief-money-over").hides("捐款");
         form_of(second.get(&mine), "relief").set("kind", "money").set("amount", "5").send().is(303);
         form_of(who.get(&home(1)), "relief").set("kind", "instead").set("amount", "2").send().is(422).says("不能强迫");
 
@@ -233,6 +234,9 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             let meeting = form.values("meeting")[1].to_owned();
             form.set("meeting", &meeting).press("verdict", "granted").is(303);
         }
+
+        let relieved = anybody.get(&levy).ok().says("9人，每人15元，共135元。").says("实际应出175元");
+        relieved.says("每人2个工，共4个工。").says("实际应出3个工");
 
         // Township, the county's seven working days, and the start.
         let root = town.read(|tx| Ok(store::people::place::get_root(tx)?.id));
@@ -390,7 +394,10 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             let ended = Levy { state: LevyState::Ended, project: None, started_on: None, ..deed.get(wider)? };
             deed.update(&ended, AuditVerb::End).map(drop)
         });
-        crate::bill::pay_refund(town, &rest().is(303));
+        let refund = rest().is(303);
+        refund.follow().says("奖补从22元变成17.60元");
+        crate::bill::pay_refund(town, &refund);
+        anybody.get(&format!("/claims/{}", claim.id)).ok().says("清算后是17.60元");
         committee(town).get(&format!("/levies/{own}")).says("剩下的11元").says("依据的决议：");
         assert_eq!((gaps(), book.free(town, earmark)), (Vec::new(), yuan("0")));
         first.get(&mine).ok().says("已退还 9元").hides("还差");

@@ -194,6 +194,7 @@ mod public_log;
 mod quarter;
 mod record;
 mod referral;
+mod refund;
 mod relative;
 mod release;
 mod resolution;

@@ -40,4 +40,5 @@ notification-card-used-for = {" "}It was used under “{ $entry }”.
 notification-deed-household_card_used = used a housemate's sign-in card where a household counts once ("we too", a proposal, a poll or a survey)
 notification-deed-survey_visit = noted that your household was visited for a survey, so it can no longer answer by phone
 notification-deed-gift_struck = struck a gift of yours or your household as wrongly entered; check your receipt
+notification-deed-gift_refunded = booked a refund of a gift of yours or your household; tell the township if it did not come
 notification-deed-taken_back = took back a record of which you had been told; it no longer counts

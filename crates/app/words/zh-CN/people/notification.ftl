@@ -40,4 +40,5 @@ notification-card-used-for = 办的是“{ $entry }”里的事。
 notification-deed-household_card_used = 用您家里人的登录卡，办了一户只算一次的事（点“我家也碰到”、支持提议、勾选或答问卷）
 notification-deed-survey_visit = 记下您家的问卷已经上门问过或发过，手机上不能再答
 notification-deed-gift_struck = 把您或您家的一笔出钱、出工当作记错的划掉了，请对一对收据
+notification-deed-gift_refunded = 登记退还了您或您家的捐款，没收到的请告诉乡镇
 notification-deed-taken_back = 撤回了先前通知过您的一条记录，那条记录不再算数

@@ -219,6 +219,22 @@ pub(super) fn load_possible_duplicates(
     Ok(PossibleDuplicateBills { of_file: list_by_attachments(tx, papers)?, of_receipt, of_day })
 }
 
+/// The numbers of the book's other bills whose payment has the same bank reference.
+pub fn list_numbers_with_same_reference(tx: &mut Tx<'_>, bill: &Bill) -> Result<Vec<i64>> {
+    let reference = bill.paid.as_ref().and_then(|paid| paid.reference.as_deref());
+    // A copied line has the agency's voucher number in that place, which many lines share.
+    let Some(reference) = reference.filter(|_| !bill.is_copied()) else { return Ok(Vec::new()) };
+
+    let numbers: Vec<(i64,)> = tx.fetch_all(
+        sql!(
+            "SELECT number FROM bill WHERE county_id = $1 AND cashbook_id = $2 AND number <> $3
+             AND UPPER(reference) = UPPER(CAST($4 AS TEXT)) ORDER BY number LIMIT 10"
+        ),
+        args![bill.cashbook, bill.number, reference],
+    )?;
+    Ok(numbers.into_iter().map(|(number,)| number).collect())
+}
+
 /// Lists the bills of a book that were paid in a month and approved only after their payment.
 pub fn list_paid_before_approval(tx: &mut Tx<'_>, end: &accounting::month_end::MonthEnd) -> Result<Vec<Bill>> {
     tx.fetch_all(

@@ -18,7 +18,7 @@ pub use ground::{
 pub use lists::{
     HandoverBatchSummary, count_unpaid, list_by_facility, list_by_handover_batch, list_by_ids,
     list_by_job_or_work_order, list_by_project, list_by_state, list_by_works, list_handover_batches, list_latest,
-    list_page, list_paid_before_approval, sum_paid_by_budget_line,
+    list_numbers_with_same_reference, list_page, list_paid_before_approval, sum_paid_by_budget_line,
 };
 pub(crate) use outside::follow_job;
 pub use outside::refer_unseen_consent;

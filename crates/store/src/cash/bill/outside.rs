@@ -9,12 +9,35 @@ use civic::id::{BillId, DoorstepId};
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 
-/// Gives the check to the township if every supervisor is paid by the bill or has signed it already.
-pub(super) fn refer_check_if_nobody_is_left(uow: &mut UnitOfWork<'_, '_>, bill: Bill) -> Result<Bill> {
-    if bill.next_signer_role() != Some(SignerRole::Checker) || bill.is_checked_by_township() {
+/// Gives the next signature to the township if everybody who holds that post is paid by the bill or has signed it already.
+pub(super) fn refer_if_nobody_is_left(uow: &mut UnitOfWork<'_, '_>, bill: Bill) -> Result<Bill> {
+    match bill.next_signer_role() {
+        Some(SignerRole::Checker) if !bill.is_checked_by_township() => refer_check_if_nobody_is_left(uow, bill),
+        Some(SignerRole::Approver) if !bill.is_referred_to_township() => refer_approval_if_nobody_is_left(uow, bill),
+        _ => Ok(bill),
+    }
+}
+
+/// The note has no words, so a member who is appointed later may still approve.
+fn refer_approval_if_nobody_is_left(uow: &mut UnitOfWork<'_, '_>, bill: Bill) -> Result<Bill> {
+    let today = uow.today;
+    if !second_party::has_township(uow.tx, bill.place, today)? {
         return Ok(bill);
     }
 
+    let posts = second_party::load_posts(uow.tx, bill.place, today)?;
+    for member in posts.list_accounts(StaffRole::Committee) {
+        let signer = load_signer(uow.tx, member, bill.place, today)?;
+        if bill.check_signer_may_sign(SignerRole::Approver, &signer).is_ok() {
+            return Ok(bill);
+        }
+    }
+
+    let role = uow.actor.role.ok_or(Error::Missing)?;
+    Ok(bill.with_note(BillHistoryEntryKind::Referred, role, today))
+}
+
+fn refer_check_if_nobody_is_left(uow: &mut UnitOfWork<'_, '_>, bill: Bill) -> Result<Bill> {
     let today = uow.today;
     let posts = second_party::load_posts(uow.tx, bill.place, today)?;
     let checker = posts.name_second_party(StaffRole::Supervision, |account| {

@@ -77,7 +77,7 @@ fn build_bill(
     let limits = super::limits::load_spending_limits(uow.tx, rules, &bill, uow.today)?;
     let bill = bill.mark_if_late(&limits, actor_role_and_day(uow)?);
     let bill = outside::inherit_from_withdrawn_twins(uow, bill)?;
-    let bill = outside::refer_check_if_nobody_is_left(uow, bill)?;
+    let bill = outside::refer_if_nobody_is_left(uow, bill)?;
 
     match bill.check_spending_limits(&limits, StaffRole::Township) {
         Err(refusal)
@@ -209,7 +209,7 @@ pub fn sign_bill(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: BillId, role: 
     allowed!(old.check_post_may_sign(role, actor_role_and_day(uow)?.0));
 
     let signed = signed.refer_if_past_threshold(&facing.limits, actor_role_and_day(uow)?);
-    let mut bill = outside::refer_check_if_nobody_is_left(uow, signed)?;
+    let mut bill = outside::refer_if_nobody_is_left(uow, signed)?;
     if role == SignerRole::Approver {
         allowed!(facing.stop.map_or(Ok(()), Err));
         allowed!(old.check_spending_limits(&facing.limits, actor_role_and_day(uow)?.0));

@@ -1,8 +1,6 @@
 //! The form for claiming an award, based on the project's bookkeeping figures.
 
-use super::figures::{applicable_schemes, load_award_calculation_data, village_for_yearly_claim_cap};
 use super::pages::{build_scheme_view, scheme_url_key};
-use super::settle::recalculate_project_claims;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -18,6 +16,8 @@ use civic::rules::{Rules, ValueWithRuleRef};
 use civic::token::StrEnum;
 use std::sync::Arc;
 use store::build::claim;
+use web::parts::award::figures::{applicable_schemes, load_award_calculation_data, village_for_yearly_claim_cap};
+use web::parts::award::settle::recalculate_project_claims;
 use web::parts::place::build_place_header;
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, redirect_see_other};

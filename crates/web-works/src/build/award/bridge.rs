@@ -1,7 +1,6 @@
 //! Bridge financing: the village's or organisation's own money pays a project's bills until the government award
 //! arrives.
 
-use super::figures::{AwardCalculationData, load_award_calculation_data};
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -25,6 +24,7 @@ use store::Tx;
 use store::cash::movement::{self, MovementFilter};
 use store::cash::{balance, bridge, cashbook, purse};
 
+use web::parts::award::figures::{AwardCalculationData, load_award_calculation_data};
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 

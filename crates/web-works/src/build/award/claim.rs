@@ -1,8 +1,6 @@
 //! The page of a project's claim for a government award, on which an office reviews, approves or refuses the claim.
 
-use super::figures::{AwardCalculationData, find_claim_scheme, load_award_calculation_data};
 use super::labels::{describe_claim_state, describe_formula, describe_recalculated_formula};
-use super::settle::recalculate_project_claims;
 use super::sources::{FundingSourcesView, build_sources_view};
 use app::record::rules::labels::rule_href;
 use app::{Error, Locale, OrRefuse, Result};
@@ -26,6 +24,8 @@ use civic::steps::Steps;
 use civic::time::Day;
 use std::sync::Arc;
 use store::build::{claim, settlement};
+use web::parts::award::figures::{AwardCalculationData, find_claim_scheme, load_award_calculation_data};
+use web::parts::award::settle::recalculate_project_claims;
 use web::parts::project::{ProjectData, load_project_data};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 

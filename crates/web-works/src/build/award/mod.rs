@@ -4,7 +4,6 @@
 mod apply;
 mod bridge;
 mod claim;
-mod figures;
 mod labels;
 mod pages;
 mod pay;
@@ -15,7 +14,7 @@ mod upkeep;
 use civic::people::standing::Action;
 use web::{MenuEntry, Route, Texts};
 
-pub use settle::{describe_amount_to_raise, describe_award_changes, recalculate_project_claims};
+pub use settle::{describe_amount_to_raise, describe_award_changes};
 
 const AWARD_TEXTS: Texts =
     Texts::public("account_name note reason because office voucher").in_templates("build/award/");

@@ -1,7 +1,6 @@
 //! Two pages: all award schemes with a calculator, and a project's possible award under each scheme.
 
 use super::bridge::{BridgeLoanView, load_bridge_loan_status};
-use super::figures::{applicable_schemes as schemes_of, load_award_calculation_data, uses_recorded_contributions};
 use super::labels::{describe_claim_state, describe_formula, describe_recalculated_formula, describe_unmet_condition};
 use super::settle::{calculate_amount_to_raise, format_funding_outlook};
 use super::sources::{FundingSourcesView, build_sources_view};
@@ -23,6 +22,9 @@ use civic::rules::{RuleRef, Rules, SourceReliability, ValueWithRuleRef};
 use civic::token::StrEnum;
 use store::Tx;
 use store::people::place;
+use web::parts::award::figures::{
+    applicable_schemes as schemes_of, load_award_calculation_data, uses_recorded_contributions,
+};
 use web::parts::project::{load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext};
 

@@ -1,8 +1,6 @@
 //! Award payments: recorded by the paying office and confirmed by the receiving village. No money is transferred here.
 
 use super::claim::{ClaimData, award_amount_payable_by_today, load_claim_data, render_claim_page};
-use super::figures::load_award_calculation_data;
-use super::settle::recalculate_project_claims;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -16,6 +14,8 @@ use civic::record::AuditVerb;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::build::claim;
+use web::parts::award::figures::load_award_calculation_data;
+use web::parts::award::settle::recalculate_project_claims;
 use web::parts::project::load_project_data;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 

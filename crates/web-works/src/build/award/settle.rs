@@ -1,7 +1,6 @@
-//! Recalculates (settles) a project's awards with today's figures, and builds the sentences about them for other pages.
+//! An office's request to settle an award, and the sentences about awards for other pages.
 
 use super::claim::{load_claim_data, render_claim_page};
-use super::figures::{AwardCalculationData, applicable_schemes, load_award_calculation_data};
 use app::{Error, Locale, Result};
 use axum::extract::Path;
 use axum::response::Response;
@@ -11,31 +10,15 @@ use civic::build::award::{
 use civic::build::claim::{self as law, ClaimRefusal, Payment};
 use civic::build::final_account::{ConfirmedProjectTotals, FinalAccount, FinalAccountState};
 use civic::build::project::FundingSourceKind;
-use civic::id::ProjectId;
 use civic::money::{Fen, sum_amounts};
-use civic::record::AuditVerb;
 use civic::rules::Rules;
 use civic::time::Day;
+use store::Tx;
 use store::build::claim;
-use store::{Tx, UnitOfWork};
+use web::parts::award::figures::{AwardCalculationData, applicable_schemes, load_award_calculation_data};
+use web::parts::award::settle::recalculate_project_claims;
 use web::parts::project::{ProjectData, load_project_data};
 use web::{FormState, RequestContext, idempotent_write};
-
-/// Records a recalculation (settlement) for each of the project's award claims that today's figures change. Returns
-/// whether any changed.
-pub fn recalculate_project_claims(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, project: ProjectId) -> Result<bool> {
-    let loaded = load_project_data(uow.tx, project)?;
-    let figures = load_award_calculation_data(uow.tx, &loaded, rules, None)?;
-    let mut any = false;
-    for (one, _, now) in figures.active_claims().filter(|(one, _, now)| now.requires_settlement_of(one)) {
-        if let Some((after, settlement)) = law::settle_claim(one, now, (uow.new_id(), uow.now, uow.today)) {
-            uow.insert(&settlement, AuditVerb::Create)?;
-            uow.update(&after, AuditVerb::Correct)?;
-            any = true;
-        }
-    }
-    Ok(any)
-}
 
 /// Handles an office's request to recalculate (settle) a claim. The project's other claims are settled too.
 pub(super) async fn recalculate_award_claim(

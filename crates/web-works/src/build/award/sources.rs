@@ -1,6 +1,5 @@
 //! The table of a project's cost and all its other money. An office reads it before it approves an award.
 
-use super::figures::AwardCalculationData;
 use crate::build::final_account::income_label;
 use crate::build::project::source_label;
 use app::Locale;
@@ -8,6 +7,7 @@ use civic::build::award::remaining_amount;
 use civic::build::project::{FundingSourceKind, ProjectState};
 use civic::id::ClaimId;
 use civic::money::{Fen, sum_amounts};
+use web::parts::award::figures::AwardCalculationData;
 use web::parts::project::ProjectData;
 
 pub(super) struct FundingSourcesView {

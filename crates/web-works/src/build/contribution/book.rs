@@ -10,12 +10,13 @@ use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
+use civic::build::award::remaining_amount;
 use civic::build::claim::confirmed_total;
 use civic::build::contribution::{ContributionContent, ContributionKind, ContributionState, ContributionTotals};
 use civic::build::project::{Budget, BudgetResourceKind, FundingSourceKind};
 use civic::build::workday::Workdays;
 use civic::id::ContributionId;
-use civic::money::Fen;
+use civic::money::{Fen, sum_amounts};
 use civic::people::standing::Action;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -50,6 +51,7 @@ struct LedgerView {
     /// A sentence about the unconfirmed entries, which no total includes.
     waiting: Option<String>,
     pledged: Option<String>,
+    returned: Option<String>,
     rows: Vec<LedgerEntryView>,
     head: [String; 3],
     sum: Option<(String, String)>,
@@ -148,9 +150,25 @@ fn build_budget_line_rows(
 
 struct ContributionBookData {
     award: Fen,
+    /// What the givers have got back of the project's rest.
+    returned: Fen,
     sums: LedgerSums,
     meant: Vec<(String, BudgetResourceKind, ContributionTotals)>,
     pages: Vec<(ContributionKind, Vec<ContributionWithDonorName>)>,
+}
+
+impl ContributionBookData {
+    /// The money that was given and has not gone back.
+    fn kept_money(&self) -> Fen {
+        remaining_amount(self.sums.sum_for(ContributionKind::Cash, ContributionState::Confirmed).money, self.returned)
+    }
+
+    /// Only the total is public. A single refund would show who refused another use of the rest.
+    fn describe_returned(&self, kind: ContributionKind, w: &Locale) -> Option<String> {
+        (kind == ContributionKind::Cash && self.returned > Fen::default()).then(|| {
+            w.t2("book-returned", "money", w.format_money(&self.returned), "kept", w.format_money(&self.kept_money()))
+        })
+    }
 }
 
 fn build_ledger_view(
@@ -178,6 +196,7 @@ fn build_ledger_view(
             .then(|| w.t2("book-waiting", "n", waiting.entries, "sum", format_sum(kind, &waiting, w))),
         pledged: (pledged.entries > 0)
             .then(|| w.t2("book-pledged", "n", pledged.entries, "sum", format_sum(kind, &pledged, w))),
+        returned: read.describe_returned(kind, w),
         rows: rows.iter().map(|one| build_entry_view(one, w, today)).collect(),
         head: [w.t("book-day"), w.t(&format!("book-what-{key}")), w.t(&format!("book-n-{key}"))],
         sum: match kind {
@@ -287,11 +306,12 @@ fn build_ledger_table(
 fn build_printable_ledger(
     kind: ContributionKind,
     rows: &[ContributionWithDonorName],
-    sums: &LedgerSums,
+    read: &ContributionBookData,
     loaded: &ProjectData,
     w: &Locale,
     today: Day,
 ) -> PrintableDocument {
+    let sums = &read.sums;
     let confirmed = sums.sum_for(kind, ContributionState::Confirmed);
     let waiting = sums.sum_for(kind, ContributionState::Entered);
     let (n, unit) = ledger_total_and_unit(kind, &confirmed, w);
@@ -301,6 +321,7 @@ fn build_printable_ledger(
         DocumentPart::bold_paragraph(w.t2(&format!("book-title-{key}"), "n", &n, "unit", &unit)),
         DocumentPart::Table { caption: String::new(), columns, head, rows, sum: Vec::new(), tall: 0 },
     ];
+    parts.extend(read.describe_returned(kind, w).map(DocumentPart::bold_paragraph));
     // Include the progress chart, because people who read the printout on the notice board do not see the web page.
     let far = build_progress_charts(&loaded.project.budget, sums, w).into_iter().filter(|one| one.kind == kind);
     parts.extend(far.map(|one| DocumentPart::Picture {
@@ -366,6 +387,7 @@ pub(super) async fn show_contribution_book(
             let award = confirmed_total(&claim::list_project_payments(tx, id)?);
             let read = ContributionBookData {
                 award,
+                returned: sum_amounts(store::cash::rest::sum_returned_by_gift(tx, id)?.into_values()),
                 sums: contribution::sum_by_project(tx, id)?,
                 meant: contribution::sum_by_budget_line(tx, id)?,
                 pages,
@@ -385,8 +407,7 @@ pub(super) async fn show_contribution_book(
         if let Some(file) = file {
             return super::export::export_ledger(&w, file, kind, &rows, ctx.is_allowed(Action::KeepBook, &path)).await;
         }
-        return render_pdf(&ctx, kind.as_str(), build_printable_ledger(kind, &rows, &read.sums, &loaded, &w, today))
-            .await;
+        return render_pdf(&ctx, kind.as_str(), build_printable_ledger(kind, &rows, &read, &loaded, &w, today)).await;
     }
     let mut after = None;
     let mut ledgers = Vec::new();
@@ -420,6 +441,10 @@ pub(super) async fn show_contribution_book(
             ContributionKind::Labour => "project-labour",
             ContributionKind::Thing => "project-things",
         };
+        if kind == ContributionKind::Cash && read.returned > Fen::default() {
+            let caption = w.t1("book-three-kept", "money", w.format_money(&read.returned));
+            return (w.t(stamp), read.kept_money().to_string(), unit, caption);
+        }
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });
     let page = ContributionBookPage {

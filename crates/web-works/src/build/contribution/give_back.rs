@@ -4,23 +4,38 @@ use super::manage::{build_contribution_page, load_authorised_contribution};
 use app::{Lang, Locale, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::build::contribution::{Contribution, ContributionContent};
+use civic::build::contribution::{Contribution, ContributionContent, ContributionStep};
 use civic::cash::CashRefusal;
 use civic::cash::bill::{BillHistoryEntry, BillHistoryEntryKind, BillSubjectKind, RefundLine};
 use civic::cash::movement::CashCategory;
 use civic::cash::purse::FundPurpose;
 use civic::money::sum_amounts;
 use civic::record::AuditVerb;
-use store::UnitOfWork;
+use civic::rules::Rules;
+use civic::steps::Steps;
 use store::cash::bill::{self, RefundDraft};
-use store::cash::{balance, follow, purse, rest};
+use store::cash::{balance, follow, planned_refund, purse, rest};
+use store::{Tx, UnitOfWork};
 use web::parts::bill::announce_new_bill;
+use web::parts::refund::{RefundEffects, notify_giver};
 use web::{FormState, RequestContext, idempotent_write};
+
+/// Returns `None` unless the gift is money that can go back.
+pub(super) fn load_refund_effects(
+    tx: &mut Tx<'_>,
+    rules: &Rules,
+    gift: &Contribution,
+) -> Result<Option<RefundEffects>> {
+    if !gift.allows(ContributionStep::Return) {
+        return Ok(None);
+    }
+    planned_refund::find_by_gift(tx, gift)?.map(|refund| RefundEffects::load(tx, rules, refund)).transpose()
+}
 
 /// Returns `None` if no book holds the gift.
 fn draft_refund(uow: &mut UnitOfWork<'_, '_>, gift: &Contribution, zh: &Locale) -> Result<Option<RefundDraft>> {
     let ContributionContent::Cash(amount) = gift.contributed else { return Ok(None) };
-    let Some(book) = follow::find_book_holding_gift(uow, gift)? else { return Ok(None) };
+    let Some(book) = follow::find_book_holding_gift(uow.tx, gift)? else { return Ok(None) };
 
     // The village's own money makes up for a gift that is spent.
     let gifts = purse::get_or_create_fund(uow, book, FundPurpose::Gifts(gift.project))?.id;
@@ -58,6 +73,7 @@ pub(super) async fn return_contribution(
     let reason = form.value("reason").to_owned();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let app = ctx.app.clone();
+    let writer = ctx.clone();
 
     let written = idempotent_write(&ctx, found.role, &form, move |uow| {
         let gift = uow.get(id)?;
@@ -74,8 +90,14 @@ pub(super) async fn return_contribution(
             return announce_new_bill(uow, &app, &refund);
         }
 
+        let effects = load_refund_effects(uow.tx, &rules, &gift)?;
         follow::book_gift(uow, &returned)?.refuse()?;
         uow.update(&returned, AuditVerb::End)?;
+
+        if let Some(effects) = effects {
+            effects.settle_awards(uow, &rules)?;
+            notify_giver(uow.tx, &writer, &gift.giver)?;
+        }
         uow.touch_matter_last_activity(returned.matter)?;
         Ok(format!("/gifts/{id}"))
     })

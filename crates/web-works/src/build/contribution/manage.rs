@@ -2,6 +2,7 @@
 //! them.
 
 use super::form::{ContributionFormOptions, read_contribution_form};
+use super::give_back::load_refund_effects;
 use super::labels::{describe_contributed_item, format_amount, format_entry_footnote, staff_giver_label};
 use crate::build::project::load_authorised_project;
 use app::list_limits::truncate_to_page;
@@ -34,6 +35,7 @@ use store::people::{account, household, membership, resident};
 use store::{Tx, UnitOfWork};
 use web::parts::notification::notify_resident;
 use web::parts::project::{ProjectData, load_project_data};
+use web::parts::refund::RefundEffects;
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, idempotent_write, query_row_limit};
 
 const PENDING_CONTRIBUTIONS_MAX: u32 = 100;
@@ -293,6 +295,7 @@ pub(super) async fn create_contribution(
 pub(super) struct ContributionData {
     /// The unpaid bill that gives it back.
     refund: Vec<civic::cash::bill::Bill>,
+    refund_effects: Option<RefundEffects>,
     return_obstacle: Option<RestRefusal>,
     /// Whether the reader neither gave nor entered it.
     is_second_person: bool,
@@ -324,7 +327,11 @@ pub(super) async fn load_authorised_contribution(ctx: &RequestContext, id: &str)
     ctx.set_access_log_subjects(shown.contribution.giver.resident_or_household_id());
 
     let refund = ctx.read_transaction(move |tx| Ok(store::cash::bill::list_unpaid_refunds(tx, id.uuid())?)).await?;
-    Ok(ContributionData { refund, return_obstacle, is_second_person, shown, loaded, role })
+    let rules = ctx.app.rules(ctx.county.id).await?;
+    let gift = shown.contribution.clone();
+    let refund_effects = ctx.read_transaction(move |tx| load_refund_effects(tx, &rules, &gift)).await?;
+
+    Ok(ContributionData { refund, refund_effects, return_obstacle, is_second_person, shown, loaded, role })
 }
 
 #[derive(Template)]
@@ -347,6 +354,8 @@ pub(super) struct ContributionPage {
     not_you: Option<String>,
     strike: Option<String>,
     give_back: Option<String>,
+    /// What giving it back would bring about.
+    refund_effects: Vec<String>,
     unname: Option<String>,
     accounts: Vec<(String, String)>,
 }
@@ -416,6 +425,7 @@ pub(super) fn build_contribution_page(
         give_back: offer(ContributionStep::Return, "return")
             .filter(|_| found.return_obstacle.is_none() && found.refund.is_empty()),
         refund: web::parts::bill::build_bill_items(ctx, &path, &found.refund),
+        refund_effects: found.refund_effects.iter().flat_map(|effects| effects.describe(&w)).collect(),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         form,

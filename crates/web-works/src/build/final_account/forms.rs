@@ -22,6 +22,9 @@ use store::build::{acceptance, final_account};
 use web::parts::project::{ProjectData, load_project_data, parse_project_id};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
+/// The choice of the field `resolution` that gives a surplus back.
+const RETURN_CHOICE: &str = "back";
+
 struct SpendingFormRow {
     name: String,
     planned: String,
@@ -48,7 +51,9 @@ struct IncomeFormRow {
 #[derive(Template)]
 #[template(path = "build/final_account/new.html")]
 pub(super) struct NewFinalAccountPage {
-    is_stopped: bool,
+    /// What the tick for the givers' consent leads to.
+    consent_note: String,
+    number: String,
     has_spent_nothing: bool,
     layout: PageLayout,
     form: FormState,
@@ -158,10 +163,18 @@ pub(super) fn build_form_page(
             booked: booked.get(n - 1).copied().flatten().map(|amount| w.format_money(&amount)),
         })
         .collect();
-    let mut resolutions = vec![(String::new(), w.t("final-account-no-resolution"))];
+    let mut resolutions = vec![
+        (String::new(), w.t("final-account-no-resolution")),
+        (RETURN_CHOICE.to_owned(), w.t("final-account-return-rest")),
+    ];
     resolutions.extend(known.resolutions.iter().map(|one| (one.id.to_string(), w.format_title(one))));
     Page(NewFinalAccountPage {
-        is_stopped: known.loaded.project.state == ProjectState::Stopped,
+        consent_note: if loaded.project.state == ProjectState::Stopped {
+            w.t("final-account-givers-wait")
+        } else {
+            String::new()
+        },
+        number: loaded.matter_number(),
         has_spent_nothing: known.books.lacks_spending_of(&loaded.project),
         about: loaded.matter_caption(&w),
         title: w.format_title(&loaded.project),
@@ -233,11 +246,12 @@ pub(super) async fn create_final_account(
                 })
                 .collect(),
             rest_use: typed.value("rest_use"),
+            returns_rest: typed.has_value("resolution", RETURN_CHOICE),
         };
         let with = (uow.new_id(), uow.actor.account, uow.now);
         let one = law::create_account(&built, &books, &form, decided.as_ref(), &before, with)?;
         let one = one.with_givers_consent(typed.value("givers"), &books).refuse()?;
-        one.check_givers_agreed(&built, typed.has_value("givers_agreed", "1")).refuse()?;
+        one.check_givers_agreed(typed.has_value("givers_agreed", "1")).refuse()?;
 
         uow.insert(&one, AuditVerb::Create)?;
         uow.touch_matter_last_activity(one.matter)?;
@@ -278,7 +292,7 @@ pub(super) async fn approve_final_account(
             uow.update(&replaced, AuditVerb::End)?;
         }
         uow.update(&after, AuditVerb::Certify)?;
-        crate::build::award::recalculate_project_claims(uow, &rules, of)?;
+        web::parts::award::settle::recalculate_project_claims(uow, &rules, of)?;
         uow.touch_matter_last_activity(after.matter)?;
         Ok(format!("/projects/{of}/account#a-{id}"))
     })

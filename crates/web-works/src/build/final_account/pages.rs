@@ -45,8 +45,7 @@ pub(super) fn spending_label(name: &str, w: &Locale) -> String {
 /// Describes how the project's leftover money is used, and the givers' consent to that use.
 fn describe_surplus_use(one: &FinalAccount, w: &Locale) -> Option<String> {
     let givers = one.givers.as_ref().map(|text| w.t1("final-account-givers-say", "text", text));
-    let goes_back = one.resolution.is_none() && one.surplus_or_deficit() > one.surplus_from_awards();
-    [one.rest_use.clone().or_else(|| goes_back.then(|| w.t("rest-goes-back"))), givers]
+    [one.returns_rest().then(|| w.t("rest-goes-back")), one.rest_use.clone(), givers]
         .into_iter()
         .flatten()
         .reduce(|first, second| format!("{first}\n{second}"))

@@ -1,5 +1,6 @@
 //! Collects a project's figures for its award from the books and documents, so that known values are never typed in.
 
+use crate::parts::project::ProjectData;
 use civic::build::acceptance::{Acceptance, AcceptanceState};
 use civic::build::award::{AwardInputs, NonAwardFunding, list_non_award_income, remaining_amount};
 use civic::build::claim::{Claim, RecalculatedAward, recalculate_claims};
@@ -8,8 +9,8 @@ use civic::build::final_account::{ConfirmedProjectTotals, FinalAccount, FinalAcc
 use civic::build::project::{FundingSourceKind, Project, ProjectState};
 use civic::build::workday::Workdays;
 use civic::cash::movement::CategoryGroup;
+use civic::cash::planned_refund::PlannedRefund;
 use civic::cash::purse::FundKind;
-
 use civic::id::{ClaimId, PlaceId};
 use civic::money::{Fen, sum_amounts};
 use civic::people::place::find_village;
@@ -18,9 +19,8 @@ use civic::rules::{RuleContent, Rules, ValueWithRuleRef};
 use civic::time::Day;
 use store::Tx;
 use store::build::{acceptance, claim, final_account};
-use store::cash::{cashbook, sums};
+use store::cash::{cashbook, planned_refund};
 use store::people::household;
-use web::parts::project::ProjectData;
 
 /// Limits a manually entered project cost to the documented cost. With a cash book, that is the booked spending plus
 /// the gifts that are not in the book.
@@ -29,13 +29,14 @@ fn cap_to_documented_cost(
     one: &Project,
     (books, claims): (&ConfirmedProjectTotals, &[Claim]),
     typed: Fen,
+    refund: Option<&PlannedRefund>,
 ) -> store::Result<Fen> {
     if cashbook::find_serving(tx, one)?.is_none()
         || claims.iter().any(|it| it.account == ReceivingAccountKind::Organisation)
     {
         return Ok(typed);
     }
-    let sums = sums::sum_by_project(tx, one.id)?;
+    let sums = planned_refund::sum_movements_after(tx, one.id, refund)?;
     let outside = remaining_amount(
         sum_amounts([books.residents, books.organisations]),
         sums.income_of_fund_kind(FundKind::Gifts),
@@ -46,22 +47,18 @@ fn cap_to_documented_cost(
 
 /// The village whose yearly award cap a claim counts against. For a project above village level, the project's own
 /// place.
-pub(super) fn village_for_yearly_claim_cap(loaded: &ProjectData) -> PlaceId {
+pub fn village_for_yearly_claim_cap(loaded: &ProjectData) -> PlaceId {
     find_village(&loaded.ancestors).map_or(loaded.project.place, |place| place.id)
 }
 
 /// Whether the award calculation takes residents' contributions from the recorded figures. Until the works end these
 /// are incomplete, so the planned figures are used.
-pub(super) const fn uses_recorded_contributions(state: ProjectState) -> bool {
+pub const fn uses_recorded_contributions(state: ProjectState) -> bool {
     matches!(state, ProjectState::Built | ProjectState::Accepted | ProjectState::Stopped)
 }
 
 /// The schemes in force on the day the project's plan was published, so that the terms cannot be changed afterwards.
-pub(super) fn applicable_schemes(
-    rules: &Rules,
-    loaded: &ProjectData,
-    today: Day,
-) -> Vec<ValueWithRuleRef<AwardScheme>> {
+pub fn applicable_schemes(rules: &Rules, loaded: &ProjectData, today: Day) -> Vec<ValueWithRuleRef<AwardScheme>> {
     rules
         .rules_in_force_at(&loaded.place_path(), loaded.project.published_on.unwrap_or(today))
         .award_schemes()
@@ -75,7 +72,7 @@ fn last_passed_acceptance(found: &[Acceptance]) -> Option<&Acceptance> {
 }
 
 /// A claim's scheme; `None` if that version is not available any more.
-pub(super) fn find_claim_scheme(rules: &Rules, claim: &Claim) -> Option<AwardScheme> {
+pub fn find_claim_scheme(rules: &Rules, claim: &Claim) -> Option<AwardScheme> {
     rules.find_rule(&claim.scheme).and_then(|(_, rule)| match &rule.value {
         RuleContent::AwardScheme(scheme) => Some(scheme.as_ref().clone()),
         _ => None,
@@ -83,37 +80,35 @@ pub(super) fn find_claim_scheme(rules: &Rules, claim: &Claim) -> Option<AwardSch
 }
 
 /// A project's current figures for its awards.
-pub(super) struct AwardCalculationData {
+pub struct AwardCalculationData {
     /// The award inputs that are the same for every scheme. `inputs_for_scheme` adds the rest.
-    pub(super) known: AwardInputs,
-    pub(super) books: ConfirmedProjectTotals,
+    pub known: AwardInputs,
+    pub books: ConfirmedProjectTotals,
     /// The project's sources of money other than awards.
-    pub(super) sources: Vec<IncomeLine>,
+    pub sources: Vec<IncomeLine>,
     /// Whether the cost comes from a final account.
-    pub(super) accounted: bool,
+    pub accounted: bool,
     /// The claims with their schemes, oldest first.
-    pub(super) claims: Vec<(Claim, ValueWithRuleRef<AwardScheme>)>,
+    pub claims: Vec<(Claim, ValueWithRuleRef<AwardScheme>)>,
     afresh: Vec<Option<RecalculatedAward>>,
 }
 
 impl AwardCalculationData {
     /// The claims that were not refused, each with its scheme and today's calculation.
-    pub(super) fn active_claims(
-        &self,
-    ) -> impl Iterator<Item = (&Claim, &ValueWithRuleRef<AwardScheme>, &RecalculatedAward)> {
+    pub fn active_claims(&self) -> impl Iterator<Item = (&Claim, &ValueWithRuleRef<AwardScheme>, &RecalculatedAward)> {
         self.claims.iter().zip(&self.afresh).filter_map(|((claim, scheme), now)| Some((claim, scheme, now.as_ref()?)))
     }
     /// Today's calculation of one claim.
-    pub(super) fn recalculation_for_claim(&self, id: ClaimId) -> Option<&RecalculatedAward> {
+    pub fn recalculation_for_claim(&self, id: ClaimId) -> Option<&RecalculatedAward> {
         self.active_claims().find(|(claim, ..)| claim.id == id).map(|(.., now)| now)
     }
     /// The sum of the awards of all active claims.
-    pub(super) fn total_awards(&self) -> Fen {
+    pub fn total_awards(&self) -> Fen {
         sum_amounts(self.active_claims().map(|(.., now)| now.award))
     }
     /// Builds the inputs for a new claim under one scheme, including the household register's counts, the yearly caps
     /// and the active awards.
-    pub(super) fn inputs_for_scheme(
+    pub fn inputs_for_scheme(
         &self,
         tx: &mut Tx<'_>,
         loaded: &ProjectData,
@@ -142,14 +137,34 @@ impl AwardCalculationData {
 }
 
 /// Loads the figures. `account` replaces the posted final account, to preview the effect of posting it.
-pub(super) fn load_award_calculation_data(
+pub fn load_award_calculation_data(
     tx: &mut Tx<'_>,
     loaded: &ProjectData,
     rules: &Rules,
     account: Option<&FinalAccount>,
 ) -> store::Result<AwardCalculationData> {
+    load_figures(tx, loaded, rules, account, None)
+}
+
+/// Loads the figures as they will be once `refund` is paid.
+pub fn load_figures_after_refund(
+    tx: &mut Tx<'_>,
+    loaded: &ProjectData,
+    rules: &Rules,
+    refund: &PlannedRefund,
+) -> store::Result<AwardCalculationData> {
+    load_figures(tx, loaded, rules, None, Some(refund))
+}
+
+fn load_figures(
+    tx: &mut Tx<'_>,
+    loaded: &ProjectData,
+    rules: &Rules,
+    account: Option<&FinalAccount>,
+    refund: Option<&PlannedRefund>,
+) -> store::Result<AwardCalculationData> {
     let one = &loaded.project;
-    let books = final_account::load_confirmed_project_totals(tx, one.id)?;
+    let books = final_account::load_totals_after_refund(tx, one.id, refund)?;
     let asked = account.is_none() && one.state == ProjectState::Accepted;
     let accounts = if asked { final_account::list_by_project(tx, one.id)? } else { Vec::new() };
     // A disputed final account stays in use until a new one is posted, so that the award does not revert in the
@@ -187,7 +202,7 @@ pub(super) fn load_award_calculation_data(
     let claims = claim::list_by_project(tx, one.id)?;
     let cost = match posted {
         Some(account) if books.cash.is_none() => {
-            Some(cap_to_documented_cost(tx, one, (&books, &claims), account.total_spent())?)
+            Some(cap_to_documented_cost(tx, one, (&books, &claims), account.total_spent(), refund)?)
         }
         Some(account) => Some(account.total_spent()),
         // An abandoned project has no final account, so its cost is its cash book spending.

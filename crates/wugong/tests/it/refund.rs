@@ -1,0 +1,152 @@
+//! Money goes back to its givers: who pays it, what it does to the award, and who is told.
+
+use crate::bill::{self, pay_refund};
+use crate::cash::{self, project_id, yuan};
+use crate::contribution::{confirm, paper, receipted};
+use crate::page::{Form, Visitor};
+use crate::town::{Town, on_both};
+use crate::wind_up::{Works, list_tasks, take_task};
+use crate::{acceptance, award};
+use civic::cash::purse::FundPurpose;
+use civic::people::standing::StaffRole;
+
+fn supervision(town: &Town) -> Visitor {
+    town.staff(StaffRole::Supervision, town.village)
+}
+
+/// Enters and confirms a gift, and returns its path. An empty `giver` gives no name.
+fn give(town: &Town, clerk: &Visitor, project: &str, giver: &str, amount: &str) -> String {
+    let form = receipted(paper(clerk, project, "cash")).set("amount", amount).set("receipt", amount);
+    let form = if giver.is_empty() { form } else { form.set("giver_kind", "resident").set("giver", giver) };
+
+    let gift = bill::sent(&form);
+    confirm(&supervision(town), &gift);
+    gift
+}
+
+fn return_form(clerk: &Visitor, gift: &str) -> Form {
+    clerk.get(gift).ok().form_ending("/return").set("reason", "本人要求退")
+}
+
+fn post_account(town: &Town, account: &Form) {
+    account.send().is(303);
+    take_task(&supervision(town), "account_check").form_ending("/check").send().is(303);
+}
+
+fn count_refund_notices(town: &Town) -> i64 {
+    town.read(|tx| {
+        tx.fetch_number("SELECT COUNT(*) FROM notification WHERE county_id = $1 AND kind = 'gift_refunded'", &[])
+    })
+}
+
+#[test]
+fn the_signers_read_what_a_spent_gift_costs_the_village_and_its_payment_settles_the_award() {
+    on_both(|town| {
+        let book = cash::opened(town, "20000");
+        let (clerk, supervisor, _, project) = acceptance::finished(town);
+        let works = project_id(&project);
+        let gift = give(town, &clerk, &project, "", "9000");
+        award::accepted(&clerk, &supervisor, &project, "51000");
+
+        let township = town.staff(StaffRole::Township, town.township);
+        let claim = award::claimed(&clerk, &project);
+        township.get(&claim).ok().form_ending("/approve").send().is(303);
+        award::paying(&township, &claim, "57000").send().is(303);
+        supervisor.get(&claim).ok().form_ending("/confirm").send().is(303);
+        book.pay(town, FundPurpose::Gifts(works), "60000");
+        book.pay(town, FundPurpose::Award(works), "57000");
+        post_account(town, &clerk.get(&format!("{project}/account/new")).ok().form_ending("/account/new"));
+
+        let expect_effects = |reader: &Visitor, path: &str| {
+            let page = reader.get(path).ok().says("其中9,000元要由村里的日常经费支付");
+            page.says("奖补从57,000元变成51,000元").says("要退回6,000元").shows("bill-refund-outdates-account")
+        };
+        expect_effects(&clerk, &gift);
+        let written = return_form(&clerk, &gift).send().is(303);
+        expect_effects(&supervisor, written.location()).says("资金来源 日常经费 9,000元");
+        assert!(list_tasks(&clerk, "award_return").is_empty());
+
+        pay_refund(town, &written);
+        let anybody = town.visitor();
+        anybody.get(written.location()).ok().says("资金来源 日常经费 9,000元").hides("退款以后");
+        anybody.get(&claim).ok().says("清算后是51,000元").says("多拨了6,000元").hides("按今天的数据，奖补为");
+        assert_eq!(list_tasks(&clerk, "award_return").len(), 1);
+        assert_eq!(book.free(town, FundPurpose::Own), yuan("11000"));
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_gift_that_is_partly_spent_goes_back_from_two_funds_and_its_giver_is_told() {
+    on_both(|town| {
+        let works = Works::plan(town);
+        let giver = town.resident(crate::meeting::lane(town, 1)[0].1);
+        let gift = give(town, &works.clerk, &works.path, "葛长1", "700");
+        works.clerk.get(&gift).ok().hides("日常经费");
+        works.cash.pay(town, FundPurpose::Gifts(project_id(&works.path)), "550");
+
+        let written = return_form(&works.clerk, &gift).send().is(303);
+        written.follow().says("捐款 450元，日常经费 250元").hides("退款以后");
+        giver.get("/mine/gifts").ok().omits("sharing-object");
+        assert_eq!(count_refund_notices(town), 0);
+
+        pay_refund(town, &written);
+        works.clerk.get(written.location()).says("捐款 450元，日常经费 250元");
+        giver.get("/mine/gifts").ok().says("已退还700元").choose("sharing-object").ok();
+        assert_eq!(count_refund_notices(town), 1);
+    });
+}
+
+#[test]
+fn a_giver_reads_her_share_of_what_stopped_works_left_and_the_book_shows_only_the_total() {
+    on_both(|town| {
+        let works = Works::plan(town);
+        let giver = town.resident(crate::meeting::lane(town, 1)[0].1);
+        give(town, &works.clerk, &works.path, "葛长1", "700");
+        works.cash.pay(town, FundPurpose::Gifts(project_id(&works.path)), "400");
+        works.stop();
+        post_account(town, &take_task(&works.clerk, "account_write").form_ending("/account/new").set("amount-3", "0"));
+
+        let rest = take_task(&works.clerk, "rest_return").form_ending("/rest");
+        let shares: Vec<String> = rest.values("share").into_iter().map(str::to_owned).collect();
+        let written = shares.iter().fold(rest, |form, share| form.tick("share", share)).send().is(303);
+        giver.get("/mine/gifts").ok().hides("已退还");
+
+        pay_refund(town, &written);
+        giver.get("/mine/gifts").ok().says("已退还420元").choose("sharing-object").ok();
+        assert_eq!(count_refund_notices(town), 1);
+
+        let book = town.visitor().get(&format!("{}/book", works.path)).ok();
+        book.says("已扣除退还的600元").says("扣除以后是400元").hides("420元");
+    });
+}
+
+#[test]
+fn gifts_that_accepted_works_left_go_back_without_a_meeting_or_a_consent() {
+    on_both(|town| {
+        let book = cash::opened(town, "0");
+        let (clerk, supervisor, _, project) = acceptance::finished(town);
+        let gifts = FundPurpose::Gifts(project_id(&project));
+        award::accepted(&clerk, &supervisor, &project, "9000");
+        book.pay(town, gifts, "6500");
+
+        let account = clerk.get(&format!("{project}/account/new")).ok().form_ending("/account/new");
+        let account = account.set("rest_use", "剩下的还给大家");
+        account.send().is(422).shows("refusal-final-account-no-resolution").open("/meetings/new?matter").ok();
+
+        // Words that deny the consent must not pass for it.
+        let resolution = account.values("resolution").last().unwrap().to_string();
+        let denied = account.clone().set("givers", "没有一户同意");
+        denied.clone().set("resolution", &resolution).send().is(422).shows("refusal-final-account-givers-not-asked");
+        denied.set("resolution", "back").send().is(422).shows("refusal-final-account-givers-on-return");
+
+        post_account(town, &account.set("resolution", "back"));
+        town.visitor().get(&format!("{project}/account")).ok().shows("rest-goes-back").says("剩下的还给大家");
+
+        let rest = take_task(&clerk, "rest_return").says("退2,500元").form_ending("/rest");
+        let share = rest.first("share");
+        pay_refund(town, &rest.tick("share", &share).send().is(303));
+        assert_eq!(book.free(town, gifts), yuan("0"));
+        assert_eq!(town.verify().problems, []);
+    });
+}
