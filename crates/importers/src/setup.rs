@@ -7,12 +7,13 @@ use civic::people::table::{
 };
 use civic::people::table_marks::{PlaceColumn, list_heading_words, list_words, read_lone_text};
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::{ask_about_two_names, split_names};
+use civic::people::table_shape::{ask_about_two_names, is_blank, split_names};
+use civic::people::table_values::{holds_further_names, is_masked_name};
 use civic::people::{place, resident};
 use civic::text;
 use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Cell, Column, Row, Table};
+use table::{Cell, Column, ColumnGuess, Row, Table};
 
 /// More rows would hold the county's write lock for too long.
 const ROWS_MAX: usize = 2000;
@@ -65,6 +66,7 @@ const ROLE_WORDS: [(StaffRole, &str, &str); 6] = [
     (StaffRole::Auditor, "审计 auditor", "人员 员"),
     (StaffRole::County, "县里干部 county", ""),
 ];
+const VACANCY_WORDS: &str = "空缺 暂缺 暂无 待定";
 const TOWNSHIP_POST_WORDS: &str = "镇 乡 街道 包村 township";
 /// Words that make a name mean something else than it seems.
 const DOUBTFUL_NAME_WORDS: &str = "、 ， , / （ ( 空缺 暂缺 暂无 待定";
@@ -182,6 +184,9 @@ fn parse_rows<T>(
         if name.is_empty() {
             return Err(RowError::at_cell(cell, "row-error-name-missing"));
         }
+        if is_masked_name(&name) {
+            return Err(RowError::at_cell(cell, "row-error-name-masked"));
+        }
         if let Some(first) = seen.insert((place.code, text::plain(&name)), row.number) {
             return Err(RowError::at_cell(cell, "row-error-name-repeated").with_other_row(first));
         }
@@ -297,7 +302,15 @@ fn move_village_subheadings(table: &mut Table, review: &mut TableReview, places:
 }
 
 fn ask_about_vacant_posts(table: &Table, review: &mut TableReview) {
-    for row in table.rows.iter().filter(|row| table.text(row, 2).is_empty() && !table.text(row, 4).is_empty()) {
+    // Where each post has its own columns, a vacant one may still have a phone number.
+    let has_blocks = review.repeated_columns.contains(&2);
+    let is_vacant = |row: &&Row| {
+        let name = table.text(row, 2);
+        let has_post = !table.text(row, 4).is_empty() || (has_blocks && row.filled().count() > 1);
+        has_post && (is_blank(name) || VACANCY_WORDS.split(' ').any(|word| word == name))
+    };
+
+    for row in table.rows.iter().filter(is_vacant) {
         let about = RowError::new(row.number, 0, "table-ask-vacant-post", "");
         if review.ask_plainly(("ask-row-", ""), about, &[("skip", "table-answer-skip")]).is_some() {
             review.skipped_rows.insert(row.number);
@@ -400,10 +413,74 @@ fn ask_about_shared_posts(table: &mut Table, review: &mut TableReview) {
     table.rows.extend(added);
 }
 
+/// A secretary often chairs the committee too, and has a row for each post. A second account would let her sign twice.
+fn ask_about_second_posts(table: &Table, review: &mut TableReview) {
+    let mut kept_rows: BTreeMap<_, &Row> = BTreeMap::new();
+    for row in &table.rows {
+        let name = text::plain(table.text(row, 2));
+        let is_vacant = is_blank(&name) || contains_any(&name, VACANCY_WORDS);
+        if is_vacant || table.text(row, 1).is_empty() || review.skipped_rows.contains(&row.number) {
+            continue;
+        }
+
+        let person = (table.text(row, 0), shorten_place_name(table.text(row, 1)), name);
+        let kept = kept_rows.entry(person).or_insert(row);
+        if kept.number == row.number {
+            continue;
+        }
+
+        let titles = [*kept, row].map(|row| mask_long_numbers(table.text(row, 4)));
+        let options = || {
+            let answers = ["first", "second"].into_iter().zip(&titles);
+            answers.map(|(value, title)| (value.to_owned(), "table-answer-named", title.clone())).collect()
+        };
+        let about = RowError::new(row.number, 0, "table-ask-second-post", &mask_long_numbers(table.text(row, 2)));
+        let answer = review.ask(("ask-row-", &titles.join(" ")), about, options);
+
+        // Until it is answered, the second row must not keep the others from being asked about.
+        let dropped = if answer.as_deref() == Some("second") { std::mem::replace(kept, row) } else { row };
+        review.skipped_rows.insert(dropped.number);
+    }
+}
+
 fn ask_about_name(review: &mut TableReview, row: &NamedRow) {
     if row.is_doubtful && !review.is_asked_about(row.number) {
         review.ask_to_skip(&row.label, RowError::new(row.number, 0, "table-ask-name", &row.label));
     }
+}
+
+/// Returns the meanings of the columns of a table of staff. It only adds to what the headings say.
+pub fn guess_staff_columns(guess: &ColumnGuess, places: &[Place]) -> Vec<Option<usize>> {
+    const PLACE_COLUMN: usize = 1;
+    const NAME_COLUMN: usize = 2;
+    const POST_COLUMN: usize = 4;
+
+    let index = PlaceIndex::new(places);
+    let records: Vec<&Row> = guess.list_records().filter(|row| row.filled().count() > 1).collect();
+    let list_cells = |at: usize| records.iter().map(move |row| row.get(at)).filter(|cell| !cell.is_empty());
+    let holds_mostly =
+        |at, fits: &dyn Fn(&str) -> bool| list_cells(at).filter(|cell| fits(cell)).count() * 2 > list_cells(at).count();
+
+    let is_village = |cell: &str| index.list_named(cell).iter().any(|place| place.kind.level() == PlaceLevel::Village);
+    let is_post = |cell: &str| ROLE_WORDS.iter().any(|(_, words, _)| contains_any(cell, words));
+
+    let mut meanings = guess.meanings.clone();
+    let mut fill_gap = |wanted: usize, fits: &dyn Fn(&str) -> bool| {
+        let is_lacking = !meanings.contains(&Some(wanted));
+        let found = (0..).zip(&mut meanings).find(|(at, meaning)| meaning.is_none() && holds_mostly(*at, fits));
+        found.filter(|_| is_lacking).into_iter().for_each(|(_, meaning)| *meaning = Some(wanted));
+    };
+    fill_gap(PLACE_COLUMN, &is_village);
+    fill_gap(POST_COLUMN, &is_post);
+
+    // Without a column of posts, each post has its own column of names.
+    if !meanings.contains(&Some(NAME_COLUMN)) {
+        let count = if meanings.contains(&Some(POST_COLUMN)) { 1 } else { usize::MAX };
+        let unused = (0..).zip(&mut meanings).filter(|(_, meaning)| meaning.is_none());
+        let named = unused.filter(|(at, _)| holds_further_names(list_cells(*at), &BTreeSet::new()));
+        named.take(count).for_each(|(_, meaning)| *meaning = Some(NAME_COLUMN));
+    }
+    meanings
 }
 
 /// Asks once what each unknown title means, and writes a known one in its place. `name_role` words a post.
@@ -424,6 +501,7 @@ pub fn review_staff(
     ask_about_empty_places(table, review, places, scope);
     ask_about_shared_posts(table, review);
     ask_about_places(table, review, [0, 1], places, scope);
+    ask_about_second_posts(table, review);
 
     let mut titles = BTreeMap::new();
     for (row, role) in parse_staff(&review.copy_kept_rows(table), places, scope, giver).unwrap_or_default() {

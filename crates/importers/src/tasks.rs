@@ -3,14 +3,16 @@
 use crate::work_plan::{parse_rows, resolve_ditto};
 use civic::id::OrganisationId;
 use civic::people::doer::Doer;
-use civic::people::table::{RowError, rewrite_column};
-use civic::people::table_review::TableReview;
+use civic::people::table::{RowError, rewrite_column, set_cell};
+use civic::people::table_privacy::shorten;
+use civic::people::table_review::{SKIP_OR_KEEP, TableReview};
+use civic::people::table_unused::ask_about_yes_or_no;
 use civic::programme::annual_report::first_day_of_year;
 use civic::programme::programme::ProgrammeForm;
 use civic::programme::work_plan::{Deadline, NamedOwner, TaskForm};
 use civic::time::Day;
 use std::collections::BTreeMap;
-use table::{Column, Table};
+use table::{Column, Row, Table};
 
 const OWNER: usize = 1;
 const HELPERS: usize = 2;
@@ -169,6 +171,51 @@ impl KnownOwners {
     }
 }
 
+/// A row with nothing but a task is often a subheading, and one without a task a further measure of the task above.
+fn ask_about_incomplete_rows(table: &mut Table, review: &mut TableReview) {
+    let continued = [0, OWNER, DUE].map(|wanted| table.header.index(wanted));
+    let [Some(task_at), ..] = continued else { return };
+    let measure_at = table.header.index(MEASURE);
+    let others: Vec<usize> = table.header.columns.iter().flatten().copied().filter(|at| *at != task_at).collect();
+    let given: Vec<String> = review.given_values.values().cloned().collect();
+
+    let mut above = Row::default();
+    for row in table.rows.iter_mut().take(crate::work_plan::ROWS_MAX) {
+        let task = row.get(task_at);
+        let is_alone =
+            others.iter().all(|at| row.get(*at).is_empty() || given.iter().any(|value| value == row.get(*at)));
+        let has_measure = measure_at.is_some_and(|at| !row.get(at).is_empty());
+
+        if !task.is_empty()
+            && is_alone
+            && task.split_once(['、', '）']).is_some_and(|(number, _)| is_section_number(number))
+        {
+            let about = RowError::new(row.number, 0, "task-ask-subheading", task);
+            // Until it is answered, the row raises no further questions.
+            if review.ask_with_quotes("", about, shorten(task), &SKIP_OR_KEEP).is_none() {
+                review.skipped_rows.insert(row.number);
+            }
+        } else if task.is_empty() && has_measure && !above.get(task_at).is_empty() {
+            let about = RowError::new(row.number, 0, "task-ask-continued", above.get(task_at));
+            let options = [("above", "table-answer-place-above"), ("skip", "table-answer-skip")];
+            if review.ask_plainly(("ask-row-", ""), about, &options).as_deref() != Some("above") {
+                review.skipped_rows.insert(row.number);
+                continue;
+            }
+
+            let empty: Vec<usize> = continued.into_iter().flatten().filter(|at| row.get(*at).is_empty()).collect();
+            empty.into_iter().for_each(|at| set_cell(row, at, above.get(at)));
+        }
+        above.clone_from(row);
+    }
+}
+
+/// Offices number sections as 一、 or （一）, and tasks with figures.
+fn is_section_number(text: &str) -> bool {
+    let number = text.trim_start_matches('（');
+    !number.is_ascii() && table::whole(number).is_ok()
+}
+
 /// Asks once for each unknown deadline, and for each unknown name who is meant here, and writes the answer into the table.
 pub fn review_tasks(
     table: &mut Table,
@@ -197,8 +244,11 @@ pub fn review_tasks(
     // In a programme's own export, the states of the tasks are no reason to ask.
     if table.header.index(TASK_COLUMNS.len() - 1).is_some() {
         review.settle_rows(&table.rows.iter().map(|row| row.number).collect());
+    } else {
+        ask_about_yes_or_no(table, review);
     }
 
+    ask_about_incomplete_rows(table, review);
     review.ask_about_values(table, DUE, |table, row| {
         let is_read = table.rows.len() <= crate::work_plan::ROWS_MAX && !table.text(row, 0).is_empty();
         if !is_read {

@@ -20,3 +20,13 @@ pub fn save_answers(tx: &mut Tx<'_>, digest: [u8; 32], answers: &BTreeMap<String
         args![digest, serde_json::json!(answers).to_string()],
     )
 }
+
+/// Call it in the transaction of the import. Taking that step back forgets everything about this kind of file.
+pub fn save_with_import(tx: &mut Tx<'_>, digest: [u8; 32], answers: &BTreeMap<String, String>) -> Result<()> {
+    tx.note_upload_kind(digest);
+    if answers.is_empty() { delete_answers(tx, digest) } else { save_answers(tx, digest, answers) }
+}
+
+pub(crate) fn delete_answers(tx: &mut Tx<'_>, digest: [u8; 32]) -> Result<()> {
+    tx.execute(sql!("DELETE FROM upload_choice WHERE county_id = $1 AND digest = $2"), args![digest]).map(drop)
+}

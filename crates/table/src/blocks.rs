@@ -1,7 +1,7 @@
 //! Rewrites a table by its marks into one plain record for each row. A meaning that several columns have gives further
 //! records, and one value can fill a whole column.
 
-use crate::{Column, ColumnGuess, Error, Limits, Row, header_name};
+use crate::{Column, ColumnGuess, Error, Limits, Row, header_name, narrow};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a person or a guess says about the columns. Meanings are indexes into the wanted columns.
@@ -125,6 +125,17 @@ fn put_cell(row: &mut Row, at: usize, text: &str) {
 }
 
 impl ColumnGuess {
+    /// What the heading of a record's own column says besides that column's meaning: 会计 in `会计姓名` or `姓名（会计）`.
+    fn name_block(&self, anchor: usize, columns: &[Column<'_>], marks: &ColumnMarks) -> String {
+        let column = marks.meanings.get(anchor).copied().flatten().and_then(|wanted| columns.get(wanted));
+        let heading = narrow(self.header.get(anchor)).replace(|c: char| c.is_whitespace() && c != ' ', "");
+        let heading = if heading.is_ascii() { heading } else { heading.replace(' ', "") };
+
+        let names = column.into_iter().flat_map(|column| column.names);
+        let rest = names.fold(heading, |rest, name| rest.replace(name, ""));
+        rest.strip_prefix('(').and_then(|inner| inner.strip_suffix(')')).unwrap_or(&rest).trim().to_owned()
+    }
+
     /// A meaning may have more columns than a row has records only if one of them is filled, as for the ages of men and of
     /// women. Returns the first column that breaks this.
     pub fn find_surplus_column(&self, columns: &[Column<'_>], marks: &ColumnMarks) -> Option<usize> {
@@ -153,12 +164,15 @@ impl ColumnGuess {
         let has_repeats = !marks.list_repeated().is_empty();
         let mut sources = self.rename_columns(columns, &marks.meanings);
 
+        let block_names: Vec<String> = blocks.anchors.iter().map(|at| self.name_block(*at, columns, marks)).collect();
+        let has_named_blocks = has_blocks && block_names.iter().any(|name| !name.is_empty());
+
         let mut width = marks.meanings.len();
         let mut filled = Vec::new();
         for (wanted, column) in columns.iter().enumerate() {
             let own = marks.list_columns(wanted).first().copied();
             let value = marks.values.get(&wanted);
-            if value.is_some() || (has_blocks && own.is_none() && column.needed && !column.once) {
+            if value.is_some() || (has_named_blocks && own.is_none() && column.needed && !column.once) {
                 filled.push((own.unwrap_or(width), value, column.names.first().copied().unwrap_or_default()));
                 width += usize::from(own.is_none());
             }
@@ -204,7 +218,7 @@ impl ColumnGuess {
                 }
 
                 if anchor.is_none_or(|at| !row.get(at).is_empty()) {
-                    let heading = self.header.get(anchor.unwrap_or_default());
+                    let heading = block_names.get(block).map_or("", String::as_str);
                     for (at, value, _) in &filled {
                         put_cell(&mut record, *at, value.map_or(heading, String::as_str));
                     }

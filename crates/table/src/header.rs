@@ -24,17 +24,27 @@ pub struct Column<'n> {
     pub is_personal: bool,
     /// Whether a page may show its cells; see [`Self::unshown`].
     pub is_shown: bool,
+    /// Whether another sheet may hold it; see [`Self::looked_up`].
+    pub is_looked_up: bool,
 }
 
 impl<'n> Column<'n> {
     /// A column that must be there.
     pub const fn needed(names: &'n [&'n str]) -> Self {
-        Self { names, needed: true, once: false, alone: false, is_personal: false, is_shown: true }
+        Self { needed: true, ..Self::optional(names) }
     }
 
     /// A column that may be missing.
     pub const fn optional(names: &'n [&'n str]) -> Self {
-        Self { names, needed: false, once: false, alone: false, is_personal: false, is_shown: true }
+        Self {
+            names,
+            needed: false,
+            once: false,
+            alone: false,
+            is_personal: false,
+            is_shown: true,
+            is_looked_up: false,
+        }
     }
 
     /// Makes a cell that is merged over several rows count only in the first. Use it for amounts, which would otherwise
@@ -57,6 +67,11 @@ impl<'n> Column<'n> {
     /// Marks a column that is read but not kept, such as an identity number. No page may show its cells.
     pub const fn unshown(self) -> Self {
         Self { is_shown: false, ..self }
+    }
+
+    /// Lets a sheet that lacks this column take it from another one; see [`crate::Sheet::look_up_column`].
+    pub const fn looked_up(self) -> Self {
+        Self { is_looked_up: true, ..self }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Turns the layouts of offices into one plain table: headings over subheadings, and a sheet for each group.
 
-use crate::{Area, Column, HEADER_ROWS_MAX, Header, Kind, Row, Sheet, header_name};
+use crate::{Area, Column, Error, HEADER_ROWS_MAX, Header, Kind, Row, Sheet, header_name};
+use std::collections::BTreeSet;
 
 fn is_wanted(name: &str, columns: &[Column<'_>]) -> bool {
     columns.iter().any(|column| column.names.contains(&header_name(name).as_str()))
@@ -31,14 +32,50 @@ fn join_subheadings(upper: &Row, lower: &Row, columns: &[Column<'_>]) -> Option<
     fits.then(|| all.map(name).collect())
 }
 
+/// Where the same needed heading stands under several upper ones, as 姓名 does under each post, the upper heading says
+/// something about the record. It goes into brackets, from which [`crate::ColumnGuess::apply_marks`] takes it.
+fn join_block_headings(upper: &Row, lower: &Row, columns: &[Column<'_>]) -> Option<Vec<String>> {
+    let is_anchor = |heading: &str| {
+        let name = header_name(heading);
+        columns.iter().any(|column| column.needed && !column.once && column.names.contains(&name.as_str()))
+    };
+    let is_heading = |cell: &str| cell.len() < 100 && !cell.contains([':', '：']);
+    if upper.number + 1 != lower.number || !upper.filled().chain(lower.filled()).all(is_heading) {
+        return None;
+    }
+
+    let mut headings = Vec::new();
+    let mut block_names = BTreeSet::new();
+    let mut block = "";
+    for at in 0..upper.cells.len().max(lower.cells.len()) {
+        block = if upper.get(at).is_empty() { block } else { upper.get(at) };
+        let part = lower.get(at);
+
+        if part.is_empty() {
+            headings.push(upper.get(at).to_owned());
+        } else if block.is_empty() || block == part {
+            headings.push(part.to_owned());
+        } else {
+            block_names.extend(is_anchor(part).then_some(block));
+            headings.push(format!("{part}（{block}）"));
+        }
+    }
+    (block_names.len() > 1).then_some(headings)
+}
+
 impl Sheet {
     /// Gives each column under a merged heading a name of its own, so that a person can choose it.
     pub fn flatten_subheadings(&mut self, columns: &[Column<'_>]) {
-        let header = Header::find(&self.rows, columns).ok().map(|header| header.row.number);
+        let found = Header::find(&self.rows, columns);
+        let lacks_column = matches!(found, Err(Error::Missing { .. }));
+        let header = found.ok().map(|header| header.row.number);
+
+        let join = |(at, (upper, lower)): (usize, (&Row, &Row))| {
+            let by_blocks = if lacks_column { join_block_headings(upper, lower, columns) } else { None };
+            Some((at, Row { cells: by_blocks.or_else(|| join_subheadings(upper, lower, columns))?, ..*lower }))
+        };
         let pairs = self.rows.iter().zip(self.rows.iter().skip(1)).take(HEADER_ROWS_MAX).enumerate();
-        let joined = pairs.filter(|(_, (upper, _))| header.is_none_or(|number| number == upper.number)).find_map(
-            |(at, (upper, lower))| Some((at, Row { cells: join_subheadings(upper, lower, columns)?, ..*lower })),
-        );
+        let joined = pairs.filter(|(_, (upper, _))| header.is_none_or(|number| number == upper.number)).find_map(join);
 
         if let Some((at, row)) = joined {
             self.rows.splice(at..at + 2, [row]);

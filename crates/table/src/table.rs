@@ -34,6 +34,8 @@ pub struct Table {
     pub notes: Vec<Row>,
     /// The numbers of the rows that repeat the header or a title. They may mean that the file holds its data twice.
     pub repeated: Vec<usize>,
+    /// Those of them that repeat a title, which may be the subheading of their rows.
+    pub repeated_titles: Vec<Row>,
     units: Vec<String>,
 }
 
@@ -83,7 +85,11 @@ impl Table {
             match kind {
                 Kind::Data if !continued => table.rows.push(row),
                 Kind::Data | Kind::Note => table.notes.push(row),
-                Kind::Repeated => table.repeated.push(row.number),
+                Kind::Repeated => {
+                    table.repeated.push(row.number);
+                    let is_title = table.header.above.iter().any(|title| title.cells == row.cells);
+                    table.repeated_titles.extend(is_title.then_some(row));
+                }
                 Kind::Total => {
                     let from = table.totals.last().map_or(0, |total| total.section.end);
                     table.totals.push(Total::new(row, from..table.rows.len()));

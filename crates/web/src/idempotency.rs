@@ -258,6 +258,7 @@ async fn run_idempotent(
     let staff = actor.role.map(|_| ctx.clone());
     let gate = FormModerationCheck::for_request(ctx, fields);
     let draft = StepDraft::for_request(ctx, fields);
+    let table_choices = fields.table_step.choices_to_save.clone();
 
     let written = ctx
         .app
@@ -292,6 +293,9 @@ async fn run_idempotent(
                     }
 
                     let to = f(&mut uow)?;
+                    if let Some(choices) = &table_choices {
+                        choices.save(uow.tx)?;
+                    }
                     if let Some(staff) = &staff {
                         crate::parts::notification::notify_roll_changes(&mut uow, staff)?;
                     }
@@ -344,7 +348,6 @@ async fn run_idempotent(
         return Err(Error::Reused { saved: to });
     }
 
-    crate::table_upload::remember_saved_table(ctx, fields).await;
     if let FormEffect::StepKept(step) = effect {
         ctx.kept_step.get_or_init(|| step);
     }

@@ -1,15 +1,14 @@
 //! Makes one row of a certificate that the collective's table lists by member.
 
 use super::holding::{format_hundredths, parse_hundredths};
-use super::register_import::{COL_SHARES, names_collective};
+use super::missing_numbers::is_word_for_no_number;
+use super::register_import::{COL_HOLDER, COL_NUMBER, COL_SHARES, names_collective};
 use civic::people::table::{RowError, mask_long_numbers, move_subheadings_to_column, set_cell};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::is_blank;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{Row, Table};
 
-const COL_NUMBER: usize = 0;
-const COL_HOLDER: usize = 1;
 const COL_GROUP: usize = 4;
 const COL_RELATION: usize = 7;
 
@@ -42,7 +41,12 @@ fn group_by_certificate(table: &Table) -> Vec<Vec<&Row>> {
             let agrees = |column| ["", table.text(first, column)].contains(&table.text(row, column));
             agrees(COL_NUMBER) && agrees(COL_GROUP) && (agrees(COL_HOLDER) || !names_heads)
         });
+        // Without a number, only the head's name or a relation can tie a row to the one above.
+        let lacks_number = !table.has(COL_NUMBER) || is_word_for_no_number(table.text(row, COL_NUMBER));
+        let stands_alone = lacks_number && !names_heads && table.text(row, COL_RELATION).is_empty();
+
         let begins_another = (is_head(table, row) && headed.contains(&last))
+            || (stands_alone && !table.text(row, COL_HOLDER).is_empty())
             || member_at.is_some_and(|at| names_collective(row.get(at)));
         if begins_another {
             last = groups.len();
@@ -76,7 +80,8 @@ fn list_running_totals(table: &Table) -> BTreeSet<usize> {
         } else {
             sum = sum.saturating_add(shares);
         }
-        numbers.extend(Some(number).filter(|number| !number.is_empty()));
+        let key = if table.has(COL_NUMBER) { number } else { holder };
+        numbers.extend(Some(key).filter(|key| !key.is_empty()));
     }
     totals
 }
@@ -122,7 +127,7 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
         return;
     };
     // Whether rows add up depends on the column that counts.
-    if review.awaits_answer("table-ask-numbers") {
+    if ["table-ask-numbers", "table-ask-kinds"].iter().any(|key| review.awaits_answer(key)) {
         return;
     }
 
@@ -140,6 +145,7 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
         groups.iter().filter_map(|rows| list_shares(rows)).all(|shares| BTreeSet::from_iter(shares).len() < 2);
     let mut options = vec![("add", "table-answer-add-up")];
     options.extend(may_repeat_total.then_some(("once", "table-answer-once")));
+    options.extend((!table.has(COL_NUMBER)).then_some(("apart", "table-answer-namesakes")));
     // An answer that had no alternative must not hold for another column, which may repeat a total.
     let subject = if may_repeat_total { "same shares" } else { "" };
 
@@ -153,12 +159,12 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
         let head = kept.iter().find(|row| is_head(table, row)).or(kept.first());
         let Some((first, head)) = rows.first().zip(head) else { continue };
 
-        let about =
-            RowError::new(first.number, 0, "table-ask-members", &mask_long_numbers(table.text(first, COL_NUMBER)));
+        let key = table.text(first, if table.has(COL_NUMBER) { COL_NUMBER } else { COL_HOLDER });
+        let about = RowError::new(first.number, 0, "table-ask-members", &mask_long_numbers(key));
         let shares = match review.ask_plainly(("ask-row-", subject), about, &options).as_deref() {
             Some("add") => list_shares(&kept).map(|shares| shares.into_iter().fold(0, i64::saturating_add)),
-            Some(_) => list_shares(&rows).and_then(|shares| shares.first().copied()),
-            None => None,
+            Some("once") => list_shares(&rows).and_then(|shares| shares.first().copied()),
+            _ => None,
         };
         let Some(shares) = shares else { continue };
 
@@ -186,11 +192,13 @@ pub(super) fn ask_about_repeated_certificates(table: &Table, review: &mut TableR
 
     for row in &table.rows {
         let [number, holder, group] = [COL_NUMBER, COL_HOLDER, COL_GROUP].map(|column| table.text(row, column));
-        if number.is_empty() || review.skipped_rows.contains(&row.number) {
+        if holder.is_empty() || review.skipped_rows.contains(&row.number) {
             continue;
         }
 
-        if *groups.entry((number, holder)).or_insert(group) != group {
+        // Namesakes without numbers differ at least in their shares, as a rule.
+        let shares = if number.is_empty() { table.text(row, COL_SHARES) } else { "" };
+        if *groups.entry((number, holder, shares)).or_insert(group) != group {
             review.ask_to_skip(
                 "",
                 RowError::new(row.number, 0, "table-ask-certificate-twice", &mask_long_numbers(holder)),

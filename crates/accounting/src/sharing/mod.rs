@@ -4,6 +4,7 @@ pub mod bank_answer;
 pub mod distribution;
 pub mod holding;
 mod member_rows;
+mod missing_numbers;
 mod payee_match;
 pub mod payout;
 pub mod plan;

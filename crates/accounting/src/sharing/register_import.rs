@@ -4,11 +4,12 @@ use super::holding::{Certificate, HOLDINGS_MAX, Holding, format_hundredths, pars
 use civic::id::HouseholdId;
 use civic::people::table::{RowError, find_total_row_count_mismatch, mask_long_numbers, parse_text_cell, set_cell};
 use civic::people::table_review::{TableReview, WORD_PREFIX};
+use civic::people::table_values::is_masked_name;
 use std::collections::BTreeMap;
 use table::{Column, Row, Table};
 
 pub const REGISTER_COLUMNS: &[Column<'static>] = &[
-    Column::needed(&[
+    Column::optional(&[
         "股权证号",
         "股权证编号",
         "股权证书编号",
@@ -26,6 +27,8 @@ pub const REGISTER_COLUMNS: &[Column<'static>] = &[
     Column::optional(&["备注", "状态", "说明", "remark"]),
     Column::optional(&["与户主关系", "与户主的关系", "关系", "relation"]),
 ];
+pub(super) const COL_NUMBER: usize = 0;
+pub(super) const COL_HOLDER: usize = 1;
 pub(super) const COL_SHARES: usize = 2;
 const CELL_CHARS_MAX: usize = 40;
 
@@ -35,16 +38,23 @@ pub(super) fn names_collective(holder: &str) -> bool {
         .any(|word| holder.to_lowercase().contains(word))
 }
 
-/// Asks about a holder that does not look like a person, because the collective's own shares are not paid out.
-pub fn review_holders(table: &mut Table, review: &mut TableReview) {
+/// `holdings` are all that the book ever had.
+pub fn review_holders(table: &mut Table, review: &mut TableReview, holdings: &[Holding]) {
     super::member_rows::read_group_subheadings(table);
     super::member_rows::join_member_rows(table, review);
+    super::missing_numbers::clear_words_for_no_number(table);
     super::member_rows::ask_about_repeated_certificates(table, review);
     super::member_rows::qualify_numbers_by_group(table, review);
 
     let without_shares = table.rows.iter().filter(|row| parse_hundredths(table.text(row, COL_SHARES), "股") == Some(0));
     review.notes.extend(without_shares.map(|row| RowError::new(row.number, 0, "row-note-no-shares", "")));
 
+    ask_about_unclear_holders(table, review);
+    super::missing_numbers::ask_about_missing_numbers(table, review, holdings);
+}
+
+/// Asks about a holder that does not look like a person, because the collective's own shares are not paid out.
+fn ask_about_unclear_holders(table: &mut Table, review: &mut TableReview) {
     let Some(at) = table.header.index(1) else { return };
     let options = [("own", "table-answer-collective"), ("keep", "table-answer-payee")];
 
@@ -109,6 +119,9 @@ fn read_row(table: &Table, row: &Row) -> Result<RegisterRow, RowError> {
     }
     if holder.is_empty() || holder.chars().filter(|c| c.is_numeric()).count() > 6 {
         return Err(fault(1, "row-error-holder"));
+    }
+    if is_masked_name(&holder) {
+        return Err(fault(1, "row-error-name-masked"));
     }
     let shares = parse_hundredths(&text(COL_SHARES)?, "股")
         .filter(|n| *n >= 0)

@@ -36,6 +36,8 @@ pub mod table_marks;
 pub mod table_privacy;
 pub mod table_review;
 pub mod table_shape;
+pub mod table_unused;
+pub mod table_values;
 pub mod term;
 pub mod visit_note;
 pub mod vocabulary;

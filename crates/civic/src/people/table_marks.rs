@@ -78,6 +78,20 @@ fn find_like_title(table: &Table, places: &BTreeMap<usize, String>) -> Option<(u
     places.values().any(|place| place.ends_with(ending)).then(|| (at, word.to_owned()))
 }
 
+/// A later subheading that equals the first one above the headings was taken for a repeated title.
+fn restore_repeated_subheadings(table: &mut Table, titles: &[Row], places: &mut BTreeMap<usize, String>) {
+    for title in titles {
+        let Some(place) = places.get(&title.number).cloned() else { continue };
+        for row in table.repeated_titles.extract_if(.., |row| row.cells == title.cells) {
+            places.insert(row.number, place.clone());
+            table.rows.push(row);
+        }
+    }
+
+    table.repeated.retain(|number| !places.contains_key(number));
+    table.rows.sort_by_key(|row| row.number);
+}
+
 /// The wanted column that subheadings stand for, and the places that it can name.
 pub struct PlaceColumn<'a> {
     pub wanted: usize,
@@ -93,6 +107,7 @@ impl PlaceColumn<'_> {
     pub fn write_subheadings(&self, table: &mut Table, review: &mut TableReview, mut places: BTreeMap<usize, String>) {
         review.offered_marks.insert(0, RowMark::Subheading);
         places.extend(self.restore_subheadings(table));
+        let titles = table.header.above.clone();
         let marked =
             table.header.above.extract_if(.., |row| review.marks.get(&row.number) == Some(&RowMark::Subheading));
         table.rows.splice(..0, marked);
@@ -114,6 +129,7 @@ impl PlaceColumn<'_> {
             places.insert(row.number, place);
             table.rows.insert(0, row);
         }
+        restore_repeated_subheadings(table, &titles, &mut places);
         if places.is_empty() {
             return;
         }

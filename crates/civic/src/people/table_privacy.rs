@@ -47,6 +47,12 @@ pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
     wanted.iter().any(|column| column.names.contains(&"金额"))
 }
 
+/// A task may be about schools, and a post may be 党支部书记. Neither labels anybody, and their columns are needed.
+fn labels_person(cell: &str, wanted: &[Column<'_>]) -> bool {
+    let wants = |name: &str| wanted.iter().any(|column| column.needed && column.names.first() == Some(&name));
+    is_forbidden(cell) && !wants("任务") && !(wants("职务") && contains_any(cell, "书记 委员 主任"))
+}
+
 #[derive(Clone, Debug)]
 pub struct ColumnPrivacy {
     /// Whether it can get no meaning.
@@ -66,7 +72,7 @@ impl ColumnPrivacy {
         let is_known = guess.meanings.get(at).is_some_and(Option::is_some);
         let cells = || records.iter().map(|row| row.get(at)).filter(|cell| !cell.is_empty());
 
-        let forbidden_count = cells().filter(|cell| is_forbidden(cell) || is_phone_number(cell)).count();
+        let forbidden_count = cells().filter(|cell| labels_person(cell, wanted) || is_phone_number(cell)).count();
         let is_remark_on_people = forbidden_count > 0 && is_private(heading) && !is_ledger(wanted);
         // One such word can be a part of a name. In a list of people, several show what the column is for.
         let share = if is_ledger(wanted) { 2 } else { 10 };

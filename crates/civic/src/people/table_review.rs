@@ -7,6 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Answers about the meaning of a word hold for the next file too. Their fields begin with this.
 pub const WORD_PREFIX: &str = "ask-word-";
+/// The field of a question about an unused column ends with the column's position. It begins like that of a word.
+pub const COLUMN_QUESTION_PREFIX: &str = "ask-word-column-";
+/// Any other answer to such a question is a meaning, which becomes the column's mark.
+pub const STAYS_UNUSED: &str = "unused";
+pub const SKIP_OR_KEEP: [(&str, &str); 2] = [("skip", "table-answer-skip"), ("keep", "table-answer-keep")];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableQuestion {
@@ -44,6 +49,12 @@ pub struct TableReview {
     /// The positions of the columns that may be private, and of those that surely are.
     pub private_columns: BTreeSet<usize>,
     pub locked_columns: BTreeSet<usize>,
+    /// The positions of the unused columns that could get a meaning, and from which the person has taken none.
+    pub idle_columns: BTreeSet<usize>,
+    /// The positions of the columns to which the person gave their meaning, with their headings in her file.
+    pub marked_headings: BTreeMap<usize, String>,
+    /// The name of another sheet that has a column which this one lacks, but could not be joined to it.
+    pub unjoined_sheet: Option<String>,
     /// Whether a row's records stand under equal headings, as the blocks of a printed list do.
     pub has_equal_blocks: bool,
     pub comments: BTreeMap<usize, String>,
@@ -97,6 +108,17 @@ impl TableReview {
             question.options = options();
         }
         answer.filter(|answer| question.options.iter().any(|(value, ..)| value == *answer)).cloned()
+    }
+
+    /// Asks whether an unused column has a meaning. `meaning` is its first name, and `keys` word the yes and the no.
+    /// After a yes the table is read anew, so the caller needs no answer.
+    pub fn ask_about_column(&mut self, at: usize, about: RowError, meaning: &str, keys: [&'static str; 2]) {
+        let field = format!("{COLUMN_QUESTION_PREFIX}{at}");
+        let answers = [meaning, STAYS_UNUSED].into_iter().zip(keys);
+        let options = answers.map(|(value, key)| (value.to_owned(), key, String::new())).collect();
+
+        let rows = BTreeSet::from([about.row]);
+        self.questions.insert(field.clone(), TableQuestion { field, about, rows, quotes: Vec::new(), options });
     }
 
     /// A workbook strikes through or comments on its own rows, in which the further records stand too.
@@ -213,19 +235,29 @@ impl TableReview {
         self.ask_to_skip_under(("ask-row-", subject), about);
     }
 
-    pub(super) fn ask_to_skip_many(&mut self, subject: &str, row: usize, text: String) {
-        let about = RowError::new(row, 0, "table-ask-many", &text);
+    /// Like `ask_plainly`, for rows whose texts differ. The question lists each row with its `quote`, and the answer
+    /// `skip` leaves the row out.
+    pub fn ask_with_quotes(
+        &mut self,
+        subject: &str,
+        about: RowError,
+        quote: String,
+        options: &[(&str, &'static str)],
+    ) -> Option<String> {
+        let row = about.row;
         let field = name_field(("ask-row-", subject), about.key);
-        self.ask_to_skip(subject, about);
+        let answer = self.ask_plainly(("ask-row-", subject), about, options);
 
         if let Some(question) = self.questions.get_mut(&field) {
-            question.quotes.push((row, text));
+            question.quotes.push((row, quote));
         }
+        self.skipped_rows.extend((answer.as_deref() == Some("skip")).then_some(row));
+        answer
     }
 
     pub(super) fn ask_to_skip_under(&mut self, subject: (&str, &str), about: RowError) {
-        let (row, options) = (about.row, [("skip", "table-answer-skip"), ("keep", "table-answer-keep")]);
-        if self.ask_plainly(subject, about, &options).is_some_and(|answer| answer == "skip") {
+        let row = about.row;
+        if self.ask_plainly(subject, about, &SKIP_OR_KEEP).is_some_and(|answer| answer == "skip") {
             self.skipped_rows.insert(row);
         }
     }

@@ -2,8 +2,9 @@
 //! a second column of numbers, another village, and two names in a cell.
 
 use super::table::{RowError, mask_long_numbers, set_cell};
-use super::table_privacy::{contains_any, is_ledger, is_private};
-use super::table_review::{TableReview, WORD_PREFIX};
+use super::table_privacy::{contains_any, is_ledger, is_private, shorten};
+use super::table_review::{SKIP_OR_KEEP, TableReview, WORD_PREFIX};
+use super::table_unused::ask_about_yes_or_no;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{Column, IGNORED_MARK, Row, Table, header_name, plain};
 
@@ -24,17 +25,21 @@ const PLAN_HEADINGS: &str = "计划 预算 planned";
 const OWN_EXPORT_HEADINGS: [[&str; 2]; 2] = [["现在怎么样", "备注"], ["state", "note"]];
 /// A bank repeats the purpose of a batch in each row.
 const PURPOSE_ENDINGS: &str = "分红 分红款 分配 分配款 代发";
+const ARRIVAL_WORDS: &str = "迁来 迁入 嫁来 嫁入 搬来 转来 转入";
+const VILLAGE_NAME_CHARS_MAX: usize = 3;
 const ODD_REMARKS_MAX: usize = 5;
 const DITTO_BYTES_MAX: usize = 120;
 /// Beyond this many different doubts, those of one kind share a question.
 const SINGLE_QUESTIONS_MAX: usize = 60;
+/// All rows with another village in one column share this question.
+const ADDRESS_KEY: &str = "table-ask-address-elsewhere";
 
 /// Offices draw a stroke where a number is missing.
 pub fn is_blank(cell: &str) -> bool {
     ["", "/", "-", "—", "无"].contains(&cell)
 }
 
-fn find_warning_word(text: &str) -> Option<&'static str> {
+pub(super) fn find_warning_word(text: &str) -> Option<&'static str> {
     let text = plain(text);
     let is_said = |word: &&str| {
         text.rsplit(*word).skip(1).any(|before| {
@@ -50,15 +55,19 @@ fn find_warning_word(text: &str) -> Option<&'static str> {
         .or(["故", "亡", "卒"].into_iter().find(|word| text == *word))
 }
 
-/// Words such as 农村 and 村民 name no village.
-fn names_other_village(text: &str, own: &str) -> bool {
+/// The end of another village's name, as 白果村 in an address. Words such as 农村 and 村民 name no village, and whoever came
+/// from one lives here.
+fn find_other_village(text: &str, own: &str) -> Option<String> {
     let text = plain(text);
-    let is_name = |(before, after): (&str, &str)| {
-        before.chars().rev().take_while(|c| crate::text::is_chinese_char(*c)).count() > 1
-            && !before.ends_with(['农', '政', '本', '全', '然', '某', '乡'])
-            && !after.starts_with(['民', '级', '镇'])
-    };
-    !text.contains(own) && text.split_once('村').is_some_and(is_name)
+    let (before, after) = text.split_once('村').filter(|_| !text.contains(own))?;
+    let is_in_name = |c: &char| crate::text::is_chinese_char(*c) && !"县镇乡".contains(*c);
+
+    let is_name = before.chars().rev().take_while(|c| crate::text::is_chinese_char(*c)).count() > 1
+        && !before.ends_with(['农', '政', '本', '全', '然', '某', '乡'])
+        && !after.starts_with(['民', '级', '镇'])
+        && !contains_any(after, ARRIVAL_WORDS);
+    let backwards: Vec<char> = before.chars().rev().take_while(is_in_name).take(VILLAGE_NAME_CHARS_MAX).collect();
+    is_name.then(|| backwards.into_iter().rev().chain(['村']).collect())
 }
 
 /// Several names of at least two characters each. Offices pad a short name with a space.
@@ -215,7 +224,15 @@ impl TableShape<'_> {
             (ColumnShape::Village, None) if !plain(cell).contains(self.village?) => {
                 Doubt { subject: cell.to_owned(), ..about_person("table-ask-village", cell) }
             }
-            _ if is_address && names_other_village(cell, self.village?) => about_person("table-ask-village", ""),
+            _ if is_address => {
+                let village = find_other_village(cell, self.village?)?;
+                let place = match village.as_str() {
+                    _ if !is_private => cell,
+                    village if !super::table_privacy::is_private(village) => village,
+                    _ => "",
+                };
+                Doubt { subject: column.heading.clone(), ..about_person(ADDRESS_KEY, place) }
+            }
             _ => return None,
         })
     }
@@ -255,7 +272,10 @@ impl TableShape<'_> {
             let about = RowError::new(*row, 0, doubt.key, &mask_long_numbers(&doubt.quoted));
             let kind @ (_, cue) = find_kind(doubt);
             if subjects.get(&kind).is_some_and(|all| all.len() > SINGLE_QUESTIONS_MAX) && !stands_out(doubt) {
-                review.ask_to_skip_many(cue, *row, mask_long_numbers(&doubt.quoted));
+                let about = RowError { key: "table-ask-many", ..about };
+                review.ask_with_quotes(cue, about, mask_long_numbers(&doubt.quoted), &SKIP_OR_KEEP);
+            } else if doubt.key == ADDRESS_KEY {
+                review.ask_with_quotes(&doubt.subject, about, shorten(&doubt.quoted), &SKIP_OR_KEEP);
             } else if doubt.key == "table-ask-state" {
                 review.ask_to_skip_under((WORD_PREFIX, &doubt.subject), about);
             } else {
@@ -265,14 +285,16 @@ impl TableShape<'_> {
     }
 }
 
+/// In hundredths.
+fn parse_shares(cell: &str) -> Option<i64> {
+    table::number(cell.trim_end_matches('股')).ok()?.scaled(2).ok().filter(|hundredths| *hundredths >= 0)
+}
+
 /// A row whose cells do not add up gets them as text, so that the reader names the row.
 fn add_columns(table: &mut Table, columns: &[usize], into: usize) {
     for row in table.rows.iter_mut().chain(table.totals.iter_mut().map(|total| &mut total.row)) {
         let cells: Vec<&str> = columns.iter().map(|at| row.get(*at)).filter(|cell| !is_blank(cell)).collect();
-        let hundredths = cells.iter().try_fold(0_i64, |sum, cell| {
-            let number = table::number(cell.trim_end_matches('股')).ok()?;
-            sum.checked_add(number.scaled(2).ok().filter(|n| *n >= 0)?)
-        });
+        let hundredths = cells.iter().try_fold(0_i64, |sum, cell| sum.checked_add(parse_shares(cell)?));
 
         let sum = hundredths.filter(|_| cells.len() > 1).map(|n| format!("{}.{:02}", n / 100, n % 100));
         let text = sum.unwrap_or_else(|| cells.join(" + "));
@@ -282,6 +304,29 @@ fn add_columns(table: &mut Table, columns: &[usize], into: usize) {
     for at in columns.iter().filter(|at| **at != into) {
         set_cell(&mut table.header.row, *at, "");
     }
+}
+
+/// The columns of shares that add up, beginning with the one that is read. None do if one of them is their total already.
+fn list_kinds_of_shares<'h>(table: &Table, candidates: &[usize], name_column: impl Fn(usize) -> &'h str) -> Vec<usize> {
+    let Some((read_at, others)) = candidates.split_first() else { return Vec::new() };
+    let is_money = |at: usize| name_column(at).contains(['元', '金', '万']);
+    let others: Vec<usize> =
+        others.iter().copied().filter(|at| name_column(*at).contains('股') && !is_money(*at)).collect();
+
+    let read_shares = |row: &Row, at: usize| parse_shares(row.get(at)).unwrap_or(0);
+    let holds_total = |row: &Row| {
+        others.iter().map(|at| read_shares(row, *at)).fold(0, i64::saturating_add) == read_shares(row, *read_at)
+    };
+    let names_total = |at: &usize| !is_money(*at) && name_column(*at).contains(['计', '总']);
+
+    if others.is_empty()
+        || is_money(*read_at)
+        || candidates.iter().any(names_total)
+        || table.rows.iter().all(holds_total)
+    {
+        return Vec::new();
+    }
+    [*read_at].into_iter().chain(others).collect()
 }
 
 /// Asks which column holds the shares or the amount, and moves the chosen one to where the reader looks.
@@ -312,21 +357,28 @@ fn ask_about_second_numbers(table: &mut Table, review: &mut TableReview, read_at
         area.clear_below_first(&mut table.rows);
     }
 
-    let headings: Vec<&str> = candidates.iter().map(|at| header.get(*at).trim_start_matches(IGNORED_MARK)).collect();
-    // Kinds of shares add up, unless one column is their total already.
-    let may_add = name == "股数"
-        && headings.iter().all(|one| one.contains('股') && !one.contains(['计', '总', '元', '金', '万']));
+    let marked_heading = review.marked_headings.get(&read_at).cloned();
+    let name_column = |at: usize| match &marked_heading {
+        Some(heading) if at == read_at => heading.as_str(),
+        _ => header.get(at).trim_start_matches(IGNORED_MARK),
+    };
+    let kinds = if name == "股数" { list_kinds_of_shares(table, &candidates, name_column) } else { Vec::new() };
+
+    // Whoever has marked the column has chosen it. She could not say that others add to it.
+    let (key, singles) = match marked_heading {
+        Some(_) if kinds.is_empty() => return,
+        Some(_) => ("table-ask-kinds", vec![read_at]),
+        None => ("table-ask-numbers", candidates),
+    };
     let options = || {
-        let single = candidates
-            .iter()
-            .zip(&headings)
-            .map(|(at, heading)| (at.to_string(), "table-answer-named", (*heading).to_owned()));
-        single.chain(may_add.then(|| ("sum".to_owned(), "table-answer-named", headings.join(" + ")))).collect()
+        let single = singles.iter().map(|at| (at.to_string(), "table-answer-named", name_column(*at).to_owned()));
+        let sum = kinds.iter().map(|at| name_column(*at)).collect::<Vec<_>>().join(" + ");
+        single.chain((!kinds.is_empty()).then(|| ("sum".to_owned(), "table-answer-named", sum))).collect()
     };
 
-    let answer = review.ask((WORD_PREFIX, name), RowError::new(header.number, 0, "table-ask-numbers", name), options);
+    let answer = review.ask((WORD_PREFIX, name), RowError::new(header.number, 0, key, name), options);
     if answer.as_deref() == Some("sum") {
-        return add_columns(table, &candidates, read_at);
+        return add_columns(table, &kinds, read_at);
     }
     let Some(chosen) = answer.and_then(|at| at.parse::<usize>().ok()).filter(|at| *at != read_at) else { return };
 
@@ -378,12 +430,12 @@ pub fn review_shape(table: &mut Table, review: &mut TableReview, wanted: &[Colum
     let lists_people = name_column.is_some() && !is_ledger(wanted);
     if lists_people {
         fill_dittos(table);
+        ask_about_yes_or_no(table, review);
     }
 
     let village = village.map(|name| name.trim_end_matches('村').trim_end_matches("社区")).filter(|_| lists_people);
-    if village
-        .is_some_and(|own| names_other_village(&table.header.above.iter().map(Row::text).collect::<String>(), own))
-    {
+    let title: String = table.header.above.iter().map(Row::text).collect();
+    if village.and_then(|own| find_other_village(&title, own)).is_some() {
         table.rows.iter().for_each(|row| review.ask_to_skip("", RowError::new(row.number, 0, "table-ask-title", "")));
     }
 

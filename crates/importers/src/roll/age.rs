@@ -135,6 +135,13 @@ pub(super) fn parse_row_age(
     if [true, false].iter().all(|said| ages().any(|age| age.is_adult_on(today) == Some(*said))) {
         notes.push(RowError::new(row.number, 0, "row-note-ages-differ", ""));
     }
+
+    // The number of a child under 14 is reduced to a bare no, which is still more exact than a year or an age.
+    let is_child_by_number = matches!(all, [_, Some(Ok(AgeInfo::Minor)), ..]);
+    if is_child_by_number && !ages().any(|age| matches!(age, AgeInfo::From(day) if day <= today)) {
+        return Ok(AgeInfo::Minor);
+    }
+
     let best = ages().min_by_key(|age| (!matches!(age, AgeInfo::From(_)), *age == AgeInfo::Minor));
     best.ok_or_else(|| {
         let fault = all.into_iter().flatten().find_map(Result::err);

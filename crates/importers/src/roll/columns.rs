@@ -19,6 +19,10 @@ pub(super) const BUILDING_COLUMN: usize = 12;
 pub(super) const UNIT_COLUMN: usize = 13;
 pub(super) const FLAT_COLUMN: usize = 14;
 
+/// Any of these tells one household from another.
+pub(super) const KEY_COLUMNS: [usize; 3] = [HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN];
+pub(super) const AGE_COLUMNS: [usize; 4] = [BIRTH_COLUMN, SCRUBBED_COLUMN, IS_ADULT_COLUMN, AGE_COLUMN];
+
 /// The header that `scrub_to_adulthood` gives the identity number column after replacing its values.
 pub(super) const SCRUBBED_HEADER: &str = "推算成年";
 
@@ -34,7 +38,7 @@ pub const RESIDENT_REGISTER_COLUMNS: &[Column] = &[
     Column::optional(&[
         "塆", "湾", "塆组", "湾组", "塆名", "湾名", "塆组名", "湾组名", "塆子", "湾子", "自然村", "自然村名称", "自然塆", "自然湾", "小组", "村民小组",
         "居民小组", "村小组", "村民组", "所在组", "所属组", "所在小组", "村组", "组", "组别", "组名", "屋场", "hamlet", "group",
-    ]),
+    ]).looked_up(),
     Column::optional(&["在册日期", "入册日期", "在册起始日", "从哪天起在册", "迁入日期", "since", "on roll since"]),
     Column::optional(&[
         "出生日期", "出生年月日", "出生时间", "生日", "出生年月", "出生年", "出生年份", "生年",
@@ -51,3 +55,8 @@ pub const RESIDENT_REGISTER_COLUMNS: &[Column] = &[
     Column::optional(&["单元", "单元号", "楼门", "门洞", "梯号", "unit"]),
     Column::optional(&["房号", "房间号", "室号", "户室", "户室号", "房间", "室", "flat"]),
 ];
+
+/// The name by which a mark gives a column this meaning.
+pub(super) fn name_column(wanted: usize) -> &'static str {
+    RESIDENT_REGISTER_COLUMNS.get(wanted).and_then(|column| column.names.first()).copied().unwrap_or_default()
+}

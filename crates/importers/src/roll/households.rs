@@ -2,16 +2,13 @@
 //! without them.
 
 use super::columns::{
-    FLAT_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, NAME_COLUMN,
-    RELATION_COLUMN,
+    FLAT_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, KEY_COLUMNS, NAME_COLUMN, RELATION_COLUMN, name_column,
 };
 use super::grouping::{ImportedHouseholds, is_head, is_word_for_head, placeholder_household_number, read_name};
 use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column, set_cell, unmarked};
-use civic::people::table_marks::{
-    PlaceColumn, RowMark, RowReading, list_heading_words, list_words, read_lone_text, restore_notes,
-};
+use civic::people::table_marks::{RowMark, RowReading, read_lone_text};
 use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
 use civic::time::Day;
@@ -20,7 +17,6 @@ use table::{Row, Table, plain};
 
 /// A larger household is more likely several, which would share one vote.
 const USUAL_SIZE_MAX: usize = 15;
-const KEY_COLUMNS: [usize; 3] = [HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN];
 
 /// What last named a hamlet, or may have.
 #[derive(Clone, Copy, Default)]
@@ -42,6 +38,7 @@ struct Household<'t> {
     hamlet: &'t str,
     above: Above<'t>,
     head: Option<&'t Row>,
+    follows_subheading: bool,
     /// Whether its cells alone would not make these rows one household.
     is_marked: bool,
 }
@@ -176,12 +173,14 @@ fn list_households<'t>(table: &'t Table, review: &mut TableReview, name_at: usiz
         // Without a first person, a row of a household continues the one above.
         let continues = is_row_a_household && source.is_some() && !is_begun_by_mark;
         let is_keyless_row = is_keyless && !continues && (is_row_a_household || !table.has(RELATION_COLUMN));
-        let is_cut = std::mem::take(&mut follows_subheading) || is_begun_by_mark || is_keyless_row;
+        let is_below_subheading = std::mem::take(&mut follows_subheading);
+        let is_cut = is_below_subheading || is_begun_by_mark || is_keyless_row;
         let is_joined = mark == Some(RowMark::Joins) || (continues && read_key(table, row) == [""; 3]);
 
         match households.last_mut() {
             Some(last) if is_joined || (!is_cut && last.is_continued_by(table, row)) => {
-                last.is_marked |= is_joined || (last.awaits_head(table) && is_head(table, row));
+                let lacks_head = last.awaits_head(table) || (last.follows_subheading && last.key == [""; 3]);
+                last.is_marked |= is_joined || (lacks_head && is_head(table, row));
                 last.add(table, row);
             }
             last => {
@@ -193,6 +192,7 @@ fn list_households<'t>(table: &'t Table, review: &mut TableReview, name_at: usiz
 
                 let mut new = Household {
                     above: if let (Above::Nothing, Some((_, beside))) = (above, beside) { beside } else { above },
+                    follows_subheading: is_below_subheading,
                     is_marked: is_begun_by_mark || is_keyless_row || taken.is_some(),
                     ..Household::default()
                 };
@@ -249,28 +249,6 @@ impl HouseholdMarker<'_> {
         self.roll.hamlets.iter().filter(|hamlet| hamlet.is_valid_on(self.today))
     }
 
-    pub fn mark_subheadings(&self, table: &mut Table, review: &mut TableReview, name_at: usize) {
-        let names_hamlet = |text: &&str| text.ends_with(['塆', '湾', '组']);
-        let last = table.rows.last().map_or(0, |row| row.number);
-        restore_notes(table, |row| row.number < last && read_lone_text(row, name_at).filter(names_hamlet).is_some());
-
-        let mut hamlets = BTreeMap::new();
-        for row in table.rows.iter().filter(|row| table.text(row, HAMLET_COLUMN).is_empty()) {
-            // A caption such as 户主：… has the hamlet in any of its cells.
-            let is_caption =
-                row.get(name_at).contains(['：', ':']) || review.marks.get(&row.number) == Some(&RowMark::Subheading);
-            let mut words =
-                list_heading_words(row, name_at).chain(row.filled().filter(|_| is_caption).flat_map(list_words));
-            let known = words.find(|word| find_hamlet(word, self.roll, self.today).is_some());
-            let hamlet = known.or(read_lone_text(row, name_at).filter(names_hamlet));
-            hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
-        }
-
-        let names = self.list_hamlets().map(|hamlet| hamlet.name.as_str()).collect();
-        let column = PlaceColumn { wanted: HAMLET_COLUMN, heading: "塆组", names, own_name: &self.roll.village.name };
-        column.write_subheadings(table, review, hamlets);
-    }
-
     /// An empty cell continues the hamlet above. `is_lost` says that a new household would have no hamlet although a
     /// column is unread.
     fn choose_hamlet(&self, household: &Household<'_>, review: &mut TableReview, is_lost: bool) -> Option<String> {
@@ -304,7 +282,8 @@ impl HouseholdMarker<'_> {
         review.ask(("ask-row-", &subject), RowError::new(first, 0, "table-ask-which-hamlet", ""), options)
     }
 
-    /// Writes each household's hamlet into its first row, and gives a marked household the same cells in all its rows.
+    /// Writes each household's hamlet into all its rows, since the first may be left out. A marked household also gets
+    /// the same key in all of them.
     pub fn write_households(&self, table: &mut Table, review: &mut TableReview, name_at: usize) {
         review.offered_marks.extend([RowMark::BeginsHousehold, RowMark::Joins, RowMark::OutsideHamlets]);
         read_words_for_head(table);
@@ -327,7 +306,7 @@ impl HouseholdMarker<'_> {
         for household in &households {
             let is_new = household.rows.iter().all(|row| !known.contains(&plain(read_name(table, row))));
             let hamlet = self.choose_hamlet(household, review, expects_hamlets && is_new);
-            for row in household.rows.iter().take(if household.is_marked { usize::MAX } else { 1 }) {
+            for row in &household.rows {
                 hamlet.iter().for_each(|hamlet| write(HAMLET_COLUMN, row, hamlet));
             }
             if !household.is_marked {
@@ -355,8 +334,7 @@ impl HouseholdMarker<'_> {
         }
 
         for (wanted, texts) in cells {
-            let heading = super::columns::RESIDENT_REGISTER_COLUMNS.get(wanted).and_then(|column| column.names.first());
-            let at = add_missing_column(table, wanted, heading.unwrap_or(&""));
+            let at = add_missing_column(table, wanted, name_column(wanted));
             rewrite_column(table, at, &texts);
         }
         if let Some(at) = table.header.index(HAMLET_COLUMN) {

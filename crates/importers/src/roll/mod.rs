@@ -9,12 +9,16 @@ mod flats;
 mod grouping;
 pub mod guess;
 mod households;
+mod keys;
 mod labels;
 mod matching;
 mod names;
 pub mod planning;
 pub mod reading;
 pub mod review;
+mod spelling;
+mod subheadings;
+mod unused;
 
 #[cfg(test)]
 mod tests;

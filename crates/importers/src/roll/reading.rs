@@ -12,10 +12,11 @@ use civic::people::place::{Place, PlaceCode};
 use civic::people::resident::{NAME_CHARS_MAX, check_min_age, coarsen_adulthood_date, placeholder_adulthood_date};
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{RowError, find_total_row_count_mismatch, parse_text_cell, unmarked};
+use civic::people::table_values::is_masked_name;
 use civic::spelling::fold_spelling;
 use civic::text::strip_name_padding;
 use civic::time::Day;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::{Table, plain};
 
 /// One person in the imported table. Household label and name use the register's spelling if they are already
@@ -88,6 +89,7 @@ pub(super) fn parse_person_rows(
     check_header(table, notes).map_err(|fault| vec![fault])?;
     let (mut errors, mut people, mut groups) = (Vec::new(), Vec::new(), ImportedHouseholds::new(roll));
     let (mut hamlets, mut names) = (BTreeMap::new(), BTreeMap::new());
+    let known_names: BTreeSet<&str> = roll.people.iter().map(|listed| listed.resident.name.as_str()).collect();
     // True after a row with an unknown hamlet, so that the following rows, which inherit that hamlet, do not repeat
     // the error.
     let mut lost = false;
@@ -104,6 +106,9 @@ pub(super) fn parse_person_rows(
         let filled = |column| table.cell(row, column).filter(|cell| !cell.text.is_empty());
         let name = match parse_text_cell(cell, NAME_CHARS_MAX) {
             Ok(name) if name.is_empty() => Err(RowError::at_cell(cell, "row-error-name-missing")),
+            Ok(name) if is_masked_name(&name) && !known_names.contains(name.as_str()) => {
+                Err(RowError::at_cell(cell, "row-error-name-masked"))
+            }
             other => other,
         };
         let name = name.map_err(|fault| errors.push(fault)).unwrap_or_default();

@@ -1,19 +1,23 @@
-//! Asks what only a household register leaves open: its hamlets, respelled names, and people without a row.
+//! Asks what only a household register leaves open: its hamlets and households, and people without an age or a row.
 
 use super::age::scrub_to_adulthood;
 use super::columns::{
-    AGE_COLUMN, BIRTH_COLUMN, ESTATE_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN,
+    AGE_COLUMN, AGE_COLUMNS, BIRTH_COLUMN, ESTATE_COLUMN, HAMLET_COLUMN, HOUSEHOLD_HEAD_COLUMN, HOUSEHOLD_LABEL_COLUMN,
     HOUSEHOLD_NUMBER_COLUMN, IS_ADULT_COLUMN, NAME_COLUMN, RELATION_COLUMN, SCRUBBED_COLUMN,
 };
 use super::households::HouseholdMarker;
+use super::keys::{ask_about_odd_keys, ask_about_word_for_head, ask_where_households_begin};
 use super::reading::find_hamlet;
+use super::spelling::ask_about_spellings;
+use super::unused::ask_about_unused_columns;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{
     RowError, add_missing_column, find_total_row_count_mismatch, rewrite_column, set_cell, unmarked,
 };
+use civic::people::table_privacy::shorten;
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::{ask_about_two_names, split_names};
-use civic::spelling::fold_spelling;
+use civic::people::table_shape::{ask_about_two_names, is_blank, split_names};
+use civic::people::table_unused::list_kept_records;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{IGNORED_MARK, Row, Table, plain};
@@ -22,22 +26,27 @@ use table::{IGNORED_MARK, Row, Table, plain};
 pub const ADD_HAMLET_PREFIX: &str = "add:";
 
 /// Also replaces identity numbers. With `only_adds`, a head who is on the roll needs no row.
+/// `list_sounds` gives the ways to pronounce a name.
 pub fn review_register(
     table: &mut Table,
     review: &mut TableReview,
     roll: &CurrentResidentRegister<'_>,
     only_adds: bool,
     today: Day,
+    list_sounds: fn(&str) -> Vec<String>,
 ) {
     let names_estates = table.has(ESTATE_COLUMN) && !table.has(HAMLET_COLUMN);
     let has_unused_column = table.unread().next().is_some();
+    ask_about_word_for_head(table, review);
+    ask_about_unused_columns(table, review);
+    ask_about_odd_keys(table, review, roll);
     super::flats::join_addresses(table, review);
     super::names::tidy_names(table, review, &roll.people.iter().map(|listed| plain(&listed.resident.name)).collect());
 
     let lacks = |columns: [usize; 4]| !columns.iter().any(|column| table.has(*column));
     let has_blocks = review.repeated_columns.contains(&NAME_COLUMN);
     let lacks_homes = lacks([HOUSEHOLD_LABEL_COLUMN, HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN, RELATION_COLUMN]);
-    let lacks_ages = lacks([BIRTH_COLUMN, SCRUBBED_COLUMN, IS_ADULT_COLUMN, AGE_COLUMN]);
+    let lacks_ages = lacks(AGE_COLUMNS);
     if has_unused_column && ((lacks_homes && !has_blocks) || lacks_ages) {
         review.column_doubt = Some("table-doubt-roll");
     }
@@ -45,6 +54,7 @@ pub fn review_register(
         review.lacking_value = Some(IS_ADULT_COLUMN);
     }
 
+    clear_unknown_ages(table);
     keep_own_ages(table, review);
     scrub_to_adulthood(table, today);
     let Some(column) = table.header.index(NAME_COLUMN) else { return };
@@ -53,9 +63,14 @@ pub fn review_register(
         .extend(table.rows.iter().filter(|row| row.get(column).starts_with(IGNORED_MARK)).map(|row| row.number));
 
     let marker = HouseholdMarker { roll, today, has_unused_column };
-    marker.mark_subheadings(table, review, column);
+    super::subheadings::mark_subheadings(table, review, roll, column, today);
     ask_about_hamlets(table, review, roll, names_estates, today);
-    ask_about_spellings(table, review, roll, column);
+    ask_about_hamlets_elsewhere(table, review);
+    ask_about_missing_ages(table, review);
+    ask_about_spellings(table, review, roll, today, list_sounds);
+    if lacks_homes && !has_blocks {
+        ask_where_households_begin(table, review);
+    }
     marker.write_households(table, review, column);
     ask_about_people_without_row(
         table,
@@ -149,46 +164,47 @@ fn ask_about_hamlets(
     }
 }
 
-/// Offices write a rare character with a private code, a question mark or a box, and any dot for the middle dot.
-fn blur_name(name: &str) -> String {
-    let blur = |c: char| if c.is_ascii_alphanumeric() || ('\u{4e00}'..='\u{9fa5}').contains(&c) { c } else { '?' };
-    plain(name).chars().filter(|c| !"·.。-".contains(*c)).map(blur).collect()
+/// Offices write a stroke or 不详 where they know no age.
+fn clear_unknown_ages(table: &mut Table) {
+    for at in AGE_COLUMNS.map(|wanted| table.header.index(wanted)).into_iter().flatten() {
+        let is_unknown = |row: &&Row| is_blank(row.get(at)) || ["不详", "不明", "未知"].contains(&row.get(at));
+        let unknown = table.rows.iter().filter(|row| !row.get(at).is_empty()).filter(is_unknown);
+        let cleared = unknown.map(|row| (row.number, String::new())).collect();
+        rewrite_column(table, at, &cleared);
+    }
 }
 
-fn ask_about_spellings(table: &mut Table, review: &mut TableReview, roll: &CurrentResidentRegister<'_>, column: usize) {
-    let names = || roll.people.iter().map(|one| &one.resident.name);
-    let (known, listed): (BTreeSet<_>, BTreeSet<_>) =
-        (names().map(|name| plain(name)).collect(), table.rows.iter().map(|row| plain(row.get(column))).collect());
-    let missing: BTreeMap<_, _> =
-        names().filter(|name| !listed.contains(&plain(name))).map(|name| (blur_name(name), name)).collect();
-    let by_folded: BTreeMap<_, _> = missing.values().map(|old| (fold_spelling(&plain(old)), *old)).collect();
+/// A further column of names seldom has its own ages, and a child must not get a vote by a guess. If nobody has an age,
+/// the reader says what the table lacks.
+fn ask_about_missing_ages(table: &mut Table, review: &mut TableReview) {
+    let has_age = |row: &&Row| AGE_COLUMNS.iter().any(|wanted| !table.text(row, *wanted).is_empty());
+    let people = list_kept_records(table, review).into_iter().filter(|row| !table.text(row, NAME_COLUMN).is_empty());
+    let (aged, ageless): (Vec<&Row>, Vec<&Row>) = people.partition(has_age);
+    if aged.is_empty() {
+        return;
+    }
 
-    let mut same = BTreeMap::new();
-    for row in table.rows.iter().filter(|row| !known.contains(&plain(row.get(column)))) {
-        let name = row.get(column);
-        let bare = name.split(['(', '（']).next().unwrap_or(name);
-        let find = |name: &str| missing.get(&blur_name(name)).or_else(|| by_folded.get(&fold_spelling(&plain(name))));
-        let Some(old) = find(name).or_else(|| find(bare)).copied() else {
-            continue;
-        };
-        let options = || {
-            vec![
-                ("same".to_owned(), "table-answer-same", old.clone()),
-                ("other".to_owned(), "table-answer-other", String::new()),
-            ]
-        };
-        if review
-            .ask(("ask-row-", name), RowError::new(row.number, 0, "table-ask-spelling", name), options)
-            .is_some_and(|answer| answer == "same")
-        {
-            same.insert(name.to_owned(), old);
+    let options = [("adult", "table-answer-all-adults"), ("skip", "table-answer-skip")];
+    let mut adults = BTreeMap::new();
+    for row in ageless {
+        let name = shorten(table.text(row, NAME_COLUMN).split(['(', '（']).next().unwrap_or_default());
+        let about = RowError::new(row.number, 0, "table-ask-no-age", &name);
+        if review.ask_with_quotes("", about, name, &options).as_deref() == Some("adult") {
+            adults.insert(row.number, "是".to_owned());
         }
     }
-    // The name can also be the household's.
-    for cell in table.rows.iter_mut().flat_map(|row| &mut row.cells) {
-        if let Some(old) = same.get(cell) {
-            cell.clone_from(old);
-        }
+
+    if !adults.is_empty() {
+        let at = add_missing_column(table, IS_ADULT_COLUMN, "成年");
+        rewrite_column(table, at, &adults);
+    }
+}
+
+/// Everybody would stand directly under the village, although the file knows their hamlets.
+fn ask_about_hamlets_elsewhere(table: &Table, review: &mut TableReview) {
+    if let Some(sheet) = review.unjoined_sheet.clone().filter(|_| !table.has(HAMLET_COLUMN)) {
+        let about = RowError::new(table.header.row.number, 0, "table-ask-hamlets-elsewhere", &sheet);
+        review.ask_plainly(("ask-row-", ""), about, &[("keep", "table-answer-without-hamlets")]);
     }
 }
 

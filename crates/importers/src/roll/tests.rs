@@ -374,14 +374,14 @@ fn review_with(text: &str, answers: &[&str]) -> (table::Table, Vec<&'static str>
             review.marks.insert(row.parse().unwrap(), civic::token::StrEnum::parse(mark).unwrap());
         }
     }
-    super::review::review_register(&mut read(), &mut review, &village.roll(), false, today());
+    super::review::review_register(&mut read(), &mut review, &village.roll(), false, today(), |_| Vec::new());
 
     let mut table = read();
     for (field, question) in &review.questions {
         let offered = answers.iter().find(|answer| question.options.iter().any(|(value, ..)| value == *answer));
         review.answers.extend(offered.map(|answer| (field.clone(), answer.to_string())));
     }
-    super::review::review_register(&mut table, &mut review, &village.roll(), false, today());
+    super::review::review_register(&mut table, &mut review, &village.roll(), false, today(), |_| Vec::new());
 
     (table, review.questions.values().map(|one| one.about.key).collect())
 }

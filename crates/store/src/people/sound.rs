@@ -67,9 +67,8 @@ pub fn sounds_same(one: &str, other: &str) -> bool {
         && one.iter().zip(&other).all(|(own, theirs)| own == theirs || own.iter().any(|way| theirs.contains(way)))
 }
 
-/// Builds a name's search key: each full reading and its initials, separated by spaces. Empty if nothing can be
-/// transcribed.
-pub fn pinyin_search_key(name: &str) -> String {
+/// Each full reading of a name, with its initials.
+fn transcribe_name(name: &str) -> Vec<(String, String)> {
     let mut ways: Vec<(String, String)> = vec![(String::new(), String::new())];
     for c in name.chars().take(TRANSCRIBED_CHARS_MAX) {
         let readings = pinyin_readings_of_char(c);
@@ -84,6 +83,24 @@ pub fn pinyin_search_key(name: &str) -> String {
         });
         ways = longer.take(PINYIN_READINGS_PER_NAME_MAX).collect();
     }
+    ways
+}
+
+/// The ways to pronounce a name. One with anything but Chinese characters has none, since its sound would not tell it apart.
+pub fn list_name_sounds(name: &str) -> Vec<String> {
+    let name = civic::text::plain(name);
+    let is_spoken = |c: char| civic::text::is_chinese_char(c) && !pinyin_readings_of_char(c).is_empty();
+    if name.is_empty() || name.chars().count() > TRANSCRIBED_CHARS_MAX || !name.chars().all(is_spoken) {
+        return Vec::new();
+    }
+
+    transcribe_name(&name).into_iter().map(|(whole, _)| whole).collect()
+}
+
+/// Builds a name's search key: each full reading and its initials, separated by spaces. Empty if nothing can be
+/// transcribed.
+pub fn pinyin_search_key(name: &str) -> String {
+    let ways = transcribe_name(name);
     let mut words: Vec<String> = Vec::new();
     for word in ways.iter().map(|(whole, _)| whole).chain(ways.iter().map(|(_, first)| first)) {
         if !word.is_empty() && !words.contains(word) {

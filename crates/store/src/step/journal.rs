@@ -54,6 +54,8 @@ pub(super) struct Copies {
     pub(super) told: BTreeSet<Uuid>,
     /// By this, the same text would count as sent twice.
     pub(super) text_mark: Option<Uuid>,
+    /// The kind of file that the step imported. Its remembered marks may be why the step is taken back.
+    pub(super) upload_kind: Option<[u8; 32]>,
     /// Of the rows as the step left them.
     pub(super) digest: String,
 }
@@ -220,6 +222,12 @@ impl Tx<'_> {
     pub(crate) fn note_text_mark(&mut self, mark: Uuid) {
         if let Some(journal) = &mut self.journal {
             journal.copies.text_mark = Some(mark);
+        }
+    }
+
+    pub(crate) fn note_upload_kind(&mut self, digest: [u8; 32]) {
+        if let Some(journal) = &mut self.journal {
+            journal.copies.upload_kind = Some(digest);
         }
     }
 

@@ -152,6 +152,7 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
         )?;
     }
     copies.text_mark.map(|mark| crate::form_key::delete_sent_text(uow.tx, mark)).transpose()?;
+    copies.upload_kind.map(|digest| crate::upload_choice::delete_answers(uow.tx, digest)).transpose()?;
     uow.tx.execute_one(sql!("DELETE FROM step WHERE county_id = $1 AND id = $2"), args![step.id])?;
 
     let revision = Revision { matter: find_public_matter(uow)?, ..revision };

@@ -138,7 +138,13 @@ pub(super) async fn import_register(
 ) -> Result<Response> {
     let ((loaded, role), w) = (load_authorised_cashbook(&ctx, &id).await?, ctx.locale());
     let owner = ctx.authorised_place().map(|id| id.uuid()).unwrap_or_default();
-    let text = read_reviewed_table_upload(&ctx, &mut form, REGISTER_COLUMNS, owner, review_holders).await?;
+    let book_id = loaded.book.id;
+    let holdings = ctx.read_transaction(move |tx| Ok(holding::list_by_book(tx, book_id, None)?)).await?;
+    let text = read_reviewed_table_upload(&ctx, &mut form, REGISTER_COLUMNS, owner, move |table, review| {
+        review_holders(table, review, &holdings);
+    })
+    .await?;
+
     let terms = form.parse_day("from", &w).zip(form.parse_single_line_text("ground", GROUND_CHARS_MAX, &w));
     if terms.as_ref().is_some_and(|(_, ground)| ground.chars().count() < 4) {
         form.add_error("ground", w.t("shares-ground-hint"));

@@ -26,6 +26,7 @@ use importers::roll::planning::{ImportChoices, plan_chosen_import};
 use importers::roll::review::{ADD_HAMLET_PREFIX, review_register};
 use std::sync::Arc;
 use store::people::roll_import::{self as rows, ResidentRegisterSnapshot};
+use store::people::sound::list_name_sounds;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, read_guessed_table_upload};
 
 #[derive(Template)]
@@ -87,7 +88,7 @@ async fn read_register_upload(
         Box::new(move |guess: &_, review: &_| guess_by_values(guess, review, &known.as_current_register(), today));
     let text =
         read_guessed_table_upload(ctx, form, RESIDENT_REGISTER_COLUMNS, id.uuid(), guess, move |table, review| {
-            review_register(table, review, &held.as_current_register(), only_adds, today);
+            review_register(table, review, &held.as_current_register(), only_adds, today, list_name_sounds);
         })
         .await?;
 

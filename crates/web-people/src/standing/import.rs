@@ -11,13 +11,14 @@ use axum::response::Response;
 use civic::id::PlaceId;
 use civic::people::standing::{Action, StaffRole};
 use civic::time::Day;
-use importers::setup::{NamedRow, STAFF_COLUMNS, parse_staff, review_staff};
-use std::collections::BTreeMap;
+use importers::setup::{NamedRow, STAFF_COLUMNS, guess_staff_columns, parse_staff, review_staff};
+use std::collections::{BTreeMap, BTreeSet};
 use store::Tx;
+use store::people::sound::list_name_sounds;
 use store::people::standing;
 use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
 use web::parts::place::requested_or_own_place_code;
-use web::{FormState, RequestContext, idempotent_write, read_reviewed_table_upload, staff_role_label};
+use web::{FormState, RequestContext, idempotent_write, read_guessed_table_upload, staff_role_label};
 
 type StaffRows = Vec<(NamedRow, Option<StaffRole>)>;
 
@@ -88,6 +89,30 @@ fn set_namesakes_aside(tx: &mut Tx<'_>, rows: StaffRows, today: Day) -> Result<(
     Ok((kept, aside))
 }
 
+/// A name that only sounds like that of somebody in post there may be hers, so its row is entered by hand too.
+/// Returns the other rows, and each such row's number with that name.
+fn set_respelled_aside(tx: &mut Tx<'_>, rows: StaffRows, today: Day) -> Result<(StaffRows, Vec<(usize, String)>)> {
+    let mut respelled = BTreeMap::new();
+    for same_place in table::group(&rows, |(row, _)| row.place.id) {
+        let Some((first, _)) = same_place.first() else { continue };
+        let holders = standing::list_with_holders(tx, first.place.id, today, LISTED_APPOINTMENTS_MAX)?;
+        let in_post = holders.into_iter().filter(|held| held.standing.until.is_none_or(|until| today <= until));
+        let held_names: BTreeSet<String> = in_post.filter_map(|held| held.name).collect();
+
+        let unlisted = held_names.iter().filter(|name| same_place.iter().all(|(row, _)| row.name != **name));
+        let by_sound: BTreeMap<String, &String> =
+            unlisted.flat_map(|name| list_name_sounds(name).into_iter().map(move |sound| (sound, name))).collect();
+
+        for (row, _) in same_place.iter().filter(|(row, _)| !held_names.contains(&row.name)) {
+            let alike = list_name_sounds(&row.name).iter().find_map(|sound| by_sound.get(sound).copied());
+            respelled.extend(alike.map(|name| (row.number, name.clone())));
+        }
+    }
+
+    let kept = rows.into_iter().filter(|(row, _)| !respelled.contains_key(&row.number)).collect();
+    Ok((kept, respelled.into_iter().collect()))
+}
+
 pub(super) async fn show_import_form(ctx: RequestContext) -> Result<Response> {
     configure_page(&load_own_place(&ctx).await?).show_form(&ctx, FormState::empty(&ctx.app))
 }
@@ -98,10 +123,13 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
     let known = places.clone();
     let own = scope.clone();
     let words = ctx.locale();
-    let source = read_reviewed_table_upload(&ctx, &mut form, STAFF_COLUMNS, scope.id.uuid(), move |table, review| {
-        review_staff(table, review, (&known, &own), giver, |role| words.enum_label(role));
-    })
-    .await?;
+    let guessed_places = places.clone();
+    let guess = Box::new(move |guess: &_, _: &_| guess_staff_columns(guess, &guessed_places));
+    let source =
+        read_guessed_table_upload(&ctx, &mut form, STAFF_COLUMNS, scope.id.uuid(), guess, move |table, review| {
+            review_staff(table, review, (&known, &own), giver, |role| words.enum_label(role));
+        })
+        .await?;
 
     let mut rows =
         match parse_upload(&ctx, source, STAFF_COLUMNS, move |table, _| parse_staff(table, &places, &scope, giver))
@@ -117,6 +145,9 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
 
     let (rows, namesakes) = ctx.read_transaction(move |tx| set_namesakes_aside(tx, rows.clone(), today)).await?;
     notes.extend(namesakes.iter().map(|(row, _)| w.t2("staff-import-namesake", "row", row.number, "name", &row.name)));
+
+    let (rows, respelled) = ctx.read_transaction(move |tx| set_respelled_aside(tx, rows.clone(), today)).await?;
+    notes.extend(respelled.iter().map(|(row, name)| w.t2("staff-import-respelled", "row", *row, "name", name)));
 
     if form.confirmation("confirm") != "1" {
         let (new, old) = ctx.read_transaction(move |tx| partition_new_staff(tx, &rows, today)).await?;

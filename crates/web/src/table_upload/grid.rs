@@ -19,6 +19,9 @@ const DOUBTS_VIEW: &str = "doubts";
 const ALL_VIEW: &str = "all";
 /// A form has at most 400 fields, and a preview may need 300 for its texts.
 const PAGE_FIELDS_MAX: usize = 50;
+/// Further questions follow once these are answered.
+const OPEN_QUESTIONS_MAX: usize = 50;
+const SUMMARY_HEADINGS_MAX: usize = 6;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Menu {
@@ -32,6 +35,7 @@ pub struct Menu {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GridColumn {
     pub letter: String,
+    pub heading: String,
     /// Its hint holds the samples.
     pub meaning: Menu,
 }
@@ -43,11 +47,21 @@ pub struct GridRow {
     pub mark: &'static str,
     /// One for each record of the row. Its hint says what the reader made of it.
     pub menus: Vec<Menu>,
-    /// `None` is a masked cell.
+    /// One for each column that is used. `None` is a masked cell.
     pub cells: Vec<Option<String>>,
+    /// Stands in place of the cells, where a title or a total reaches into unused columns.
+    pub banner: Option<String>,
     /// What the workbook shows besides values: a colour, a comment, that the row is hidden.
     pub signs: Vec<String>,
-    pub doubts: Vec<Menu>,
+    pub has_open_question: bool,
+    pub answered_questions: Vec<Menu>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OpenQuestion {
+    pub menu: Menu,
+    /// The cells of its row, since it stands apart from them. Empty for a question about columns.
+    pub row_text: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,7 +73,13 @@ pub struct GridButton {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grid {
+    pub open_questions: Vec<OpenQuestion>,
+    pub later_question_count: usize,
+    /// The columns that have a meaning.
     pub columns: Vec<GridColumn>,
+    pub unused_columns: Vec<GridColumn>,
+    /// Names the unused columns while they are folded.
+    pub unused_summary: String,
     pub rows: Vec<GridRow>,
     pub page: String,
     pub views: Vec<GridButton>,
@@ -78,6 +98,11 @@ struct GridDrawer<'a> {
     /// Both by the number of the row in which they stand.
     further_records: BTreeMap<usize, Vec<usize>>,
     questions: BTreeMap<usize, Vec<&'a TableQuestion>>,
+}
+
+fn join_shown_cells(cells: &[Option<String>]) -> String {
+    let shown = cells.iter().flatten().filter(|cell| !cell.is_empty());
+    shown.map(String::as_str).collect::<Vec<_>>().join(" · ")
 }
 
 impl<'a> GridDrawer<'a> {
@@ -102,9 +127,12 @@ impl<'a> GridDrawer<'a> {
         self.reader.columns.iter().map(|column| (name_meaning(column).to_owned(), self.reader.name_column(column)))
     }
 
-    fn draw_columns(&self, shows_samples: bool) -> Vec<GridColumn> {
+    fn is_used(&self, at: usize) -> bool {
+        self.reader.marks.find_meaning(at).is_some_and(|meaning| !meaning.is_empty())
+    }
+
+    fn draw_columns(&self, grid: &mut Grid) {
         let w = &self.reader.w;
-        let mut columns = Vec::new();
         for (at, privacy) in self.sheet.privacy.iter().enumerate() {
             let letter = table::column_name(at + 1);
             let chosen = self.reader.marks.find_meaning(at).unwrap_or_default().to_owned();
@@ -119,15 +147,23 @@ impl<'a> GridDrawer<'a> {
             let hint = match &privacy.samples {
                 _ if self.marks.meanings.get(at).is_some_and(Option::is_some) => String::new(),
                 None => w.t("table-column-private"),
-                Some(samples) if shows_samples => samples.join(" | "),
+                Some(samples) if grid.shows_samples => samples.join(" | "),
                 Some(_) => String::new(),
             };
 
             let label = w.t1("table-column-label", "letter", &letter);
             let meaning = Menu { field: format!("{COLUMN_PREFIX}{at}"), label, hint, options, chosen };
-            columns.push(GridColumn { letter, meaning });
+            let columns = if self.is_used(at) { &mut grid.columns } else { &mut grid.unused_columns };
+            columns.push(GridColumn { letter, heading: shorten(self.sheet.guess.header.get(at)), meaning });
         }
-        columns
+
+        let name = |column: &GridColumn| {
+            format!("{:.12}", if column.heading.is_empty() { &column.letter } else { &column.heading })
+        };
+        let names: Vec<String> = grid.unused_columns.iter().take(SUMMARY_HEADINGS_MAX).map(name).collect();
+        let ellipsis = if names.len() < grid.unused_columns.len() { "…" } else { "" };
+        grid.unused_summary =
+            w.t2("table-unused-columns", "n", grid.unused_columns.len(), "names", w.join_names(&names) + ellipsis);
     }
 
     fn find_reading(&self, number: usize) -> RowReading {
@@ -181,7 +217,7 @@ impl<'a> GridDrawer<'a> {
         let about = RowError { row: to_drawn_row(&question.about.row), ..question.about.clone() };
 
         let quote = |(row, text): &(usize, String)| w.t2("table-quote", "row", to_drawn_row(row), "text", text) + " ";
-        let hint = if !question.quotes.is_empty() {
+        let hint = if question.quotes.len() > 1 {
             question.quotes.iter().map(quote).collect()
         } else if question.rows.len() > 1 {
             let rows: BTreeSet<usize> = question.rows.iter().map(to_drawn_row).collect();
@@ -257,27 +293,47 @@ impl<'a> GridDrawer<'a> {
             menu.hint = self.name_record(&cells);
         }
 
+        let shows_unused_cell = |(at, cell): (usize, &Option<String>)| {
+            !self.is_used(at) && cell.as_ref().is_some_and(|text| !text.is_empty())
+        };
+        let is_banner = row.number != self.sheet.guess.header.number && cells.iter().enumerate().any(shows_unused_cell);
+        let answered = self.questions.get(&row.number).into_iter().flatten().filter(|question| !self.is_open(question));
+
         GridRow {
             number: row.number,
             mark: mark.as_str(),
             menus: first.into_iter().chain(further.map(|number| self.draw_mark(*number, false))).collect(),
-            cells,
+            banner: is_banner.then(|| join_shown_cells(&cells)),
+            cells: cells.into_iter().enumerate().filter(|(at, _)| self.is_used(*at)).map(|(_, cell)| cell).collect(),
             signs: self.list_signs(row.number),
-            doubts: self
-                .questions
-                .get(&row.number)
-                .into_iter()
-                .flatten()
-                .map(|question| self.draw_doubt(question))
-                .collect(),
+            has_open_question: self.has_open_doubt(row),
+            answered_questions: answered.map(|question| self.draw_doubt(question)).collect(),
         }
     }
 
+    fn is_open(&self, question: &TableQuestion) -> bool {
+        question.options.iter().all(|(value, ..)| value != self.reader.marks.value(&question.field))
+    }
+
     fn has_open_doubt(&self, row: &Row) -> bool {
-        let is_open = |question: &&TableQuestion| {
-            question.options.iter().all(|(value, ..)| value != self.reader.marks.value(&question.field))
-        };
-        self.questions.get(&row.number).is_some_and(|questions| questions.iter().any(is_open))
+        self.questions.get(&row.number).is_some_and(|questions| questions.iter().any(|question| self.is_open(question)))
+    }
+
+    fn quote_row(&self, number: usize) -> String {
+        let rows = &self.sheet.guess.rows;
+        let row = rows.binary_search_by_key(&number, |row| row.number).ok().and_then(|at| rows.get(at));
+        let row = row.filter(|_| number != self.sheet.guess.header.number);
+        row.map(|row| join_shown_cells(&self.draw_cells(row, self.find_reading(number).mark))).unwrap_or_default()
+    }
+
+    fn draw_open_questions(&self, grid: &mut Grid) {
+        let all =
+            self.questions.iter().flat_map(|(row, questions)| questions.iter().map(move |question| (*row, *question)));
+        let mut open = all.filter(|(_, question)| self.is_open(question));
+
+        let draw = |(row, question)| OpenQuestion { menu: self.draw_doubt(question), row_text: self.quote_row(row) };
+        grid.open_questions = open.by_ref().take(OPEN_QUESTIONS_MAX).map(draw).collect();
+        grid.later_question_count = open.count();
     }
 
     fn stands_out(&self, row: &Row) -> bool {
@@ -388,8 +444,10 @@ impl TableReader {
         shows_samples: bool,
     ) {
         let drawer = GridDrawer::new(self, sheet, marks, review);
-        let mut grid = Grid { columns: drawer.draw_columns(shows_samples), shows_samples, ..Grid::default() };
+        let mut grid = Grid { shows_samples, ..Grid::default() };
 
+        drawer.draw_open_questions(&mut grid);
+        drawer.draw_columns(&mut grid);
         drawer.draw_page(&mut grid, self.form.all_values(GRID_FIELD).next(), self.form.value(SHOWN_PAGE_FIELD));
         drawer.draw_values(&mut grid);
         self.form.table_step.grid = Some(Box::new(grid));

@@ -3,6 +3,7 @@
 
 use crate::FormState;
 use civic::people::table_marks::RowMark;
+use civic::people::table_review::{COLUMN_QUESTION_PREFIX, STAYS_UNUSED};
 use civic::token::StrEnum;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{Column, Row};
@@ -49,6 +50,7 @@ impl Marks {
             let value = marks.0.remove(NEW_VALUE_FIELD).unwrap_or_default();
             marks.0.insert(format!("{VALUE_PREFIX}{meaning}"), value);
         }
+        marks.adopt_answered_meanings();
         marks.0.retain(|name, value| !value.trim().is_empty() || name.starts_with(COLUMN_PREFIX));
 
         // A header that is added or taken away gives the rows other numbers.
@@ -77,6 +79,20 @@ impl Marks {
         let released = form.pairs().iter().filter(|(name, _)| name.starts_with(RELEASED_ROW_PREFIX));
         marks.0.extend(released.cloned());
         (marks, has_changed)
+    }
+
+    /// Such an answer becomes the column's mark and goes, so that she can change the mark like any other.
+    fn adopt_answered_meanings(&mut self) {
+        let is_meaning =
+            |name: &String, value: &mut String| name.starts_with(COLUMN_QUESTION_PREFIX) && value != STAYS_UNUSED;
+        let answers: Vec<_> = self.0.extract_if(.., is_meaning).collect();
+
+        for (field, meaning) in answers.into_iter().filter(|(_, meaning)| !meaning.is_empty()) {
+            let mark = self.0.entry(field.replacen(COLUMN_QUESTION_PREFIX, COLUMN_PREFIX, 1)).or_default();
+            if mark.is_empty() {
+                *mark = meaning;
+            }
+        }
     }
 
     pub fn put_back(&self, form: &mut FormState) {

@@ -18,11 +18,12 @@ use super::held_file::{UPLOAD_FIELD, hold_upload, open_upload};
 use super::request_context::RequestContext;
 use app::blocking::run_blocking;
 use app::{Error, Result};
+use choices::PendingChoices;
 use civic::people::place::find_village;
 use civic::people::table::{mask_long_numbers, mask_text_if_safe_to_echo, reorder_columns};
 use civic::people::table_review::{TableReview, WORD_PREFIX};
 use grid::{GRID_FIELD, Grid, SHOWN_PAGE_FIELD};
-use marks::{KEPT_FIELD, Marks};
+use marks::{COLUMN_PREFIX, KEPT_FIELD, Marks};
 use reader::{ReadTable, TableReader};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -44,8 +45,7 @@ pub struct TableStep {
     pub answers: Vec<String>,
     /// Whether the person turned a page of the grid, or changed a mark of a preview. Nothing may be saved then.
     pub is_redrawn: bool,
-    /// What to remember for the next file of this kind once this one is saved, and under which subject.
-    choices_to_save: Option<(String, BTreeMap<String, String>)>,
+    pub(crate) choices_to_save: Option<PendingChoices>,
 }
 
 impl FormState {
@@ -62,16 +62,6 @@ impl FormState {
                 || name.starts_with("ask-")
         };
         self.pairs().iter().filter(|(name, _)| !is_written(name)).cloned().collect()
-    }
-}
-
-/// An answer about a word changes which rows count, so an upload that is never saved must not leave one behind.
-pub(crate) async fn remember_saved_table(ctx: &RequestContext, form: &FormState) {
-    let Some((subject, choices)) = &form.table_step.choices_to_save else { return };
-
-    // The import is saved by now, and must not look failed.
-    if let Err(error) = save_choices(ctx, subject, choices.clone()).await {
-        tracing::warn!(?error, "the answers about a table were not remembered");
     }
 }
 
@@ -173,6 +163,9 @@ pub async fn read_guessed_table_upload(
         // The next table without headings may be quite another one.
         let is_remembered = sheet.added_header.is_none();
         let known = if is_remembered { load_choices(ctx, &subject).await? } else { BTreeMap::new() };
+        if reader.marks.find_meaning(0).is_none() && known.keys().any(|name| name.starts_with(COLUMN_PREFIX)) {
+            reader.add_note(&ctx.locale().t("table-columns-remembered"));
+        }
         for (name, value) in &known {
             reader.marks.0.entry(name.clone()).or_insert_with(|| value.clone());
         }
@@ -183,7 +176,7 @@ pub async fn read_guessed_table_upload(
             run_blocking(move || Ok::<_, Error>((reader.read_sheet(&sheet, guess_columns, review), reader))).await?;
         if let Some(read) = read {
             if is_remembered {
-                reader.form.table_step.choices_to_save = remember_columns(ctx, subject, &known, &read).await?;
+                reader.form.table_step.choices_to_save = Some(remember_columns(ctx, subject, &known, &read).await?);
             }
             text = Some(read.text);
         }
@@ -208,7 +201,7 @@ async fn remember_columns(
     subject: String,
     known: &BTreeMap<String, String>,
     read: &ReadTable,
-) -> Result<Option<(String, BTreeMap<String, String>)>> {
+) -> Result<PendingChoices> {
     let mut choices = known.clone();
     choices.retain(|name, _| name.starts_with(WORD_PREFIX));
     choices.extend(read.chosen_meanings.clone());
@@ -217,7 +210,7 @@ async fn remember_columns(
     }
 
     choices.extend(read.word_answers.clone());
-    Ok((choices != *known).then_some((subject, choices)))
+    Ok(PendingChoices { subject, answers: choices })
 }
 
 /// Reads the field `people`, which takes one person per line. A table with a header is converted into such lines, in

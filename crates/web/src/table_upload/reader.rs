@@ -14,7 +14,7 @@ use civic::people::table_privacy::cut_private_additions;
 use civic::people::table_review::{TableReview, WORD_PREFIX};
 use civic::people::table_shape::{names_state, review_shape};
 use civic::time::Day;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::{Column, ColumnGuess, ColumnMarks, Error, IGNORED_MARK, Limits, Table};
 
 pub(super) struct TableReader {
@@ -61,7 +61,15 @@ impl TableReader {
                 self.columns.iter().filter(|one| names.iter().any(|name| one.names.first() == Some(&name.as_str())));
             *names = missing.map(|one| self.name_column(one)).collect();
         }
-        self.add_error(self.w.refusal_message(&RowError::from(error), &self.today));
+
+        let advice = match error {
+            Error::Missing { .. } => Some("table-advice-missing"),
+            Error::Doubled { .. } => Some("table-advice-doubled"),
+            _ => None,
+        };
+        let sentence = self.w.refusal_message(&RowError::from(error), &self.today);
+        self.add_error(advice.map(|key| self.w.t1(key, "fault", &sentence)).unwrap_or(sentence));
+
         match mask_text_if_safe_to_echo(source) {
             _ if self.is_file => {}
             Some(text) => self.form.push_value("table", &text),
@@ -98,6 +106,13 @@ impl TableReader {
             let name = meaning.and_then(|wanted| self.columns.get(wanted)).map_or("", name_meaning);
             self.marks.0.insert(format!("{COLUMN_PREFIX}{at}"), if is_state { STATE_MEANING } else { name }.to_owned());
             review.state_columns.extend(is_state.then_some(at));
+
+            let guess = guessed.get(at).copied().flatten();
+            let is_idle = meaning.is_none() && guess.is_none() && !is_state && !privacy.is_locked;
+            review.idle_columns.extend(is_idle.then_some(at));
+            if meaning.is_some() && *meaning != guess {
+                review.marked_headings.insert(at, sheet.guess.header.get(at).to_owned());
+            }
         }
         ColumnMarks { meanings, values: self.marks.list_values(self.columns) }
     }
@@ -163,6 +178,7 @@ impl TableReader {
             comments: sheet.comments.clone(),
             struck_rows: sheet.struck_rows.clone(),
             merged: sheet.merged.clone(),
+            unjoined_sheet: sheet.unjoined_sheet.clone(),
             ..TableReview::default()
         };
         let guessed = guess_columns(&sheet.guess, &review);
@@ -276,11 +292,15 @@ impl TableReader {
         table.totals.retain(|total| !review.skipped_rows.contains(&total.row.number));
         clear_unused_columns(&mut table);
         cut_private_additions(&mut table, self.columns);
+
+        // A reader may set a row aside until its question is answered, which she has not asked for.
+        let open = review.questions.values().filter(|question| self.marks.value(&question.field).is_empty());
+        let awaited: BTreeSet<usize> = open.flat_map(|question| question.rows.iter().copied()).collect();
         let notes = [
             ("table-unread", mask_long_numbers(&self.w.join_names(&unread))),
             ("table-skipped-rows", table::row_ranges(headings)),
             ("table-further-records", table::row_ranges(review.sources.keys().copied().take(1))),
-            ("table-left-out", table::row_ranges(review.skipped_rows.iter().copied())),
+            ("table-left-out", table::row_ranges(review.skipped_rows.difference(&awaited).copied())),
         ];
         for (key, names) in notes.into_iter().filter(|(_, names)| !names.is_empty()) {
             self.add_note(&self.w.t1(key, "names", names));
@@ -297,7 +317,7 @@ impl TableReader {
             match question.options.iter().find(|(value, ..)| *value == answer) {
                 None => open_count += 1,
                 // This answer may be remembered from an earlier file.
-                Some((.., name)) if question.about.key == "table-ask-numbers" => {
+                Some((.., name)) if ["table-ask-numbers", "table-ask-kinds"].contains(&question.about.key) => {
                     self.add_note(&self.w.t1("table-chosen-column", "name", name));
                 }
                 Some(_) => self.form.table_step.answers.push(answer),

@@ -6,7 +6,7 @@ use civic::people::table_marks::RowMark;
 use civic::people::table_privacy::{ColumnPrivacy, is_unfit_for_label};
 use paper::file_format::{FormatFamily, detect_format};
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Book, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Row};
+use table::{Book, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Lookup, Row};
 
 const SHEETS_MAX: usize = 100;
 const ALL_SHEETS: &str = "all";
@@ -33,6 +33,8 @@ pub(super) struct OpenSheet {
     pub comments: BTreeMap<usize, String>,
     /// Merged areas of a workbook, whose amounts count once.
     pub merged: Vec<table::Area>,
+    /// The name of another sheet that has a column which this one lacks, but could not be joined to it.
+    pub unjoined_sheet: Option<String>,
 }
 
 /// A workbook that is cut off has lost the list that says which kind of file it is.
@@ -132,7 +134,18 @@ impl TableReader {
             self.form.add_error("sheet", self.w.t("table-choose-sheet"));
             return Ok(None);
         };
-        self.guess_columns(&book, sheet).map(Some)
+
+        match sheet.look_up_column(&book.sheets, self.columns) {
+            Some(Lookup { source_name, joined: Some(joined) }) => {
+                self.add_note(&self.w.t1("table-column-looked-up", "name", &source_name));
+                book.sheets.retain(|other| other.name != source_name);
+                self.guess_columns(&book, &joined).map(Some)
+            }
+            unjoined => {
+                let unjoined_sheet = unjoined.map(|lookup| lookup.source_name);
+                Ok(Some(OpenSheet { unjoined_sheet, ..self.guess_columns(&book, sheet)? }))
+            }
+        }
     }
 
     /// Gives a table without headings a row of letters, so that its first person is neither lost nor shown whole.
@@ -209,6 +222,7 @@ impl TableReader {
             coloured_rows: sheet.coloured_rows.iter().copied().collect(),
             comments: sheet.comments.clone(),
             merged: sheet.merged.clone(),
+            unjoined_sheet: None,
         }
     }
 }

@@ -231,6 +231,7 @@ mod survey;
 mod survey_forms;
 mod table_grid;
 mod table_review;
+mod table_values;
 mod take_down;
 mod taken_back;
 mod talk;

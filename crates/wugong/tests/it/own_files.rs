@@ -8,14 +8,17 @@ use crate::table_review::answer_questions;
 use crate::town::on_both;
 use civic::people::standing::StaffRole;
 
-fn upload_sheets(form: Form, sheets: &[(&str, &str)]) -> Page {
+pub fn write_workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
     let mut book = rust_xlsxwriter::Workbook::new();
     for (name, text) in sheets {
         let rows = text.lines().map(|line| line.split(','));
         book.add_worksheet().set_name(*name).unwrap().write_row_matrix(0, 0, rows).unwrap();
     }
+    book.save_to_buffer().unwrap()
+}
 
-    let asked = form.upload("file", "a.xlsx", "application/octet-stream", &book.save_to_buffer().unwrap()).send();
+fn upload_sheets(form: Form, sheets: &[(&str, &str)]) -> Page {
+    let asked = form.upload("file", "a.xlsx", "application/octet-stream", &write_workbook(sheets)).send();
     asked.is(422).form_ending("/import").set("sheet", "all").send()
 }
 
@@ -76,14 +79,14 @@ fn a_households_total_and_a_repeated_sheet_count_once() {
 
         let repeated = "股权证号,户主,成员姓名,股数,户合计股数\nB7,禾立秋,禾立秋,7,13\nB7,禾立秋,禾小满,6,13";
         let asked = answer_questions(form(repeated).send().hides("加起来"), &["4"]);
-        answer_questions(asked.shows("table-answer-once"), &["4", "once"]).ok().says("禾立秋，13股");
+        answer_questions(asked.shows("table-answer-once"), &["once", "4"]).ok().says("禾立秋，13股");
 
         let mut book = rust_xlsxwriter::Workbook::new();
         let rows = [["股权证号", "姓名", "股数", "土地股"], ["B7", "禾立秋", "7", ""], ["B7", "禾小满", "6", ""]];
         let sheet = book.add_worksheet().write_row_matrix(0, 0, rows).unwrap();
         sheet.merge_range(1, 3, 2, 3, "20", &rust_xlsxwriter::Format::new()).unwrap();
         let merged = form("").upload("file", "a.xlsx", "application/octet-stream", &book.save_to_buffer().unwrap());
-        answer_questions(answer_questions(merged.send(), &["sum"]), &["sum", "add"]).ok().says("禾立秋，33股");
+        answer_questions(answer_questions(merged.send(), &["sum"]), &["add", "sum"]).ok().says("禾立秋，33股");
 
         let sheets =
             [("总表", "股权证号,户主,股数\nB7,禾立秋,7\nB8,谷雨生,5"), ("一组", "股权证号,户主,股数\nB7,禾立秋,7")];

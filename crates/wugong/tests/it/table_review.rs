@@ -5,7 +5,7 @@ use crate::setup_tables::preview;
 use crate::town::on_both;
 use civic::people::standing::StaffRole;
 
-/// Answers a table's questions in their order.
+/// Answers a table's questions in the order of the page: the open ones, and then those that have an answer.
 #[track_caller]
 pub fn answer_questions(page: Page, answers: &[&str]) -> Page {
     let form = page.is(422).forms().into_iter().find(|form| form.value("table").is_some()).unwrap();

@@ -78,6 +78,7 @@ standing-same-person = Yes: use the existing account
 standing-other-person = No, only the name is the same. The county sees this answer
 standing-namesake = A namesake is in office. On { $day } the appointing office said that they are different people.
 standing-conflict = This name is on both the committee and its supervision, which the law forbids. If it is one person, end one post. If they are namesakes, end one post and enter it again with the answer "no".
+staff-import-respelled = The name in row { $row } sounds like “{ $name }”, who holds a post there, so it is not imported. If it is another person, appoint her by hand.
 staff-import-namesake = Row { $row } is left out: an office above or below already has a { $name }. Enter this person by hand, and say whether it is the same one.
 work-kind-post_conflict = Somebody sits on both a committee and its supervision
 work-kind-post_namesake = Two namesakes were entered as different people

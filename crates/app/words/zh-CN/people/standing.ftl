@@ -78,6 +78,7 @@ standing-same-person = 是同一个人，用他原来的账号
 standing-other-person = 不是，只是同名。这个回答县里看得到
 standing-namesake = 有同名的人在任。{ $day }登记时答：不是同一个人。
 standing-conflict = 村委会和监督委员会里都有这个名字，法律不许兼任。是同一个人的，请免去一个职务；只是同名的，请免去后重新登记，选“不是”。
+staff-import-respelled = 第{ $row }行的名字和那里在任的“{ $name }”同音，可能是同一个人，没有导入。是另一个人的，请在“任职”里单独添加。
 staff-import-namesake = 第{ $row }行没有导入：上级或下级已经有一位{ $name }。请单独登记，说明是不是同一个人。
 work-kind-post_conflict = 有人兼任村委会和监督委员会，请核实
 work-kind-post_namesake = 同名的两位干部登记成了两个人
