@@ -10,9 +10,11 @@ use table::{Column, IGNORED_MARK, Row, Table, header_name, plain};
 
 /// These put a row in doubt in whichever column they stand, even in one that no page may quote.
 const WARNING_WORDS: &str = "已故 病故 亡故 身故 死亡 去世 过世 逝世 病逝 离世 殁 已亡 已死 火化 迁出 迁走 外迁 迁往 迁至 迁到 转出 搬走 注销 销户 \
-    遷出 转走 不在了 出嫁 外嫁 嫁出 失踪 删除 作废 不在册 非本村 免职 离任 退股 退出 转让 转给 冻结 争议 暂停 暂缓 撤销 取消 已完成 不参与 不享受 \
+    遷出 转走 不在了 出嫁 外嫁 嫁出 失踪 删除 作废 不在册 非本村 免职 离任 卸任 辞职 罢免 退股 退出 转让 转给 冻结 争议 暂停 暂缓 撤销 取消 已完成 不参与 不享受 \
     失败 未成功 不成功 处理中 待授权 退回 退汇 退票 冲正 挂账 未入账 不再担任 deceased died dead moved failed pending";
-const HARMLESS_VALUES: &str = "无 - / — 0 正常 有效 在册 在职 在任 健在 本村 存续 已成立 正常运转 筹备中 成功 交易成功 交易完成 已入账 已记账 已到账 success ok";
+const HARMLESS_VALUES: &str = "无 - / — 0 正常 有效 在册 在职 在任 现任 健在 本村 存续 已成立 正常运转 筹备中 成功 交易成功 交易完成 已入账 已记账 已到账 success ok";
+/// A column that mostly says one of these is a column of states, whatever its heading.
+const PRESENT_STATES: [&str; 4] = ["在册", "在任", "现任", "健在"];
 const REMARK_HEADINGS: &str = "备注 说明 变动 原因 remark note";
 const STATE_HEADINGS: &str = "状态 现状 资格 情况 结果 健在 在世 生存 在册 在职 本村 status state";
 /// Their numbers are no second reading of shares or of an amount.
@@ -139,6 +141,7 @@ pub fn names_state(heading: &str, cells: &[&str], wanted: &[Column<'_>], review:
 
     let has_answers = review.answers.keys().any(|field| field.starts_with(WORD_PREFIX));
     let is_state = contains_any(&heading, STATE_HEADINGS)
+        || cells.iter().filter(|cell| PRESENT_STATES.contains(cell)).count() * 2 >= cells.len().max(1)
         || (moves_money && cells.contains(&"否"))
         || (has_answers && BTreeSet::from_iter(cells).into_iter().any(was_answered));
     is_state && !contains_any(&heading, REMARK_HEADINGS) && !is_private(&heading.replace('证', ""))

@@ -17,7 +17,6 @@ use civic::people::table::{
 use civic::people::table_privacy::shorten;
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, is_blank, split_names};
-use civic::people::table_unused::list_kept_records;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
 use table::{IGNORED_MARK, Row, Table, plain};
@@ -178,7 +177,11 @@ fn clear_unknown_ages(table: &mut Table) {
 /// the reader says what the table lacks.
 fn ask_about_missing_ages(table: &mut Table, review: &mut TableReview) {
     let has_age = |row: &&Row| AGE_COLUMNS.iter().any(|wanted| !table.text(row, *wanted).is_empty());
-    let people = list_kept_records(table, review).into_iter().filter(|row| !table.text(row, NAME_COLUMN).is_empty());
+    let is_person = |row: &&Row| {
+        let is_record = row.filled().count() > 1 || review.sources.contains_key(&row.number);
+        is_record && !table.text(row, NAME_COLUMN).is_empty() && !review.skipped_rows.contains(&row.number)
+    };
+    let people = table.rows.iter().filter(is_person);
     let (aged, ageless): (Vec<&Row>, Vec<&Row>) = people.partition(has_age);
     if aged.is_empty() {
         return;

@@ -45,6 +45,15 @@ fn columns_of_yes_and_no_share_one_question_whose_answer_is_remembered() {
 }
 
 #[test]
+fn a_column_of_states_is_known_by_its_values_on_sqlite() {
+    let town = &Town::on_sqlite();
+    let officer = town.staff(StaffRole::Township, town.township);
+
+    let asked = preview(&officer, STAFF, "村,姓名,职务,届别\n竹溪村,荆立夏,会计,现任\n竹溪村,芦小满,会计,上届");
+    answer_questions(asked.says("届别：上届"), &["skip"]).ok().without_grid().says("荆立夏").hides("芦小满");
+}
+
+#[test]
 fn people_in_an_unused_column_are_asked_about_and_so_is_their_age_on_sqlite() {
     let town = &Town::on_sqlite();
     let clerk = committee(town);
