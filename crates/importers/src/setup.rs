@@ -473,12 +473,17 @@ pub fn guess_staff_columns(guess: &ColumnGuess, places: &[Place]) -> Vec<Option<
     fill_gap(PLACE_COLUMN, &is_village);
     fill_gap(POST_COLUMN, &is_post);
 
-    // Without a column of posts, each post has its own column of names.
+    // The names can stand in a column for each post, or for each village.
     if !meanings.contains(&Some(NAME_COLUMN)) {
-        let count = if meanings.contains(&Some(POST_COLUMN)) { 1 } else { usize::MAX };
+        let has_posts = meanings.contains(&Some(POST_COLUMN));
         let unused = (0..).zip(&mut meanings).filter(|(_, meaning)| meaning.is_none());
         let named = unused.filter(|(at, _)| holds_further_names(list_cells(*at), &BTreeSet::new()));
-        named.take(count).for_each(|(_, meaning)| *meaning = Some(NAME_COLUMN));
+
+        for (rank, (at, meaning)) in named.enumerate() {
+            if rank == 0 || !has_posts || is_village(guess.header.get(at)) {
+                *meaning = Some(NAME_COLUMN);
+            }
+        }
     }
     meanings
 }

@@ -63,6 +63,12 @@ fn assign_numbers(table: &Table, rows: &[&Row], holdings: &[Holding]) -> BTreeMa
 }
 
 pub(super) fn ask_about_missing_numbers(table: &mut Table, review: &mut TableReview, holdings: &[Holding]) {
+    // A member's row needs no number once it is joined to her household's.
+    let joins = ["table-ask-members", "table-ask-numbers", "table-ask-kinds"];
+    if table.has(COL_NUMBER) && joins.iter().any(|key| review.awaits_answer(key)) {
+        return;
+    }
+
     let lacks_number = |row: &&Row| {
         let holder = table.text(row, COL_HOLDER);
         table.text(row, COL_NUMBER).is_empty() && !holder.is_empty() && !names_collective(holder)

@@ -160,7 +160,9 @@ pub fn rewrite_column(table: &mut Table, at: usize, texts: &std::collections::BT
 pub fn drop_skipped_rows(table: &mut Table) -> Vec<usize> {
     let shape =
         |row: &Row| row.cells.iter().map(|cell| cell.chars().next().map(|c| c.is_ascii_digit())).collect::<Vec<_>>();
-    let records: Vec<_> = table.rows.iter().take(table::HEADER_ROWS_MAX).map(shape).collect();
+    // Where each household has a card, the first caption looks like the others and is no record.
+    let is_no_caption = |row: &&Row| table.repeated.binary_search(&(row.number + 1)).is_err();
+    let records: Vec<_> = table.rows.iter().filter(is_no_caption).take(table::HEADER_ROWS_MAX).map(shape).collect();
     let is_record =
         |row: &mut Row| row.filled().count() > 2 && !row.text().contains('：') && records.contains(&shape(row));
     let above: Vec<Row> = table.header.above.extract_if(.., is_record).collect();

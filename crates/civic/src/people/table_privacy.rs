@@ -47,10 +47,19 @@ pub(super) fn is_ledger(wanted: &[Column<'_>]) -> bool {
     wanted.iter().any(|column| column.names.contains(&"金额"))
 }
 
-/// A task may be about schools, and a post may be 党支部书记. Neither labels anybody, and their columns are needed.
+fn needs_column(wanted: &[Column<'_>], name: &str) -> bool {
+    wanted.iter().any(|column| column.needed && column.names.first() == Some(&name))
+}
+
+/// A table of staff needs a post such as 党支部书记, whether it stands in a cell or above a column of names.
+pub fn names_post(text: &str, wanted: &[Column<'_>]) -> bool {
+    let title = plain(text).replace("党总支", "").replace("党支部", "").replace("党委", "").replace("党组织", "");
+    needs_column(wanted, "职务") && contains_any(&title, "书记 委员 主任") && !is_unfit_for_label(&title)
+}
+
+/// A task may be about schools or clinics without labelling anybody.
 fn labels_person(cell: &str, wanted: &[Column<'_>]) -> bool {
-    let wants = |name: &str| wanted.iter().any(|column| column.needed && column.names.first() == Some(&name));
-    is_forbidden(cell) && !wants("任务") && !(wants("职务") && contains_any(cell, "书记 委员 主任"))
+    is_forbidden(cell) && !needs_column(wanted, "任务") && !names_post(cell, wanted)
 }
 
 #[derive(Clone, Debug)]
@@ -76,8 +85,9 @@ impl ColumnPrivacy {
         let is_remark_on_people = forbidden_count > 0 && is_private(heading) && !is_ledger(wanted);
         // One such word can be a part of a name. In a list of people, several show what the column is for.
         let share = if is_ledger(wanted) { 2 } else { 10 };
+        let has_forbidden_heading = is_forbidden(heading) && !names_post(heading, wanted);
         let is_locked =
-            !is_known && (is_forbidden(heading) || is_remark_on_people || forbidden_count * share > cells().count());
+            !is_known && (has_forbidden_heading || is_remark_on_people || forbidden_count * share > cells().count());
 
         let mut first: Vec<&str> = cells().take(SAMPLED_ROWS).collect();
         let is_hidden =

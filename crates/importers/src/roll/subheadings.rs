@@ -22,8 +22,13 @@ fn heads_card(table: &Table, row: &Row) -> bool {
         && !AGE_COLUMNS.iter().any(|wanted| is_age(table.text(row, *wanted)))
 }
 
-/// A caption without a hamlet, such as 户主：…, only repeats what the rows below it say.
-fn drop_plain_captions(table: &mut Table, review: &mut TableReview, hamlets: &BTreeMap<usize, String>, name_at: usize) {
+/// A caption without a hamlet, such as 户主：…, only repeats what the rows below it say. Returns the rows that went.
+fn drop_plain_captions(
+    table: &mut Table,
+    review: &mut TableReview,
+    hamlets: &BTreeMap<usize, String>,
+    name_at: usize,
+) -> BTreeSet<usize> {
     let is_plain_caption = |row: &&Row| {
         let text = row.text();
         heads_card(table, row)
@@ -36,7 +41,8 @@ fn drop_plain_captions(table: &mut Table, review: &mut TableReview, hamlets: &BT
 
     let captions: BTreeSet<usize> = table.rows.iter().filter(is_plain_caption).map(|row| row.number).collect();
     table.rows.retain(|row| !captions.contains(&row.number));
-    review.readings.extend(captions.into_iter().map(|number| (number, RowMark::Note.into())));
+    review.readings.extend(captions.iter().map(|number| (*number, RowMark::Note.into())));
+    captions
 }
 
 pub(super) fn mark_subheadings(
@@ -56,10 +62,11 @@ pub(super) fn mark_subheadings(
     let is_marked = |row: &&Row| review.marks.get(&row.number) == Some(&RowMark::Subheading);
 
     let mut hamlets = BTreeMap::new();
+    let mut captions = BTreeSet::new();
     for row in table.header.above.iter().filter(is_marked).chain(&table.rows) {
         let is_above_header = row.number < table.header.row.number;
-        let heads_card = is_above_header || heads_card(table, row);
-        if !heads_card && !table.text(row, HAMLET_COLUMN).is_empty() {
+        let is_on_card = is_above_header || heads_card(table, row);
+        if !is_on_card && !table.text(row, HAMLET_COLUMN).is_empty() {
             continue;
         }
 
@@ -67,7 +74,7 @@ pub(super) fn mark_subheadings(
         let name = row.get(name_at);
         let label = if name.is_empty() { row.filled().next().unwrap_or_default() } else { name };
         let is_labelled = label.contains(['：', ':']);
-        let is_caption = heads_card || is_marked(&row) || is_labelled;
+        let is_caption = is_on_card || is_marked(&row) || is_labelled;
         let words = || row.filled().filter(|_| is_caption).flat_map(list_words);
         let is_hamlet = |word: &&str| find_hamlet(word, roll, today).is_some_and(|place| place != roll.village.id);
         let find_inside = || {
@@ -81,10 +88,16 @@ pub(super) fn mark_subheadings(
             .or_else(|| list_heading_words(row, name_at).chain(words()).find(is_known))
             .or_else(|| read_lone_text(row, name_at).filter(names_hamlet))
             .or_else(|| words().find(|word| names_hamlet(word) && !is_heading_of_hamlets(word)));
+        captions.extend((is_caption && hamlet.is_some()).then_some(row.number));
         hamlets.extend(hamlet.map(|name| (row.number, name.to_owned())));
     }
 
-    drop_plain_captions(table, review, &hamlets, name_at);
+    captions.extend(drop_plain_captions(table, review, &hamlets, name_at));
+    // The common review has taken their cells for names and remarks.
+    review.questions.retain(|_, question| {
+        !(["table-ask-remark", "table-ask-two"].contains(&question.about.key) && question.rows.is_subset(&captions))
+    });
+
     let column = PlaceColumn { wanted: HAMLET_COLUMN, heading: "塆组", names, own_name: &roll.village.name };
     column.write_subheadings(table, review, hamlets);
 }

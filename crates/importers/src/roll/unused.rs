@@ -61,7 +61,11 @@ pub(super) fn ask_about_unused_columns(table: &Table, review: &mut TableReview) 
     for UnusedColumn { at, heading } in list_unused_columns(table, review) {
         let about = |key| RowError::new(table.header.row.number, 0, key, &heading);
 
-        if holds_further_names(records.iter().map(|row| row.get(at)), &listed) {
+        // The further records of a row repeat its unused cells.
+        let find_source = |row: &Row| review.sources.get(&row.number).copied().unwrap_or(row.number);
+        let cells: BTreeSet<(usize, &str)> = records.iter().map(|row| (find_source(row), row.get(at))).collect();
+
+        if holds_further_names(cells.into_iter().map(|(_, cell)| cell), &listed) {
             let answers = ["table-answer-members", "table-answer-no-members"];
             review.ask_about_column(at, about("table-ask-further-names"), name_column(NAME_COLUMN), answers);
         } else if may_regroup

@@ -3,10 +3,10 @@
 use super::reader::TableReader;
 use app::table_errors::describe_hidden_and_skipped_parts;
 use civic::people::table_marks::RowMark;
-use civic::people::table_privacy::{ColumnPrivacy, is_unfit_for_label};
+use civic::people::table_privacy::{ColumnPrivacy, is_unfit_for_label, names_post};
 use paper::file_format::{FormatFamily, detect_format};
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Book, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Lookup, Row};
+use table::{Book, Column, ColumnGuess, Error, HEADER_ROWS_MAX, Header, Limits, Lookup, Row};
 
 const SHEETS_MAX: usize = 100;
 const ALL_SHEETS: &str = "all";
@@ -48,13 +48,13 @@ fn count_columns(guess: &ColumnGuess) -> usize {
 
 /// Pages quote headings, and the header may be somebody's row. One that a person marked also keeps the `privacy` of its
 /// columns, so that no mark uncovers one.
-fn mask_private_headings(guess: &mut ColumnGuess, privacy: Option<&Vec<ColumnPrivacy>>) {
+fn mask_private_headings(guess: &mut ColumnGuess, privacy: Option<&Vec<ColumnPrivacy>>, wanted: &[Column<'_>]) {
     let marked = guess.header.clone();
     for (at, heading) in guess.header.cells.iter_mut().enumerate().filter(|(_, heading)| !heading.is_empty()) {
         let is_known = guess.meanings.get(at).is_some_and(Option::is_some);
         let is_open = match privacy {
             Some(privacy) => privacy.get(at).is_some_and(|column| column.show_label(heading, &marked).is_some()),
-            None => !is_unfit_for_label(heading),
+            None => !is_unfit_for_label(heading) || names_post(heading, wanted),
         };
         if !is_known && !is_open {
             "···".clone_into(heading);
@@ -202,7 +202,7 @@ impl TableReader {
             !is_marked && guess.meanings.iter().flatten().count() >= SURE_HEADINGS_MIN && !guess.has_record_as_header();
         let unmasked = guess.header.cells.clone();
         if !is_header_sure {
-            mask_private_headings(&mut guess, is_marked.then_some(&privacy));
+            mask_private_headings(&mut guess, is_marked.then_some(&privacy), self.columns);
         }
         guess.meanings.resize(width, None);
 

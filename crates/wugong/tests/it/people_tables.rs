@@ -128,7 +128,7 @@ fn heads_alone_make_households() {
 fn six_thousand_people_with_fifteen_columns_fit_and_their_common_fault_is_one_sentence_on_sqlite() {
     let town = Town::on_sqlite();
     let unused: String = (0..11).map(|n| format!("\t其他{n}")).collect();
-    let rows: String = (0..6000).map(|n| format!("\n柳塆\t{}\t何{n}\t40岁{unused}", n / 4)).collect();
+    let rows: String = (0..6000).map(|n| format!("\n柳塆\t{}\t何{n}\t40岁{unused}", n / 4 + 1)).collect();
     let (who, table) = (clerk(&town), format!("组别\t户号\t姓名\t年龄{unused}{rows}"));
     paste(&who, &table.replace("40岁", "不详")).is(422).says("有1处错误").says("第3–6001行");
     paste(&who, &table).ok().says("6000").says("1500");

@@ -61,6 +61,9 @@ fn people_in_an_unused_column_are_asked_about_and_so_is_their_age_on_sqlite() {
 
     answer_questions(add(&clerk, table), &["unused"]).ok().says("柳塆 0 2 0 2 石埠 0 1 0 1");
 
+    let beside_others = add(&clerk, "塆,户主,年龄,老伴,儿女\n柳塆,荆立夏,70,芦小满,荆谷雨、荆白露");
+    find_grid(&beside_others).send().shows("table-ask-further-names");
+
     let ageless = answer_questions(add(&clerk, table).says("“老伴”"), &["姓名"]).says("第4行：麦霜降");
     let shown = answer_questions(ageless, &["adult"]);
     take(shown.says("荆立夏 芦小满")).says("在册3户，5人");
@@ -159,6 +162,9 @@ fn a_post_is_found_above_its_names_or_by_its_values_on_sqlite() {
     let shown = answer_questions(confirmed, &["skip"]).ok().hides("13900000001");
     shown.says("荆立夏，会计 → 村委会").says("芦小满，监委会主任 → 村务监督委员会").says("梨园村 蒲芒种，会计");
 
+    let by_party_post = preview(&officer, STAFF, "村,党支部书记,会计\n竹溪村,荆立夏,芦小满");
+    find_grid(&by_party_post).send().ok().says("荆立夏，党支部书记").says("芦小满，会计");
+
     let unknown = "所辖,干部,担任\n竹溪村,荆立夏,党支部书记\n梨园村,蒲芒种,会计";
     preview(&officer, STAFF, unknown).ok().says("竹溪村 荆立夏，党支部书记").says("梨园村 蒲芒种，会计");
     preview(&officer, STAFF, "村,姓名\n竹溪村,荆立夏").is(422).says("少了“职务”").says("请在文件里加上这一列");
@@ -174,7 +180,7 @@ fn shares_without_certificates_get_numbers_that_a_second_import_keeps() {
         first.says("自编1，荆立夏，4股").says("自编2，芦小满，3股").form_ending("/import").send().is(303);
 
         let second = answer_questions(send("股东,股数\n蒲芒种,1\n芦小满,3\n荆立夏,5\n集体股,9"), &["assign"]).ok();
-        second.without_grid().says("自编3，蒲芒种").says("自编1，荆立夏，5股").hides("芦小满");
+        second.without_grid().says("自编3，蒲芒种").says("自编1，荆立夏，5股").hides("芦小满，3股");
 
         let partly = send("股权证号,姓名,股数\nA1,竹寒露,2\n未发,麦霜降,6\n未发,桑白露,7");
         answer_questions(partly, &["assign"]).ok().says("麦霜降，6股").says("桑白露，7股");
