@@ -4,7 +4,7 @@ use super::JournalTarget;
 use civic::cash::Month;
 use civic::people::table::{RowError, mask_long_numbers};
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::names_other_village;
+use civic::people::table_shape::find_other_village;
 use table::{Table, plain};
 
 /// A cell with one of these tells when the file was made.
@@ -32,7 +32,7 @@ pub(super) fn ask_about_title(table: &Table, review: &mut TableReview, target: &
         let cells = row.filled().filter(|cell| !PRINTING_WORDS.iter().any(|word| cell.contains(word)));
         let title = cells.collect::<Vec<_>>().join(" ");
 
-        let is_other_village = !names_own_village && names_other_village(&title, village);
+        let is_other_village = !names_own_village && find_other_village(&title, village).is_some();
         if is_other_village || names_other_period(&plain(&title), target.month()) {
             let about = RowError::new(row.number, 0, "agency-ask-title", &mask_long_numbers(&title));
             review.ask_plainly(("ask-row-", &title), about, &[("keep", "agency-answer-title")]);
