@@ -4,7 +4,8 @@ use super::balances::{Account, RowKind};
 use super::rows::JournalRow;
 use super::{JournalTarget, Stop};
 use civic::cash::Month;
-use civic::money::sum_amounts;
+use civic::cash::agency_list::AgencyLine;
+use civic::money::{Fen, sum_amounts};
 use civic::people::table::RowError;
 use civic::time::Day;
 use std::collections::BTreeMap;
@@ -189,36 +190,43 @@ pub(super) fn date_movements<'a>(
     Ok(DatedAccount { account, movements })
 }
 
-/// Doubts the last movements before the month if the book's balance shows that it never got them.
+/// How many of the last `earlier` movements the book never got. `opening` is the file's balance after them.
+fn count_unbooked(earlier: &[(Day, &JournalRow)], opening: Fen, target: &JournalTarget) -> usize {
+    if opening == target.opening {
+        // A row with equal sides leaves no trace in the balance, so the month before must have its lines.
+        let is_copied = |line: AgencyLine| {
+            target.previous_lines.iter().any(|copied| (copied.day, copied.amount) == (line.day, line.amount))
+        };
+        let is_missing =
+            |(day, row): &(Day, &JournalRow)| row.net() == Fen::default() && !row.list_lines(*day).all(is_copied);
+        return usize::from(earlier.last().is_some_and(is_missing));
+    }
+
+    let mut balance = target.opening;
+    let last_missing = earlier.iter().rev().position(|(_, row)| {
+        balance = balance.plus(row.net());
+        balance == opening
+    });
+    last_missing.map_or(0, |last| last + 1)
+}
+
+/// Doubts the last movements before the month if the book never got them.
 pub(super) fn check_earlier_days_are_booked(
     accounts: &[DatedAccount<'_>],
     target: &JournalTarget,
     answers: &BTreeMap<usize, StrayAnswer>,
 ) -> Result<(), Stop> {
-    let earlier: Vec<Vec<&JournalRow>> = accounts
+    let earlier: Vec<Vec<(Day, &JournalRow)>> = accounts
         .iter()
-        .map(|dated| dated.movements.iter().filter(|(day, _)| *day < target.from).map(|(_, row)| *row).collect())
+        .map(|dated| dated.movements.iter().copied().filter(|(day, _)| *day < target.from).collect())
         .collect();
 
-    let moved = earlier.iter().flatten().map(|row| row.net());
+    let moved = earlier.iter().flatten().map(|(_, row)| row.net());
     let opening = sum_amounts(moved.chain(accounts.iter().map(|dated| dated.account.opening)));
-    if opening == target.opening {
-        return Ok(());
-    }
 
-    for rows in &earlier {
-        let mut booked = target.opening;
-        let missing_count = rows.iter().rev().position(|row| {
-            booked = booked.plus(row.net());
-            booked == opening
-        });
+    let missing = earlier.iter().flat_map(|rows| rows.iter().rev().take(count_unbooked(rows, opening, target)));
+    let open = missing.filter(|(_, row)| !answers.contains_key(&row.number));
+    let strays: Vec<RowError> = open.map(|(_, row)| quote_day(row, "agency-ask-unbooked")).collect();
 
-        let missing = rows.iter().rev().take(missing_count.map_or(0, |last| last + 1));
-        let open = missing.filter(|row| !answers.contains_key(&row.number));
-        let strays: Vec<RowError> = open.map(|row| quote_day(row, "agency-ask-unbooked")).collect();
-        if !strays.is_empty() {
-            return Err(Stop::Strays(strays, true));
-        }
-    }
-    Ok(())
+    if strays.is_empty() { Ok(()) } else { Err(Stop::Strays(strays, true)) }
 }

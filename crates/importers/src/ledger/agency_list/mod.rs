@@ -37,6 +37,8 @@ pub struct JournalTarget {
     pub today: Day,
     /// The book's balance before that day. It only chooses between readings that the file itself allows.
     pub opening: Fen,
+    /// The lines that the month before has copied.
+    pub previous_lines: Vec<AgencyLine>,
     pub village: String,
 }
 

@@ -8,6 +8,7 @@ fn target() -> JournalTarget {
         from: Day::new(2026, 4, 1).unwrap(),
         today: Day::new(2026, 5, 6).unwrap(),
         opening: Fen::new(10_000),
+        previous_lines: Vec::new(),
         village: "竹溪村".to_owned(),
     }
 }
@@ -123,6 +124,16 @@ fn a_stray_date_stops_the_reading_until_somebody_answers() {
 
     let earlier = answer(&format!("{HEAD}3月2日,,租金,50,,150\n4月9日,,电费,,20,130"), "stay");
     assert_eq!(list_yuan(&earlier), (150, vec![-20]));
+}
+
+#[test]
+fn an_earlier_row_with_equal_sides_is_doubted_unless_the_month_before_has_it() {
+    let text = format!("{HEAD}3月28日,,代收代付,700,700,100\n4月9日,,电费,,20,80");
+    assert_eq!(read(&text), Err((2, "agency-ask-unbooked")));
+
+    let copied = |fen| AgencyLine::new(Day::new(2026, 3, 28).unwrap(), Fen::new(fen), false);
+    let target = JournalTarget { previous_lines: vec![copied(70_000), copied(-70_000)], ..target() };
+    assert_eq!(list_yuan(&read_with(&text, &mut TableReview::default(), &target).unwrap()), (100, vec![-20]));
 }
 
 #[test]

@@ -221,9 +221,7 @@ pub(super) fn load_possible_duplicates(
 
 /// The numbers of the book's other bills whose payment has the same bank reference.
 pub fn list_numbers_with_same_reference(tx: &mut Tx<'_>, bill: &Bill) -> Result<Vec<i64>> {
-    let reference = bill.paid.as_ref().and_then(|paid| paid.reference.as_deref());
-    // A copied line has the agency's voucher number in that place, which many lines share.
-    let Some(reference) = reference.filter(|_| !bill.is_copied()) else { return Ok(Vec::new()) };
+    let Some(reference) = bill.paid.as_ref().and_then(|paid| paid.reference.as_deref()) else { return Ok(Vec::new()) };
 
     let numbers: Vec<(i64,)> = tx.fetch_all(
         sql!(

@@ -1,13 +1,15 @@
 //! The upload of the agency's journal.
 
 use crate::month_end::{MonthEndData, load_authorised_month, month_end_href};
+use accounting::month_end::MonthEnd;
 use app::cash::month_end::agency::save_list;
 use app::cash::names::month_name;
 use app::table_errors::describe_row_errors;
 use app::{Lang, Locale, OrRefuse, Result};
 use axum::extract::Path;
 use axum::response::Response;
-use civic::cash::agency_list::{AgencyList, ListSource};
+use civic::cash::agency_list::{AgencyLine, AgencyList, ListSource};
+use civic::money::Fen;
 use civic::people::place::find_village;
 use civic::people::table::RowError;
 use civic::record::AuditVerb;
@@ -15,6 +17,7 @@ use importers::ledger::agency_list::{
     AGENCY_COLUMNS, JournalMonth, JournalTarget, LeftOutReason, LeftOutRows, read_journal,
 };
 use std::sync::mpsc;
+use store::Tx;
 use store::cash::month_end;
 use web::parts::import_upload::{ImportPageConfig, labels_in_both_languages};
 use web::{FormState, RequestContext, idempotent_write, read_reviewed_table_upload, redirect_see_other};
@@ -81,6 +84,13 @@ fn build_list(month: JournalMonth, grid_remarks: &str, locale: &Locale) -> Agenc
     AgencyList { lines: month.lines, left_out, ..AgencyList::without_lines(month.opening) }
 }
 
+fn load_opening_and_previous_lines(tx: &mut Tx<'_>, end: &MonthEnd) -> store::Result<(Fen, Vec<AgencyLine>)> {
+    let previous = month_end::find_by_month(tx, end.cashbook, end.month.previous())?;
+    let lines = previous.and_then(|previous| previous.agency).map(|list| list.lines).unwrap_or_default();
+
+    Ok((month_end::load_opening(tx, end)?, lines))
+}
+
 /// An error without faults means that the form has its own, or an open question.
 async fn read_upload(
     ctx: &RequestContext,
@@ -107,14 +117,16 @@ pub(in crate::month_end) async fn upload_list(
     Path(id): Path<String>,
     mut form: FormState,
 ) -> Result<Response> {
-    let (found, role) = load_authorised_month(&ctx, &id, month_end::load_opening).await?;
+    let (found, role) = load_authorised_month(&ctx, &id, load_opening_and_previous_lines).await?;
     let locale = ctx.locale();
     let pages = found.build_upload_pages(&ctx);
 
+    let (opening, previous_lines) = found.compared.clone();
     let target = JournalTarget {
         from: found.loaded.book.opened_on.max(found.end.month.first_day()),
         today: ctx.today,
-        opening: found.compared,
+        opening,
+        previous_lines,
         village: find_village(&found.loaded.ancestors).map(|village| village.name.clone()).unwrap_or_default(),
     };
     let list = match read_upload(&ctx, &mut form, target).await? {
