@@ -101,10 +101,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         let resolution = more.asks().contains(&"resolution");
         assert!(resolution);
         more.send().is(422).shows("refusal-final-account-no-resolution").hides("要写清楚怎么用");
-        let chosen = who.get(&format!("{project}/account/new")).ok();
-        let html = chosen.html();
-        let id = html.split("<option value=\"").find(|part| part.starts_with(|c: char| c.is_ascii_hexdigit())).unwrap();
-        let id = id.split('"').next().unwrap().to_owned();
+        let id = more.values("resolution").last().unwrap().to_string();
         more.set("resolution", &id).send().is(303);
         supervision.get(&page).ok().form_ending("/check").send().is(303);
         anybody

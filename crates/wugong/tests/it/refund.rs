@@ -64,13 +64,13 @@ fn the_signers_read_what_a_spent_gift_costs_the_village_and_its_payment_settles_
         expect_effects(&clerk, &gift);
         let written = return_form(&clerk, &gift).send().is(303);
         expect_effects(&supervisor, written.location()).says("资金来源 日常经费 9,000元");
-        assert!(list_tasks(&clerk, "award_return").is_empty());
+        assert!(list_tasks(&township, "award_return").is_empty());
 
         pay_refund(town, &written);
         let anybody = town.visitor();
         anybody.get(written.location()).ok().says("资金来源 日常经费 9,000元").hides("退款以后");
         anybody.get(&claim).ok().says("清算后是51,000元").says("多拨了6,000元").hides("按今天的数据，奖补为");
-        assert_eq!(list_tasks(&clerk, "award_return").len(), 1);
+        assert_eq!(list_tasks(&township, "award_return").len(), 1);
         assert_eq!(book.free(town, FundPurpose::Own), yuan("11000"));
         assert_eq!(town.verify().problems, []);
     });
