@@ -225,7 +225,7 @@ fn each_card_of_a_household_keeps_the_hamlet_of_its_caption_on_sqlite() {
     let marked = [3, 7, 11]
         .iter()
         .fold(find_grid(&add(&clerk, &table)), |form, row| form.set(&format!("ask-mark-{row}"), "left_out"));
-    let shown = marked.set("ask-mark-1", "subheading").send().says("柳塆 0 2 0 2 石埠 0 1 0 1");
+    let shown = marked.send().says("柳塆 0 2 0 2 石埠 0 1 0 1");
     take(shown).says("在册3户，3人");
 }
 
