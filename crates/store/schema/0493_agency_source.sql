@@ -5,3 +5,6 @@ ALTER TABLE month_end ADD COLUMN agency_source TEXT;
 
 -- Sentences that name the rows of the file which were left out, one on each line.
 ALTER TABLE month_end ADD COLUMN agency_left_out TEXT NOT NULL DEFAULT '';
+
+-- A job kept its task for a bill after its book had begun to copy the agency's list.
+INSERT INTO wait_unfilled (county_id) SELECT DISTINCT county_id FROM cashbook WHERE signing_since IS NOT NULL ON CONFLICT DO NOTHING;

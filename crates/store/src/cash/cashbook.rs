@@ -57,6 +57,11 @@ impl Entity for Cashbook {
             super::rest::refresh_stopped_works(uow.tx, self.village)?;
         }
 
+        // A late bill belongs to the first open month, so the way of signing that month decides whether a job owes one.
+        if verb == AuditVerb::Close && self.signing_since == Some(self.first_open_month()) {
+            crate::build::doorstep::refresh_bill_duties(uow.tx, self.village)?;
+        }
+
         super::month_end::create_open_month_end_if_missing(uow, self)
     }
 }

@@ -120,8 +120,11 @@ pub(super) fn follow_balances<'r>(
 ) -> Result<Vec<Account<'r>>, FailedReading> {
     let mut walks: Vec<BalanceWalk<'_>> = Vec::new();
     for rows in accounts {
+        // An idle account has only its balance, and runs neither way.
+        let runs_backwards = is_newest_first && rows.iter().any(|row| row.has_amounts());
+
         let mut walk = BalanceWalk::default();
-        rows.into_iter().for_each(|row| walk.take_row(row, is_newest_first));
+        rows.into_iter().for_each(|row| walk.take_row(row, runs_backwards));
         walks.push(walk);
     }
 

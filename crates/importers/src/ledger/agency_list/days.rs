@@ -181,7 +181,7 @@ pub(super) fn date_movements<'a>(
         let day = if answers.get(&row.number) == Some(&StrayAnswer::Move) { move_into_month(day, target) } else { day };
 
         if day <= target.month().last_day() && account.unproved.contains(&row.number) {
-            return Err(Stop::Fault(RowError::new(row.number, 0, "agency-row-no-balance", "")));
+            return Err(Stop::Unproved(RowError::new(row.number, 0, "agency-row-no-balance", "")));
         }
         movements.push((day, row));
     }

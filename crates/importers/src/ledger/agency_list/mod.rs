@@ -79,6 +79,8 @@ pub struct JournalMonth {
 #[derive(Clone, Debug)]
 enum Stop {
     Fault(RowError),
+    /// No balance follows this row. Read the other way, the file may prove it.
+    Unproved(RowError),
     /// Rows whose date may be mistyped. With `true`, the date may also be right.
     Strays(Vec<RowError>, bool),
     /// Rows that look like totals, but do not say so.
@@ -173,7 +175,7 @@ fn read_month_as(
         days::check_earlier_days_are_booked(&dated, target, answers)?;
         cut_month(&dated, rows, target)
     };
-    cut().map_err(|stop| (0, stop))
+    cut().map_err(|stop| (usize::from(matches!(stop, Stop::Unproved(_))), stop))
 }
 
 /// The balances decide whether the file holds one account or several, and which way its rows run.
@@ -253,7 +255,7 @@ pub fn read_journal(
     loop {
         let (is_answered, doubted) = match read_month(&rows, target, &answers) {
             Ok(month) => return Ok(month),
-            Err(Stop::Fault(fault)) => (false, vec![fault]),
+            Err(Stop::Fault(fault) | Stop::Unproved(fault)) => (false, vec![fault]),
             Err(Stop::Strays(strays, may_be_right)) => {
                 (ask_about_strays(review, strays.clone(), may_be_right, &mut answers), strays)
             }
