@@ -8,7 +8,10 @@ use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::cash::movement::{DESCRIPTION_CHARS_MAX, Movement, MovementDirection, validate_public_text_line};
+use civic::cash::cashbook::SigningWay;
+use civic::cash::movement::{
+    AccountFundPair, CashCategory, DESCRIPTION_CHARS_MAX, Movement, MovementDirection, validate_public_text_line,
+};
 use civic::cash::{Month, typed};
 use civic::id::MovementId;
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -99,10 +102,13 @@ struct MovementPage {
 fn build_movement_detail_rows(ctx: &RequestContext, found: &MovementData) -> Vec<(String, String)> {
     let (w, MovementData { one, legend, .. }) = (ctx.locale(), found);
     let mut facts = vec![(w.t("cash-day"), w.format_full_day(&one.day)), (w.t("cash-item"), w.enum_label(one.item))];
+    // A book on paper does not know from which of the agency's accounts money went.
+    let is_on_paper = found.loaded.book.signing_in(Month::from_day(one.day)) == SigningWay::Paper;
+    let name_account = |end: Option<AccountFundPair>| {
+        legend.account_label(&w, end.filter(|_| !is_on_paper || one.item == CashCategory::Transfer))
+    };
     for (key, end) in [("cash-from", one.from), ("cash-to", one.to)] {
-        facts.extend(
-            end.map(|_| (w.t(key), w.join_list(&[&legend.fund_label(&w, end), &legend.account_label(&w, end)]))),
-        );
+        facts.extend(end.map(|_| (w.t(key), w.join_list(&[&legend.fund_label(&w, end), &name_account(end)]))));
     }
     facts.push((w.t("cash-cause"), w.enum_label(one.cause.kind)));
     if let Some(paper) = legend.papers.get(&one.id) {

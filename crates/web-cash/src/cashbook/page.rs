@@ -11,7 +11,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::Month;
 use civic::cash::balance::Balances;
-use civic::cash::cashbook::Cashbook;
+use civic::cash::cashbook::{Cashbook, SigningWay};
 use civic::cash::movement::{AccountFundPair, CashCategory, CategoryGroup, Movement, MovementCauseKind};
 use civic::cash::purse::{FundKind, FundPurpose};
 use civic::cash::sums::MovementSums;
@@ -53,6 +53,8 @@ struct MonthData {
     debts: Vec<ContractDebt>,
     older_projects: Vec<super::older_projects::OlderProject>,
     unchecked: Vec<Movement>,
+    /// A book on paper copies the sum of the agency's accounts, and does not know what lies in each.
+    is_on_paper: bool,
 }
 
 fn load_month_data(tx: &mut Tx<'_>, book: &Cashbook, month: Month, current: bool) -> Result<MonthData> {
@@ -72,6 +74,7 @@ fn load_month_data(tx: &mut Tx<'_>, book: &Cashbook, month: Month, current: bool
             .contains(&true);
     let unchecked = store::cash::unchecked::list_by_book(tx, book)?;
     Ok(MonthData {
+        is_on_paper: book.signing_in(month) == SigningWay::Paper,
         balances: if current {
             balance::load_current_balances(tx, book.id)
         } else {
@@ -187,9 +190,14 @@ fn build_balance_table(w: &Locale, read: &MonthData, columns: &[FundColumn]) -> 
         read.legend.tills.iter().filter(|one| one.is_open() || balances.account_balance(one.id) != Fen::default());
     let banks = tills.clone().filter(|one| one.kind == CashOrBankKind::Bank).count();
     let name = |one: &Till| if banks > 1 { account_display_name(w, one) } else { one.name.clone() };
-    let rows = tills
-        .map(|one| row(name(one), &|purse| balances.account_and_fund_balance(AccountFundPair { till: one.id, purse })))
-        .collect();
+    let in_till = |till: &Till| {
+        row(name(till), &|purse| balances.account_and_fund_balance(AccountFundPair { till: till.id, purse }))
+    };
+    let rows = if read.is_on_paper {
+        vec![row(w.t("agency-all-accounts"), &|purse| balances.fund_balance(purse))]
+    } else {
+        tills.map(in_till).collect()
+    };
     let mut foot = Vec::new();
     if columns.iter().flat_map(|(_, purses)| purses).any(|id| balances.reserved_amount(*id) > Fen::default()) {
         foot.push(row(w.t("cash-held"), &|purse| balances.reserved_amount(purse)));
@@ -212,7 +220,9 @@ fn build_income_rows(w: &Locale, today: Day, read: &MonthData, journal: &str) ->
         let has_refunds = read.sums.0.iter().any(|sum| {
             sum.item == item && matches!(sum.cause, MovementCauseKind::GiftReturned | MovementCauseKind::RestReturned)
         });
+        let has_difference = read.sums.0.iter().any(|sum| sum.item == item && sum.cause == MovementCauseKind::Agency);
         let key = match item {
+            _ if has_difference => "agency-with-difference",
             CashCategory::Gift if has_refunds => "cash-gifts-net",
             CashCategory::Gift => "cash-gifts-n",
             _ => "cash-levy-n",
@@ -258,7 +268,8 @@ fn describe_cash(book: &Cashbook, w: &Locale) -> String {
 fn describe_excess_cash(book: &Cashbook, read: &MonthData, w: &Locale) -> Option<String> {
     let boxes = read.legend.tills.iter().filter(|one| one.kind == CashOrBankKind::CashBox);
     let cash = sum_amounts(boxes.map(|one| read.balances.account_balance(one.id)));
-    (cash > book.cash_limit_in_force()).then(|| w.t1("cash-excess", "money", w.format_money(&cash)))
+    (cash > book.cash_limit_in_force() && !read.is_on_paper)
+        .then(|| w.t1("cash-excess", "money", w.format_money(&cash)))
 }
 
 fn describe_year(sums: &MovementSums, month: Month, w: &Locale) -> String {

@@ -101,7 +101,7 @@ fn build_sheet_view(ctx: &RequestContext, sheet: &MonthlyStatementData) -> Month
         sheet.months.iter().filter(|it| it.month < end.month).max_by_key(|it| it.month).and_then(|it| it.closing);
     sums.extend(before.map(|it| it.totals.closing).filter(|last| *last != totals.opening).map(|last| {
         w.t2(
-            "month-opening-changed",
+            if end.agency.is_some() { "agency-opening-changed" } else { "month-opening-changed" },
             "last",
             w.format_money(&last),
             "change",

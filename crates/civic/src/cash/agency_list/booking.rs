@@ -59,6 +59,10 @@ impl AgencyList {
                     let kind = EntryKind::PaysBill(id, line.clone());
                     entries.extend(known.find_unpaid(id).map(|bill| entry(kind, bill.says.item)));
                 }
+                // The agency's opening balance is higher than the book's by this payment.
+                (Some(LineLink::BookedLate(_)), _) => {
+                    *differences.entry(CashCategory::Opening).or_default() += amount.as_i64();
+                }
                 (Some(LineLink::Booked(id)), _) => {
                     if let Some(movement) = known.find_booked(id) {
                         *differences.entry(movement.item).or_default() += amount.as_i64();

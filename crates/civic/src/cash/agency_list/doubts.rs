@@ -26,6 +26,8 @@ impl AgencyList {
 
         match item {
             CashCategory::Transfer => !self.lines.iter().any(|other| line.is_other_side_of_transfer(other)),
+            // A dinner is what is most often hidden, and a second word must not excuse that.
+            _ if item.is_public_as_sum() && suggested.contains(&CashCategory::Receptions) => true,
             _ if suggested.contains(&item) || (line.is_item_stated && item != CashCategory::Welfare) => false,
             _ if suggested.is_empty() => item.is_public_as_sum(),
             _ => !suggested.iter().all(|suggested| suggested.is_public_as_sum()),
@@ -37,14 +39,15 @@ impl AgencyList {
         let is_founded = match line.link {
             None | Some(LineLink::Separate) => None,
             Some(LineLink::Booked(id)) => {
-                known.find_booked(id).map(|movement| line.refers_to(movement.words.as_deref().unwrap_or_default(), ""))
+                known.find_booked(id).map(|movement| line.resembles(movement.words.as_deref().unwrap_or_default(), ""))
             }
             Some(LineLink::PaysBill(id)) => known.find_unpaid(id).map(|bill| line.speaks_of_bill(bill)),
+            Some(LineLink::BookedLate(id)) => known.find_unbooked(id).map(|bill| line.speaks_of_bill(bill)),
             Some(LineLink::ReversesLine(at)) => {
-                self.lines.get(at).map(|other| line.refers_to(&other.words, &other.voucher))
+                self.lines.get(at).map(|other| line.resembles(&other.words, &other.voucher))
             }
             Some(LineLink::ReversesEarlier(id)) => {
-                known.find_earlier(id).map(|entry| line.refers_to(&entry.words, &entry.voucher))
+                known.find_earlier(id).map(|entry| line.resembles(&entry.words, &entry.voucher))
             }
         };
         is_founded == Some(false)

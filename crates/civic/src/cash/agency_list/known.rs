@@ -14,6 +14,8 @@ pub struct KnownEntries {
     pub booked: Vec<Movement>,
     /// The bills that were written here and are not paid.
     pub unpaid: Vec<Bill>,
+    /// The bills that were paid before the month, and that the agency has not booked.
+    pub unbooked: Vec<Bill>,
     /// What red ink can reverse of earlier months, the newest first.
     pub earlier: Vec<EarlierEntry>,
 }
@@ -126,6 +128,10 @@ impl KnownEntries {
 
     pub fn find_unpaid(&self, id: BillId) -> Option<&Bill> {
         self.unpaid.iter().find(|bill| bill.id == id)
+    }
+
+    pub fn find_unbooked(&self, id: BillId) -> Option<&Bill> {
+        self.unbooked.iter().find(|bill| bill.id == id)
     }
 
     pub fn find_earlier(&self, id: MovementId) -> Option<&EarlierEntry> {

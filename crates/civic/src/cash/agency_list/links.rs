@@ -3,8 +3,10 @@
 //! An equal amount only raises the question. The clerk answers it.
 
 use super::known::find_net_amount;
+use super::presets::list_fitting_categories;
 use super::{AgencyLine, AgencyList, KnownEntries};
 use crate::cash::bill::Bill;
+use crate::cash::movement::MovementCauseKind;
 use crate::id::{BillId, MovementId};
 use crate::money::{Fen, sum_amounts};
 use crate::text::to_half_width;
@@ -13,6 +15,12 @@ use std::cmp::Reverse;
 /// The likeliest entries that one line is offered.
 const LINK_OPTIONS_MAX: usize = 30;
 
+/// Some agencies correct a line on the opposite side instead of in red ink, and so they book a payee's refund.
+const CORRECTION_WORDS: [&str; 6] = ["冲", "更正", "退回", "退款", "退还", "收回"];
+
+/// Two texts that share so many characters in a row probably speak of the same thing.
+const SHARED_RUN_CHARS: usize = 3;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LineLink {
     /// It is none of the entries that were offered.
@@ -20,6 +28,8 @@ pub enum LineLink {
     /// The book has it already.
     Booked(MovementId),
     PaysBill(BillId),
+    /// The book has this bill's payment in an earlier month, and the agency books it only now.
+    BookedLate(BillId),
     /// It reverses the line at this position of the same list, from 0.
     ReversesLine(usize),
     /// It reverses the earlier entry that begins with this movement.
@@ -58,9 +68,37 @@ impl AgencyLine {
         is_cited || share_words(&self.words, words)
     }
 
+    /// Looser than `refers_to`: enough to ask about an entry or to spare a warning, but never to preset.
+    pub(super) fn resembles(&self, words: &str, voucher: &str) -> bool {
+        let letters: Vec<char> = normalise(words).chars().collect();
+        let written = normalise(&self.words);
+        let is_shared =
+            |run: &[char]| !run.iter().any(|letter| letter.is_numeric()) && written.contains(&String::from_iter(run));
+
+        self.refers_to(words, voucher) || letters.windows(SHARED_RUN_CHARS).any(is_shared)
+    }
+
+    pub fn may_reverse(&self) -> bool {
+        self.is_reversal || CORRECTION_WORDS.iter().any(|word| self.words.contains(word))
+    }
+
+    /// Whether the line can take back an entry with these words and this amount. A correction of works undoes no dinner.
+    fn could_reverse(&self, words: &str, voucher: &str, amount: Fen) -> bool {
+        let reversed_side = Fen::new(-self.amount.as_i64());
+        let [stated, reversed] = [self.words.as_str(), words].map(|text| list_fitting_categories(text, reversed_side));
+        let contradicts = !stated.is_empty() && !reversed.is_empty() && stated.is_disjoint(&reversed);
+
+        let is_likely = self.is_reversal || amount == self.size() || self.resembles(words, voucher);
+        amount >= self.size() && (self.refers_to(words, voucher) || (is_likely && !contradicts))
+    }
+
     pub(super) fn speaks_of_bill(&self, bill: &Bill) -> bool {
         let names_payee = [&self.payee, &self.words].iter().any(|text| share_words(text, &bill.says.payee));
-        names_payee || share_words(&self.words, &bill.says.purpose)
+        names_payee || self.resembles(&bill.says.purpose, "")
+    }
+
+    pub(super) const fn is_linked_reversal(&self) -> bool {
+        matches!(self.link, Some(LineLink::ReversesLine(_) | LineLink::ReversesEarlier(_)))
     }
 
     /// Whether the line takes its category, job and words from what it is linked to.
@@ -95,26 +133,32 @@ impl AgencyList {
         sum_amounts([amount, self.sum_linked(LineLink::ReversesLine(position))])
     }
 
-    /// The likeliest first. Empty unless the line at `position` is in red ink.
+    /// What the line at `position` may take back, the likeliest first.
     pub(super) fn list_reversibles(&self, position: usize, known: &KnownEntries) -> Vec<Reversible> {
-        let Some(red) = self.lines.get(position).filter(|line| line.is_reversal) else { return Vec::new() };
-        let is_payment = red.side() < Fen::default();
+        let Some(red) = self.lines.get(position).filter(|line| line.may_reverse()) else { return Vec::new() };
+        let undoes_payment = red.amount > Fen::default();
 
-        let lines = self.lines.iter().enumerate().rev();
-        let lines = lines.filter(|(_, line)| !line.is_reversal && (line.amount < Fen::default()) == is_payment);
+        let lines = self.lines.iter().enumerate().rev().filter(|(_, line)| {
+            !line.is_reversal
+                && (line.amount < Fen::default()) == undoes_payment
+                && red.could_reverse(&line.words, &line.voucher, line.size())
+        });
         let lines = lines.map(|(at, line)| Reversible {
             link: LineLink::ReversesLine(at),
             amount: line.size(),
             is_referred_to: at < position && red.refers_to(&line.words, &line.voucher),
         });
 
-        let earlier = known.earlier.iter().filter(|entry| entry.is_payment() == is_payment).map(|entry| Reversible {
+        let earlier = known.earlier.iter().filter(|entry| {
+            entry.is_payment() == undoes_payment && red.could_reverse(&entry.words, &entry.voucher, entry.sum_left())
+        });
+        let earlier = earlier.map(|entry| Reversible {
             link: LineLink::ReversesEarlier(entry.movement.id),
             amount: entry.sum_left(),
             is_referred_to: red.refers_to(&entry.words, &entry.voucher),
         });
 
-        let mut all: Vec<Reversible> = lines.chain(earlier).filter(|entry| entry.amount >= red.size()).collect();
+        let mut all: Vec<Reversible> = lines.chain(earlier).collect();
         all.sort_by_key(|entry| Reverse((entry.is_referred_to, entry.amount == red.size())));
         all
     }
@@ -133,10 +177,13 @@ impl AgencyList {
 
         let is_payment = line.amount < Fen::default() && !line.is_reversal;
         let resembles = |bill: &&Bill| bill.says.amount == line.size() || line.speaks_of_bill(bill);
-        let bills = known.unpaid.iter().filter(|bill| is_payment && resembles(bill));
+        let unpaid = known.unpaid.iter().filter(|bill| is_payment && resembles(bill));
+        let unbooked =
+            known.unbooked.iter().filter(|bill| is_payment && bill.paid_or_requested_amount() == line.size());
 
-        let options = bills
+        let options = unpaid
             .map(|bill| LineLink::PaysBill(bill.id))
+            .chain(unbooked.map(|bill| LineLink::BookedLate(bill.id)))
             .chain(booked.map(|movement| LineLink::Booked(movement.id)))
             .chain(self.list_reversibles(position, known).into_iter().map(|entry| entry.link));
         let mut options: Vec<LineLink> = options.take(LINK_OPTIONS_MAX).collect();
@@ -161,14 +208,34 @@ impl AgencyList {
                 .filter(|movement| !known.is_cancelled(movement))
                 .map(|_| is_taken().then_some(LineFault::LinkTaken)),
             Some(LineLink::PaysBill(id)) => known.find_unpaid(id).map(|_| is_taken().then_some(LineFault::LinkTaken)),
+            Some(LineLink::BookedLate(id)) => {
+                known.find_unbooked(id).map(|_| is_taken().then_some(LineFault::LinkTaken))
+            }
             Some(link @ LineLink::ReversesLine(at)) => {
-                self.lines.get(at).map(|reversed| exceeds(link, reversed.size()).then_some(LineFault::ReversedTooMuch))
+                // A line that takes back another leaves nothing to be taken back itself.
+                let left = |reversed: &AgencyLine| {
+                    if reversed.is_linked_reversal() { Fen::default() } else { reversed.size() }
+                };
+                self.lines.get(at).map(|reversed| exceeds(link, left(reversed)).then_some(LineFault::ReversedTooMuch))
             }
             Some(link @ LineLink::ReversesEarlier(id)) => known
                 .find_earlier(id)
                 .map(|entry| exceeds(link, entry.sum_left()).then_some(LineFault::ReversedTooMuch)),
         };
         fault.unwrap_or(Some(LineFault::Unanswered))
+    }
+
+    /// The bills that the book has paid, and whose lines show that the agency has them now. Each has its line's voucher.
+    pub fn list_received_bills(&self, known: &KnownEntries) -> Vec<(BillId, String)> {
+        let find_bill = |line: &AgencyLine| match line.link? {
+            LineLink::BookedLate(id) => Some(id),
+            LineLink::Booked(id) => {
+                let cause = known.find_booked(id)?.cause;
+                cause.id.filter(|_| cause.kind == MovementCauseKind::Bill).map(BillId::from)
+            }
+            _ => None,
+        };
+        self.lines.iter().filter_map(|line| Some((find_bill(line)?, line.voucher.clone()))).collect()
     }
 
     /// Each fault with the position of its line. A line that red ink has cancelled needs no answer.
@@ -182,7 +249,8 @@ impl AgencyList {
                 None if !line.follows_link() => Some(LineFault::NoCategory),
                 _ => None,
             });
-            Some((position, fault.filter(|_| self.compute_net_amount(position) != Fen::default())?))
+            let is_cancelled = !line.is_linked_reversal() && self.compute_net_amount(position) == Fen::default();
+            Some((position, fault.filter(|_| !is_cancelled)?))
         };
         self.lines.iter().enumerate().filter_map(find_fault).collect()
     }

@@ -208,24 +208,32 @@ impl AgencyList {
         CashCategory::ALL.iter().copied().filter(is_offered).collect()
     }
 
-    fn sum_side(&self, is_income: bool, counts: impl Fn(&AgencyLine) -> bool) -> Fen {
-        let lines = self.lines.iter().filter(|line| (line.side() > Fen::default()) == is_income && counts(line));
-        let sum = sum_amounts(lines.map(|line| line.amount));
-
-        if is_income { sum } else { Fen::new(-sum.as_i64()) }
-    }
-
     /// A transfer that is reversed takes its red ink along.
     fn is_inside_book(&self, line: &AgencyLine) -> bool {
         line.is_transfer() || self.find_reversed_line(line).is_some_and(AgencyLine::is_transfer)
     }
 
+    /// The lines of one side of the sheet. A correction from the opposite side lowers the side that it corrects.
+    fn sum_side(&self, is_income: bool) -> Fen {
+        let counts = |line: &&AgencyLine| {
+            let side = if line.is_linked_reversal() { -line.amount.as_i64() } else { line.side().as_i64() };
+            (side > 0) == is_income && !self.is_inside_book(line)
+        };
+        sum_amounts(self.lines.iter().filter(counts).map(|line| line.amount))
+    }
+
     pub fn sum_came(&self) -> Fen {
-        self.sum_side(true, |line| !self.is_inside_book(line))
+        self.sum_side(true)
     }
 
     pub fn sum_went(&self) -> Fen {
-        self.sum_side(false, |line| !self.is_inside_book(line))
+        Fen::new(-self.sum_side(false).as_i64())
+    }
+
+    /// The file's own column of spending, with transfers and with corrections of income.
+    fn sum_spending_column(&self) -> Fen {
+        let spending = self.lines.iter().filter(|line| line.side() < Fen::default());
+        sum_amounts(spending.map(|line| Fen::new(-line.amount.as_i64())))
     }
 
     pub fn closing(&self) -> Fen {
@@ -234,7 +242,7 @@ impl AgencyList {
 
     /// The township types both figures from the agency's own book, whose spending may include the cash that was drawn.
     pub fn confirm(self, went: Option<Fen>, closing: Option<Fen>, today: Day) -> Result<Self, Vec<AgencyListRefusal>> {
-        let spendings = [self.clone().with_preset_categories().sum_went(), self.sum_side(false, |_| true)];
+        let spendings = [self.clone().with_preset_categories().sum_went(), self.sum_spending_column()];
         let faults = [
             went.is_none_or(|typed| !spendings.contains(&typed)).then_some(AgencyListRefusal::WentDiffers),
             (closing != Some(self.closing())).then_some(AgencyListRefusal::ClosingDiffers),

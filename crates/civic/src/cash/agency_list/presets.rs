@@ -41,7 +41,7 @@ pub struct TieClue {
 }
 
 /// The categories of this side whose words the text holds. A word inside a longer one does not count, as 补贴 in 误工补贴.
-fn list_fitting_categories(text: &str, side: Fen) -> BTreeSet<CashCategory> {
+pub(super) fn list_fitting_categories(text: &str, side: Fen) -> BTreeSet<CashCategory> {
     let group = if side > Fen::default() { CategoryGroup::Income } else { CategoryGroup::Spending };
 
     let mut found: Vec<(Range<usize>, CashCategory)> = Vec::new();
@@ -75,14 +75,17 @@ impl AgencyLine {
         TRANSFER_WORDS.split(' ').any(|word| self.words.contains(word) || self.subject.contains(word))
     }
 
+    /// Words that name an income or a purpose rule a transfer out, or a rent and a dinner could cancel each other.
     pub(super) fn could_be_other_side_of(&self, other: &Self) -> bool {
-        self.amount.as_i64() == -other.amount.as_i64() && self.is_reversal == other.is_reversal
+        let is_open = |line: &Self| !line.is_item_stated && line.list_suggested_categories().is_empty();
+        let is_opposite = self.amount.as_i64() == -other.amount.as_i64() && self.is_reversal == other.is_reversal;
+
+        is_opposite && is_open(self) && is_open(other)
     }
 
     /// Both sides say that cash was drawn or banked, or one does and they share a voucher.
     pub(super) fn is_other_side_of_transfer(&self, other: &Self) -> bool {
         let shares_voucher = !self.voucher.is_empty() && (self.day, &self.voucher) == (other.day, &other.voucher);
-        let is_open = |line: &Self| !line.is_item_stated && line.list_suggested_categories().is_empty();
 
         self.could_be_other_side_of(other)
             && match (self.speaks_of_transfer(), other.speaks_of_transfer()) {
@@ -90,8 +93,6 @@ impl AgencyLine {
                 (false, false) => false,
                 _ => shares_voucher,
             }
-            && is_open(self)
-            && is_open(other)
     }
 
     /// A line that names a project and its contractor pays the contractor.
@@ -129,7 +130,7 @@ impl AgencyList {
 
     /// Red ink is preset only to an entry that its words point to. Of equal lines that were booked twice, it takes the later.
     fn guess_reversed(&self, position: usize, known: &KnownEntries) -> Option<LineLink> {
-        let red = self.lines.get(position)?;
+        let red = self.lines.get(position).filter(|line| line.is_reversal)?;
         let mut referred = self.list_reversibles(position, known);
         referred.retain(|entry| {
             let taken = self.sum_linked(entry.link).as_i64().abs();

@@ -40,6 +40,7 @@ impl LineLink {
             Self::Separate => "separate".to_owned(),
             Self::Booked(id) => format!("booked:{id}"),
             Self::PaysBill(id) => format!("bill:{id}"),
+            Self::BookedLate(id) => format!("late:{id}"),
             Self::ReversesLine(position) => format!("line:{position}"),
             Self::ReversesEarlier(id) => format!("earlier:{id}"),
         }
@@ -50,6 +51,7 @@ impl LineLink {
             ("separate", "") => Some(Self::Separate),
             ("booked", id) => Id::parse(id).map(Self::Booked),
             ("bill", id) => Id::parse(id).map(Self::PaysBill),
+            ("late", id) => Id::parse(id).map(Self::BookedLate),
             ("line", position) => position.parse().ok().map(Self::ReversesLine),
             ("earlier", id) => Id::parse(id).map(Self::ReversesEarlier),
             _ => None,

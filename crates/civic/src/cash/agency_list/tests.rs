@@ -181,6 +181,27 @@ fn red_ink_is_preset_by_its_words_and_taken_off_its_line() {
 }
 
 #[test]
+fn red_ink_is_offered_no_line_that_its_words_contradict() {
+    let list = preset(vec![line(-2500, "招待餐费"), line(-9000, "付修渠工程款"), red(2500, "冲多记的修渠工程")]);
+    let options = list.list_link_options(2, &KnownEntries::default());
+    assert_eq!(options, [LineLink::ReversesLine(1), LineLink::Separate]);
+
+    let linked = AgencyLine { link: Some(options[0]), ..list.lines[2].clone() };
+    assert!(!list.is_link_unfounded(&linked, &KnownEntries::default()));
+}
+
+#[test]
+fn a_correction_on_the_opposite_side_is_asked_about_and_lowers_what_it_corrects() {
+    let mut list = preset(vec![line(-900, "付泵站电费"), line(600, "退回多付的泵站电费"), line(70, "收回借款")]);
+    let known = KnownEntries::default();
+    assert_eq!(list.list_faults(&known), [(1, LineFault::Unanswered), (2, LineFault::NoCategory)]);
+
+    list.lines[1].link = Some(LineLink::ReversesLine(0));
+    assert_eq!(plan(&list, &known), [(Utilities, -300)]);
+    assert_eq!((list.sum_came(), list.sum_went()), (Fen::new(70), Fen::new(300)));
+}
+
+#[test]
 fn cash_that_is_drawn_is_neither_income_nor_spending() {
     let mut list = preset(vec![line(-5000, "提现"), line(5000, "提现"), line(-300, "电费"), line(300, "收杂项")]);
     assert_eq!((list.sum_came(), list.sum_went()), (Fen::new(300), Fen::new(300)));
@@ -190,6 +211,7 @@ fn cash_that_is_drawn_is_neither_income_nor_spending() {
         assert!(list.clone().confirm(Some(Fen::new(went)), Some(Fen::new(0)), april(30)).is_ok());
     }
 
+    assert!(!list.list_categories(&list.lines[2]).contains(&Transfer), "its words name a purpose");
     list.lines[3].item = Some(Transfer);
     assert!(list.is_refiled(&list.lines[3]) && !list.is_refiled(&list.lines[0]));
     assert!(list.list_faults(&KnownEntries::default()).contains(&(3, LineFault::TransferUnpaired)));
@@ -204,6 +226,7 @@ fn a_line_that_was_hidden_or_given_other_words_is_marked() {
     assert!(!list.is_refiled(&dinner) && !worded("招待餐费").is_reworded());
     assert!(worded("抗旱电费").is_reworded());
     assert!(list.is_refiled(&AgencyLine { item: Some(Welfare), ..dinner }));
+    assert!(list.is_refiled(&filed(-100, "购烟酒慰问施工队", Welfare)));
 }
 
 #[test]

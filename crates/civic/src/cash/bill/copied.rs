@@ -53,6 +53,11 @@ impl Bill {
         Self { state: BillState::Taken, paid: Some(paid), hold: None, voucher, moved_on: today, ..self }
     }
 
+    /// Whether the book has paid the bill, and the agency has yet to book it.
+    pub fn awaits_agency(&self) -> bool {
+        matches!(self.state, BillState::Paid | BillState::Handed | BillState::SentBack) && !self.has_own_list()
+    }
+
     /// Lowers the payment by what the agency reversed. A bill of which nothing stays paid counts as withdrawn.
     #[must_use]
     pub fn deduct_red_ink(mut self, amount: Fen, words: String, today: Day) -> Self {

@@ -1,7 +1,7 @@
 //! Dates the movements of an account. The month's movements must stand together, or a mistyped date would drop one.
 
 use super::balances::{Account, RowKind};
-use super::rows::JournalRow;
+use super::rows::{JournalRow, Label};
 use super::{JournalTarget, Stop};
 use civic::cash::Month;
 use civic::cash::agency_list::AgencyLine;
@@ -13,6 +13,8 @@ use std::ops::Range;
 
 /// A movement this far from the month, and next to one of its rows, has a mistyped year.
 const NEIGHBOUR_DAYS_MAX: i32 = 300;
+/// So many vouchers of other months can be booked late, between the month's own.
+const LATE_ROWS_MAX: usize = 10;
 
 /// A journal of one year often leaves the year out, and one of one month also the month.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,14 +130,57 @@ fn find_month_run(is_in_month: &[bool]) -> Range<usize> {
     best
 }
 
+fn is_copied_before(day: Day, row: &JournalRow, target: &JournalTarget) -> bool {
+    let is_copied = |line: AgencyLine| {
+        target.previous_lines.iter().any(|copied| (copied.day, copied.amount) == (line.day, line.amount))
+    };
+    row.list_lines(day).all(is_copied)
+}
+
+/// From the month's first row to its last, unless the rows between them are many, or the book has them already.
+fn find_month_span(movements: &[(Day, &JournalRow)], target: &JournalTarget) -> Range<usize> {
+    let is_in_month: Vec<bool> = movements.iter().map(|(day, _)| Month::from_day(*day) == target.month()).collect();
+    let first = is_in_month.iter().position(|is_in_month| *is_in_month).unwrap_or_default();
+    let span = first..is_in_month.iter().rposition(|is_in_month| *is_in_month).map_or(0, |last| last + 1);
+
+    let between = movements.get(span.clone()).unwrap_or_default().iter();
+    let late: Vec<_> = between.filter(|(day, _)| Month::from_day(*day) != target.month()).collect();
+    let may_be_late = late.len() <= LATE_ROWS_MAX && late.iter().all(|(day, row)| !is_copied_before(*day, row, target));
+
+    if may_be_late { span } else { find_month_run(&is_in_month) }
+}
+
+/// The first row after the month may be its last one, mistyped. That is unlikely if the month's total stands above it,
+/// or if later rows follow it in order.
+fn find_doubtful_follower<'r>(
+    account: &Account<'_>,
+    movements: &[(Day, &'r JournalRow)],
+    target: &JournalTarget,
+) -> Option<&'r JournalRow> {
+    let position = movements.iter().position(|(day, _)| *day > target.month().last_day())?;
+    let (day, row) = movements.get(position)?;
+    let is_followed = movements.get(position + 1).is_some_and(|(next_day, _)| next_day >= day);
+
+    let last_own =
+        movements.get(..position)?.last().filter(|(day, _)| *day >= target.from).map(|(_, last)| last.number);
+    let is_closed = last_own.is_some_and(|last| {
+        let between = last.min(row.number)..last.max(row.number);
+        let is_month_total = |total: &JournalRow| matches!(total.label, Some((Label::MonthTotal, _)));
+        account.rows.iter().any(|(total, _)| is_month_total(total) && between.contains(&total.number))
+    });
+
+    (!is_followed && !is_closed).then_some(row)
+}
+
 fn check_month_stands_together(
+    account: &Account<'_>,
     movements: &[(Day, &JournalRow)],
     target: &JournalTarget,
     answers: &BTreeMap<usize, StrayAnswer>,
 ) -> Result<(), Stop> {
     let month = target.month();
-    let is_in_month: Vec<bool> = movements.iter().map(|(day, _)| Month::from_day(*day) == month).collect();
-    let run = find_month_run(&is_in_month);
+    let run = find_month_span(movements, target);
+    let follower = find_doubtful_follower(account, movements, target).map(|row| row.number);
     let (mut enclosed, mut bordering) = (Vec::new(), Vec::new());
 
     for (position, (day, row)) in movements.iter().enumerate() {
@@ -149,8 +194,12 @@ fn check_month_stands_together(
             }
         } else if run.contains(&position) || (!run.is_empty() && is_on_wrong_side) {
             enclosed.push(quote_day(row, "agency-ask-enclosed"));
-        } else if (*day > target.today || (is_neighbour && is_far)) && !answers.contains_key(&row.number) {
+        } else if answers.contains_key(&row.number) {
+            continue;
+        } else if *day > target.today || (is_neighbour && is_far) {
             bordering.push(quote_day(row, "agency-ask-far"));
+        } else if follower == Some(row.number) {
+            bordering.push(quote_day(row, "agency-ask-follower"));
         }
     }
 
@@ -186,7 +235,7 @@ pub(super) fn date_movements<'a>(
         movements.push((day, row));
     }
 
-    check_month_stands_together(&movements, target, answers)?;
+    check_month_stands_together(account, &movements, target, answers)?;
     Ok(DatedAccount { account, movements })
 }
 
@@ -194,11 +243,8 @@ pub(super) fn date_movements<'a>(
 fn count_unbooked(earlier: &[(Day, &JournalRow)], opening: Fen, target: &JournalTarget) -> usize {
     if opening == target.opening {
         // A row with equal sides leaves no trace in the balance, so the month before must have its lines.
-        let is_copied = |line: AgencyLine| {
-            target.previous_lines.iter().any(|copied| (copied.day, copied.amount) == (line.day, line.amount))
-        };
         let is_missing =
-            |(day, row): &(Day, &JournalRow)| row.net() == Fen::default() && !row.list_lines(*day).all(is_copied);
+            |(day, row): &(Day, &JournalRow)| row.net() == Fen::default() && !is_copied_before(*day, row, target);
         return usize::from(earlier.last().is_some_and(is_missing));
     }
 

@@ -8,6 +8,7 @@
 mod balances;
 mod columns;
 mod days;
+mod lost_zeros;
 mod rows;
 #[cfg(test)]
 mod tests;
@@ -238,19 +239,19 @@ fn ask_about_unlabelled(review: &mut TableReview, totals: Vec<RowError>) -> bool
     is_answered
 }
 
-/// Reads the target's month, and asks through `review` about the rows that a person must judge.
-///
-/// # Errors
-/// Unreadable cells, or the row at which the proof fails. While a question is open, they are the rows that it is about.
-pub fn read_journal(
+fn read_answered_month(
     table: &Table,
     review: &mut TableReview,
     words: BilingualLabelLookup<'_>,
     target: &JournalTarget,
 ) -> Result<JournalMonth, Vec<RowError>> {
-    title::ask_about_title(table, review, target);
-
     let mut rows = rows::read_rows(table, &review.skipped_rows, words)?;
+
+    // Lists that stand side by side are read one after the other, so their balances belong around both.
+    if !review.sources.is_empty() {
+        rows.sort_by_key(JournalRow::rank_around_lists);
+    }
+
     let mut answers = BTreeMap::new();
     loop {
         let (is_answered, doubted) = match read_month(&rows, target, &answers) {
@@ -267,4 +268,29 @@ pub fn read_journal(
 
         rows.retain(|row| !review.skipped_rows.contains(&row.number));
     }
+}
+
+/// Reads the target's month, and asks through `review` about the rows that a person must judge.
+///
+/// # Errors
+/// Unreadable cells, or the row at which the proof fails. While a question is open, they are the rows that it is about.
+pub fn read_journal(
+    table: &Table,
+    review: &mut TableReview,
+    words: BilingualLabelLookup<'_>,
+    target: &JournalTarget,
+) -> Result<JournalMonth, Vec<RowError>> {
+    title::ask_about_title(table, review, target);
+    let table = lost_zeros::ask_about_lost_zeros(table, review, target);
+
+    let read = read_answered_month(&table, review, words, target);
+    let find_own_row = |number: usize| review.sources.get(&number).copied().unwrap_or(number);
+    let mut month = read.map_err(|faults| {
+        faults.into_iter().map(|fault| RowError { row: find_own_row(fault.row), ..fault }).collect::<Vec<_>>()
+    })?;
+
+    for rows in month.left_out.values_mut() {
+        rows.numbers = rows.numbers.iter().copied().map(find_own_row).collect();
+    }
+    Ok(month)
 }

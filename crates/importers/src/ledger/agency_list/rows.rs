@@ -77,6 +77,19 @@ impl JournalRow {
         self.has_amounts() || self.balance.is_some()
     }
 
+    pub(super) fn is_opening(&self) -> bool {
+        self.label.as_ref().is_some_and(is_opening_label)
+    }
+
+    /// An opening balance comes first, and any other balance last.
+    pub(super) fn rank_around_lists(&self) -> u8 {
+        match self.label {
+            _ if self.is_opening() => 0,
+            Some((Label::Balance, _)) => 2,
+            _ => 1,
+        }
+    }
+
     /// One line for each amount, so that a row with both sides hides neither.
     pub(super) fn list_lines(&self, day: Day) -> impl Iterator<Item = AgencyLine> {
         let [came, went] = &self.sides;
@@ -117,6 +130,10 @@ fn read_label(cell: &str) -> Option<(Label, String)> {
         _ => return None,
     };
     Some((label, words))
+}
+
+fn is_opening_label((label, words): &(Label, String)) -> bool {
+    *label == Label::Balance && words.contains(['初', '上'])
 }
 
 /// A sheet for each month is still one account.
@@ -287,10 +304,8 @@ impl RowReader<'_> {
             return;
         }
 
-        let opens = |read: &JournalRow| match &read.label {
-            Some((label, words)) => *label == Label::Balance && words.contains(['初', '上']),
-            None => !read.has_figures() && !read.has_own_day,
-        };
+        let opens =
+            |read: &JournalRow| read.is_opening() || (read.label.is_none() && !read.has_figures() && !read.has_own_day);
         let named = row.filled().find(|cell| ACCOUNT_WORDS.iter().any(|word| cell.contains(word)));
         if let Some(cell) = named.filter(|_| !self.cells.table.has(COL_ACCOUNT) && read.iter().all(opens)) {
             self.account = name_account(cell);
@@ -300,10 +315,7 @@ impl RowReader<'_> {
 
 /// A notice may state its opening balance above the headings.
 fn find_opening_above(table: &Table) -> Option<&Row> {
-    let opens = |row: &&Row| {
-        let label = row.filled().find_map(read_label);
-        label.is_some_and(|(label, words)| label == Label::Balance && words.contains(['初', '上']))
-    };
+    let opens = |row: &&Row| row.filled().find_map(read_label).as_ref().is_some_and(is_opening_label);
     table.header.above.iter().find(opens)
 }
 
@@ -345,7 +357,7 @@ pub(super) fn read_rows(
     if let Some((above, first)) = find_opening_above(table).filter(|_| reader.lanes.len() == 1).zip(rows.first()) {
         let opening = JournalRow {
             number: above.number,
-            label: Some((Label::Balance, String::new())),
+            label: above.filled().find_map(read_label),
             sides: [Vec::new(), Vec::new()],
             balance: find_labelled_figure(above),
             ..first.clone()

@@ -110,7 +110,7 @@ fn a_stray_date_stops_the_reading_until_somebody_answers() {
         (
             "4月2日,,租金,50,,150\n4月9日,,电费,,20,130\n5月2日,,纸,,5,125\n,,本月合计,50,25,125",
             4,
-            "agency-ask-counted",
+            "agency-ask-follower",
         ),
     ];
     for (rows, row, key) in cases {
@@ -124,6 +124,33 @@ fn a_stray_date_stops_the_reading_until_somebody_answers() {
 
     let earlier = answer(&format!("{HEAD}3月2日,,租金,50,,150\n4月9日,,电费,,20,130"), "stay");
     assert_eq!(list_yuan(&earlier), (150, vec![-20]));
+}
+
+#[test]
+fn late_vouchers_between_the_months_own_rows_are_asked_about() {
+    let rows = "4月2日,,租金,50,,150\n3月7日,,纸,,1,149\n3月8日,,笔,,2,147\n3月9日,,墨,,3,144\n4月9日,,电费,,20,124";
+    assert_eq!(list_yuan(&answer(&format!("{HEAD}{rows}"), "move")), (100, vec![50, -1, -2, -3, -20]));
+}
+
+#[test]
+fn rows_that_the_months_total_includes_are_asked_about() {
+    let rows = "4月2日,,租金,50,,150\n4月3日,,纸,,1,149\n5月1日,,笔,,2,147\n5月2日,,墨,,3,144\n,,本月合计,50,6,144";
+    assert_eq!(read(&format!("{HEAD}{rows}")), Err((4, "agency-ask-counted")));
+}
+
+#[test]
+fn a_day_that_may_have_lost_its_zero_is_asked_about() {
+    let text = format!("{HEAD}4.5,,租金,50,,150\n4.1,,电费,,20,130");
+    let mut asked = TableReview::default();
+    read_with(&text, &mut asked, &target()).unwrap();
+
+    let answers = asked.questions.into_keys().map(|field| (field, "4-10".to_owned())).collect();
+    let month = read_with(&text, &mut TableReview { answers, ..TableReview::default() }, &target()).unwrap();
+    assert_eq!(month.lines[1].day, Day::new(2026, 4, 10).unwrap());
+
+    let mut unasked = TableReview::default();
+    read_with(&text.replace("4.5", "4.20"), &mut unasked, &target()).unwrap();
+    assert!(unasked.questions.is_empty());
 }
 
 #[test]

@@ -8,7 +8,7 @@ use civic::cash::Month;
 use civic::cash::bill::{Bill, BillInvoiceDetails, BillPayment, BillRefusal};
 use civic::cash::cashbook::Cashbook;
 use civic::cash::movement::{AccountFundPair, MovementCause, MovementCauseKind, MovementDraft, Voucher};
-use civic::id::{CashbookId, TillId};
+use civic::id::{BillId, CashbookId, TillId};
 use civic::money::{Fen, sum_amounts};
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
@@ -106,6 +106,15 @@ pub fn pay_from_agency_line(
     let bill = super::outside::doubt_payment_for_dropped_job(uow, bill)?;
     uow.update(&bill, AuditVerb::Close)?;
     Ok(Ok(()))
+}
+
+/// A line of the agency's list shows that it has booked this bill, so nobody need hand that over.
+pub fn note_agency_booking(uow: &mut UnitOfWork<'_, '_>, id: BillId, voucher: Option<String>) -> Result<()> {
+    let bill = uow.get(id)?;
+    if let Some(paid) = bill.paid.clone().filter(|_| bill.awaits_agency()) {
+        uow.update(&bill.with_agency_payment(paid, voucher, uow.today), AuditVerb::Confirm)?;
+    }
+    Ok(())
 }
 
 /// Withdraws an unpaid bill whose payment is copied from the list instead. The caller has released its hold.

@@ -12,7 +12,7 @@ mod tell;
 
 pub use copied::{
     CopiedPayment, book_copied_bill, deduct_red_ink, draft_copied_bill, give_way_to_copy, list_breaches_in_month,
-    may_be_paid_as_signed, pay_from_agency_line,
+    may_be_paid_as_signed, note_agency_booking, pay_from_agency_line,
 };
 pub use ground::{
     BillChargeTarget, BillReviewRequirements, judge_cover, list_citable_resolutions, load_bill_form_choices,

@@ -4,7 +4,7 @@ use super::{list_by_book, list_movements, load_opening};
 use crate::cash::bill;
 use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use accounting::month_end::MonthEnd;
-use civic::cash::agency_list::{AgencyList, EarlierEntry, KnownEntries, LINES_MAX, LineLink};
+use civic::cash::agency_list::{AgencyLine, AgencyList, EarlierEntry, KnownEntries, LINES_MAX, LineLink};
 use civic::cash::bill::{Bill, BillState};
 use civic::cash::movement::{Movement, MovementCauseKind};
 use civic::money::Fen;
@@ -12,15 +12,15 @@ use uuid::Uuid;
 
 /// How far back red ink finds its line.
 const EARLIER_MONTHS: u32 = 12;
-const UNPAID_BILLS_PER_STATE_MAX: u32 = 200;
+const BILLS_PER_STATE_MAX: u32 = 200;
 
-/// Refunds and dividends have their own lists, and are paid on their own pages.
-fn list_unpaid_bills(tx: &mut Tx<'_>, end: &MonthEnd) -> Result<Vec<Bill>> {
+fn list_bills(tx: &mut Tx<'_>, end: &MonthEnd, states: [BillState; 3]) -> Result<Vec<Bill>> {
     let mut bills = Vec::new();
-    for state in [BillState::Approved, BillState::Signing, BillState::Returned] {
-        bills.extend(bill::list_by_state(tx, end.cashbook, state, UNPAID_BILLS_PER_STATE_MAX)?);
+    for state in states {
+        bills.extend(bill::list_by_state(tx, end.cashbook, state, BILLS_PER_STATE_MAX)?);
     }
 
+    // Refunds and dividends have their own lists, and are paid on their own pages.
     bills.retain(|bill| !bill.has_own_list() && bill.says.dated <= end.month.last_day());
     Ok(bills)
 }
@@ -60,20 +60,34 @@ fn list_earlier_entries(tx: &mut Tx<'_>, end: &MonthEnd) -> Result<Vec<EarlierEn
 }
 
 fn list_linked_bills(tx: &mut Tx<'_>, list: &AgencyList) -> Result<Vec<Bill>> {
-    let find_bill = |link| if let Some(LineLink::PaysBill(id)) = link { Some(id.uuid()) } else { None };
+    let find_bill = |link| match link {
+        Some(LineLink::PaysBill(id) | LineLink::BookedLate(id)) => Some(id.uuid()),
+        _ => None,
+    };
     let ids: Vec<Uuid> = list.lines.iter().filter_map(|line| find_bill(line.link)).collect();
 
     bill::list_by_ids(tx, &ids)
 }
 
-/// Earlier months are read only if the list has red ink. A closed month's checkers see the entries that its lines name.
+/// Earlier months are read only if a line may reverse. A closed month's checkers see the bills that its lines name.
 pub fn load_known_entries(tx: &mut Tx<'_>, end: &MonthEnd, list: &AgencyList) -> Result<KnownEntries> {
-    let has_red_ink = list.lines.iter().any(|line| line.is_reversal);
+    let (unpaid, mut unbooked) = if end.closing.is_some() {
+        let linked = list_linked_bills(tx, list)?;
+        (linked.clone(), linked)
+    } else {
+        (
+            list_bills(tx, end, [BillState::Approved, BillState::Signing, BillState::Returned])?,
+            list_bills(tx, end, [BillState::Paid, BillState::Handed, BillState::SentBack])?,
+        )
+    };
+    unbooked.retain(|bill| bill.paid.as_ref().is_some_and(|paid| paid.on < end.month.first_day()));
 
+    let may_reverse = list.lines.iter().any(AgencyLine::may_reverse);
     Ok(KnownEntries {
         opening: load_opening(tx, end)?,
         booked: list_movements(tx, end)?,
-        unpaid: if end.closing.is_some() { list_linked_bills(tx, list)? } else { list_unpaid_bills(tx, end)? },
-        earlier: if has_red_ink { list_earlier_entries(tx, end)? } else { Vec::new() },
+        earlier: if may_reverse { list_earlier_entries(tx, end)? } else { Vec::new() },
+        unpaid,
+        unbooked,
     })
 }

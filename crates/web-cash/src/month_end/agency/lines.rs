@@ -70,11 +70,13 @@ impl LineViewBuilder<'_> {
             LineLink::Booked(id) => known.find_booked(id).map(|movement| {
                 self.describe_entry(movement.day, [&movement_title(self.locale, movement), ""], movement.amount)
             }),
-            LineLink::PaysBill(id) => known.find_unpaid(id).map(|bill| {
-                let entry =
-                    self.describe_entry(bill.says.dated, [&bill.says.purpose, &bill.says.payee], bill.says.amount);
-                self.locale.join_list(&[&self.locale.t1("bill-number", "n", bill.number), &entry])
-            }),
+            LineLink::PaysBill(id) | LineLink::BookedLate(id) => {
+                known.find_unpaid(id).or(known.find_unbooked(id)).map(|bill| {
+                    let entry =
+                        self.describe_entry(bill.says.dated, [&bill.says.purpose, &bill.says.payee], bill.says.amount);
+                    self.locale.join_list(&[&self.locale.t1("bill-number", "n", bill.number), &entry])
+                })
+            }
             LineLink::ReversesLine(position) => list
                 .lines
                 .get(position)
@@ -91,6 +93,7 @@ impl LineViewBuilder<'_> {
             LineLink::Separate => "agency-link-separate",
             LineLink::Booked(_) => "agency-link-booked",
             LineLink::PaysBill(_) => "agency-link-bill",
+            LineLink::BookedLate(_) => "agency-link-late",
             LineLink::ReversesLine(_) => "agency-link-line",
             LineLink::ReversesEarlier(_) => "agency-link-earlier",
         });

@@ -115,9 +115,7 @@ impl Layout {
         rows
     }
 
-    /// A date that is a month late cannot be told from a true one, unless the month's total includes its row.
     fn mistype_date(self, lot: &mut Lot, rows: &mut [Row]) {
-        let may_be_late = self.has_totals && rows.len() > 1;
         let row = &mut rows[lot.below(rows.len())];
         let [year, month, day] = row.date.unwrap();
 
@@ -125,7 +123,7 @@ impl Layout {
         row.date = Some(match lot.below(4) {
             0 if self.days != Days::Yearless => [year + 1, month, day],
             1 if self.days != Days::Yearless => [year - 1, month, day],
-            2 if may_be_late => [year, month + 1, day],
+            2 => [year, month + 1, day],
             _ => [year, month - 1, day],
         });
     }

@@ -114,3 +114,22 @@ fn a_bill_that_is_paid_by_hand_after_the_ties_is_asked_about_before_the_month_cl
         take_task(&township(town), "month_gap").says("差了740元");
     });
 }
+
+#[test]
+fn a_bill_that_was_paid_before_the_switch_and_reaches_the_agency_later_is_published_once() {
+    on_both(|town| {
+        let cash = open_before_switch(town);
+        let paid = bill::paid(town, cash.id, "", bill::own(town, cash), "740");
+        let may = switch_to_may(town, cash);
+
+        town.at("2026-06-04 9:00");
+        upload(&committee(town), &may, "5月6日,记1,付碎石款,,740,99260\n5月7日,记2,电费,,60,99200\n").is(303);
+        link(tie(town), 1, "late").send().is(303).follow().hides("传错了表");
+        fill_totals(town, "800", "99200").send().is(303);
+
+        check(town).says("用了60元").hides("碎石").hides("月初的数");
+        assert_eq!(town.read(move |tx| tx.get(paid)).state, BillState::Taken);
+        assert!(list_tasks(&township(town), "month_gap").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}

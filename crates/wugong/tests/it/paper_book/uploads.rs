@@ -88,3 +88,31 @@ fn small_private_payments_warn_the_checkers_together() {
         township(town).get(&month).shows("agency-doubt-hidden").says("7,200元");
     });
 }
+
+#[test]
+fn a_notice_with_income_and_spending_side_by_side_is_read_as_two_lists() {
+    on_both(|town| {
+        let (_, month) = open_on_paper(town);
+        town.at("2026-05-04 9:00");
+        let table = "日期,摘要,收入,日期,摘要,支出\n,上月结余,100000,4月21日,电费,50\n4月20日,鱼塘租金,600,4月22日,打印费,30\n\
+                     ,本月结余,100520,,,\n";
+
+        let form = committee(town).get(&format!("{month}/list")).form_ending("/list");
+        let asked = form.set("table", table).send().is(422).shows("table-doubt-blocks");
+        asked.form_ending("/list").send().is(303).follow().says("收入 600元").says("支出 80元").says("100,520元");
+    });
+}
+
+#[test]
+fn a_book_on_paper_claims_neither_an_account_nor_a_check_that_it_does_not_know() {
+    on_both(|town| {
+        let (cash, month) = open_on_paper(town);
+        town.at("2026-05-04 9:00");
+        upload(&township(town), &month, "4月20日,记1,收捐款,300,,100300\n4月21日,记2,电费,,50,100250\n").is(303);
+        tie(town).send().is(303);
+
+        let book = town.visitor().get(&format!("{}?month=2026-04", cash.path())).ok();
+        let book = book.shows("agency-all-accounts").shows("agency-with-difference").hides("两个人核过");
+        book.click("水电").hides("农商银行");
+    });
+}

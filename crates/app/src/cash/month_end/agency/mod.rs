@@ -81,6 +81,9 @@ pub fn save_list(
     let entries = list.plan_entries(end.month, &known);
     let copier = Copier::new(uow.tx, rules, zh, &end, &known)?;
     entries.iter().try_for_each(|entry| copier.book_entry(uow, entry))?;
+    for (bill, voucher) in list.list_received_bills(&known) {
+        store::cash::bill::note_agency_booking(uow, bill, Some(voucher).filter(|voucher| !voucher.is_empty()))?;
+    }
 
     let list = AgencyList { gap: Entry::sum_differences(&entries), ..list };
     month_end::close_month(uow, &MonthEnd { agency: Some(list), ..end })??;
