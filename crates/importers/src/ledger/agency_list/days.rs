@@ -130,6 +130,7 @@ fn find_month_run(is_in_month: &[bool]) -> Range<usize> {
     best
 }
 
+/// Words do not count, because a payment that recurs has the same ones every month.
 fn is_copied_before(day: Day, row: &JournalRow, target: &JournalTarget) -> bool {
     let is_copied = |line: AgencyLine| {
         target.previous_lines.iter().any(|copied| (copied.day, copied.amount) == (line.day, line.amount))
@@ -253,7 +254,11 @@ fn count_unbooked(earlier: &[(Day, &JournalRow)], opening: Fen, target: &Journal
         balance = balance.plus(row.net());
         balance == opening
     });
-    last_missing.map_or(0, |last| last + 1)
+    let count = last_missing.map_or(0, |last| last + 1);
+
+    // Another account's last row may have the same amount by chance.
+    let is_copied = earlier.iter().rev().take(count).any(|(day, row)| is_copied_before(*day, row, target));
+    if is_copied { 0 } else { count }
 }
 
 /// Doubts the last movements before the month if the book never got them.

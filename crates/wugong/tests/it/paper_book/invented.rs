@@ -61,7 +61,15 @@ impl Quarter {
         let mut quarter = Self { events: Vec::new(), open_bills: Vec::new() };
 
         for month in MONTHS {
+            // An agency that books by voucher has its days in no order.
+            let is_by_voucher = lot.percent(40);
+
             for day in (2..28).step_by(3 + lot.below(3)) {
+                let day = match quarter.events.last() {
+                    Some(last) if last.month == month && lot.percent(50) => last.day,
+                    _ if is_by_voucher => 1 + lot.below(28),
+                    _ => day,
+                };
                 quarter.invent_event(lot, month, day);
             }
         }

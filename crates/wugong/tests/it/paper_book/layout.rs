@@ -30,10 +30,8 @@ pub struct Layout {
     has_opening_row: bool,
     has_totals: bool,
     has_page_turn: bool,
-    /// An income shares the row of the payment that follows it.
+    /// An income shares the row of the payment that follows it on the same day.
     joins_sides: bool,
-    /// Rows stand by voucher, and their days in no order.
-    is_by_voucher: bool,
     has_sparse_balances: bool,
     has_stray_date: bool,
 }
@@ -75,7 +73,6 @@ impl Layout {
             has_totals: !is_newest_first && lot.percent(60),
             has_page_turn: !is_newest_first && lot.percent(30),
             joins_sides: lot.percent(50),
-            is_by_voucher: lot.percent(30),
             has_sparse_balances: !is_newest_first && lot.percent(25),
             has_stray_date: lot.percent(35),
             accounts,
@@ -83,7 +80,7 @@ impl Layout {
         }
     }
 
-    fn list_month_rows(self, lot: &mut Lot, events: &[&Event], balance: &mut i64) -> Vec<Row> {
+    fn list_month_rows(self, events: &[&Event], balance: &mut i64) -> Vec<Row> {
         let mut rows: Vec<Row> = Vec::new();
 
         for event in events {
@@ -94,6 +91,7 @@ impl Layout {
             match rows.last_mut() {
                 Some(row)
                     if self.joins_sides
+                        && row.date == Some([2026, event.month, event.day])
                         && went.is_some()
                         && row.went.is_none()
                         && is_plain(&row.words)
@@ -103,7 +101,7 @@ impl Layout {
                     (row.went, row.balance) = (went, Some(*balance));
                 }
                 _ => rows.push(Row {
-                    date: Some([2026, event.month, if self.is_by_voucher { 1 + lot.below(28) } else { event.day }]),
+                    date: Some([2026, event.month, event.day]),
                     words: event.words.clone(),
                     balance: Some(*balance),
                     came,
@@ -151,7 +149,7 @@ impl Layout {
 
         for shown in first_month..=month {
             let of_month: Vec<&Event> = events.iter().copied().filter(|event| event.month == shown).collect();
-            let mut movements = self.list_month_rows(lot, &of_month, &mut balance);
+            let mut movements = self.list_month_rows(&of_month, &mut balance);
             if movements.is_empty() {
                 continue;
             }

@@ -92,6 +92,19 @@ fn a_bill_from_before_the_switch_is_offered_to_its_line_and_booked_once() {
 }
 
 #[test]
+fn a_job_owes_no_bill_once_its_book_has_begun_to_copy_the_journal() {
+    on_both(|town| {
+        let cash = open_before_switch(town);
+        crate::doorstep::laid(town, &crate::doorstep::held(&committee(town)));
+        assert_eq!(list_tasks(&committee(town), "doorstep_bill").len(), 1);
+
+        switch_to_may(town, cash);
+        assert!(list_tasks(&committee(town), "doorstep_bill").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn a_bill_that_is_paid_by_hand_after_the_ties_is_asked_about_before_the_month_closes() {
     on_both(|town| {
         let cash = open_before_switch(town);

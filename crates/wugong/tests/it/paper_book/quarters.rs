@@ -158,7 +158,7 @@ fn an_invented_quarter_is_published_as_it_happened() {
 
 #[test]
 fn invented_quarters_in_many_layouts_are_published_as_they_happened_on_sqlite() {
-    for seed in seeds(&[4, 9, 40, 45]).0 {
+    for seed in seeds(&[2, 3, 4, 5]).0 {
         play_quarter(&Town::on_sqlite(), seed);
     }
 }
