@@ -23,6 +23,9 @@ static LIMIT: LazyLock<Regex> = LazyLock::new(|| {
 /// A remark in brackets that allows several ticks and names no number.
 static ANY_NUMBER: LazyLock<Regex> =
     LazyLock::new(|| compile(r"[\[【（(][^\]】）)不]*(选[^\]】）)]{0,2}[多几][项个]|不限项?数?[\]】）)]|不定项)"));
+/// Asks for an order, which no type of question records.
+static RANKING: LazyLock<Regex> =
+    LazyLock::new(|| compile("排[个一下出]{0,2}[序排名列]|名次|[顺次]序|[从由][高大重先主][到至][低小轻后次]"));
 const ARROWS: &str = "(?:[→⇒⇨➔➜➡►▶]|[-=—＝]+[>＞])";
 static ARROW: LazyLock<Regex> = LazyLock::new(|| compile(ARROWS));
 static JUMP: LazyLock<Regex> = LazyLock::new(|| {
@@ -288,8 +291,9 @@ impl PasteReader {
         {
             self.report(FindingKind::FewOptions, block.line, &head.label);
         }
-        if let Some(reading) = self.readings.last_mut().filter(|_| named.or(head.worded).is_none()) {
-            reading.is_guessed |= holds_unread_signs(block, &question);
+        if let Some(reading) = self.readings.last_mut().filter(|_| named.is_none()) {
+            reading.is_guessed |=
+                asks_for_ranking(block) || (head.worded.is_none() && holds_unread_signs(block, &question));
         }
 
         for ((line, item), n) in items.iter().zip(1_usize..) {
@@ -423,6 +427,10 @@ fn split_off_options(label: &mut String, line: &str) -> Option<String> {
 
     let options = label.split_off(lead.len());
     Some(options.trim().to_owned() + if line.ends_with(['_', '＿']) { "__" } else { "" })
+}
+
+fn asks_for_ranking(block: &Block<'_>) -> bool {
+    RANKING.is_match(block.head) || block.body.first().is_some_and(|(_, line)| RANKING.is_match(line))
 }
 
 /// Brackets, arrows and a table's tabs that nothing has explained may say that a question is no plain single choice.

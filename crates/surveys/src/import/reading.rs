@@ -70,7 +70,7 @@ pub struct Reading {
     pub kind: PastedType,
     pub ticks_max: Option<usize>,
     /// Neither the text nor the host has named its type. A plain list of options is no guess: it is a single choice.
-    /// A list is not plain if it holds brackets, an arrow or tabs that were not understood.
+    /// A list is not plain if it holds brackets, an arrow or tabs that were not understood, or if it is to be ranked.
     pub is_guessed: bool,
     /// Names and labels.
     pub options: Vec<(String, String)>,

@@ -282,3 +282,19 @@ fn a_single_choice_is_marked_only_where_something_in_it_was_not_understood() {
         assert_eq!((read.readings[0].kind, read.readings[0].is_guessed), (PastedType::One, is_marked), "{question}");
     }
 }
+
+#[test]
+fn a_question_that_asks_for_a_ranking_is_marked_as_a_guess() {
+    for (heading, kind, is_marked) in [
+        ("下面几件事，请按重要程度排序", PastedType::One, true),
+        ("请给这几件事排个名", PastedType::One, true),
+        ("按着急的程度从高到低写", PastedType::One, true),
+        ("先办哪件？\n请按先后顺序填写", PastedType::One, true),
+        ("请选两项并排序", PastedType::Several, true),
+        ("排水沟先修哪段？", PastedType::One, false),
+        ("值日的顺序怎么定？[单选题]", PastedType::One, false),
+    ] {
+        let read = parse_pasted_text(&format!("问卷\n1. {heading}\nA.修路 B.清塘 C.装灯"));
+        assert_eq!((read.readings[0].kind, read.readings[0].is_guessed), (kind, is_marked), "{heading}");
+    }
+}
