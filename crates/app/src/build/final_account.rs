@@ -6,7 +6,12 @@ use civic::money::Fen;
 
 /// Describes the final account's surplus or deficit in one sentence.
 pub fn describe_surplus_or_deficit(one: &FinalAccount, w: &Locale) -> String {
-    let rest = one.surplus_or_deficit().as_i64();
+    describe_rest(one.surplus_or_deficit(), w)
+}
+
+/// `rest` is negative for a deficit.
+pub fn describe_rest(rest: Fen, w: &Locale) -> String {
+    let rest = rest.as_i64();
     let money = w.format_money(&Fen::new(rest.saturating_abs()));
     match rest {
         0 => w.t("final-account-even"),

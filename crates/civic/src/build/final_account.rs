@@ -109,6 +109,15 @@ pub struct ConfirmedProjectTotals {
 }
 
 impl ConfirmedProjectTotals {
+    /// The surplus that an account would state today; negative for a deficit. `None` if some figures must be typed.
+    pub fn find_booked_rest(&self, budget: &Budget) -> Option<Fen> {
+        let (by_line, other_lines) = self.cash.as_ref()?.spending_per_budget_line(budget);
+        let spent = sum_amounts(by_line.iter().chain(other_lines.iter().map(|line| &line.amount)));
+        let came = sum_amounts(build_income_lines(budget, self).iter().map(|line| &line.amount));
+
+        Some(Fen::new(came.as_i64().saturating_sub(spent.as_i64())))
+    }
+
     /// Finished works can cost nothing, with lent machines and given stone. More often their bills are still missing.
     pub fn lacks_spending_of(&self, project: &Project) -> bool {
         project.state != ProjectState::Stopped

@@ -41,7 +41,10 @@ impl PlannedRefund {
         let raised = match self.money {
             RefundedMoney::Gift { is_from_organisation: true, .. } => &mut totals.organisations,
             RefundedMoney::Gift { is_from_organisation: false, .. } => &mut totals.residents,
-            RefundedMoney::LevySurplus => &mut totals.levy.paid,
+            RefundedMoney::LevySurplus => {
+                totals.levy.returned = totals.levy.returned.plus(self.amount);
+                &mut totals.levy.paid
+            }
         };
         *raised = remaining_amount(*raised, self.amount);
     }

@@ -15,6 +15,8 @@ refusals! {
     pub enum RestRefusal {
         NoAccount => Conflict("refusal-rest-no-account"),
         SharedOut => Conflict("refusal-rest-shared-out"),
+        /// The gift's share of the rest has gone back, and the remainder was spent on the works.
+        ShareReturned { money: Fen } => Conflict("refusal-rest-share-returned").values(money),
         NoneChosen => Invalid("refusal-rest-none-chosen").field("share"),
     }
 }
@@ -59,6 +61,11 @@ impl RestShare {
         let cause = MovementCause { kind: MovementCauseKind::RestReturned, id: Some(self.source) };
         MovementDraft::new_outgoing(AccountFundPair { till, purse: self.purse }, self.amount, self.item, cause)
     }
+}
+
+/// A gift goes back either whole or by its share of the rest. `returned` is what it has got back of that rest.
+pub fn check_no_share_returned(returned: Fen) -> Result<(), RestRefusal> {
+    if returned > Fen::default() { Err(RestRefusal::ShareReturned { money: returned }) } else { Ok(()) }
 }
 
 /// Once stopped works have spent gifts, one whole refund would come out of the other givers' shares.

@@ -287,9 +287,10 @@ fn load_project_cash_totals(
     if crate::cash::cashbook::find_serving(tx, &built)?.is_none() {
         return Ok(None);
     }
-    // The account states the rest, so giving that back does not outdate it.
+    // The account states the rest, so giving that back does not outdate it. A levy's totals already leave its surplus
+    // out, so a transfer of it to the village must not lower the village's own part as well.
     let mut sums = crate::cash::planned_refund::sum_movements_after(tx, project, refund)?;
-    sums.0.retain(|one| one.cause != MovementCauseKind::RestReturned);
+    sums.0.retain(|sum| !matches!(sum.cause, MovementCauseKind::RestReturned | MovementCauseKind::LevyRest));
     if civic::money::sum_amounts([sums.income_of_fund_kind(FundKind::Gifts), sums.income_of_fund_kind(FundKind::Award)])
         < confirmed
     {

@@ -12,7 +12,7 @@ use civic::build::project::{Project, ProjectState, ProjectWaitContext};
 use civic::cash::bill::Bill;
 use civic::cash::movement::{CashCategory, CategoryGroup};
 use civic::cash::purse::{FundKind, Purse};
-use civic::cash::rest::{RestRefusal, RestShare, check_whole_return, share_gifts};
+use civic::cash::rest::{RestRefusal, RestShare, check_no_share_returned, check_whole_return, share_gifts};
 use civic::id::{CashbookId, PlaceId, ProjectId};
 use civic::money::{Fen, sum_amounts};
 use std::collections::BTreeMap;
@@ -75,8 +75,14 @@ pub fn list_shares(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<RestShare>
 }
 
 pub fn find_return_obstacle(tx: &mut Tx<'_>, project: &Project, gift: &Contribution) -> Result<Option<RestRefusal>> {
-    if project.state != ProjectState::Stopped || !matches!(gift.contributed, ContributionContent::Cash(_)) {
+    if !matches!(gift.contributed, ContributionContent::Cash(_)) {
         return Ok(None);
+    }
+
+    let returned = sum_returned_by_gift(tx, project.id)?.remove(&gift.id.uuid()).unwrap_or_default();
+    let obstacle = check_no_share_returned(returned).err();
+    if obstacle.is_some() || project.state != ProjectState::Stopped {
+        return Ok(obstacle);
     }
     Ok(check_whole_return(&sums::sum_by_project(tx, project.id)?).err())
 }

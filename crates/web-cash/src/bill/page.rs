@@ -60,6 +60,8 @@ struct BillPage {
     /// The bill's attachments; empty for public visitors.
     papers: Vec<BillAttachmentView>,
     facts: Vec<BillDetailRow>,
+    /// Empty unless the reader's post signs bills.
+    refunded_gifts: Vec<ListItemLinkView>,
     review: Vec<String>,
     rule: Option<String>,
     others: Vec<ListItemLinkView>,
@@ -273,6 +275,7 @@ pub(super) async fn render_bill_page(
         signatures: detail.signature_views(&w, |day| w.format_day(day, &today), role.filter(|_| !is_for_township)),
         papers: if staff { detail.attachment_views(&w) } else { Vec::new() },
         facts,
+        refunded_gifts: super::slips::list_refunded_gifts(ctx, one, &path).await?,
         review: detail.describe_required_review(&w, staff),
         rule: facing.rule.as_ref().map(rule_href),
         // Hide a private payee's other bills from the public, because one known bill would identify them all.

@@ -7,15 +7,17 @@ use app::{Locale, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::cash::bill::{Bill, BillSubjectKind};
+use civic::cash::bill::{Bill, BillSubjectKind, RefundLine, SignerRole};
 use civic::cash::levy::share_of_surplus;
 use civic::cash::movement::CashCategory;
-use civic::id::{ContributionId, DistributionId, HouseholdId, ProjectId};
+use civic::id::{ContributionId, DistributionId, HouseholdId, PlaceId, ProjectId};
 use civic::money::{Fen, sum_amounts};
+use civic::people::standing::Action;
+use civic::token::StrEnum;
 use store::Tx;
 use store::cash::distribution;
 use store::cash::levy::receipt::{HouseholdPayment, list_paid_by_household};
-use web::{Page, PageLayout, RequestContext, redirect_see_other};
+use web::{ListItemLinkView, Page, PageLayout, RequestContext, redirect_see_other};
 
 const NAMED_GIFTS_MAX: u32 = 10_000;
 
@@ -89,6 +91,33 @@ fn list_slips(tx: &mut Tx<'_>, bill: &Bill, w: &Locale) -> Result<Vec<Slip>> {
         }
         _ => Ok(bill.says.payees.lines().filter_map(read_wage).collect()),
     }
+}
+
+/// Lists the gifts that a bill gives back, so that a signer can tell whether it pays their own household.
+///
+/// A name that its giver hides stays behind the link, because the gift's page logs who reads it.
+pub(super) async fn list_refunded_gifts(
+    ctx: &RequestContext,
+    bill: &Bill,
+    path: &[PlaceId],
+) -> Result<Vec<ListItemLinkView>> {
+    let may_sign = SignerRole::ALL.iter().any(|role| ctx.is_allowed(role.required_permission(), path));
+    if !may_sign || !bill.is_refund() || bill.says.item != CashCategory::Gift {
+        return Ok(Vec::new());
+    }
+
+    let refund = bill.clone();
+    let locale = ctx.locale();
+    let slips = ctx.read_transaction(move |tx| list_slips(tx, &refund, &locale)).await?;
+
+    let locale = ctx.locale();
+    let opens_gifts = ctx.is_allowed(Action::KeepBook, path);
+    let describe = |(slip, line): (Slip, &RefundLine)| ListItemLinkView {
+        href: if opens_gifts { format!("/gifts/{}", line.source) } else { String::new() },
+        name: slip.payee,
+        text: locale.format_money(&slip.amount),
+    };
+    Ok(slips.into_iter().zip(&bill.refunds).map(describe).collect())
 }
 
 pub(super) async fn print_slips(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {

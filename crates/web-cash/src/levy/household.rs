@@ -11,8 +11,9 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::levy::{
     self as law, HouseholdLevyDue, HouseholdMember, LevyExemptionCode, LevyRefusal, LevyReliefKind, LevyReliefRequest,
-    LevyState, LevyStep, MoneyAndDays, Receipt, ReceiptForm, ReceiptStep,
+    LevyState, LevyStep, MoneyAndDays, Receipt, ReceiptForm, ReceiptStep, ReliefStep,
 };
+use civic::decide::meeting::MeetingState;
 use civic::id::{FileId, HouseholdId, LevyId, MeetingId, TillId};
 use civic::money::Fen;
 use civic::people::resident::Resident;
@@ -21,8 +22,10 @@ use civic::rules::Rules;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
 use store::cash::levy::{self, due, receipt, relief};
 use store::cash::till;
+use store::decide::motion;
 use store::files::FileKind;
 use store::{Tx, UnitOfWork};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write, save_photos};
@@ -160,7 +163,37 @@ struct HouseholdPage {
     /// Select options for the open cash book accounts; empty unless the household currently owes money.
     tills: Vec<(String, String)>,
     labour: bool,
-    meetings: Vec<(String, String)>,
+    /// Select options by the id of a waiting request; no entry if no meeting can have decided it.
+    meetings: MeetingOptions,
+}
+
+type MeetingOptions = BTreeMap<String, Vec<(String, String)>>;
+
+fn load_meeting_options(
+    tx: &mut Tx<'_>,
+    ctx: &RequestContext,
+    loaded: &LevyWithMatterAndPlace,
+    requests: &[LevyReliefRequest],
+) -> Result<MeetingOptions> {
+    let mut options = MeetingOptions::new();
+    let waiting = || requests.iter().filter(|request| request.allows(ReliefStep::DecideOrWithdraw));
+    let Some(from) = waiting().map(|request| request.asked_on).min() else { return Ok(options) };
+
+    let locale = ctx.locale();
+    let path = loaded.place_and_ancestor_ids();
+    for meeting in levy::list_recent_meetings(tx, loaded.village_id(), from)? {
+        // Only an open meeting is judged by its votes.
+        let is_open = meeting.state == MeetingState::Open;
+        let motions = if is_open { motion::list_by_meeting(tx, meeting.id)? } else { Vec::new() };
+
+        let day = meeting.held_on.map(|day| locale.format_day(&day, &ctx.today)).unwrap_or_default();
+        let label = locale.join_list(&[&day, meeting.title.as_deref().unwrap_or_default()]);
+        for request in waiting().filter(|request| request.may_be_decided_by(&meeting, &motions, &path)) {
+            let blank = || vec![(String::new(), locale.t("field-choose"))];
+            options.entry(request.id.to_string()).or_insert_with(blank).push((meeting.id.to_string(), label.clone()));
+        }
+    }
+    Ok(options)
 }
 
 async fn build_household_page(
@@ -171,6 +204,7 @@ async fn build_household_page(
 ) -> Result<Page<HouseholdPage>> {
     let (w, today, one, own) = (ctx.locale(), ctx.today, &loaded.levy, loaded.clone());
     let collects = one.allows(LevyStep::Collect);
+    let reader = ctx.clone();
     let (papers, names, mut tills, meetings) = ctx
         .read_transaction(move |tx| {
             let papers = HouseholdLevyData::load(tx, &own.levy, household)?;
@@ -180,13 +214,8 @@ async fn build_household_page(
                 None
             };
             let tills = book.map(|book| till::list_by_book(tx, book)).transpose()?.unwrap_or_default();
-            let from = papers.reliefs.iter().map(|one| one.asked_on).min().unwrap_or(today);
-            Ok((
-                papers,
-                list_household_names(tx, own.levy.id)?,
-                tills,
-                levy::list_recent_meetings(tx, own.village_id(), from)?,
-            ))
+            let meetings = load_meeting_options(tx, &reader, &own, &papers.reliefs)?;
+            Ok((papers, list_household_names(tx, own.levy.id)?, tills, meetings))
         })
         .await?;
     ctx.set_access_log_subjects([household.uuid()]);
@@ -215,9 +244,6 @@ async fn build_household_page(
     };
     let open = papers.outstanding_amount(one);
     tills.retain(|till| till.is_open() && open.money > Fen::default());
-    let meeting = |(id, day, title): (MeetingId, Day, Option<String>)| {
-        (id.to_string(), w.join_list(&[&w.format_day(&day, &today), &title.unwrap_or_default()]))
-    };
     let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(HouseholdPage {
         name: names.into_iter().find(|(id, _)| *id == household).map(|(_, name)| name).unwrap_or_default(),
@@ -229,9 +255,7 @@ async fn build_household_page(
             .map(|till| (till.id.to_string(), app::cash::names::account_display_name(&w, till)))
             .collect(),
         labour: collects && open.days.to_quarter_days() > 0,
-        meetings: std::iter::once((String::new(), w.t("field-choose")))
-            .chain(meetings.into_iter().map(meeting))
-            .collect(),
+        meetings,
         forms: MultiFormState::new(ctx, form),
         codes,
         layout,
@@ -287,9 +311,15 @@ fn void_receipt_or_decide_relief(
     }
     let meeting = MeetingId::parse(form.value("meeting")).map(|id| uow.tx.find(id)).transpose()?.flatten();
     let meeting = meeting.ok_or(LevyRefusal::Meeting).refuse()?;
+    let motions = motion::list_by_meeting(uow.tx, meeting.id)?;
+
     let known = (&loaded.levy, &papers.due, law::sum_receipts(&papers.receipts));
     let decided = one
-        .record_decision(known, (&meeting, &loaded.place_and_ancestor_ids()), form.has_value("verdict", "granted"))
+        .record_decision(
+            known,
+            (&meeting, &motions, &loaded.place_and_ancestor_ids()),
+            form.has_value("verdict", "granted"),
+        )
         .refuse()?;
     operations::save_relief_decision(uow, &loaded.levy, decided)
 }

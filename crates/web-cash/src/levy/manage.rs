@@ -87,16 +87,11 @@ async fn build_manage_page(
                         None => resolved.push((resolution.id, resolution.resolved_on, resolution.bare_text)),
                     }
                 }
-            } else if let (LevyState::Closed, Some(project), Some(from)) = (one.state, one.project, one.started_on) {
-                let works = tx.get(project)?;
-                (resolved, rest) = (
-                    levy::list_recent_resolutions(
-                        tx,
-                        own.village_id(),
-                        works.built_on.or(works.ended_on).unwrap_or(from),
-                    )?,
-                    levy::get_levy_fund_balance(tx, project)?,
-                );
+            } else if let (LevyState::Closed, Some(project)) = (one.state, one.project) {
+                let citable = operations::list_surplus_resolutions(tx, &own, project)?.into_iter().rev();
+                resolved
+                    .extend(citable.map(|resolution| (resolution.id, resolution.resolved_on, resolution.bare_text)));
+                rest = levy::get_levy_fund_balance(tx, project)?;
             }
             let projects = store::build::project::list_by_matter(tx, own.matter.id)?;
             let has_book = cashbook::find_serving(tx, one.place)?.is_some();

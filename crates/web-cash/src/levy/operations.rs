@@ -1,19 +1,20 @@
 //! This module holds the levy writes that edit, reopen, close and settle a levy, void receipts and decide relief.
 //! The caller must check authorisation first.
 
-use app::cash::levy::load_levy_with_matter_and_place;
 use app::cash::levy::operations::{
     compute_totals_and_check_caps, count_to_i64, get_book_and_project, load_village_headcount, refresh_totals,
     save_levy_state_change, sync_dues_with_household_register,
 };
+use app::cash::levy::{LevyWithMatterAndPlace, load_levy_with_matter_and_place};
 use app::{Locale, OrRefuse, Result};
 use civic::cash::bill::{Bill, BillRefusal, BillSubjectKind, RefundLine};
 use civic::cash::levy::{
-    self as law, HouseholdLevyDue, Levy, LevyPlanForm, LevyRefusal, LevyState, Receipt, SurplusUse,
+    self as law, HouseholdLevyDue, Levy, LevyPlanForm, LevyState, Receipt, SurplusDecision, SurplusUse,
 };
 use civic::cash::movement::{AccountFundPair, CashCategory, MovementCause, MovementCauseKind, MovementDraft, Voucher};
 use civic::cash::purse::FundPurpose;
-use civic::id::{LevyId, ResolutionId};
+use civic::decide::resolution::Resolution;
+use civic::id::{LevyId, PlaceId, ProjectId, ResolutionId};
 use civic::money::Fen;
 use civic::record::AuditVerb;
 use civic::rules::Rules;
@@ -105,6 +106,34 @@ pub(super) fn close_collection(uow: &mut UnitOfWork<'_, '_>, id: LevyId) -> Resu
     save_levy_state_change(uow, &loaded, &closed, AuditVerb::Close)
 }
 
+/// All levies of a project share one fund, so the deciding meeting must represent the households of every one of them.
+fn list_places_of_all_payers(
+    tx: &mut Tx<'_>,
+    loaded: &LevyWithMatterAndPlace,
+    project: ProjectId,
+) -> Result<Vec<PlaceId>> {
+    let mut path = loaded.place_and_ancestor_ids();
+    for other in levy::list_by_project(tx, project)? {
+        let above = place::ancestor_ids(tx, other.place)?;
+        path.retain(|at| above.contains(at));
+    }
+    Ok(path)
+}
+
+/// Lists the resolutions that `use_surplus` accepts.
+pub(super) fn list_surplus_resolutions(
+    tx: &mut Tx<'_>,
+    loaded: &LevyWithMatterAndPlace,
+    project: ProjectId,
+) -> Result<Vec<Resolution>> {
+    let works = tx.get(project)?;
+    let path = list_places_of_all_payers(tx, loaded, project)?;
+
+    let mut resolutions = store::effect::list_valid_resolutions(tx, loaded.matter.id)?;
+    resolutions.retain(|resolution| loaded.levy.may_decide_surplus(&works, resolution, &path));
+    Ok(resolutions)
+}
+
 /// Moves the levy's surplus as a meeting decided, or returns the unsigned bill that gives it back.
 pub(super) fn use_surplus(
     uow: &mut UnitOfWork<'_, '_>,
@@ -115,24 +144,18 @@ pub(super) fn use_surplus(
 ) -> Result<Option<Bill>> {
     let loaded = load_levy_with_matter_and_place(uow.tx, id)?;
     let (book, project) = get_book_and_project(uow.tx, &loaded.levy)?;
-    let resolution = uow.tx.find(resolution)?.ok_or(LevyRefusal::Resolution).refuse()?;
-
-    // All levies of a project share one fund, so the deciding meeting must represent the households of every one of
-    // them.
-    let mut path = loaded.place_and_ancestor_ids();
     for other in levy::list_by_project(uow.tx, project)? {
         other.check_state(&[LevyState::Closed]).refuse()?;
-        let above = place::ancestor_ids(uow.tx, other.place)?;
-        path.retain(|at| above.contains(at));
     }
+
+    let resolutions = store::effect::list_valid_resolutions(uow.tx, loaded.matter.id)?;
+    let path = list_places_of_all_payers(uow.tx, &loaded, project)?;
     let (from, balances) = (
         purse::get_or_create_fund(uow, book.id, FundPurpose::Levy(project))?.id,
         balance::load_current_balances(uow.tx, book.id)?,
     );
-    let settled = loaded
-        .levy
-        .settle_surplus(&uow.get(project)?, (use_of, balances.fund_balance(from)), &resolution, &path)
-        .refuse()?;
+    let decision = SurplusDecision { use_of, amount: balances.fund_balance(from), resolution };
+    let settled = loaded.levy.settle_surplus(&uow.get(project)?, decision, &resolutions, &path).refuse()?;
 
     if use_of == SurplusUse::Back {
         let draft = RefundDraft {
@@ -140,10 +163,10 @@ pub(super) fn use_surplus(
             matter: loaded.matter.id,
             purse: from,
             item: CashCategory::Levy,
-            resolution: Some(resolution.id),
+            resolution: Some(resolution),
             purpose: zh.t("bill-refund-levy"),
             payee: zh.t("bill-refund-payers"),
-            lines: vec![RefundLine { source: id.uuid(), amount: balances.fund_balance(from) }],
+            lines: vec![RefundLine { source: id.uuid(), amount: decision.amount }],
         };
         return Ok(Some(bill::insert_refund_bill(uow, rules, draft)??));
     }

@@ -46,7 +46,8 @@ fn waits_for_a_new_vote(town: &Town, scheme: &str) {
         .is(303)
         .follow()
         .shows("claim-state-approved")
-        .hides("清算后是");
+        .hides("清算后是")
+        .hides("重算后");
     assert_eq!(town.verify().problems, []);
 }
 

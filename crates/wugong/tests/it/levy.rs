@@ -15,6 +15,7 @@ use civic::cash::levy::{
     ReliefState,
 };
 use civic::cash::purse::FundPurpose;
+use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::resolution::{Resolution, ResolutionState};
 use civic::id::{HouseholdId, LevyId};
 use civic::people::household::Household;
@@ -210,6 +211,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         open(&who, &meeting);
         come(&who, &meeting, 10);
         put(&who, &meeting);
+        who.get(&home(0)).ok().shows("levy-meeting-none").hides("granted");
         let stale = form_of(first.get(&mine), "sign");
         count(&who, &meeting, [9, 1, 0]).send().is(303);
         stale.set("opinion", "disagree").send().is(422).says("已经表决了");
@@ -354,11 +356,15 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         set_state(ResolutionState::Void);
         anybody.get(&levy).ok().says("已失效");
         set_state(state);
-        let later = crate::resolution::resolve(&who, &town.passed(DecisionBody::GroupMeeting, "2026-04-30", 35));
-        let rest =
-            || keep(&who, &levy, "rest").set("use", "back").set("resolution", later.trim_start_matches("/r/")).send();
-        keep(&who, &levy, "rest").set("use", "back").send().is(422).shows("levy-rest-choose");
-        rest().is(422).says("工程还没完");
+        let matter = load().matter;
+        let elsewhere = town.passed(DecisionBody::GroupMeeting, "2026-04-30", 35);
+        let first_vote = crate::passed::Passed { number: number.clone(), matter, ..elsewhere };
+        let later = town.passed_again(&first_vote, town.today(), "筹资剩下的退给各户");
+        let later = crate::resolution::resolve_without_sum(&who, &later);
+        let fields = [("step", "rest"), ("use", "back"), ("resolution", later.trim_start_matches("/r/"))];
+        let rest_by_hand = || crate::stage::by_hand(town, &who, &format!("{levy}/keep"), &fields);
+        who.get(&format!("{levy}/keep")).ok().offers_no("/keep");
+        rest_by_hand().is(422).says("工程还没完");
         town.deed(move |deed| {
             let built = Project { state: ProjectState::Built, built_on: Some(deed.today), ..deed.get(works)? };
             deed.update(&built, AuditVerb::Change).map(drop)
@@ -389,15 +395,18 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             };
             deed.insert(&second, AuditVerb::Create)
         });
-        rest().is(422).says("适用于所有出资的户");
+        who.get(&format!("{levy}/keep")).ok().offers_no("/keep");
+        rest_by_hand().is(422).says("适用于所有出资的户");
         town.deed(move |deed| {
             let ended = Levy { state: LevyState::Ended, project: None, started_on: None, ..deed.get(wider)? };
             deed.update(&ended, AuditVerb::End).map(drop)
         });
-        let refund = rest().is(303);
+        let rest = keep(&who, &levy, "rest").set("use", "back");
+        rest.send().is(422).shows("levy-rest-choose");
+        let refund = rest.set("resolution", later.trim_start_matches("/r/")).send().is(303);
         refund.follow().says("奖补从22元变成17.60元");
         crate::bill::pay_refund(town, &refund);
-        anybody.get(&format!("/claims/{}", claim.id)).ok().says("清算后是17.60元");
+        anybody.get(&format!("/claims/{}", claim.id)).ok().says("重算后暂定17.60元");
         committee(town).get(&format!("/levies/{own}")).says("剩下的11元").says("依据的决议：");
         assert_eq!((gaps(), book.free(town, earmark)), (Vec::new(), yuan("0")));
         first.get(&mine).ok().says("已退还 9元").hides("还差");
@@ -522,5 +531,33 @@ fn an_objection_on_paper_to_a_levy_reaches_the_desk() {
         form.set("channel", "paper").set("text", "十五块太多").send().is(303);
         let desk = committee(town).get("/work?tab=all&kind=objection_answer").ok();
         assert!(desk.links("").iter().any(|to| to.starts_with("/objections/")));
+    });
+}
+
+#[test]
+fn a_request_is_offered_only_the_meetings_that_can_have_decided_it() {
+    on_both(|town| {
+        let levy = laid(town);
+        let clerk = committee(town);
+        let household = format!("{}/households/{}", levy.path, levy.household);
+        let request = levy.relief.trim_start_matches("/reliefs/").trim_end_matches("/photo");
+        let hold_meeting = |place, state| {
+            let meeting = town.passed(DecisionBody::GroupMeeting, &town.today().to_string(), 35).meeting;
+            let without_votes = Meeting { id: town.id(), place, state, roll: None, ..meeting };
+            let id = without_votes.id.to_string();
+            town.deed(move |deed| deed.insert(&without_votes, AuditVerb::Create));
+            id
+        };
+        clerk.get(&household).ok().shows("levy-meeting-none").hides("granted");
+
+        let closed = hold_meeting(town.village, MeetingState::Closed);
+        let unfit = [hold_meeting(town.hamlet, MeetingState::Open), hold_meeting(town.hamlet_2, MeetingState::Closed)];
+        let form = form_of(clerk.get(&household), request);
+        for meeting in &unfit {
+            assert!(!form.values("meeting").contains(&meeting.as_str()));
+            form.clone().forge("meeting", meeting).press("verdict", "granted").is(422).shows("refusal-levy-meeting");
+        }
+
+        form.set("meeting", &closed).press("verdict", "granted").is(303).follow().shows("levy-relief-state-granted");
     });
 }

@@ -87,6 +87,7 @@ gift-enter-text = As it stands on the paper. Whoever writes it down cannot confi
 gift-list-title = Keep the book and confirm
 gift-list-text = Each entry is confirmed by a second person: not who gave, and not who wrote it down.
 gift-list-waiting = Not there yet, or not confirmed
+gift-list-confirmed = Confirmed entries: open them in the book
 gift-list-none = Nothing now.
 gift-list-full = There is more; these come first.
 gift-confirm-text = You have seen the receipt, the paper or the thing, and it is as it stands here.

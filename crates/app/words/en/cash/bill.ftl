@@ -320,6 +320,7 @@ bill-refund-gift = Refund of a gift
 bill-refund-subsidy = Refund of an unspent subsidy
 bill-refund-payers = The households that paid
 bill-refund-givers = The givers
+bill-refund-payees = Who gets how much back (not public)
 bill-refund-office = The office that paid it
 bill-refund-owed = Each share follows from what that person paid in. The money leaves once four people have signed.
 bill-refund-waits = The refund's bill is written. The book shows the refund once that is signed and paid.

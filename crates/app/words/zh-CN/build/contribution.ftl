@@ -87,6 +87,7 @@ gift-enter-text = 请照纸面记录登记。登记人不能自己核对，另�
 gift-list-title = 登记和核对
 gift-list-text = 每一笔都由捐赠人和登记人以外的人核对。
 gift-list-waiting = 未到位和待核对
+gift-list-confirmed = 已核对的：到账本里点开那一笔
 gift-list-none = 现在没有。
 gift-list-full = 还有更多，先办这些。
 gift-confirm-text = 请确认您已查看收据、字据或实物，与登记内容一致。

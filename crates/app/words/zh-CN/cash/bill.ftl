@@ -320,6 +320,7 @@ bill-refund-gift = 退回一笔捐款
 bill-refund-subsidy = 退回补助结余
 bill-refund-payers = 交过钱的各户
 bill-refund-givers = 原捐款人
+bill-refund-payees = 退给谁，退多少（不公开）
 bill-refund-office = 原拨款单位
 bill-refund-owed = 退多少、退给谁，是按各人交的钱算出来的。四个人签字以后才能退。
 bill-refund-waits = 退款的报账单已经写好。签完字、付了款，账上才记为已退。

@@ -8,7 +8,7 @@
 mod others;
 mod outlook;
 
-pub use others::{NonAwardFunding, list_non_award_income};
+pub use others::{NonAwardFunding, list_non_award_income, sum_available_money};
 pub use outlook::{FundingForecast, calculate_funding_forecast};
 
 use super::workday::Workdays;

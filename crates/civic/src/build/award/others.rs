@@ -2,7 +2,7 @@
 
 use crate::build::final_account::{ConfirmedProjectTotals, FinalAccount, IncomeLine, build_income_lines};
 use crate::build::project::{Budget, BudgetResourceKind, FundingSourceKind};
-use crate::money::Fen;
+use crate::money::{Fen, sum_amounts};
 
 /// The other funding that is subtracted from the cost to cap an award.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,4 +39,15 @@ pub fn list_non_award_income(
         row.kind.provided_resource_kind() == BudgetResourceKind::Money && row.kind != FundingSourceKind::FiscalAward
     };
     counted.chain(typed).filter(|row| money(row) && row.amount > Some(Fen::default())).collect()
+}
+
+/// Sums what unfinished works can count on. `sources` come from `list_non_award_income`.
+///
+/// Gifts and levies count as they have arrived, because what they lack is still to be raised. Every other source counts
+/// as it does for the award, so that money which lowers the award also covers the budget.
+pub fn sum_available_money(sources: &[IncomeLine], books: &ConfirmedProjectTotals) -> Fen {
+    use FundingSourceKind::{Donation, Levy, ResidentCash};
+    let others = sources.iter().filter(|row| !matches!(row.kind, Levy | ResidentCash | Donation));
+
+    sum_amounts(others.filter_map(|row| row.amount).chain([books.levy.paid, books.residents, books.organisations]))
 }

@@ -80,6 +80,13 @@ pub struct Settlement {
     pub recorded_at: Timestamp,
 }
 
+impl Settlement {
+    /// Whether it still rests on the budget, so that the settlement proper is yet to come.
+    pub const fn is_provisional(&self) -> bool {
+        self.known.cost.is_none()
+    }
+}
+
 /// Recalculates (settles) a claim and returns the updated claim with its settlement record; `None` if today's figures
 /// change nothing.
 pub fn settle_claim(

@@ -89,6 +89,10 @@ pub struct LevyTotals {
     pub levied: Fen,
     /// Sum of receipts confirmed by two people, minus any surplus that left the project.
     pub paid: Fen,
+    /// The surplus that went back to the households.
+    pub returned: Fen,
+    /// The surplus that went to the village's own money.
+    pub left_to_village: Fen,
     pub days_levied: Workdays,
     pub days_done: Workdays,
 }

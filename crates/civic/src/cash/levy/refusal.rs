@@ -93,7 +93,7 @@ refusals! {
         AskedBefore => Conflict("refusal-levy-asked-before"),
         /// The relief request or receipt has already been decided.
         Settled => Conflict("refusal-levy-settled"),
-        /// The meeting is not a formal meeting of this place, or was held before the request.
+        /// The meeting is not a formal meeting of this place, was held before the request, or has not voted yet.
         Meeting => Invalid("refusal-levy-meeting").field("meeting"),
         /// A money receipt needs a photo of the official paper receipt (R-L-16).
         NoPhoto => Invalid("refusal-levy-no-photo").field("photo"),
@@ -109,7 +109,7 @@ refusals! {
         Building => Conflict("refusal-levy-building"),
         /// No money is left, or its use is already decided.
         NoRest => Conflict("refusal-levy-no-rest"),
-        /// The use of the surplus needs its own resolution, made after the works ended.
+        /// The use of the surplus needs a further resolution of the levy's matter, made after the works ended.
         RestResolution { day: Day } => Invalid("refusal-levy-rest-resolution").field("resolution").values(day),
     } wraps {
         /// A text field failed validation.

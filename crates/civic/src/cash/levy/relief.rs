@@ -3,6 +3,7 @@
 
 use super::{HouseholdLevyDue, Levy, LevyRefusal, LevyState, MoneyAndDays};
 use crate::decide::meeting::{Meeting, MeetingKind, MeetingState};
+use crate::decide::motion::{Motion, MotionState};
 use crate::id::{DueId, FileId, LevyId, MatterId, MeetingId, PlaceId, ReliefId};
 use crate::money::Fen;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
@@ -110,19 +111,28 @@ impl LevyReliefRequest {
         })
     }
 
+    /// Whether the meeting can have decided the request. `path` is the levy's place and its ancestors.
+    pub fn may_be_decided_by(&self, meeting: &Meeting, motions: &[Motion], path: &[PlaceId]) -> bool {
+        let has_voted = motions.iter().any(|motion| motion.state == MotionState::Counted);
+        let has_decided = meeting.state == MeetingState::Closed || (meeting.state == MeetingState::Open && has_voted);
+
+        has_decided
+            && meeting.held_on >= Some(self.asked_on)
+            && matches!(meeting.sort, MeetingKind::Formal { .. })
+            && path.contains(&meeting.place)
+    }
+
     /// Records a meeting's decision, and returns the request and the updated due. `path` is the levy's place and its
     /// ancestors.
     pub fn record_decision(
         &self,
         (levy, due, paid): (&Levy, &HouseholdLevyDue, MoneyAndDays),
-        (meeting, path): (&Meeting, &[PlaceId]),
+        (meeting, motions, path): (&Meeting, &[Motion], &[PlaceId]),
         granted: bool,
     ) -> Result<(Self, HouseholdLevyDue), LevyRefusal> {
         levy.check_state(&LEVY_STATES_ALLOWING_RELIEF)?;
         let settled = self.withdraw()?;
-        let held = matches!(meeting.state, MeetingState::Open | MeetingState::Closed)
-            && meeting.held_on >= Some(self.asked_on);
-        if !held || !matches!(meeting.sort, MeetingKind::Formal { .. }) || !path.contains(&meeting.place) {
+        if !self.may_be_decided_by(meeting, motions, path) {
             return Err(LevyRefusal::Meeting);
         }
         let mut due = due.clone();

@@ -26,6 +26,10 @@ pub fn require_levy_terms(rules: &RulesInForce<'_>) -> Result<ValueWithRuleRef<L
     rules.levy_terms().ok_or(LevyRefusal::NoCaps)
 }
 
+fn find_end_of_works(project: &Project) -> Option<Day> {
+    project.built_on.or(project.ended_on).filter(|_| !project.is_planned_or_under_way())
+}
+
 /// The vote on a levy, with the facts that decide whether it counts.
 #[derive(Clone, Copy, Debug)]
 pub struct AdoptionVote<'a> {
@@ -257,30 +261,37 @@ impl Levy {
         self.adopted.map(|(id, _)| id).filter(|_| self.ground == Ground::Stopped && use_of == SurplusUse::Back)
     }
 
-    /// Records the meeting's decision on the surplus `amount` in the levy's fund (purse). `path` is the levy's place
-    /// and its ancestors.
+    /// Whether a resolution of the levy's matter can have decided on the surplus. `path` holds the places that speak for
+    /// every paying household.
+    pub fn may_decide_surplus(&self, project: &Project, resolution: &Resolution, path: &[PlaceId]) -> bool {
+        // Ids follow the order of entry, which tells two resolutions of one day apart.
+        let follows_adoption = self.adopted.is_none_or(|(id, on)| (resolution.resolved_on, resolution.id) > (on, id));
+        let follows_works = find_end_of_works(project).is_some_and(|day| resolution.resolved_on >= day);
+
+        follows_adoption && follows_works && resolution.ground.holds() && path.contains(&resolution.place)
+    }
+
+    /// Records the decision on the surplus in the levy's fund (purse). `resolutions` are those of the levy's matter, and
+    /// of the matters merged with it.
     pub fn settle_surplus(
         &self,
         project: &Project,
-        (use_of, amount): (SurplusUse, Fen),
-        resolution: &Resolution,
+        decision: SurplusDecision,
+        resolutions: &[Resolution],
         path: &[PlaceId],
     ) -> Result<Self, LevyRefusal> {
         self.check_step(LevyStep::Settle)?;
-        let day = project
-            .built_on
-            .or(project.ended_on)
-            .filter(|_| !project.is_planned_or_under_way())
-            .ok_or(LevyRefusal::Building)?;
-        if amount <= Fen::default() || self.rest.is_some_and(|rest| rest.use_of != use_of) {
+        let day = find_end_of_works(project).ok_or(LevyRefusal::Building)?;
+        if decision.amount <= Fen::default() || self.rest.is_some_and(|rest| rest.use_of != decision.use_of) {
             return Err(LevyRefusal::NoRest);
         }
-        let own = self.adopted.is_some_and(|(id, _)| id == resolution.id);
-        let holds = resolution.ground.holds() && path.contains(&resolution.place);
-        if self.find_refund_basis(use_of) != Some(resolution.id) && (own || !holds || resolution.resolved_on < day) {
+
+        let cited = resolutions.iter().find(|resolution| resolution.id == decision.resolution);
+        let is_decided = cited.is_some_and(|resolution| self.may_decide_surplus(project, resolution, path));
+        if !is_decided && self.find_refund_basis(decision.use_of) != Some(decision.resolution) {
             return Err(LevyRefusal::RestResolution { day });
         }
-        Ok(self.add_to_surplus(SurplusDecision { use_of, amount, resolution: resolution.id }))
+        Ok(self.add_to_surplus(decision))
     }
 
     /// Adds to an earlier decision's amount, because a supplier's refund can create a new surplus after it.

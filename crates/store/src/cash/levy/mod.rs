@@ -10,9 +10,10 @@ use crate::people::place::shorten_names;
 use crate::{Result, RowReader, Tx, args, sql};
 use civic::build::closing::ProjectClosingRefusal;
 use civic::build::workday::Workdays;
-use civic::cash::levy::{DueTotals, Levy, LevyPlan, LevyRate, LevyTotals, MoneyAndDays, SurplusDecision};
+use civic::cash::levy::{DueTotals, Levy, LevyPlan, LevyRate, LevyTotals, MoneyAndDays, SurplusDecision, SurplusUse};
 use civic::cash::purse::FundKind;
-use civic::id::{LevyId, MatterId, MeetingId, PlaceId, ProjectId, ResolutionId};
+use civic::decide::meeting::Meeting;
+use civic::id::{LevyId, MatterId, PlaceId, ProjectId};
 use civic::money::{Fen, sum_amounts};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -150,9 +151,15 @@ pub fn sum_by_project(tx: &mut Tx<'_>, project: ProjectId) -> Result<LevyTotals>
     for one in &levies {
         (owed, came) = (owed.plus(one.sums.owed), came.plus(receipt::sum_confirmed_money_and_days(tx, one.id)?));
     }
-    let rests = sum_amounts(levies.iter().filter_map(|one| one.rest).map(|rest| rest.amount));
-    let paid = Fen::new(came.money.as_i64().saturating_sub(rests.as_i64()));
-    Ok(LevyTotals { levied: owed.money, paid, days_levied: owed.days, days_done: came.days })
+
+    let sum_surplus = |use_of| {
+        let decisions = levies.iter().filter_map(|levy| levy.rest);
+        sum_amounts(decisions.filter(|rest| rest.use_of == use_of).map(|rest| rest.amount))
+    };
+    let [returned, left_to_village] = [SurplusUse::Back, SurplusUse::Village].map(sum_surplus);
+    let paid = Fen::new(came.money.as_i64().saturating_sub(returned.plus(left_to_village).as_i64()));
+
+    Ok(LevyTotals { levied: owed.money, paid, returned, left_to_village, days_levied: owed.days, days_done: came.days })
 }
 
 /// The balance of the fund shared by a project's levies.
@@ -174,31 +181,13 @@ pub fn list_closing_blockers(tx: &mut Tx<'_>, project: ProjectId) -> Result<Vec<
     Ok((money > Fen::default()).then_some(ProjectClosingRefusal::LevyRest { money }).into_iter().collect())
 }
 
-/// Lists the 50 latest formal meetings of a village and its hamlets held on or after `from`, as (id, day, title).
-pub fn list_recent_meetings(
-    tx: &mut Tx<'_>,
-    village: PlaceId,
-    from: Day,
-) -> Result<Vec<(MeetingId, Day, Option<String>)>> {
+/// Lists the 50 latest formal meetings of a village and its hamlets held on or after `from`.
+pub fn list_recent_meetings(tx: &mut Tx<'_>, village: PlaceId, from: Day) -> Result<Vec<Meeting>> {
     tx.fetch_all(
         sql!(
-            "SELECT id, held_on, title FROM meeting WHERE county_id = $1 AND village_id = $2 AND held_on IS NOT NULL AND held_on >= $3
+            Meeting,
+            "SELECT {} FROM meeting WHERE county_id = $1 AND village_id = $2 AND held_on IS NOT NULL AND held_on >= $3
                  AND body IS NOT NULL AND state IN ('open', 'closed') ORDER BY held_on DESC, id DESC LIMIT 50"
-        ),
-        args![village, from],
-    )
-}
-
-/// Lists the 50 latest non-void resolutions of a village and its hamlets on or after `from`, as (id, day, text).
-pub fn list_recent_resolutions(
-    tx: &mut Tx<'_>,
-    village: PlaceId,
-    from: Day,
-) -> Result<Vec<(ResolutionId, Day, String)>> {
-    tx.fetch_all(
-        sql!(
-            "SELECT id, resolved_on, text FROM resolution WHERE county_id = $1 AND village_id = $2 AND resolved_on >= $3
-                 AND ground = 'holds' ORDER BY resolved_on DESC, id DESC LIMIT 50"
         ),
         args![village, from],
     )

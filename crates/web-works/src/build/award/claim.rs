@@ -218,7 +218,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
     let settled = |each: &Settlement| {
         (
             w.t2(
-                "settlement-head",
+                if each.is_provisional() { "settlement-head-provisional" } else { "settlement-head" },
                 "day",
                 w.format_day(&each.settled_on, &today),
                 "money",
@@ -227,13 +227,20 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
             again(&each.known),
         )
     };
+
+    // A day's last figure on the budget supersedes its earlier ones.
+    let mut settlements: Vec<&Settlement> = found.settlements.iter().collect();
+    settlements.dedup_by(|older, newer| {
+        older.is_provisional() && newer.is_provisional() && older.settled_on == newer.settled_on
+    });
+
     let page = ClaimPage {
         alerts,
         afresh: now
             .filter(|now| now.requires_settlement_of(one))
             .map(|now| (w.t1("claim-afresh", "money", w.format_money(&now.award)), again(&now.known))),
         settles: offers(ClaimStep::Settle),
-        settlements: found.settlements.iter().map(settled).collect(),
+        settlements: settlements.into_iter().map(settled).collect(),
         cut: u32::try_from(found.settlements.len()) == Ok(settlement::SHOWN_SETTLEMENTS_MAX),
         sources: now.map(|_| build_sources_view(&w, &found.loaded, &found.figures, Some(one.id))),
         id: one.id.to_string(),

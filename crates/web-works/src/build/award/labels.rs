@@ -114,7 +114,8 @@ pub(super) fn describe_claim_state(w: &Locale, claim: &Claim) -> String {
     let (money, state) = (w.format_money(&claim.award), w.enum_label(claim.state));
     match claim.settled.filter(|settled| *settled != claim.award) {
         Some(settled) => {
-            w.t3("claim-head-settled", "money", money, "state", state, "settled", w.format_money(&settled))
+            let key = if claim.provisional { "claim-head-recalculated" } else { "claim-head-settled" };
+            w.t3(key, "money", money, "state", state, "settled", w.format_money(&settled))
         }
         None => w.t2("claim-head", "money", money, "state", state),
     }

@@ -5,10 +5,10 @@ use app::{Error, Locale, Result};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::award::{
-    AwardInputs, FundingForecast, calculate_funding_forecast, list_non_award_income, remaining_amount,
+    AwardInputs, FundingForecast, calculate_funding_forecast, remaining_amount, sum_available_money,
 };
 use civic::build::claim::{self as law, ClaimRefusal, Payment};
-use civic::build::final_account::{ConfirmedProjectTotals, FinalAccount, FinalAccountState};
+use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::project::FundingSourceKind;
 use civic::money::{Fen, sum_amounts};
 use civic::rules::Rules;
@@ -54,24 +54,22 @@ pub(super) fn calculate_amount_to_raise(
     if !loaded.project.is_planned_or_under_way() || budget.total_money() <= Fen::default() {
         return Ok(None);
     }
-    // Use the received amount for gifts, and the planned amount for the organisation's own money and promised public
-    // money.
-    let books = ConfirmedProjectTotals { cash: None, ..figures.books.clone() };
-    let there = sum_amounts(list_non_award_income(budget, &books, None, false).iter().filter_map(|row| row.amount));
+
+    let available = sum_available_money(&figures.sources, &figures.books);
     if figures.active_claims().next().is_some() {
-        return Ok(Some(calculate_funding_forecast(budget.total_money(), there, figures.total_awards(), &[])));
+        return Ok(Some(calculate_funding_forecast(budget.total_money(), available, figures.total_awards(), &[])));
     }
     let mut offers = Vec::new();
     for ruled in applicable_schemes(rules, loaded, today) {
         let known = figures.inputs_for_scheme(tx, loaded, &ruled, today)?;
-        offers.push((ruled, AwardInputs { cash: books.residents, ..known }));
+        offers.push((ruled, AwardInputs { cash: figures.books.residents, ..known }));
     }
     let promised = budget
         .sources
         .iter()
         .filter(|one| one.kind == FundingSourceKind::FiscalAward && !one.is_requested_but_unconfirmed());
     let promised = if offers.is_empty() { sum_amounts(promised.filter_map(|one| one.amount)) } else { Fen::default() };
-    Ok(Some(calculate_funding_forecast(budget.total_money(), there, promised, &offers)))
+    Ok(Some(calculate_funding_forecast(budget.total_money(), available, promised, &offers)))
 }
 
 /// Returns a heading with the sum that the project must still raise, and a sentence that explains the sum.

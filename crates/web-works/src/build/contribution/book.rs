@@ -36,6 +36,7 @@ const LEDGER_PAGE_ROWS_MAX: u32 = 100;
 const PRINTED_LEDGER_ROWS_MAX: u32 = 5000;
 
 struct LedgerEntryView {
+    id: ContributionId,
     day: String,
     when: String,
     what: String,
@@ -106,6 +107,7 @@ fn build_entry_view(shown: &ContributionWithDonorName, w: &Locale, today: Day) -
         _ => (describe_contributed_item(&one.contributed, w), w.join_list(&[&by, &format_entry_footnote(one, w)])),
     };
     LedgerEntryView {
+        id: one.id,
         day: day.map(|day| day.to_string()).unwrap_or_default(),
         when: day.map(|day| w.format_day(&day, &today)).unwrap_or_default(),
         what,

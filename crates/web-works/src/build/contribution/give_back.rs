@@ -6,7 +6,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::contribution::{Contribution, ContributionContent, ContributionStep};
 use civic::cash::CashRefusal;
-use civic::cash::bill::{BillHistoryEntry, BillHistoryEntryKind, BillSubjectKind, RefundLine};
+use civic::cash::bill::{Bill, BillHistoryEntry, BillHistoryEntryKind, BillRefusal, BillSubjectKind, RefundLine};
 use civic::cash::movement::CashCategory;
 use civic::cash::purse::FundPurpose;
 use civic::money::sum_amounts;
@@ -30,6 +30,21 @@ pub(super) fn load_refund_effects(
         return Ok(None);
     }
     planned_refund::find_by_gift(tx, gift)?.map(|refund| RefundEffects::load(tx, rules, refund)).transpose()
+}
+
+/// Finds the unpaid bill that gives back the whole gift, or its share of the project's rest.
+pub(super) fn find_unpaid_refund(tx: &mut Tx<'_>, gift: &Contribution) -> Result<Option<Bill>> {
+    if !gift.allows(ContributionStep::Return) {
+        return Ok(None);
+    }
+
+    for subject in [gift.id.uuid(), gift.project.uuid()] {
+        let refund = bill::find_unpaid_refund(tx, subject, CashCategory::Gift)?;
+        if refund.iter().flat_map(|refund| &refund.refunds).any(|line| line.source == gift.id.uuid()) {
+            return Ok(refund);
+        }
+    }
+    Ok(None)
 }
 
 /// Returns `None` if no book holds the gift.
@@ -79,6 +94,9 @@ pub(super) async fn return_contribution(
         let gift = uow.get(id)?;
         let project = uow.get(gift.project)?;
         rest::find_return_obstacle(uow.tx, &project, &gift)?.map_or(Ok(()), Err).refuse()?;
+        if let Some(refund) = find_unpaid_refund(uow.tx, &gift)? {
+            return Err(BillRefusal::RefundPending { number: refund.number }).refuse();
+        }
         let returned = gift.record_return(&reason, on, uow.today)?;
 
         if let Some(draft) = draft_refund(uow, &gift, &app.locale(Lang::Zh))? {

@@ -2,7 +2,7 @@
 //! them.
 
 use super::form::{ContributionFormOptions, read_contribution_form};
-use super::give_back::load_refund_effects;
+use super::give_back::{find_unpaid_refund, load_refund_effects};
 use super::labels::{describe_contributed_item, format_amount, format_entry_footnote, staff_giver_label};
 use crate::build::project::load_authorised_project;
 use app::list_limits::truncate_to_page;
@@ -294,7 +294,7 @@ pub(super) async fn create_contribution(
 
 pub(super) struct ContributionData {
     /// The unpaid bill that gives it back.
-    refund: Vec<civic::cash::bill::Bill>,
+    refund: Option<civic::cash::bill::Bill>,
     refund_effects: Option<RefundEffects>,
     return_obstacle: Option<RestRefusal>,
     /// Whether the reader neither gave nor entered it.
@@ -326,10 +326,11 @@ pub(super) async fn load_authorised_contribution(ctx: &RequestContext, id: &str)
     let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
     ctx.set_access_log_subjects(shown.contribution.giver.resident_or_household_id());
 
-    let refund = ctx.read_transaction(move |tx| Ok(store::cash::bill::list_unpaid_refunds(tx, id.uuid())?)).await?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     let gift = shown.contribution.clone();
-    let refund_effects = ctx.read_transaction(move |tx| load_refund_effects(tx, &rules, &gift)).await?;
+    let read =
+        ctx.read_transaction(move |tx| Ok((find_unpaid_refund(tx, &gift)?, load_refund_effects(tx, &rules, &gift)?)));
+    let (refund, refund_effects) = read.await?;
 
     Ok(ContributionData { refund, refund_effects, return_obstacle, is_second_person, shown, loaded, role })
 }
@@ -354,6 +355,8 @@ pub(super) struct ContributionPage {
     not_you: Option<String>,
     strike: Option<String>,
     give_back: Option<String>,
+    /// Why it cannot go back whole.
+    return_obstacle: Option<String>,
     /// What giving it back would bring about.
     refund_effects: Vec<String>,
     unname: Option<String>,
@@ -423,8 +426,13 @@ pub(super) fn build_contribution_page(
         confirm,
         strike: offer(ContributionStep::Strike, "strike"),
         give_back: offer(ContributionStep::Return, "return")
-            .filter(|_| found.return_obstacle.is_none() && found.refund.is_empty()),
-        refund: web::parts::bill::build_bill_items(ctx, &path, &found.refund),
+            .filter(|_| found.return_obstacle.is_none() && found.refund.is_none()),
+        return_obstacle: found
+            .return_obstacle
+            .as_ref()
+            .filter(|_| one.allows(ContributionStep::Return))
+            .map(|refusal| w.refusal_message(refusal, &ctx.today)),
+        refund: web::parts::bill::build_bill_items(ctx, &path, found.refund.as_slice()),
         refund_effects: found.refund_effects.iter().flat_map(|effects| effects.describe(&w)).collect(),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),

@@ -1,10 +1,11 @@
 //! The spreadsheet export of final accounts.
 
-use super::pages::income_label;
+use super::pages::{describe_income_origin, income_label};
 use crate::build::comparison::{BudgetLineQuantity, planned_line_quantity};
 use app::{Locale, cells};
 use civic::build::final_account::FinalAccount;
 use civic::build::project::BudgetResourceKind;
+use civic::cash::levy::LevyTotals;
 use civic::token::StrEnum;
 use importers::ledger::final_account::ledger_name_translation_key;
 use paper::sheet::SheetCell;
@@ -23,7 +24,7 @@ pub(super) const COLUMN_HEADER_KEYS: [&str; 10] = [
 ];
 
 /// Builds the spreadsheet rows of one final account; `edition` is its 1-based number within the project.
-pub(super) fn build_rows(one: &FinalAccount, edition: i64, w: &Locale) -> Vec<[SheetCell; 10]> {
+pub(super) fn build_rows(one: &FinalAccount, edition: i64, levy: &LevyTotals, w: &Locale) -> Vec<[SheetCell; 10]> {
     let mut all = Vec::new();
     for &cover in BudgetResourceKind::ALL {
         let mut add = |side: &str,
@@ -46,7 +47,7 @@ pub(super) fn build_rows(one: &FinalAccount, edition: i64, w: &Locale) -> Vec<[S
                 income_label(row, w),
                 [before, actual],
                 None,
-                row.from_books.then(|| w.t("final-account-from-books")),
+                describe_income_origin(row, levy, w),
             );
         }
         for line in one.lines.iter().filter(|line| line.planned.cover == cover) {

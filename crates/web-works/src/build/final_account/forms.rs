@@ -1,7 +1,10 @@
 //! The form for a final account, and the supervision committee's approval or rejection.
 
-use super::pages::{income_label, load_final_account_with_project, render_final_accounts, spending_label};
+use super::pages::{
+    describe_income_origin, income_label, load_final_account_with_project, render_final_accounts, spending_label,
+};
 use crate::build::comparison::{BudgetLineQuantity, planned_line_quantity};
+use app::build::final_account::describe_rest;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -45,6 +48,7 @@ struct IncomeFormRow {
     planned: String,
     /// The income amount already recorded in the system, shown instead of an input field.
     came: Option<String>,
+    origin: Option<String>,
     field: String,
 }
 
@@ -68,6 +72,8 @@ pub(super) struct NewFinalAccountPage {
     lines: Vec<SpendingFormRow>,
     /// Sentences about the cash book's figures; empty if the account is entered by hand.
     cash: Vec<String>,
+    /// The surplus or deficit, if the cash book gives every figure.
+    rest: Option<String>,
     resolutions: Vec<(String, String)>,
 }
 
@@ -125,6 +131,8 @@ pub(super) fn build_form_page(
                 name: income_label(&row, &w),
                 planned: w.t1("acceptance-planned-was", "what", before.format_with_unit(&w)),
                 came: row.from_books.then(|| came.format_with_unit(&w)),
+                origin: describe_income_origin(&row, &known.books.levy, &w)
+                    .filter(|_| known.books.cash.is_none() || known.unconfirmed == 0),
                 field: format!("income-{n}"),
             }
         })
@@ -185,6 +193,7 @@ pub(super) fn build_form_page(
         unconfirmed: (known.unconfirmed > 0).then(|| w.t1("final-account-confirm-first", "n", known.unconfirmed)),
         lines,
         cash,
+        rest: known.books.find_booked_rest(budget).map(|rest| describe_rest(rest, &w)),
         resolutions,
         form,
         layout: PageLayout::for_place(ctx, &loaded.ancestors),

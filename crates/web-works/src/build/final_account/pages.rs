@@ -10,15 +10,18 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::build::closing::ProjectClosingRefusal;
 use civic::build::final_account::{FinalAccount, FinalAccountState, FinalAccountStep, IncomeLine};
-use civic::build::project::{BudgetResourceKind, ProjectStep};
+use civic::build::project::{BudgetResourceKind, FundingSourceKind, ProjectStep};
+use civic::cash::levy::LevyTotals;
 use civic::decide::objection::{Objection, ObjectionState, ObjectionTarget};
 use civic::id::{FinalAccountId, ProjectId};
+use civic::money::Fen;
 use civic::people::standing::Action;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
 use pdf::document::{DocumentPart, PrintableDocument};
 use store::build::final_account;
+use store::cash::levy;
 use store::decide::objection;
 use web::parts::objection::{ObjectionView, build_objection_views, format_objection_confirmation};
 use web::parts::place::format_letterhead;
@@ -31,6 +34,24 @@ pub fn income_label(row: &IncomeLine, w: &Locale) -> String {
         Some(whose) => w.t2("project-source-of", "kind", w.enum_label(row.kind), "whose", whose),
         None => w.enum_label(row.kind),
     }
+}
+
+/// A levy's line leaves the surplus out, so it shows how it follows from the receipts on the levy's page.
+pub(super) fn describe_income_origin(row: &IncomeLine, levy: &LevyTotals, w: &Locale) -> Option<String> {
+    let surplus = levy.returned.plus(levy.left_to_village);
+    // An account that was written before the surplus left has another figure.
+    if row.kind != FundingSourceKind::Levy || row.amount != Some(levy.paid) || surplus == Fen::default() {
+        return row.from_books.then(|| w.t("final-account-from-books"));
+    }
+
+    let name_sum = |key: &str, sum: Fen| {
+        if sum > Fen::default() { w.t1(key, "money", w.format_money(&sum)) } else { String::new() }
+    };
+    Some(w.join_list(&[
+        &name_sum("final-account-levy-came", levy.paid.plus(surplus)),
+        &name_sum("final-account-levy-returned", levy.returned),
+        &name_sum("final-account-levy-to-village", levy.left_to_village),
+    ]))
 }
 
 /// The localised name of a spending line.
@@ -71,12 +92,12 @@ struct FinalAccountView {
 }
 
 /// Builds the income and spending tables for money, work and things. The three are never added together.
-fn build_comparison_tables(one: &FinalAccount, w: &Locale) -> Vec<ComparisonTableView> {
+fn build_comparison_tables(one: &FinalAccount, levy: &LevyTotals, w: &Locale) -> Vec<ComparisonTableView> {
     let income = |cover: BudgetResourceKind| {
         let own = one.income.iter().filter(move |row| row.kind.provided_resource_kind() == cover);
         own.map(|row| PlannedVersusActualLine {
             name: income_label(row, w),
-            under: row.from_books.then(|| w.t("final-account-from-books")),
+            under: describe_income_origin(row, levy, w),
             planned: BudgetLineQuantity { quantity: None, amount: row.planned, days: row.planned_days },
             actual: BudgetLineQuantity { quantity: row.things.as_ref(), amount: row.amount, days: row.days },
         })
@@ -141,7 +162,7 @@ pub(super) async fn render_final_accounts(
     form: FormState,
     asked: &FormState,
 ) -> Result<Response> {
-    let (loaded, list, objections, gaps) = ctx
+    let (loaded, list, objections, gaps, levy) = ctx
         .read_transaction(move |tx| {
             let (loaded, list) = (load_project_data(tx, id)?, final_account::list_by_project(tx, id)?);
             let all = objection::list_by_project_final_accounts(tx, id)?;
@@ -156,13 +177,13 @@ pub(super) async fn render_final_accounts(
                 .iter()
                 .map(|one| final_account::list_mismatches_with_books(tx, one, &loaded.project))
                 .collect::<store::Result<Vec<_>>>()?;
-            Ok((loaded, list, objections, gaps))
+            Ok((loaded, list, objections, gaps, levy::sum_by_project(tx, id)?))
         })
         .await?;
     let (w, today, path) = (ctx.locale(), ctx.today, loaded.place_path());
     if let Some(file) = ExportFormat::from_query(asked) {
         let editions = (1_i64..).zip(&list).filter(|(_, one)| is_visible_to_current_user(ctx, one, &loaded));
-        let rows: Vec<_> = editions.flat_map(|(n, one)| super::export::build_rows(one, n, &w)).collect();
+        let rows: Vec<_> = editions.flat_map(|(n, one)| super::export::build_rows(one, n, &levy, &w)).collect();
         return export_list(&w, file, "final-account", super::export::COLUMN_HEADER_KEYS, rows).await;
     }
     let checker = ctx.account().ok().filter(|_| ctx.is_allowed(Action::CheckAccount, &path));
@@ -174,7 +195,7 @@ pub(super) async fn render_final_accounts(
             id: format!("a-{}", one.id),
             state: w.enum_label(one.state),
             when: describe_public_notice_period(one, &w, today),
-            tables: build_comparison_tables(one, &w),
+            tables: build_comparison_tables(one, &levy, &w),
             rest: describe_surplus_or_deficit(one, &w),
             rest_use: describe_surplus_use(one, &w),
             resolution: one.resolution.map(|id| format!("/r/{id}")),
@@ -323,8 +344,11 @@ pub(super) async fn print_final_account(
         return Err(Error::NotFound);
     }
     let (account, project) = (one.clone(), loaded.project.clone());
-    let gaps =
-        ctx.read_transaction(move |tx| Ok(final_account::list_mismatches_with_books(tx, &account, &project)?)).await?;
+    let read = ctx.read_transaction(move |tx| {
+        Ok((final_account::list_mismatches_with_books(tx, &account, &project)?, levy::sum_by_project(tx, project.id)?))
+    });
+    let (gaps, levy) = read.await?;
+
     let w = ctx.locale();
     let page = FinalAccountPrintPage {
         gaps: gaps.iter().map(|gap| w.refusal_message(gap, &ctx.today)).collect(),
@@ -336,7 +360,7 @@ pub(super) async fn print_final_account(
         when: one.posted_on.zip(one.posted_until).map(|(from, until)| {
             w.t2("final-account-hangs", "from", w.format_full_day(&from), "until", w.format_full_day(&until))
         }),
-        tables: build_comparison_tables(&one, &w),
+        tables: build_comparison_tables(&one, &levy, &w),
         rest: describe_surplus_or_deficit(&one, &w),
         rest_use: describe_surplus_use(&one, &w),
         opinion: one.opinion.clone(),
