@@ -11,6 +11,7 @@ pub mod places;
 pub mod report_file;
 pub mod roll;
 pub mod setup;
+mod task_doers;
 pub mod tasks;
 pub mod work_plan;
 

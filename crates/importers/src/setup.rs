@@ -2,9 +2,7 @@
 
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
 use civic::people::standing::{StaffRole, can_grant_role};
-use civic::people::table::{
-    RowError, add_missing_column, mask_long_numbers, parse_text_cell, rewrite_column, set_cell,
-};
+use civic::people::table::{RowError, add_missing_column, mask_long_numbers, parse_text_cell, set_cell};
 use civic::people::table_marks::{PlaceColumn, list_heading_words, list_words, read_lone_text};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, is_blank, split_names};
@@ -66,6 +64,8 @@ const ROLE_WORDS: [(StaffRole, &str, &str); 6] = [
     (StaffRole::Auditor, "审计 auditor", "人员 员"),
     (StaffRole::County, "县里干部 county", ""),
 ];
+/// The review writes the chosen role after this mark, so that the preview can still show the title as typed.
+const CHOSEN_ROLE_MARK: char = '→';
 const VACANCY_WORDS: &str = "空缺 暂缺 暂无 待定";
 const TOWNSHIP_POST_WORDS: &str = "镇 乡 街道 包村 township";
 /// Words that make a name mean something else than it seems.
@@ -73,6 +73,12 @@ const DOUBTFUL_NAME_WORDS: &str = "、 ， , / （ ( 空缺 暂缺 暂无 待定
 
 fn contains_any(text: &str, words: &str) -> bool {
     words.split(' ').any(|word| text.contains(word))
+}
+
+/// Returns the title as typed, and the words that decide its role.
+fn split_chosen_role(title: &str) -> (&str, &str) {
+    let names_role = |word: &str| ROLE_WORDS.iter().any(|(_, words, _)| words.split(' ').next() == Some(word));
+    title.rsplit_once(CHOSEN_ROLE_MARK).filter(|(_, word)| names_role(word)).unwrap_or((title, title))
 }
 
 /// A person or a hamlet, with the place that it belongs to.
@@ -193,7 +199,8 @@ fn parse_rows<T>(
 
         let (_, place_label) = index.describe(place);
         let label = format!("{place_label} {name}");
-        let details = mask_long_numbers([table.text(row, 4), table.text(row, 3)].join(" ").trim());
+        let (title, _) = split_chosen_role(table.text(row, 4));
+        let details = mask_long_numbers([title, table.text(row, 3)].join(" ").trim());
         let is_respelled = !spellings.insert((Some(place.id), normalise_spelling(&name)));
         let is_doubtful = is_respelled || name.chars().count() < 2 || contains_any(&name, DOUBTFUL_NAME_WORDS);
         finish(row, NamedRow { place: place.clone(), name, label, details, number: row.number, is_doubtful })
@@ -214,7 +221,7 @@ pub fn parse_staff(
     giver: StaffRole,
 ) -> Result<Vec<(NamedRow, Option<StaffRole>)>, Vec<RowError>> {
     parse_rows(table, (places, scope), resident::NAME_CHARS_MAX, |row, named| {
-        let title = table.text(row, 4).to_lowercase();
+        let title = split_chosen_role(table.text(row, 4)).1.to_lowercase();
         let roles = list_grantable_roles(&named.place, giver);
         // Every word must be explained, because 原主任 and 卫生室主任 do not sit on the committee.
         let found = ROLE_WORDS.iter().find(|(role, words, beside)| {
@@ -488,7 +495,7 @@ pub fn guess_staff_columns(guess: &ColumnGuess, places: &[Place]) -> Vec<Option<
     meanings
 }
 
-/// Asks once what each unknown title means, and writes a known one in its place. `name_role` words a post.
+/// Asks once what each unknown title means, and writes the answer after it. `name_role` words a post.
 pub fn review_staff(
     table: &mut Table,
     review: &mut TableReview,
@@ -508,7 +515,7 @@ pub fn review_staff(
     ask_about_places(table, review, [0, 1], places, scope);
     ask_about_second_posts(table, review);
 
-    let mut titles = BTreeMap::new();
+    let mut role_words = BTreeMap::new();
     for (row, role) in parse_staff(&review.copy_kept_rows(table), places, scope, giver).unwrap_or_default() {
         ask_about_name(review, &row);
         if role.is_some() || review.skipped_rows.contains(&row.number) {
@@ -524,13 +531,15 @@ pub fn review_staff(
         let chosen = review.ask_to_choose(("ask-row-", &subject), about, &roles);
 
         let words = ROLE_WORDS.iter().find(|(role, ..)| chosen.as_deref() == Some(role.as_str()));
-        titles.extend(
-            words.and_then(|(_, words, _)| words.split(' ').next()).map(|title| (row.number, title.to_owned())),
-        );
+        role_words.extend(words.and_then(|(_, words, _)| words.split(' ').next()).map(|word| (row.number, word)));
     }
 
-    if let Some(at) = table.header.index(4) {
-        rewrite_column(table, at, &titles);
+    let Some(at) = table.header.index(4) else { return };
+    for row in &mut table.rows {
+        if let Some(role_word) = role_words.get(&row.number) {
+            let title = format!("{}{CHOSEN_ROLE_MARK}{role_word}", row.get(at));
+            set_cell(row, at, &title);
+        }
     }
 }
 

@@ -1,9 +1,9 @@
 //! Reads a table of tasks (工作台账), which may be a programme's own export.
 
+use crate::task_doers::split_doers;
 use crate::work_plan::{parse_rows, resolve_ditto};
-use civic::id::OrganisationId;
 use civic::people::doer::Doer;
-use civic::people::table::{RowError, rewrite_column, set_cell};
+use civic::people::table::{RowError, add_missing_column, rewrite_column, set_cell};
 use civic::people::table_privacy::shorten;
 use civic::people::table_review::{SKIP_OR_KEEP, TableReview};
 use civic::people::table_unused::ask_about_yes_or_no;
@@ -42,7 +42,7 @@ pub const TASK_COLUMNS: &[Column] = &[
 /// Suffixes that turn a place's name into its office's name.
 const OFFICE_ENDINGS: [&str; 8] =
     ["政府", "人民政府", "办事处", "委会", "村委会", "村民委员会", "居委会", "居民委员会"];
-const STANDING_WORDS: [&str; 7] = ["长期", "持续", "常态", "常年", "全年", "全程", "standing"];
+const STANDING_WORDS: [&str; 6] = ["长期", "持续", "常态", "常年", "全程", "standing"];
 const LAST_MONTHS: [(&str, i8); 7] =
     [("一季度", 3), ("二季度", 6), ("三季度", 9), ("四季度", 12), ("上半年", 6), ("下半年", 12), ("年", 12)];
 const NO_HELPER: &str = "none";
@@ -61,6 +61,9 @@ pub fn parse_deadline(text: &str, from: Day) -> Option<Deadline> {
         return Some(Deadline::Standing);
     }
 
+    // 全年 ends with its year, whatever follows it, unless the cell also says that the task has no end.
+    let whole_year = text.split_once("全年").filter(|(_, rest)| !rest.contains("长期"));
+    let text = whole_year.map_or_else(|| text.to_owned(), |(year, _)| format!("{}年", year.trim_end_matches('年')));
     let text =
         text.trim().trim_end_matches("完成").trim_end_matches(['底', '末', '之', '以', '前', '内']).replace('第', "");
 
@@ -108,16 +111,6 @@ fn find_owner<'o>(owners: &'o [NamedOwner], typed: &str) -> Option<&'o NamedOwne
 
 fn split_names(text: &str) -> impl Iterator<Item = &str> {
     text.split(['、', '，', ',', '；', ';', '\n']).map(str::trim).filter(|name| !matches!(*name, "" | "无" | "/" | "—"))
-}
-
-/// Of several organisations in the owner's cell the first leads, and the others help.
-fn find_owners<'o>(owners: &'o [NamedOwner], typed: &str) -> Option<(&'o NamedOwner, Vec<OrganisationId>)> {
-    if let Some(only) = find_owner(owners, typed) {
-        return Some((only, Vec::new()));
-    }
-
-    let mut named = split_names(typed).map(|name| find_owner(owners, name));
-    Some((named.next()??, named.map(|one| one?.as_helper()).collect::<Option<_>>()?))
 }
 
 fn is_possible_deadline(text: &str, from: Day, until: Option<Day>) -> bool {
@@ -260,30 +253,42 @@ pub fn review_tasks(
             .then(|| list_deadlines(from, until))
     });
 
+    let is_known = |name: &str| find_owner(owners, name).is_some();
     let mut chosen_owners = BTreeMap::new();
     let mut chosen_helpers = BTreeMap::new();
     for row in table.rows.iter().take(crate::work_plan::ROWS_MAX).filter(|row| !table.text(row, 0).is_empty()) {
         let text = |column| resolve_ditto(table, row, column).map_or("", |cell| cell.text);
-        if !review.skipped_rows.contains(&row.number) && find_owners(owners, text(OWNER)).is_none() {
-            let about = RowError::new(row.number, 0, "task-ask-owner", text(OWNER));
-            let answer = review.ask(("ask-row-", text(OWNER)), about, || list_owners(text(OWNER)));
+        let doers = split_doers(text(OWNER), &is_known);
+        let lead = doers.lead.unwrap_or(text(OWNER));
+
+        if is_known(lead) {
+            chosen_owners.insert(row.number, lead.to_owned());
+        } else if !review.skipped_rows.contains(&row.number) {
+            let about = RowError::new(row.number, 0, "task-ask-owner", lead);
+            let answer = review.ask(("ask-row-", lead), about, || list_owners(lead));
             review.skipped_rows.extend(answer.iter().filter(|answer| *answer == "skip").map(|_| row.number));
-            chosen_owners.extend(answer.and_then(|value| name_of(&value)).map(|name| (row.number, name)));
+
+            let chosen = answer.and_then(|value| name_of(&value));
+            chosen_owners.insert(row.number, chosen.unwrap_or_else(|| lead.to_owned()));
         }
         if review.skipped_rows.contains(&row.number) {
             continue;
         }
 
+        let listed = split_doers(text(HELPERS), &is_known);
         let mut helpers = Vec::new();
-        for name in split_names(text(HELPERS)) {
+        for name in listed.lead.into_iter().chain(listed.partners).chain(doers.partners).filter(|name| *name != lead) {
             let about = RowError::new(row.number, 0, "task-ask-helper", name);
-            let is_known = find_owner(owners, name).and_then(NamedOwner::as_helper).is_some();
-            let answer = if is_known { None } else { review.ask(("ask-row-", name), about, || list_helpers(name)) };
+            let can_help = find_owner(owners, name).and_then(NamedOwner::as_helper).is_some();
+            let answer = if can_help { None } else { review.ask(("ask-row-", name), about, || list_helpers(name)) };
             helpers.extend(answer.map_or_else(|| Some(name.to_owned()), |value| name_of(&value)));
         }
         chosen_helpers.insert(row.number, helpers.join("、"));
     }
 
+    if chosen_helpers.values().any(|names| !names.is_empty()) {
+        add_missing_column(table, HELPERS, "配合单位");
+    }
     for (column, texts) in [(OWNER, chosen_owners), (HELPERS, chosen_helpers)] {
         if let Some(at) = table.header.index(column) {
             rewrite_column(table, at, &texts);
@@ -291,14 +296,14 @@ pub fn review_tasks(
     }
 }
 
-/// `from` is the programme's first day.
+/// Reads a table that has passed [`review_tasks`], which leaves one owner in each row. `from` is the programme's first day.
 pub fn parse_tasks(table: &Table, owners: &[NamedOwner], from: Day) -> Result<Vec<TaskRow>, Vec<RowError>> {
     parse_rows(table, |row, first| {
         let cell = |column| resolve_ditto(table, row, column).unwrap_or(first);
         let text = |column| resolve_ditto(table, row, column).map_or("", |cell| cell.text);
         let unknown = |column| RowError::at_cell(cell(column), "row-error-not-in-register");
 
-        let (owner, joint) = find_owners(owners, text(OWNER)).ok_or_else(|| unknown(OWNER))?;
+        let owner = find_owner(owners, text(OWNER)).ok_or_else(|| unknown(OWNER))?;
         let helpers: Option<Vec<_>> =
             split_names(text(HELPERS)).map(|name| find_owner(owners, name)?.as_helper()).collect();
 
@@ -315,7 +320,6 @@ pub fn parse_tasks(table: &Table, owners: &[NamedOwner], from: Day) -> Result<Ve
             helpers: helpers
                 .ok_or_else(|| unknown(HELPERS))?
                 .into_iter()
-                .chain(joint)
                 .filter(|id| Some(*id) != owner.as_helper())
                 .collect(),
             due: parse_deadline(text(DUE), from).ok_or_else(|| RowError::at_cell(cell(DUE), "row-error-whole-day"))?,
@@ -353,6 +357,9 @@ mod tests {
             ("第三季度", "2026-09-30"),
             ("2027年上半年", "2027-06-30"),
             ("年底前", "2026-12-31"),
+            ("全年", "2026-12-31"),
+            ("全年持续推进", "2026-12-31"),
+            ("2027年全年", "2027-12-31"),
             ("2026.12", "2026-12-31"),
             ("12月中旬", "2026-12-20"),
             ("2026年底", "2026-12-31"),
@@ -361,7 +368,7 @@ mod tests {
             assert_eq!(read(text), Day::parse(day).map(Deadline::On), "{text}");
         }
         assert_eq!(read("长期坚持"), Some(Deadline::Standing));
-        assert_eq!(["", "尽快", "13月底", "3年内", "半年内"].map(read), [None; 5]);
+        assert_eq!(["", "尽快", "13月底", "3年内", "半年内", "全年，长期坚持"].map(read), [None; 6]);
     }
 
     #[test]

@@ -70,8 +70,46 @@ pub(crate) fn is_total_row(row: &Row) -> bool {
             .any(|cell| !cell.is_ascii() && TOTAL_LABELS.contains(&plain(cell).trim_end_matches(':')))
 }
 
-/// Whether a row is a note, which begins with a label such as `填表人：` (filled in by). A row with a numeric cell is
-/// never a note, so no amount is lost.
+/// Whether a cell says who filled in the table, or when. Unlike 会计 or 备注, such a label is never part of a record.
+pub fn is_author_label(cell: &str) -> bool {
+    let is_about_table =
+        |label: &str| label.starts_with(['填', '制']) && NOTE_LABELS.split(' ').any(|note| note == label);
+    if !cell.starts_with(['填', '制']) {
+        return false;
+    }
+
+    let cell = plain(cell);
+    match cell.split_once(':') {
+        Some((label, _)) => is_about_table(crate::names::text_before_bracket(label)),
+        None => cell.ends_with('人') && is_about_table(&cell),
+    }
+}
+
+/// Whether a row names the table's author in any column, and has nothing else but labelled cells, a seal and one figure,
+/// such as a date or a serial number.
+fn is_signature_row(row: &Row) -> bool {
+    if !row.filled().any(is_author_label) {
+        return false;
+    }
+
+    let mut figure_count = 0;
+    let mut follows_label = false;
+    for cell in row.filled() {
+        let is_labelled = cell.contains([':', '：']) || is_author_label(cell);
+        let is_seal_or_day = ["委会", "委员会", "盖章)", "公章)", "月日"].iter().any(|end| plain(cell).ends_with(end));
+
+        if cell.starts_with(char::is_numeric) && !follows_label {
+            figure_count += 1;
+        } else if !is_labelled && !is_seal_or_day && !follows_label {
+            return false;
+        }
+        follows_label = cell.ends_with([':', '：']) || (is_labelled && !cell.contains([':', '：']));
+    }
+    figure_count <= 1
+}
+
+/// Whether a row is a signature, or a note that begins with a label such as `注：`. A row with a numeric cell is never
+/// such a note, so no amount is lost.
 pub(crate) fn is_note_row(row: &Row) -> bool {
     let first = plain(row.filled().next().unwrap_or_default());
     let is_label = |label: &str| {
@@ -84,5 +122,6 @@ pub(crate) fn is_note_row(row: &Row) -> bool {
     let counted = first.trim_start_matches(['-', '第', '共']).trim_start_matches("page");
     let after = counted.trim_start_matches(|c: char| c.is_ascii_digit() || c == '/');
     let paged = after.len() < counted.len() && (after.starts_with('页') || first.starts_with("page"));
-    (labelled || sealed || ruled || paged || first.contains("仅供参考")) && !row.filled().any(is_amount)
+    let begins_as_note = labelled || sealed || ruled || paged || first.contains("仅供参考");
+    (begins_as_note && !row.filled().any(is_amount)) || is_signature_row(row)
 }

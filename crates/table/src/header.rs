@@ -212,6 +212,13 @@ impl Header {
         })
     }
 
+    /// The likeliest header of a table whose columns a person has yet to mark. It gives no column a meaning.
+    pub(crate) fn guess_unmarked(rows: &[Row], columns: &[Column<'_>]) -> Option<Self> {
+        let row = crate::ColumnGuess::find_likeliest_header(rows, columns)?.clone();
+        let above = rows.iter().take_while(|above| above.number < row.number).cloned().collect();
+        Some(Self { columns: vec![None; columns.len()], above, keys: normalise_cells(&row), row })
+    }
+
     /// Finds the header of a text and the separator under which it has most of the wanted columns. It reads only the first rows.
     ///
     /// # Errors

@@ -94,10 +94,23 @@ pub struct JoinedSheets {
 
 impl JoinedSheets {
     /// Columns are matched by meaning, or else by heading. A sheet's name stands for a missing column of groups, buildings or accounts.
-    /// `None` if the sheets differ in their wanted columns or their unit.
+    /// `None` if the sheets differ in their wanted columns or their unit. Where the headings need marks, the largest set of
+    /// sheets with equal headings is joined, so that one set of marks serves them all.
     pub fn join(sheets: &[&Sheet], columns: &[Column<'_>]) -> Option<Self> {
-        let headers: Vec<Header> =
-            sheets.iter().map(|one| Header::find(&one.rows, columns).ok()).collect::<Option<_>>()?;
+        let found: Option<Vec<Header>> = sheets.iter().map(|sheet| Header::find(&sheet.rows, columns).ok()).collect();
+        if let Some(headers) = found {
+            return Self::join_under(sheets, &headers, columns);
+        }
+
+        let guessed = sheets.iter().filter_map(|sheet| Some((*sheet, Header::guess_unmarked(&sheet.rows, columns)?)));
+        let alike = crate::group(guessed, |(_, header)| header.row.filled().map(crate::plain).collect::<Vec<_>>());
+        let largest = alike.into_iter().rev().max_by_key(Vec::len).filter(|alike| alike.len() > 1)?;
+
+        let (sheets, headers): (Vec<&Sheet>, Vec<Header>) = largest.into_iter().unzip();
+        Self::join_under(&sheets, &headers, columns)
+    }
+
+    fn join_under(sheets: &[&Sheet], headers: &[Header], columns: &[Column<'_>]) -> Option<Self> {
         let describe = |header: &Header| {
             let text: String = header.above.iter().chain([&header.row]).map(Row::text).collect();
             (
@@ -119,16 +132,17 @@ impl JoinedSheets {
             _ if is_wanted("账簿", columns) => "账簿",
             _ => "组别",
         };
-        let lacks_group = columns
-            .iter()
-            .zip(&first.columns)
-            .any(|(column, at)| at.is_none() && column.names.contains(&group_heading));
+        let lacks_group = columns.iter().zip(&first.columns).any(|(column, at)| {
+            let is_headed = headings.iter().any(|heading| column.names.contains(&header_name(heading).as_str()));
+            at.is_none() && !is_headed && column.names.contains(&group_heading)
+        });
+        let is_unmarked = first.columns.iter().all(Option::is_none);
         let group_at = lacks_group.then_some(headings.len());
         headings.extend(lacks_group.then(|| group_heading.to_owned()));
 
         let mut joined = Self::default();
         let mut offset = 0;
-        for (sheet, header) in sheets.iter().zip(&headers) {
+        for (sheet, header) in sheets.iter().zip(headers) {
             let positions = place_columns(sheet, header, first, &mut headings)?;
 
             for row in sheet.rows_with_merged_values_counted_once(columns) {
@@ -136,12 +150,13 @@ impl JoinedSheets {
                     _ if row.number <= header.row.number && offset == 0 => row.cells,
                     // A later title can still warn.
                     _ if row.number < header.row.number => vec![format!("注：{}", row.text())],
-                    _ if row.number == header.row.number => continue,
+                    _ if row.number == header.row.number || row.cells == header.row.cells => continue,
                     Kind::Repeated => continue,
                     Kind::Note => row.cells,
                     kind => {
+                        let has_wanted_cell = header.columns.iter().flatten().any(|at| !row.get(*at).is_empty());
                         let is_record =
-                            kind == Kind::Data && header.columns.iter().flatten().any(|at| !row.get(*at).is_empty());
+                            kind == Kind::Data && (has_wanted_cell || (is_unmarked && row.filled().count() > 1));
                         let group = group_at.filter(|_| is_record).map(|at| (at, sheet.name.clone()));
                         let mut cells = vec![String::new(); headings.len()];
                         for (at, text) in positions.iter().copied().zip(row.cells).chain(group) {
@@ -185,7 +200,9 @@ fn place_columns(sheet: &Sheet, header: &Header, first: &Header, headings: &mut 
     for at in 0..sheet.rows.iter().map(|row| row.cells.len()).max()? {
         let by_meaning = header.columns.iter().position(|own| *own == Some(at)).and_then(|wanted| first.index(wanted));
         let is_free = |to: usize| !positions.contains(&to) && !first.columns.contains(&Some(to));
-        let by_heading = headings.iter().enumerate().position(|(to, name)| name == header.row.get(at) && is_free(to));
+        let heading = crate::plain(header.row.get(at));
+        let by_heading =
+            headings.iter().enumerate().position(|(to, name)| is_free(to) && crate::plain(name) == heading);
 
         let to = Some(by_meaning.or(by_heading).unwrap_or(headings.len())).filter(|to| *to < COLUMNS_MAX)?;
         if to == headings.len() {

@@ -39,7 +39,7 @@ pub use blocks::{ColumnMarks, PlainRows};
 pub use date::{Date, DateError, date, date_range};
 pub use encoding::decode;
 pub use faults::{Error, cell_name, column_name, group, list_row_ranges, row_ranges};
-pub use footer::{Mismatch, Total};
+pub use footer::{Mismatch, Total, is_author_label};
 pub use formula::{is_formula, marked, unmarked};
 pub use header::{Column, HEADER_ROWS_MAX, Header, Kind};
 pub use layout::JoinedSheets;

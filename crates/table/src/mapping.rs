@@ -29,7 +29,11 @@ impl ColumnGuess {
             return Ok(Self { header: found.row, rows: parse_rows(text, sign, limits)?, meanings });
         }
         let rows = parse_rows(text, separator(text), limits)?;
+        let header = Self::find_likeliest_header(&rows, columns).ok_or(Error::Empty)?.clone();
+        Ok(Self::under_header(header, rows, columns))
+    }
 
+    pub(crate) fn find_likeliest_header<'r>(rows: &'r [Row], columns: &[Column<'_>]) -> Option<&'r Row> {
         // A header has more words than a title, and fewer figures than a row of data.
         let count_words = |row: &&Row| row.filled().filter(|cell| !cell.contains(|c: char| c.is_ascii_digit())).count();
         // One known word can also be a value, as 户主 is.
@@ -38,8 +42,7 @@ impl ColumnGuess {
             meanings.into_iter().flatten().collect::<BTreeSet<_>>().len().max(1)
         };
         let candidates = rows.iter().take(HEADER_ROWS_MAX).rev();
-        let header = candidates.max_by_key(|row| (count_known(row), count_words(row))).ok_or(Error::Empty)?.clone();
-        Ok(Self::under_header(header, rows, columns))
+        candidates.max_by_key(|row| (count_known(row), count_words(row)))
     }
 
     /// Guesses the meanings from the headings in a given row.

@@ -146,7 +146,7 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
     let mut options = vec![("add", "table-answer-add-up")];
     options.extend(may_repeat_total.then_some(("once", "table-answer-once")));
     options.extend((!table.has(COL_NUMBER)).then_some(("apart", "table-answer-namesakes")));
-    // An answer that had no alternative must not hold for another column, which may repeat a total.
+    // An answer about differing shares must not hold for another column, which may repeat a total.
     let subject = if may_repeat_total { "same shares" } else { "" };
 
     let running_totals = list_running_totals(table);
@@ -161,7 +161,14 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
 
         let key = table.text(first, if table.has(COL_NUMBER) { COL_NUMBER } else { COL_HOLDER });
         let about = RowError::new(first.number, 0, "table-ask-members", &mask_long_numbers(key));
-        let shares = match review.ask_plainly(("ask-row-", subject), about, &options).as_deref() {
+        let answer = if let [(only_answer, _)] = options.as_slice() {
+            review.notes.push(RowError { key: "row-note-members-added", ..about });
+            Some((*only_answer).to_owned())
+        } else {
+            review.ask_plainly(("ask-row-", subject), about, &options)
+        };
+
+        let shares = match answer.as_deref() {
             Some("add") => list_shares(&kept).map(|shares| shares.into_iter().fold(0, i64::saturating_add)),
             Some("once") => list_shares(&rows).and_then(|shares| shares.first().copied()),
             _ => None,

@@ -3,7 +3,9 @@
 use super::holding::{Holding, parse_hundredths};
 use super::register_import::{COL_HOLDER, COL_NUMBER, COL_SHARES, names_collective};
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, rewrite_column};
+use civic::people::table_privacy::is_unfit_for_label;
 use civic::people::table_review::TableReview;
+use civic::people::table_unused::list_unused_columns;
 use civic::people::table_values::holds_number;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use table::{Row, Table, plain};
@@ -62,6 +64,27 @@ fn assign_numbers(table: &Table, rows: &[&Row], holdings: &[Holding]) -> BTreeMa
     numbers
 }
 
+/// Such as A17 or 0017. A plain figure is more likely a count or an amount, and a long one a person's own number.
+fn looks_like_certificate(cell: &str) -> bool {
+    let is_figure = table::quantity(cell).is_ok() || table::date(cell).is_ok();
+    let is_code = cell.bytes().all(|byte| byte.is_ascii_digit()) && (cell.starts_with('0') || cell.len() > 6);
+    holds_number(cell) && (is_code || !is_figure) && !is_unfit_for_label(cell)
+}
+
+/// The numbers may stand under an unknown heading.
+fn ask_about_columns_of_codes(table: &Table, review: &mut TableReview, rows: &[&Row]) {
+    for column in list_unused_columns(table, review) {
+        let codes: BTreeSet<&str> =
+            rows.iter().map(|row| row.get(column.at)).filter(|cell| looks_like_certificate(cell)).collect();
+
+        if codes.len() * 2 > rows.len() {
+            let about = RowError::new(table.header.row.number, 0, "table-ask-certificate-column", &column.heading);
+            let answers = ["table-answer-certificates", "table-answer-no-certificates"];
+            review.ask_about_column(column.at, about, "股权证号", answers);
+        }
+    }
+}
+
 pub(super) fn ask_about_missing_numbers(table: &mut Table, review: &mut TableReview, holdings: &[Holding]) {
     // A member's row needs no number once it is joined to her household's.
     let joins = ["table-ask-members", "table-ask-numbers", "table-ask-kinds"];
@@ -76,21 +99,19 @@ pub(super) fn ask_about_missing_numbers(table: &mut Table, review: &mut TableRev
     let mut rows: Vec<&Row> = table.rows.iter().filter(lacks_number).collect();
     rows.retain(|row| !review.skipped_rows.contains(&row.number));
 
-    let assign = ("assign", "table-answer-assign-numbers");
     if table.has(COL_NUMBER) {
+        let options = [("assign", "table-answer-assign-numbers"), ("skip", "table-answer-skip")];
         rows.retain(|row| {
             let holder = mask_long_numbers(table.text(row, COL_HOLDER));
             let about = RowError::new(row.number, 0, "table-ask-no-certificate", &holder);
-            let answer = review.ask_plainly(("ask-row-", ""), about, &[assign, ("skip", "table-answer-skip")]);
+            let answer = review.ask_plainly(("ask-row-", ""), about, &options);
 
             review.skipped_rows.extend((answer.as_deref() == Some("skip")).then_some(row.number));
             answer.as_deref() == Some("assign")
         });
     } else if !rows.is_empty() {
-        let about = RowError::new(table.header.row.number, 0, "table-ask-no-certificates", "");
-        if review.ask_plainly(("ask-row-", ""), about, &[assign]).is_none() {
-            return;
-        }
+        ask_about_columns_of_codes(table, review, &rows);
+        review.notes.push(RowError::new(table.header.row.number, 0, "row-note-numbers-assigned", ""));
     }
 
     if !rows.is_empty() {

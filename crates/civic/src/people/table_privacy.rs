@@ -129,7 +129,7 @@ impl ColumnPrivacy {
     }
 }
 
-fn cut_private_addition(cell: &str) -> &str {
+pub(super) fn cut_private_addition(cell: &str) -> &str {
     let bracket = cell.find(['(', '（']).and_then(|at| cell.split_at_checked(at));
     bracket.filter(|(_, addition)| is_forbidden(addition)).map_or(cell, |(front, _)| front)
 }

@@ -2,11 +2,12 @@
 //! a second column of numbers, another village, and two names in a cell.
 
 use super::table::{RowError, mask_long_numbers, set_cell};
-use super::table_privacy::{contains_any, is_ledger, is_private, shorten};
+use super::table_marks::RowMark;
+use super::table_privacy::{contains_any, cut_private_addition, is_ledger, is_private, is_unfit_for_label, shorten};
 use super::table_review::{SKIP_OR_KEEP, TableReview, WORD_PREFIX};
 use super::table_unused::ask_about_yes_or_no;
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Column, IGNORED_MARK, Row, Table, header_name, plain};
+use table::{Column, IGNORED_MARK, Row, Table, header_name, is_author_label, plain};
 
 /// These put a row in doubt in whichever column they stand, even in one that no page may quote.
 const WARNING_WORDS: &str = "已故 病故 亡故 身故 死亡 去世 过世 逝世 病逝 离世 殁 已亡 已死 火化 迁出 迁走 外迁 迁往 迁至 迁到 转出 搬走 注销 销户 \
@@ -35,6 +36,7 @@ const DITTO_BYTES_MAX: usize = 120;
 const SINGLE_QUESTIONS_MAX: usize = 60;
 /// All rows with another village in one column share this question.
 const ADDRESS_KEY: &str = "table-ask-address-elsewhere";
+const WARNING_KEY: &str = "table-ask-left";
 
 /// Offices draw a stroke where a number is missing.
 pub fn is_blank(cell: &str) -> bool {
@@ -55,6 +57,13 @@ pub(super) fn find_warning_word(text: &str) -> Option<&'static str> {
         .filter(|word| text.contains(word))
         .find(is_said)
         .or(["故", "亡", "卒"].into_iter().find(|word| text == *word))
+}
+
+/// Whether a cell says nothing but a word such as 已故.
+pub fn is_lone_warning(cell: &str) -> bool {
+    let cell = plain(cell);
+    let text = cell.trim_matches(['(', ')']);
+    find_warning_word(text).is_some_and(|word| text == word || text.strip_prefix('已') == Some(word))
 }
 
 /// The end of another village's name, as 白果村 in an address. Words such as 农村 and 村民 name no village, and whoever came
@@ -185,6 +194,27 @@ fn shape_column(
     ShapedColumn { heading, shape, warning, is_private: unquoted.contains(&at) }
 }
 
+impl ShapedColumn {
+    /// A word such as 已故 may be about a husband, or be taken back by the next words. So a question quotes the whole
+    /// cell with its heading, or nothing of it.
+    fn describe_warning(&self, name: &str, cell: &str, word: &str) -> Doubt {
+        let subject = format!("{name} {word}");
+        let is_open = !self.is_private && !is_private(cell) && !is_unfit_for_label(cell);
+        let is_quotable = is_open || (is_lone_warning(cell) && !is_unfit_for_label(&self.heading));
+        if !is_quotable {
+            return Doubt { key: "table-ask-private-warning", subject, quoted: cut_private_addition(name).to_owned() };
+        }
+
+        let quoted = if cell == name {
+            cell.to_owned()
+        } else {
+            let colon = if self.heading.is_empty() { "" } else { "：" };
+            format!("{} {}{colon}{cell}", cut_private_addition(name), self.heading).trim().to_owned()
+        };
+        Doubt { key: WARNING_KEY, subject, quoted }
+    }
+}
+
 impl TableShape<'_> {
     fn find_doubt(&self, row: &Row, column: &ShapedColumn, cell: &str) -> Option<Doubt> {
         let is_no = ["否", "不", "无", "0", "N", "×"].contains(&cell);
@@ -219,7 +249,7 @@ impl TableShape<'_> {
             (ColumnShape::Remark, _) if !is_private => {
                 Doubt { key: "table-ask-remark", subject: cell.to_owned(), quoted: cell.to_owned() }
             }
-            (_, Some(word)) => about_person("table-ask-left", word),
+            (_, Some(word)) => column.describe_warning(name, cell, word),
             (ColumnShape::State, None) => {
                 let state = format!("{}：{cell}", column.heading);
                 Doubt { key: "table-ask-state", subject: state.clone(), quoted: state }
@@ -272,12 +302,13 @@ impl TableShape<'_> {
             |doubt: &Doubt| odd_count <= SINGLE_QUESTIONS_MAX && beginnings.contains_key(&doubt.subject.chars().next());
 
         for (row, doubt) in &doubts {
-            let about = RowError::new(*row, 0, doubt.key, &mask_long_numbers(&doubt.quoted));
+            // A long quotation must show that it is cut.
+            let about = RowError { found: shorten(&doubt.quoted), ..RowError::new(*row, 0, doubt.key, "") };
             let kind @ (_, cue) = find_kind(doubt);
             if subjects.get(&kind).is_some_and(|all| all.len() > SINGLE_QUESTIONS_MAX) && !stands_out(doubt) {
                 let about = RowError { key: "table-ask-many", ..about };
                 review.ask_with_quotes(cue, about, mask_long_numbers(&doubt.quoted), &SKIP_OR_KEEP);
-            } else if doubt.key == ADDRESS_KEY {
+            } else if [ADDRESS_KEY, WARNING_KEY].contains(&doubt.key) {
                 review.ask_with_quotes(&doubt.subject, about, shorten(&doubt.quoted), &SKIP_OR_KEEP);
             } else if doubt.key == "table-ask-state" {
                 review.ask_to_skip_under((WORD_PREFIX, &doubt.subject), about);
@@ -376,7 +407,7 @@ fn ask_about_second_numbers(table: &mut Table, review: &mut TableReview, read_at
     let options = || {
         let single = singles.iter().map(|at| (at.to_string(), "table-answer-named", name_column(*at).to_owned()));
         let sum = kinds.iter().map(|at| name_column(*at)).collect::<Vec<_>>().join(" + ");
-        single.chain((!kinds.is_empty()).then(|| ("sum".to_owned(), "table-answer-named", sum))).collect()
+        single.chain((!kinds.is_empty()).then(|| ("sum".to_owned(), "table-answer-add-kinds", sum))).collect()
     };
 
     let answer = review.ask((WORD_PREFIX, name), RowError::new(header.number, 0, key, name), options);
@@ -408,6 +439,25 @@ fn fill_dittos(table: &mut Table) {
     }
 }
 
+/// No person's name, age or place says 填表人：…, whatever else stands in the row. A remark may.
+fn drop_signatures(table: &mut Table, review: &mut TableReview, wanted: &[Column<'_>], name_at: usize) {
+    let read = wanted.iter().zip(&table.header.columns).filter(|(column, _)| !column.names.contains(&"remark"));
+    let read: Vec<usize> = read.filter_map(|(_, at)| *at).collect();
+
+    let is_signature = |row: &mut Row| {
+        let before_name = row.cells.iter().take(name_at).rev().find(|cell| !cell.is_empty());
+        let labels_name = before_name.is_some_and(|cell| is_author_label(cell) && cell.ends_with([':', '：', '人']));
+        !review.marks.contains_key(&row.number) && (labels_name || read.iter().any(|at| is_author_label(row.get(*at))))
+    };
+    let signatures: Vec<Row> = table.rows.extract_if(.., is_signature).collect();
+
+    for row in signatures {
+        let source = review.sources.get(&row.number).copied().unwrap_or(row.number);
+        review.readings.insert(row.number, RowMark::Note.into());
+        review.notes.push(RowError::new(source, 0, "row-note-signature", ""));
+    }
+}
+
 /// `village` names the village that uploads the table, if one does.
 pub fn review_shape(table: &mut Table, review: &mut TableReview, wanted: &[Column<'_>], village: Option<&str>) {
     let find_column = |name: &str| {
@@ -431,7 +481,8 @@ pub fn review_shape(table: &mut Table, review: &mut TableReview, wanted: &[Colum
 
     // Givers and payees may live anywhere, and a couple may give together.
     let lists_people = name_column.is_some() && !is_ledger(wanted);
-    if lists_people {
+    if let Some(name_at) = name_column.filter(|_| lists_people) {
+        drop_signatures(table, review, wanted, name_at);
         fill_dittos(table);
         ask_about_yes_or_no(table, review);
     }

@@ -12,7 +12,8 @@ use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::split_names;
+use civic::people::table_shape::{is_lone_warning, split_names};
+use civic::people::table_values::holds_further_names;
 use civic::text::is_chinese_char;
 use civic::time::Day;
 use std::collections::{BTreeMap, BTreeSet};
@@ -125,7 +126,10 @@ impl<'a> Guesser<'a> {
         }
 
         for at in self.list_unread() {
-            let lists_members = self.list_cells(at).any(|cell| split_names(cell).is_some())
+            // A remark such as 外嫁，户口未迁 has the shape of two names.
+            let lists_names =
+                |cell: &str| split_names(cell).is_some_and(|parts| !parts.into_iter().any(is_lone_warning));
+            let lists_members = self.list_cells(at).any(lists_names)
                 && self.rarely_repeats(at)
                 && !is_private(self.header.get(at))
                 && self.holds_mostly(at, |cell| {
@@ -133,6 +137,21 @@ impl<'a> Guesser<'a> {
                 });
             if lists_members {
                 self.set(at, NAME_COLUMN);
+            }
+        }
+    }
+
+    /// A column of names between two columns of ages holds the people whom the second one describes.
+    fn guess_people_between_ages(&mut self) {
+        for wanted in [AGE_COLUMN, BIRTH_COLUMN, SCRUBBED_COLUMN] {
+            let last = self.meanings.iter().rposition(|meaning| *meaning == Some(wanted));
+            let Some((first, last)) = self.find(wanted).zip(last) else { continue };
+
+            for at in self.list_unread().into_iter().filter(|at| (first..last).contains(at)) {
+                let count = |wanted| self.meanings.iter().filter(|meaning| **meaning == Some(wanted)).count();
+                if count(NAME_COLUMN) < count(wanted) && holds_further_names(self.list_cells(at), &BTreeSet::new()) {
+                    self.set(at, NAME_COLUMN);
+                }
             }
         }
     }
@@ -216,6 +235,7 @@ pub fn guess_by_values(
         guesser.list_cells(at).any(|cell| cell == "户主") && guesser.holds_mostly(at, |cell| cell.chars().count() < 5)
     });
     guesser.guess_people(roll);
+    guesser.guess_people_between_ages();
     guesser.guess_ages();
 
     if guesser.lacks(&[ESTATE_COLUMN]) {

@@ -5,9 +5,10 @@ use super::columns::{
 };
 use super::grouping::is_word_for_head;
 use civic::people::table::{RowError, add_missing_column, mask_long_numbers, set_cell};
+use civic::people::table_marks::RowMark;
 use civic::people::table_privacy::is_private;
 use civic::people::table_review::TableReview;
-use civic::people::table_shape::is_blank;
+use civic::people::table_shape::{is_blank, is_lone_warning};
 use civic::text::is_chinese_char;
 use std::collections::BTreeSet;
 use table::{Row, Table, plain};
@@ -108,6 +109,20 @@ fn drop_absent_people(table: &mut Table, review: &mut TableReview, name_at: usiz
     });
 }
 
+/// A widow's row says 已故 in place of her husband's name. A question about that cell would seem to be about her.
+fn drop_words_for_people(table: &mut Table, review: &mut TableReview, name_at: usize) {
+    let mut dropped = BTreeSet::new();
+    for row in table.rows.iter().filter(|row| is_lone_warning(row.get(name_at))) {
+        let Some(source) = review.sources.get(&row.number) else { continue };
+        review.notes.push(RowError::new(*source, 0, "row-note-word-for-name", row.get(name_at)));
+        review.readings.insert(row.number, RowMark::LeftOut.into());
+        dropped.insert(row.number);
+    }
+
+    table.rows.retain(|row| !dropped.contains(&row.number));
+    review.settle_rows(&dropped);
+}
+
 /// Brackets can hold anything about a person. They stay only where they tell namesakes apart, or give an age.
 fn cut_brackets(table: &mut Table, name_at: usize, known: &BTreeSet<String>) {
     let find_front = |cell: &str| plain(cell.split(['(', '（']).next().unwrap_or_default());
@@ -140,6 +155,7 @@ pub(super) fn tidy_names(table: &mut Table, review: &mut TableReview, known: &BT
     let Some(name_at) = table.header.index(NAME_COLUMN) else { return };
     name_heads(table, review, name_at);
     drop_absent_people(table, review, name_at);
+    drop_words_for_people(table, review, name_at);
     cut_brackets(table, name_at, known);
 
     let is_new = |row: &&Row| !known.contains(&plain(row.get(name_at)));

@@ -14,7 +14,7 @@ use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table::{
     RowError, add_missing_column, find_total_row_count_mismatch, rewrite_column, set_cell, unmarked,
 };
-use civic::people::table_privacy::shorten;
+use civic::people::table_privacy::{is_private, shorten};
 use civic::people::table_review::TableReview;
 use civic::people::table_shape::{ask_about_two_names, is_blank, split_names};
 use civic::time::Day;
@@ -190,7 +190,10 @@ fn ask_about_missing_ages(table: &mut Table, review: &mut TableReview) {
     let options = [("adult", "table-answer-all-adults"), ("skip", "table-answer-skip")];
     let mut adults = BTreeMap::new();
     for row in ageless {
-        let name = shorten(table.text(row, NAME_COLUMN).split(['(', '（']).next().unwrap_or_default());
+        let cell = table.text(row, NAME_COLUMN);
+        let front = cell.split(['(', '（']).next().filter(|front| !front.is_empty());
+        let name = shorten(front.unwrap_or(if is_private(cell) { "···" } else { cell }));
+
         let about = RowError::new(row.number, 0, "table-ask-no-age", &name);
         if review.ask_with_quotes("", about, name, &options).as_deref() == Some("adult") {
             adults.insert(row.number, "是".to_owned());

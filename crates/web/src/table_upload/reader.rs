@@ -62,8 +62,11 @@ impl TableReader {
             *names = missing.map(|one| self.name_column(one)).collect();
         }
 
-        let advice = match error {
+        let is_personal =
+            |name: &str| self.columns.iter().any(|column| column.is_personal && self.name_column(column) == name);
+        let advice = match &error {
             Error::Missing { .. } => Some("table-advice-missing"),
+            Error::Doubled { name, .. } if is_personal(name) => Some("table-advice-second-person"),
             Error::Doubled { .. } => Some("table-advice-doubled"),
             _ => None,
         };

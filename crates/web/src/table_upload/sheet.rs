@@ -119,18 +119,19 @@ impl TableReader {
             self.form.table_step.sheets =
                 offered.iter().enumerate().map(|(at, one)| (at.to_string(), one.name.clone())).collect();
 
-            let unfit: Vec<_> = book
-                .sheets
-                .iter()
-                .map(|one| &one.name)
-                .filter(|name| offered.iter().all(|one| one.name != **name))
-                .collect();
+            let Some(joined) = joined else {
+                self.form.add_error("sheet", self.w.t("table-sheets-differ"));
+                return Ok(None);
+            };
+
+            let names = book.sheets.iter().map(|sheet| &sheet.name);
+            let unfit: Vec<_> = names.filter(|name| joined.offsets.iter().all(|(part, _)| part != *name)).collect();
             let all = if unfit.is_empty() {
                 self.w.t("table-all-sheets")
             } else {
                 self.w.t1("table-fitting-sheets", "names", self.w.join_names(&unfit))
             };
-            self.form.table_step.sheets.extend(joined.map(|_| (ALL_SHEETS.to_owned(), all)));
+            self.form.table_step.sheets.push((ALL_SHEETS.to_owned(), all));
             self.form.add_error("sheet", self.w.t("table-choose-sheet"));
             return Ok(None);
         };

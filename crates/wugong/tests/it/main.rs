@@ -230,6 +230,7 @@ mod stored_rows;
 mod story;
 mod survey;
 mod survey_forms;
+mod table_cells;
 mod table_grid;
 mod table_review;
 mod table_values;

@@ -301,7 +301,7 @@ fn comments_and_colours_show_in_their_row_and_are_never_stored() {
         sheet.write_with_format(3, 2, "蒲芒种", &Format::new().set_background_color(Color::Red)).unwrap();
 
         let asked = upload_workbook(&committee(town), book);
-        let asked = asked.says("在外打工").says("芦小满 已故").hides("重病").shows("table-sign-coloured");
+        let asked = asked.says("在外打工").says("芦小满可能不该算").hides("重病").shows("table-sign-coloured");
 
         take(answer_questions(asked, &["keep", "skip"])).says("在册3户，3人");
         assert!(town.tables_with("在外打工").is_empty());

@@ -176,17 +176,21 @@ fn shares_without_certificates_get_numbers_that_a_second_import_keeps() {
         let cash = crate::cash::opened(town, "1000");
         let send = |table| crate::sharing::import_form(town, cash, table).send();
 
-        let first = answer_questions(send("股东,股数\n荆立夏,4\n芦小满,3\n集体股,9"), &["assign"]).ok();
+        let first = send("股东,股数\n荆立夏,4\n芦小满,3\n集体股,9").ok().shows("row-note-numbers-assigned");
         first.says("自编1，荆立夏，4股").says("自编2，芦小满，3股").form_ending("/import").send().is(303);
 
-        let second = answer_questions(send("股东,股数\n蒲芒种,1\n芦小满,3\n荆立夏,5\n集体股,9"), &["assign"]).ok();
+        let second = send("股东,股数\n蒲芒种,1\n芦小满,3\n荆立夏,5\n集体股,9").ok();
         second.without_grid().says("自编3，蒲芒种").says("自编1，荆立夏，5股").hides("芦小满，3股");
 
         let partly = send("股权证号,姓名,股数\nA1,竹寒露,2\n未发,麦霜降,6\n未发,桑白露,7");
         answer_questions(partly, &["assign"]).ok().says("麦霜降，6股").says("桑白露，7股");
 
-        let namesakes = answer_questions(send("户主,股数\n麦霜降,6\n麦霜降,7"), &["assign", "apart"]).ok();
+        let namesakes = answer_questions(send("户主,股数\n麦霜降,6\n麦霜降,7"), &["apart"]).ok();
         namesakes.says("麦霜降，6股").says("麦霜降，7股");
+
+        let coded = || send("序号,红本,股东,股数\n1,K07,竹寒露,2\n2,K09,麦霜降,6");
+        answer_questions(coded(), &["unused"]).ok().says("自编3，竹寒露");
+        answer_questions(coded(), &["股权证号"]).ok().says("K07，竹寒露").hides("自编3");
     });
 }
 

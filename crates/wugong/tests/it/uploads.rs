@@ -76,8 +76,11 @@ fn the_roll_asks_about_who_has_left_who_lacks_a_row_and_unknown_hamlets() {
         let table = "所在村,组别,户主姓名,姓名,出生年,情况\n竹溪村委会,柳塆,任大,任大,1940,肺癌去世\n,,,任小田,1970,\n白果村,九组,田二,田二,1960,\n\
             ,东岗,贺老三,贺小三,1980,\n,柳家塆,鲁四,鲁四、鲁小四,1950,";
         let who = committee(town);
-        let asked =
-            import(&who, table, "additions").is(422).says("任大 去世").says("田二 白果村").says("贺老三”没有单独一行");
+        let asked = import(&who, table, "additions")
+            .is(422)
+            .says("任大可能不该算")
+            .says("田二 白果村")
+            .says("贺老三”没有单独一行");
         assert!(!asked.html().contains("肺癌"));
         let answers = ["skip", "skip", "skip", "add:东岗", "add", "add", "429990101201-H01"];
         let preview =
