@@ -145,7 +145,8 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
         groups.iter().filter_map(|rows| list_shares(rows)).all(|shares| BTreeSet::from_iter(shares).len() < 2);
     let mut options = vec![("add", "table-answer-add-up")];
     options.extend(may_repeat_total.then_some(("once", "table-answer-once")));
-    options.extend((!table.has(COL_NUMBER)).then_some(("apart", "table-answer-namesakes")));
+    options
+        .push(("apart", if table.has(COL_NUMBER) { "table-answer-number-mistyped" } else { "table-answer-namesakes" }));
     // An answer about differing shares must not hold for another column, which may repeat a total.
     let subject = if may_repeat_total { "same shares" } else { "" };
 
@@ -161,14 +162,7 @@ pub(super) fn join_member_rows(table: &mut Table, review: &mut TableReview) {
 
         let key = table.text(first, if table.has(COL_NUMBER) { COL_NUMBER } else { COL_HOLDER });
         let about = RowError::new(first.number, 0, "table-ask-members", &mask_long_numbers(key));
-        let answer = if let [(only_answer, _)] = options.as_slice() {
-            review.notes.push(RowError { key: "row-note-members-added", ..about });
-            Some((*only_answer).to_owned())
-        } else {
-            review.ask_plainly(("ask-row-", subject), about, &options)
-        };
-
-        let shares = match answer.as_deref() {
+        let shares = match review.ask_plainly(("ask-row-", subject), about, &options).as_deref() {
             Some("add") => list_shares(&kept).map(|shares| shares.into_iter().fold(0, i64::saturating_add)),
             Some("once") => list_shares(&rows).and_then(|shares| shares.first().copied()),
             _ => None,

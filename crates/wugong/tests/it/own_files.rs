@@ -38,8 +38,11 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
             .hides("禾小满");
         form("股权证号,户主,股数\nB7,禾立秋,7\nB7,谷雨生,5").send().is(422).says("写过了");
 
+        let mistyped = form("股权证号,姓名,股数\nB7,禾立秋,7\nB7,谷雨生,5").send();
+        answer_questions(mistyped, &["apart"]).is(422).says("写过了");
+
         let twice = form("股权证号,姓名,股数\nB7,禾立秋,7\nB7,禾小满,6\nB7,禾小满,6").send();
-        answer_questions(twice, &["skip"]).ok().says("13股");
+        answer_questions(twice, &["add", "skip"]).ok().says("13股");
         form("股权证号,姓名,关系,股数\nB7,禾立秋,户主,7\n,谷雨生,户主,5").send().is(422).says("第3行").hides("加起来");
 
         let merged = form("股权证号,户主,股份,,\n,,基本股,土地股,小计\nB7,禾立秋,4,9,13").send();
@@ -57,7 +60,7 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
             .hides("两列")
             .form_ending("/import")
             .set("ask-column-3", "股数");
-        chosen.send().ok().shows("row-note-members-added").says("禾立秋，13股");
+        answer_questions(chosen.send(), &["add"]).ok().says("禾立秋，13股");
 
         let by_group = || form("组,股权证号,户主,股数\n一组,1,禾立秋,7\n二组,1,谷雨生,5").send();
         answer_questions(by_group(), &["group"]).ok().says("一组-1").says("二组-1");
@@ -86,7 +89,7 @@ fn a_households_total_and_a_repeated_sheet_count_once() {
         let sheet = book.add_worksheet().write_row_matrix(0, 0, rows).unwrap();
         sheet.merge_range(1, 3, 2, 3, "20", &rust_xlsxwriter::Format::new()).unwrap();
         let merged = form("").upload("file", "a.xlsx", "application/octet-stream", &book.save_to_buffer().unwrap());
-        answer_questions(merged.send(), &["sum"]).ok().says("禾立秋，33股");
+        answer_questions(answer_questions(merged.send(), &["sum"]), &["add", "sum"]).ok().says("禾立秋，33股");
 
         let sheets =
             [("总表", "股权证号,户主,股数\nB7,禾立秋,7\nB8,谷雨生,5"), ("一组", "股权证号,户主,股数\nB7,禾立秋,7")];
@@ -248,13 +251,13 @@ fn no_total_ditto_or_unseen_remark_changes_who_gets_how_much() {
 
         for total in [",,,18", ",,全组总共,18", ",,户计,5"] {
             let asked = send(&format!("{first}\nB8,谷雨生,谷雨生,5\n{total}"));
-            answer_questions(asked, &["skip"]).ok().says("禾立秋，13股").says("谷雨生，5股");
+            answer_questions(asked, &["add", "skip"]).ok().says("禾立秋，13股").says("谷雨生，5股");
         }
         send("B7,禾立秋,禾立秋,7\n,集体股,,99").ok().says("禾立秋，7股").says("集体股，不发放分红（1）");
         send("B7,禾立秋,禾立秋,7\n,,集体股,99").is(422).says("第3行").hides("加起来");
 
         let asked = send("B7,禾立秋,禾小满,6\n,,禾立秋,7,去世");
-        answer_questions(asked, &["skip"]).is(422).shows("table-ask-next-holder");
+        answer_questions(asked, &["add", "skip"]).is(422).shows("table-ask-next-holder");
 
         let many: Vec<_> = (1..80).map(|n| format!("B{n},禾立秋,禾立秋,7,见附表{n}")).collect();
         let asked = send(&(many.join("\n") + "\nC1,谷雨生,谷雨生,5,孙子迁出\nC2,麦冬青,麦冬青,5,归到B1"));
