@@ -232,8 +232,8 @@ impl BillDetail {
             let till = names
                 .tills
                 .iter()
-                .find(|one| one.id == paid.till)
-                .map(|one| account_display_name(w, one))
+                .find(|till| till.id == paid.till && !bill.is_copied())
+                .map(|till| account_display_name(w, till))
                 .unwrap_or_default();
             let text = w.join_list(&[&w.format_full_day(&paid.on), &w.format_money(&paid.amount), &till]);
             add("bill-paid", Some(text), (says.item != CashCategory::Levy).then(|| fund_movement_href(paid.movement)));
