@@ -37,7 +37,7 @@ impl<'s> HeadedSheet<'s> {
     fn index_values(&self, key_at: usize, value_at: usize) -> BTreeMap<String, &'s str> {
         let mut values: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
         let mut value = "";
-        for row in self.records.iter().copied() {
+        for row in &self.records {
             value = if row.get(value_at).is_empty() { value } else { row.get(value_at) };
             values.entry(plain(row.get(key_at))).or_default().insert(value);
         }

@@ -10,7 +10,7 @@ use table::Table;
 /// The month, and the digits of the day.
 fn split_day(cell: &str) -> Option<(i8, &str)> {
     let (month, day) = cell.split_once('.')?;
-    Some((month.parse().ok()?, day)).filter(|_| day.bytes().all(|digit| digit.is_ascii_digit()))
+    day.bytes().all(|digit| digit.is_ascii_digit()).then_some((month.parse().ok()?, day))
 }
 
 /// The table with the day that the person has chosen for each such row of the target's month.
