@@ -1,4 +1,4 @@
-//! Transports for outgoing text messages: an HTTP gateway, or a file for testing.
+//! Transports for outgoing text messages: an HTTP gateway, or a file where there is none.
 
 mod carrier;
 pub(crate) mod direct;
@@ -116,7 +116,7 @@ fn parse_retry_after(headers: &ureq::http::HeaderMap) -> Option<Duration> {
     date("retry-after")?.duration_since(date("date").unwrap_or(ours)).ok()
 }
 
-/// Builds a message's JSON, as sent to a gateway or written to the test file (`docs/operating/messages.md`).
+/// Builds a message's JSON, as sent to a gateway or written to the demo's file (`docs/operating/messages.md`).
 fn build_message_json(id: &str, message: &TextMessage, signature: &str) -> String {
     let text = if signature.is_empty() { message.text.clone() } else { format!("【{signature}】{}", message.text) };
     let json = serde_json::json!({
@@ -145,6 +145,17 @@ pub fn build_transport(settings: &Settings) -> Box<dyn MessageTransport> {
     route_by_county(build_default_transport(settings), &settings.messages_signature)
 }
 
+/// A demo has only invented people, so its file shows whole messages.
+pub(crate) fn build_demo_transport(settings: &Settings) -> Box<dyn MessageTransport> {
+    match settings.messages {
+        MessageDeliveryTarget::Log => {
+            let signature = &settings.messages_signature;
+            route_by_county(Box::new(FileTransport::for_demo(&settings.data, signature)), signature)
+        }
+        MessageDeliveryTarget::Gateway { .. } => build_transport(settings),
+    }
+}
+
 pub fn route_by_county(usual: Box<dyn MessageTransport>, signature: &str) -> Box<dyn MessageTransport> {
     Box::new(of_county::TransportRouter::new(usual, signature))
 }
@@ -153,26 +164,32 @@ pub fn route_by_county(usual: Box<dyn MessageTransport>, signature: &str) -> Box
 fn build_default_transport(settings: &Settings) -> Box<dyn MessageTransport> {
     let signature = settings.messages_signature.clone();
     match &settings.messages {
-        MessageDeliveryTarget::Log => Box::new(FileTransport { signature, ..FileTransport::new(&settings.data) }),
+        MessageDeliveryTarget::Log => Box::new(FileTransport::new(&settings.data)),
         MessageDeliveryTarget::Gateway { url, secret } => {
             Box::new(GatewayTransport { signature, ..GatewayTransport::new(url, secret) })
         }
     }
 }
 
-/// Writes messages to a file in the data folder. For testing only, since anybody who reads it can sign in. The
-/// application log, which is kept for months and read by others, gets only the message's id.
+/// Notes each message's id and kind in a file of the data folder. Nothing prunes or encrypts that file, so it holds
+/// numbers and texts only in a demo.
 pub struct FileTransport {
     path: PathBuf,
-    signature: String,
+    demo_signature: Option<String>,
 }
 
 impl FileTransport {
     /// The name of the file in the data folder.
     pub const MESSAGES_FILE_NAME: &'static str = "messages.log";
+
     pub fn new(data: &Path) -> Self {
-        Self { path: data.join(Self::MESSAGES_FILE_NAME), signature: String::new() }
+        Self { path: data.join(Self::MESSAGES_FILE_NAME), demo_signature: None }
     }
+
+    pub fn for_demo(data: &Path, signature: &str) -> Self {
+        Self { demo_signature: Some(signature.to_owned()), ..Self::new(data) }
+    }
+
     fn contains_id(&self, id: &str) -> std::io::Result<bool> {
         match std::fs::File::open(&self.path) {
             Ok(file) => {
@@ -200,7 +217,11 @@ impl MessageTransport for FileTransport {
             if self.contains_id(&id)? {
                 return Ok(());
             }
-            let line = build_message_json(&id, message, &self.signature);
+
+            let line = match &self.demo_signature {
+                Some(signature) => build_message_json(&id, message, signature),
+                None => serde_json::json!({ "id": id, "kind": message.kind }).to_string(),
+            };
             let mut file = std::fs::OpenOptions::new().create(true).append(true).open(&self.path)?;
             writeln!(file, "{line}")
         };

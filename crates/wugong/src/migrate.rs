@@ -1,5 +1,6 @@
 //! `wugong migrate`: brings the schema up to date, and encrypts what an older release stored in clear.
 
+use crate::messages::FileTransport;
 use crate::progress::run_with_progress_spinner;
 use anyhow::{Context, Result};
 use installation::output::say;
@@ -13,6 +14,12 @@ use store::Db;
 pub(crate) fn apply_migrations(settings: &Settings, db: &Db, secret: Option<[u8; 32]>) -> Result<usize> {
     if (1..store::migrate::migration_count()).contains(&store::migrate::list_pending(db)?.len()) {
         check_secret_fits(settings, secret).with_context(|| sentence!("command-unchanged"))?;
+
+        // Releases up to schema 0492 wrote telephone numbers and slip codes into this file.
+        let messages = settings.data.join(FileTransport::MESSAGES_FILE_NAME);
+        if messages.exists() {
+            std::fs::remove_file(&messages).with_context(|| messages.display().to_string())?;
+        }
     }
     Ok(store::migrate::migrate(db, secret, installation::now())?)
 }

@@ -1,7 +1,7 @@
 //! The server: start-up, serving until a stop signal, and graceful shutdown.
 
 use crate::days::DemoClock;
-use crate::messages::{FileTransport, build_transport};
+use crate::messages::{build_demo_transport, build_transport};
 use crate::metrics;
 use crate::work::Worker;
 use anyhow::{Context, Result};
@@ -80,8 +80,7 @@ pub fn build_app(settings: &Settings, db: &Db, days: Option<Arc<DemoClock>>, bas
     crate::keys::create_signing_key(settings)?;
     if settings.messages == MessageDeliveryTarget::Log && days.is_none() {
         tracing::warn!(
-            "messages and sign-in codes are only written to {}; set `messages` to a gateway before real people sign in",
-            settings.data.join(FileTransport::MESSAGES_FILE_NAME).display()
+            "no text message or sign-in code is sent until `messages` names a gateway, or a county connects a carrier"
         );
     }
     let app = App::new(AppDependencies {
@@ -178,7 +177,8 @@ pub fn run_server(
         crate::watch::note_server_start(settings, address);
     }
     spawn_watchers(&runtime, settings, &app, worker);
-    let running = worker.then(|| Worker::new(app.clone()).start(build_transport(settings)));
+    let transport = if demo { build_demo_transport(settings) } else { build_transport(settings) };
+    let running = worker.then(|| Worker::new(app.clone()).start(transport));
     let patience = Duration::from_secs(settings.shutdown_seconds);
     let front =
         CacheLayer::new(app.clone(), site::build_router(app.clone()).merge(crate::setup::build_router(settings, &app)));

@@ -89,7 +89,7 @@ settings! {
     fonts = "":
         "Directory with additional fonts for printed documents. Wugong searches it before the system fonts.";
     messages = "log":
-        "The https:// URL of a message gateway, or log. Use log only for trials: it writes messages and codes to DATA/messages.log.";
+        "The https:// URL of a message gateway, or log. With log nothing is sent, and DATA/messages.log gets each message's id and kind.";
     messages_secret = "" (hidden):
         "Bearer token that Wugong sends to the gateway in the Authorization header.";
     messages_signature = "五共":

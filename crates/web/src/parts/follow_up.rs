@@ -2,6 +2,7 @@
 //! the problem is fixed. It never shows the number.
 
 use crate::{FormState, PageLayout, RequestContext};
+use app::connections::TextService;
 use app::{Error, Result};
 use askama::Template;
 use civic::intake::answer::ReplyChannel;
@@ -48,7 +49,14 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
         .await?;
     let (w, today) = (ctx.locale(), ctx.today);
     let state = one.as_ref().map_or(FollowUpState::Waiting, |one| one.state);
-    let offer = if report.channel == ReplyChannel::Phone { "follow-up-offer-call" } else { "follow-up-offer-text" };
+    let offer = if state != FollowUpState::Waiting || !report.can_still_ask(today) {
+        None
+    } else if report.channel == ReplyChannel::Phone {
+        Some("follow-up-offer-call")
+    } else {
+        (TextService::load(&ctx.app, ctx.county.id).await? != TextService::Absent).then_some("follow-up-offer-text")
+    };
+
     let part = FollowUpPartial {
         digits: report.code.to_digit_string(),
         // Do not ask the follow-up question if it concerns a promise, because the promise shows its own confirmation
@@ -60,7 +68,7 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
             _ => None,
         },
         agreed: one.is_some_and(|one| one.phone.is_some()),
-        offer: (state == FollowUpState::Waiting && report.can_still_ask(today)).then(|| w.t(offer)),
+        offer: offer.map(|key| w.t(key)),
         known: known && form.is_valid(),
         unfolded: known || !form.is_valid(),
         form,

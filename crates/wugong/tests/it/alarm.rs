@@ -31,7 +31,7 @@ pub fn set_duty_phone(database: &str, data: &Path) {
 
 pub fn count_alarms(data: &Path) -> usize {
     let sent = std::fs::read_to_string(data.join("messages.log")).unwrap_or_default();
-    sent.lines().filter(|line| line.contains(DUTY_PHONE) && line.contains("digest.fault")).count()
+    sent.lines().filter(|line| line.contains("digest.fault")).count()
 }
 
 #[test]

@@ -138,6 +138,10 @@ fn without_a_carrier_no_page_offers_a_code() {
         let refused = page.form("/sign-in/card").set("card", "1").send().is(422);
         assert!(!refused.html().contains("by=phone"));
         assert!(!filled(&anybody, "沟堵了", "").values("reply").contains(&"sms"));
+
+        let slip = format!("/s/{}", code_of(&filled(&anybody, "沟堵了", "村口").send()));
+        anybody.get(&slip).ok().omits("follow-up-offer-text");
+        town.visitor().get(&slip).ok().shows("follow-up-offer-text");
     });
 }
 

@@ -106,7 +106,7 @@ fn a_failed_notification_becomes_a_printed_note() {
 #[test]
 fn an_expired_or_replaced_code_is_never_sent() {
     on_both(|town| {
-        let file = FileTransport::new(&town.data);
+        let file = FileTransport::for_demo(&town.data, "");
         ask_for_code(town);
         let pauses = outage(town);
         assert!((570..600).contains(&pauses.iter().sum::<i64>()), "{pauses:?}");

@@ -198,14 +198,14 @@ fn a_county_is_made_served_and_its_officer_gets_in_by_the_link() {
     assert_eq!(server.get("/demo").0, 404);
     // No day passes in a real county but by waiting.
     assert_eq!(server.post("/demo/days", "days=16&before=0").0, 404);
-    // A code goes into the file for trying out, and its number nowhere else.
     assert_eq!(server.post("/sign-in/phone", "phone=13900001234").0, 200);
     let sent = || std::fs::read_to_string(place.0.join("data/messages.log")).unwrap_or_default();
     let begun = Instant::now();
-    while !sent().contains("13900001234") {
+    while !sent().contains(r#""kind":"code""#) {
         assert!(begun.elapsed() < Duration::from_secs(20), "no code is sent");
         std::thread::sleep(Duration::from_millis(20));
     }
+    assert!(!sent().contains("13900001234") && !sent().contains("验证码"), "{}", sent());
     server.signal("-TERM");
     let (code, log) = server.ended();
     assert_eq!(code, 0, "{log}");
@@ -213,7 +213,7 @@ fn a_county_is_made_served_and_its_officer_gets_in_by_the_link() {
     assert!(log.contains("/staff-link/{token}") && !log.contains(&link[12..]), "{log}");
     assert!(!log.contains("13900001234") && !log.contains("验证码"), "{log}");
     assert!(log.lines().all(|line| line.starts_with('{')), "{log}");
-    assert!(log.contains("messages and sign-in codes are only written to"), "{log}");
+    assert!(log.contains("no text message or sign-in code is sent"), "{log}");
 }
 
 #[test]

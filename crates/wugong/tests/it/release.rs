@@ -149,7 +149,11 @@ fn an_encrypted_county_of_an_older_schema_is_restored_moved_in_and_migrated() {
         })
         .unwrap();
         crate::public_log::ends(Place::new().run(&["migrate", "--database", url]), 1, "nothing was changed");
+
+        let logs = ["data/messages.log", "data/other.log"].map(|name| place.0.join(name));
+        logs.iter().for_each(|log| std::fs::write(log, r#"{"to":"13900001234"}"#).unwrap());
         crate::public_log::ends(place.run(&["migrate", "--database", url]), 0, "brought up to date");
+        assert_eq!(logs.map(|log| log.exists()), [false, true]);
         runs(place, &["verify", "--database", url]);
     });
 }

@@ -198,7 +198,7 @@ fn several_workers_send_every_message_once() {
 #[test]
 fn a_message_of_the_demo_stands_in_its_file_once_on_sqlite() {
     let town = Town::on_sqlite();
-    let port = FileTransport::new(&town.data);
+    let port = FileTransport::for_demo(&town.data, "");
     let message = plain("13900001234", TEXT);
     for n in [1, 1, 2] {
         port.send(JobId::from(uuid::Uuid::from_u128(n)), &message).unwrap();
@@ -207,6 +207,17 @@ fn a_message_of_the_demo_stands_in_its_file_once_on_sqlite() {
     assert_eq!(lines.lines().count(), 2, "{lines}");
     let line: serde_json::Value = serde_json::from_str(lines.lines().next().unwrap()).unwrap();
     assert_eq!(line["text"].as_str(), Some(TEXT));
+}
+
+#[test]
+fn outside_the_demo_the_file_gets_only_a_messages_id_and_kind_on_sqlite() {
+    let town = Town::on_sqlite();
+    let (id, message) = (JobId::from(uuid::Uuid::from_u128(1)), plain("13900001234", TEXT));
+    FileTransport::new(&town.data).send(id, &message).unwrap();
+
+    let line = std::fs::read_to_string(town.data.join(FileTransport::MESSAGES_FILE_NAME)).unwrap();
+    let line: serde_json::Value = serde_json::from_str(&line).unwrap();
+    assert_eq!(line, serde_json::json!({ "id": id.to_string(), "kind": message.kind }));
 }
 
 #[test]
