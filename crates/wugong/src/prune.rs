@@ -17,7 +17,7 @@ use std::time::{Duration, UNIX_EPOCH};
 pub struct Prune {
     /// The folder that `wugong backup` writes into
     pub folder: PathBuf,
-    /// Delete nights, and archives named wugong-*.zip, that are older than so many days
+    /// Delete nights, and archives named wugong-*.zip or before-upgrade-*.zip, that are older than so many days
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(1..))]
     pub days: u32,
     /// Keep a backup of so many days whatever their age, because the clock may be wrong. At most --days
@@ -35,6 +35,7 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
     crate::nights::reject_backup_subfolder_path(&prune.folder)?;
     let shown = prune.folder.display();
     let mut found = Vec::new();
+    let mut before_upgrades = Vec::new();
     for entry in std::fs::read_dir(&prune.folder).with_context(|| sentence!("command-folder-unreadable", shown))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
@@ -42,6 +43,8 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
         let part = name.starts_with(".wugong-") && name.ends_with(".part");
         if (archive || part) && entry.file_type()?.is_file() {
             found.push((entry.metadata()?.modified()?, entry.path(), archive));
+        } else if name.starts_with("before-upgrade-") && name.ends_with(".zip") && entry.file_type()?.is_file() {
+            before_upgrades.push((entry.metadata()?.modified()?, entry.path(), true));
         }
     }
     found.sort();
@@ -66,6 +69,10 @@ pub fn prune_backups(prune: &Prune, key: Option<BackupKey>, now: Timestamp) -> R
         let Some(newest) = newest else { break };
         found.remove(newest);
     }
+
+    // The archive from before an upgrade is the only way back until a later night is whole.
+    before_upgrades.retain(|(written, ..)| nights.whole_at.is_some_and(|at| *written < instant(at)));
+    found.append(&mut before_upgrades);
 
     let limit = instant(limit.millis());
     found.retain(|(written, ..)| *written < limit);

@@ -235,6 +235,26 @@ fn a_clock_that_jumps_a_year_ahead_leaves_six_of_the_good_nights() {
 
 #[test]
 #[ignore = "ci: starts the program"]
+fn an_old_archive_from_before_an_upgrade_goes_once_a_later_night_is_whole() {
+    let (place, folder, _) = county_with_nights(&[50]);
+    let archives = [100, 40, 3].map(|days: u64| {
+        let path = folder.0.join(format!("before-upgrade-{days}.zip"));
+        let written = std::time::SystemTime::now() - std::time::Duration::from_secs(days * 86_400);
+        std::fs::File::create(&path).unwrap().set_modified(written).unwrap();
+        path
+    });
+    let prune = || {
+        ends(0, place.run(&["prune-backups", text(&folder.0), "--days", "30"]));
+        archives.each_ref().map(|path| path.exists())
+    };
+
+    assert_eq!(prune(), [false, true, true]);
+    ends(0, place.run(&["backup", text(&folder.0), "--pieces"]));
+    assert_eq!(prune(), [false, false, true]);
+}
+
+#[test]
+#[ignore = "ci: starts the program"]
 fn a_prune_keeps_the_newest_whole_night_and_what_an_unreadable_one_may_need() {
     let (place, folder, nights) = county_with_nights(&[50, 45, 40]);
     let root = text(&folder.0);
