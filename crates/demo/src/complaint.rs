@@ -34,7 +34,7 @@ pub(super) fn generate_complaints(book: &mut WriteQueue, world: &CountyModel) ->
         let rules = world.rules_in_force(&village.path, day);
         let due = rules
             .need_reply_period()
-            .map(|owed| ReplyDeadline { day: rules.answer_deadline(day, owed.value), rule: owed.rule.to_string() });
+            .map(|owed| ReplyDeadline { day: rules.period_end(day, owed.value), rule: owed.rule.to_string() });
         let matter = matter::create_matter_for_need(book.new_id(at), village.place.id, day);
         let code = ReceiptCode::generate(&mut book.draw);
         let need = need::raise_need(book.new_id(at), &matter, code, &intake, due, at, day).allowed("a complaint")?;

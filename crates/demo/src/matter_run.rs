@@ -417,7 +417,7 @@ impl<'w> MatterSimulation<'w> {
     fn reply_deadline(&self, today: Day) -> Result<Option<ReplyDeadline>> {
         let rules = self.world.rules_in_force(&self.village.place_path_of(self.hamlet.place.id), today);
         let Some(reply) = rules.need_reply_period() else { return Ok(None) };
-        let day = rules.period_end(today, reply.value).allowed("the day of an answer")?;
+        let day = rules.period_end(today, reply.value);
         Ok(Some(ReplyDeadline { day, rule: reply.rule.id }))
     }
 

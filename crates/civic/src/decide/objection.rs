@@ -207,7 +207,7 @@ pub fn create_objection(
         return Err(ObjectionRefusal::TooLate { until, received_on });
     }
     let (due_on, answer_rule) = match rules.objection_answer_period() {
-        Some(answer) => (Some(rules.answer_deadline(received_on, answer.value)), Some(answer.rule)),
+        Some(answer) => (Some(rules.period_end(received_on, answer.value)), Some(answer.rule)),
         None => (None, None),
     };
     Ok(Objection {
@@ -456,7 +456,7 @@ mod tests {
         let taken =
             create_objection(&posting, objected(on), &demo_rules_on("2027-12-28"), on, test_id(100), fixed_now())
                 .unwrap();
-        assert_eq!(taken.due_on, Some(parse_day("2028-01-02")), "every day counts then");
+        assert_eq!(taken.due_on, Some(parse_day("2028-01-03")), "2 January is a Sunday");
     }
 
     #[test]

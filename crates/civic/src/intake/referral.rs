@@ -324,9 +324,7 @@ impl Ticket {
         let ruled = rules.escalation_period();
         ReferralStep {
             rung,
-            rung_until: Some(
-                ruled.as_ref().map_or(rules.day(), |ruled| rules.answer_deadline(rules.day(), ruled.value)),
-            ),
+            rung_until: Some(ruled.as_ref().map_or(rules.day(), |ruled| rules.period_end(rules.day(), ruled.value))),
             rule: ruled.map(|ruled| ruled.rule),
             ..self.build_next_referral_step(id, ReferralStepKind::Climbed, rules.day())
         }

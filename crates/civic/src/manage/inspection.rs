@@ -158,7 +158,7 @@ pub fn create_inspection(
     }
     let after = facility.mark_faulty()?;
     let (due_on, due_rule) = match rules.need_reply_period() {
-        Some(reply) if defect => (Some(rules.answer_deadline(today, reply.value)), Some(reply.rule)),
+        Some(reply) if defect => (Some(rules.period_end(today, reply.value)), Some(reply.rule)),
         _ => (None, None),
     };
     let one = Inspection {

@@ -139,7 +139,7 @@ pub struct QuestionInput {
 /// Returns the standard answer deadline and its rule, the same as for a resident's request. Questions about cash book
 /// transactions use it unchanged.
 pub fn standard_answer_deadline(rules: &RulesInForce<'_>, received: Day) -> Option<(Day, Option<RuleRef>)> {
-    rules.need_reply_period().map(|owed| (rules.answer_deadline(received, owed.value), Some(owed.rule)))
+    rules.need_reply_period().map(|owed| (rules.period_end(received, owed.value), Some(owed.rule)))
 }
 
 /// Returns the answer deadline for a question about an announcement: the standard deadline, capped to fall before the

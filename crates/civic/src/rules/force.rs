@@ -193,8 +193,6 @@ refusals! {
         /// No rule of this kind is in force at the place on that day, for instance for a paper meeting that predates
         /// the rules.
         Missing { kind: RuleKind, day: Day } => Conflict("refusal-rule-missing").values(what = kind, day),
-        /// There is no holiday calendar for that year.
-        NoCalendar { year: i16 } => Conflict("refusal-rule-no-calendar").values(year = year.to_string()),
     }
 }
 
@@ -300,9 +298,10 @@ impl Rules {
                     .iter()
                     .any(|one| one.pack == pack.name && one.version == pack.version && one.is_active_on(day))
         };
-        let of_year =
-            || self.packs.iter().filter(in_force).flat_map(|pack| &pack.calendars).filter(|c| c.year == day.year());
-        of_year().next().is_some() && of_year().all(|calendar| calendar.evidence == SourceReliability::Memory)
+        let calendars = self.packs.iter().filter(in_force).flat_map(|pack| &pack.calendars);
+        calendars
+            .filter(|calendar| calendar.year == day.year())
+            .all(|calendar| calendar.evidence == SourceReliability::Memory)
     }
 
     /// The pack and rule that `rule` refers to, if that exact pack text is still installed.
@@ -777,46 +776,40 @@ impl<'a> RulesInForce<'a> {
     }
 
     /// Whether `day` is a working day, by the most local calendar of its year. An announced calendar takes precedence
-    /// over a provisional one.
-    pub fn is_working_day(&self, day: Day) -> Result<bool, RuleRefusal> {
-        self.find_calendar(day.year())
-            .map(|(_, calendar)| calendar.is_working_day(day))
-            .ok_or(RuleRefusal::NoCalendar { year: day.year() })
+    /// over a provisional one. Without any, only weekends and 1 January are days off.
+    pub fn is_working_day(&self, day: Day) -> bool {
+        match self.find_calendar(day.year()) {
+            Some((_, calendar)) => calendar.is_working_day(day),
+            None => day.weekday() <= 5 && (day.month(), day.day()) != (1, 1),
+        }
     }
 
     /// Returns the last day of a `period` triggered on `event`. Counting starts on the following day (Civil Code art.
     /// 201).
-    pub fn period_end(&self, event: Day, period: DeadlinePeriod) -> Result<Day, RuleRefusal> {
+    pub fn period_end(&self, event: Day, period: DeadlinePeriod) -> Day {
         let mut end = event;
         if period.working {
             let mut left = period.days;
             while left > 0 {
                 end = end.plus_days(1);
-                if self.is_working_day(end)? {
+                if self.is_working_day(end) {
                     left = left.saturating_sub(1);
                 }
             }
-            return Ok(end);
+            return end;
         }
+
         end = event.period_end(period.days);
         if period.forward {
             // No calendar has a hundred days off in a row; the bound stops a faulty one from looping forever.
             for _ in 0..100 {
-                if self.is_working_day(end)? {
+                if self.is_working_day(end) {
                     break;
                 }
                 end = end.plus_days(1);
             }
         }
-        Ok(end)
-    }
-
-    /// The answer deadline for something received on `event`.
-    ///
-    /// If the holiday calendar is missing, calendar days are counted instead, so that needs, questions and objections
-    /// are not blocked. That deadline is never later than the one with a calendar.
-    pub fn answer_deadline(&self, event: Day, period: DeadlinePeriod) -> Day {
-        self.period_end(event, period).unwrap_or_else(|_| event.period_end(period.days))
+        end
     }
 }
 

@@ -432,11 +432,11 @@ fn a_period_in_plain_days_moves_past_days_off_only_where_the_rule_says_so() {
     let here = rules.rules_in_force_at(&[place(1)], day("2026-09-20"));
     let period = DeadlinePeriod { days: 5, working: false, forward: true };
     // 28 September + 5 = 3 October, inside the holiday; the first working day after is Thursday 8 October.
-    assert_eq!(here.period_end(day("2026-09-28"), period), Ok(day("2026-10-08")));
+    assert_eq!(here.period_end(day("2026-09-28"), period), day("2026-10-08"));
     let stays = DeadlinePeriod { forward: false, ..period };
-    assert_eq!(here.period_end(day("2026-09-28"), stays), Ok(day("2026-10-03")));
+    assert_eq!(here.period_end(day("2026-09-28"), stays), day("2026-10-03"));
     // Sunday 20 September is a working day that year.
-    assert_eq!(here.period_end(day("2026-09-15"), period), Ok(day("2026-09-20")));
+    assert_eq!(here.period_end(day("2026-09-15"), period), day("2026-09-20"));
 }
 
 #[test]
@@ -445,8 +445,8 @@ fn working_days_skip_weekends_and_holidays_and_count_swapped_weekends() {
     let here = rules.rules_in_force_at(&[place(1)], day("2026-02-01"));
     let five = DeadlinePeriod { days: 5, working: true, forward: false };
     // Thursday 12 February: 13 (Fri), 14 (Sat, worked), then the festival to the 23rd, 24, 25, 26.
-    assert_eq!(here.period_end(day("2026-02-12"), five), Ok(day("2026-02-26")));
-    assert_eq!(here.period_end(day("2026-03-02"), five), Ok(day("2026-03-09")));
+    assert_eq!(here.period_end(day("2026-02-12"), five), day("2026-02-26"));
+    assert_eq!(here.period_end(day("2026-03-02"), five), day("2026-03-09"));
 }
 
 #[test]
@@ -455,33 +455,30 @@ fn a_deadline_in_a_year_whose_days_off_are_not_announced_is_reckoned_and_says_th
     let here = rules.rules_in_force_at(&[place(1)], day("2026-12-28"));
     let five = DeadlinePeriod { days: 5, working: true, forward: false };
     // Monday 28 December: 29, 30, 31, then New Year on Friday 1 January, Monday 4 and Tuesday 5 January.
-    assert_eq!(here.period_end(day("2026-12-28"), five), Ok(day("2027-01-05")));
+    assert_eq!(here.period_end(day("2026-12-28"), five), day("2027-01-05"));
     let forward = DeadlinePeriod { days: 4, working: false, forward: true };
-    assert_eq!(here.period_end(day("2026-12-28"), forward), Ok(day("2027-01-04")));
+    assert_eq!(here.period_end(day("2026-12-28"), forward), day("2027-01-04"));
     assert!(rules.is_calendar_provisional(day("2027-01-04")));
     assert!(!rules.is_calendar_provisional(day("2026-12-31")));
-    assert!(
-        !rules.is_calendar_provisional(day("2028-01-01")),
-        "of a year without a calendar nothing is reckoned at all"
-    );
-    assert!(!national().is_calendar_provisional(day("2027-01-04")));
+    assert!(rules.is_calendar_provisional(day("2028-01-01")), "that year has no calendar");
 }
 
 #[test]
-fn a_year_without_a_calendar_is_a_refusal_and_never_a_guess() {
+fn in_a_year_without_a_calendar_weekends_and_new_year_are_days_off() {
     let rules = demo();
     let here = rules.rules_in_force_at(&[place(1)], day("2027-12-20"));
     let five = DeadlinePeriod { days: 5, working: true, forward: false };
-    assert_eq!(here.period_end(day("2027-12-30"), five), Err(RuleRefusal::NoCalendar { year: 2028 }));
+    assert_eq!(here.period_end(day("2027-12-28"), five), day("2028-01-04"));
+    assert_eq!(here.period_end(day("2028-01-07"), five), day("2028-01-14"));
+    // 1 January 2029 is a Monday.
+    let forward = DeadlinePeriod { days: 1, working: false, forward: true };
+    assert_eq!(here.period_end(day("2028-12-29"), forward), day("2029-01-02"));
+
     let law = national();
     let nowhere = law.rules_in_force_at(&[], day("2026-06-01"));
-    assert_eq!(nowhere.is_working_day(day("2026-06-01")), Err(RuleRefusal::NoCalendar { year: 2026 }));
-    // What somebody waits for is reckoned all the same, and never later than with a calendar.
-    assert_eq!(here.answer_deadline(day("2027-12-30"), five), day("2028-01-04"));
-    assert_eq!(here.answer_deadline(day("2027-12-20"), five), day("2027-12-27"));
     // A period of plain days that does not move needs no calendar.
     let plain = DeadlinePeriod { days: 5, working: false, forward: false };
-    assert_eq!(nowhere.period_end(day("2026-06-01"), plain), Ok(day("2026-06-06")));
+    assert_eq!(nowhere.period_end(day("2026-06-01"), plain), day("2026-06-06"));
 }
 
 #[test]

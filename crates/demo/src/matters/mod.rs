@@ -670,7 +670,7 @@ fn pick_matter_age_days(
         let day = world.when.days_ago(ago);
         let rules = world.rules_in_force(&village.path, day);
         let reply = rules.need_reply_period().context("the rule about answers")?;
-        rules.period_end(day, reply.value).map_err(|refusal| anyhow::anyhow!("the day of an answer: {refusal:?}"))
+        Ok(rules.period_end(day, reply.value))
     };
     let late = |by: i32| -> Result<i32> {
         for ago in 0..40 {

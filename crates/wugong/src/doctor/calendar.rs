@@ -13,8 +13,7 @@ use installation::settings::Settings;
 use store::Db;
 use store::people::county::County;
 
-/// Checks a county's holiday calendars. A gap is only a warning, because deadlines are still set without a calendar,
-/// only earlier.
+/// Checks a county's holiday calendars. A gap is only a warning, because deadlines are still set without a calendar.
 pub(super) fn check_calendars(f: &mut DoctorFindings, settings: &Settings, db: &Db, county: &County, now: Timestamp) {
     let (name, today) = (&county.name, app::App::county_time_zone(county).local_day_of(now));
     // An unreadable rule pack is reported by another check.

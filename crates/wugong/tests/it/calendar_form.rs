@@ -58,7 +58,8 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         town.visitor().get("/rules").ok().says("2028年：还没有放假安排").hides("填写2028年");
 
         town.at("2027-12-28 9:00");
-        assert_eq!(raise_need_and_read_deadline(town), "2028-01-02", "every day counts");
+        assert_eq!(raise_need_and_read_deadline(town), "2028-01-03", "2 January is a Sunday");
+        filled(&town.visitor(), "沟堵了", "村口").send().follow().ok().says("这个期限是暂定的");
         let officer = town.staff(StaffRole::County, town.root);
         let blank = officer.get("/work").ok().open("/overlays/calendar").ok().form(CALENDAR);
         assert_eq!((blank.value("year"), blank.value("evidence")), (Some("2028"), None));
@@ -88,7 +89,10 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
 fn a_provisional_calendar_keeps_the_reminder_and_the_doctors_warning_on_sqlite() {
     let town = Town::on_sqlite();
     town.at("2027-12-01 9:00");
-    assert_eq!(ask_doctor(&town), ["look 嘉禾县: the days off of 2028 are missing, so deadlines count every day"]);
+    assert_eq!(
+        ask_doctor(&town),
+        ["look 嘉禾县: the days off of 2028 are missing, so deadlines skip only weekends and 1 January"]
+    );
     adopt_form(&fill_form(&town));
     assert!(!is_2028_provisional(&town));
     assert_eq!(ask_doctor(&town), ["good 嘉禾县: the days off are known"]);

@@ -24,9 +24,11 @@ fn a_demo_made_in_2045_counts_working_days_by_a_provisional_calendar_also_a_year
         town.visitor().at_host("demo.test").get("/rules").ok().click(&title).ok().says("不是正式安排");
         let rules = town.runtime.block_on(town.app.rules(county)).unwrap();
         let period = DeadlinePeriod { days: 20, working: true, forward: false };
-        assert!(rules.is_calendar_provisional(
-            rules.rules_in_force_at(&[root], town.today()).period_end(town.today(), period).unwrap()
-        ));
+        assert!(
+            rules.is_calendar_provisional(
+                rules.rules_in_force_at(&[root], town.today()).period_end(town.today(), period)
+            )
+        );
     }
     town.visitor().get("/rules").ok().hides("演示用，暂定");
 }

@@ -98,23 +98,20 @@ impl Almanac {
     fn place(&self, text: &str) -> usize {
         self.0.iter().position(|day| day == text).unwrap()
     }
-    /// Whether people work; `None` where no notice says so yet.
-    fn works(&self, day: usize) -> Option<bool> {
+    /// Whether people work. No notice names the days off from 2028 on.
+    fn works(&self, day: usize) -> bool {
         let text = self.text(day);
-        if text >= "2028" {
-            return None;
-        }
-        let off = text == MOON || OFF.iter().any(|(first, last)| *first <= text && text <= *last);
+        let off = if text >= "2028" {
+            text.ends_with("-01-01")
+        } else {
+            text == MOON || OFF.iter().any(|(first, last)| *first <= text && text <= *last)
+        };
         // The first day of the list is a Thursday, so that the third and fourth of each seven are a weekend.
-        Some(WORKED.contains(&text) || (!off && !matches!(day % 7, 2 | 3)))
+        WORKED.contains(&text) || (!off && !matches!(day % 7, 2 | 3))
     }
     /// Five days for an answer; where the last one is a day off, the next on which people work.
     fn answer(&self, day: usize) -> usize {
-        let end = day + 5;
-        (end..end + 20)
-            .find(|day| self.works(*day) != Some(false))
-            .filter(|day| self.works(*day).is_some())
-            .unwrap_or(end)
+        (day + 5..).find(|day| self.works(*day)).unwrap()
     }
     /// The first instant of a day, in China.
     fn start(&self, day: usize) -> i64 {
@@ -908,5 +905,5 @@ fn the_calendar_of_this_test_counts_as_people_do() {
     assert_eq!((answer("2026-04-12"), answer("2026-04-27")), ("2026-04-17".into(), "2026-05-06".into()));
     // Saturday 9 May is worked.
     assert_eq!(answer("2026-05-04"), "2026-05-09");
-    assert_eq!(answer("2027-12-28"), "2028-01-02", "of a year without a notice every day counts");
+    assert_eq!(answer("2027-12-28"), "2028-01-03", "a year without a notice has its weekends");
 }

@@ -38,7 +38,6 @@ refusal-rules-national = { $pack } is national law and needs no activation.
 refusal-rules-weaker = Rule { $rule } asks for less than national rule { $law } and cannot be taken into force.
 refusal-rules-missing = No rule says "{ $what }".
 refusal-rule-missing = On { $day } no rule says "{ $what }" here.
-refusal-rule-no-calendar = The days off of { $year } are not known yet, so working days cannot be counted. A county officer can enter them on the page "Rules in force".
 county-help-about = Create a county with its places and its first officer
 county-help-name = The name of the county
 county-help-code = Its division code, 6 or 12 digits

@@ -38,7 +38,6 @@ refusal-rules-national = { $pack }是国家规定，用不着启用。
 refusal-rules-weaker = 规定{ $rule }比国家规定{ $law }松，不能启用。
 refusal-rules-missing = 没有规定说明“{ $what }”。
 refusal-rule-missing = { $day }那天，这里没有关于“{ $what }”的规定。
-refusal-rule-no-calendar = 还没有{ $year }年的放假安排，算不出工作日。县里的工作人员可以在“现行规则”页的“放假和调休”里填。
 county-help-about = 建一个县：导入乡镇和村，任命第一位工作人员
 county-help-name = 县的名称
 county-help-code = 行政区划代码，6位或12位

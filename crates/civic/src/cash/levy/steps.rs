@@ -209,7 +209,7 @@ impl Levy {
     /// Records the township's review, which starts the county's deadline (R-L-15).
     pub fn record_township_review(&self, rules: &RulesInForce<'_>) -> Result<Self, LevyRefusal> {
         self.check_step(LevyStep::Review)?;
-        let due = rules.answer_deadline(rules.day(), require_levy_terms(rules)?.value.county_answer_period());
+        let due = rules.period_end(rules.day(), require_levy_terms(rules)?.value.county_answer_period());
         Ok(Self { state: LevyState::Reviewed, reviewed: Some((rules.day(), due)), ..self.clone() })
     }
 

@@ -173,7 +173,7 @@ impl ReplyDeadline {
     pub fn from_rules(rules: &Rules, path: &[PlaceId], today: Day) -> Option<Self> {
         let force = rules.rules_in_force_at(path, today);
         let reply = force.need_reply_period()?;
-        Some(Self { day: force.answer_deadline(today, reply.value), rule: reply.rule.to_string() })
+        Some(Self { day: force.period_end(today, reply.value), rule: reply.rule.to_string() })
     }
 }
 
