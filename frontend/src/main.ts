@@ -67,4 +67,4 @@ each<HTMLButtonElement>("[data-copy]", copying);
 // Someone who listens to the page hears first what is wrong.
 attempt(() => document.querySelector<HTMLElement>(".bad-sum")?.focus());
 // The service worker's requests can lack WeChat's user agent.
-if (isInsideWechat()) document.cookie = "wechat=1; Path=/; SameSite=Lax";
+if (isInsideWechat()) document.cookie = `wechat=1; Path=/; SameSite=Lax${location.protocol === "https:" ? "; Secure" : ""}`;

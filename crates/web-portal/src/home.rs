@@ -7,7 +7,6 @@ use crate::township_map::{TownshipOutline, load_township_outlines};
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
-use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use civic::id::PlaceId;
 use civic::people::place::{Place, PlaceCode, PlaceLevel};
@@ -67,7 +66,7 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
     ctx.authorise(&[], Visibility::Public)?;
     let code = PlaceCode::parse(&code).ok_or(Error::NotFound)?;
     let today = ctx.today;
-    let (ancestors, cookie) = ctx
+    let ancestors = ctx
         .read_transaction(move |tx| {
             // An old link to a merged place leads to its successor.
             let ancestors = match place::get_with_ancestors_by_code(tx, code, today) {
@@ -76,17 +75,13 @@ async fn show_place_home_page(ctx: RequestContext, Path(code): Path<String>) -> 
                 }
                 known => known?,
             };
-            let cookie = format!(
-                "place={}; Path=/; Max-Age=31536000; SameSite=Lax",
-                ancestors.first().ok_or(Error::NotFound)?.code
-            );
-            Ok((ancestors, cookie))
+            Ok(ancestors)
         })
         .await?;
+    let current_code = ancestors.first().ok_or(Error::NotFound)?.code.to_string();
+
     let mut response = render_place(&ctx, ancestors).await?;
-    if let Ok(cookie) = HeaderValue::try_from(cookie) {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
+    web::set_cookie(&ctx.app, &mut response, ("place", current_code), Some(web::COOKIE_YEAR_SECONDS));
     Ok(response)
 }
 

@@ -3,8 +3,9 @@
 use super::idempotency::redirect_see_other;
 use super::layout::local_path_or_root;
 use super::{FormState, MenuEntry, RequestContext, Route, assets};
+use crate::{COOKIE_YEAR_SECONDS, set_cookie};
 use app::{App, Lang, Result};
-use axum::http::{HeaderValue, StatusCode, Uri, header};
+use axum::http::{StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use civic::people::standing::{Action, Visibility};
 
@@ -60,10 +61,7 @@ async fn set_preferences(ctx: RequestContext, fields: FormState) -> Result<Respo
     ];
     for (name, value) in known {
         if let Some(value) = value {
-            let cookie = format!("{name}={value}; Path=/; Max-Age=31536000; SameSite=Lax");
-            if let Ok(cookie) = HeaderValue::try_from(cookie) {
-                response.headers_mut().append(header::SET_COOKIE, cookie);
-            }
+            set_cookie(&ctx.app, &mut response, (name, value), Some(COOKIE_YEAR_SECONDS));
         }
     }
     Ok(response)

@@ -1,6 +1,6 @@
 //! This module builds the response for a county that has moved to another installation or closed (decision 0450).
 
-use super::cookie::find_cookie;
+use super::cookies::find_cookie;
 use app::{App, Lang};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};

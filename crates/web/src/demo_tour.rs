@@ -2,6 +2,7 @@
 
 use crate::RequestContext;
 use app::Lang;
+use axum::response::Response;
 use civic::id::DoorstepId;
 use civic::lifecycle::code::ReceiptCode;
 use civic::token::StrEnum;
@@ -44,9 +45,10 @@ impl TourPosition {
         })
     }
 
-    pub fn to_cookie(&self) -> String {
+    pub fn store_in_cookie(&self, ctx: &RequestContext, response: &mut Response) {
         let slip = self.slip.map(|code| code.to_digit_string()).unwrap_or_default();
-        format!("tour={}.{}.{slip}.{}; Path=/; SameSite=Lax", self.step.as_str(), self.pictures, self.is_repeated)
+        let value = format!("{}.{}.{slip}.{}", self.step.as_str(), self.pictures, self.is_repeated);
+        crate::set_cookie(&ctx.app, response, ("tour", value), None);
     }
 
     fn build_example(&self, ctx: &RequestContext) -> serde_json::Value {

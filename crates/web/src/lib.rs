@@ -24,7 +24,7 @@ mod assets;
 mod basic_routes;
 mod cache_layer;
 mod card_use;
-mod cookie;
+mod cookies;
 mod county_facts;
 mod custody;
 mod demo_texts;
@@ -81,7 +81,8 @@ pub use assets::{
 };
 pub use basic_routes::routes;
 pub use cache_layer::{CACHE_HIT_LOG_EVENT, CacheLayer};
-pub use cookie::find_cookie;
+pub use cookie::Cookie;
+pub use cookies::{COOKIE_YEAR_SECONDS, find_cookie, set_cookie};
 pub use errand::{DelegatedTaskContinuesMarker, end_single_task_consents};
 pub use export::{ExportFormat, export_list, export_sheets_with_formulas, export_whole_table, query_row_limit};
 pub use form_control::{control, error_summary, hidden_key_fields};

@@ -1,8 +1,8 @@
 //! Offers staff the next row of their desk on the page that follows a saved form. A short-lived cookie for that page carries
 //! the fact, so that the released redirect targets stay as they are.
 
-use crate::{MenuEntry, RequestContext};
-use axum::http::{HeaderValue, header};
+use crate::{MenuEntry, RequestContext, set_cookie};
+use axum::http::header;
 use axum::response::Response;
 
 const COOKIE_NAME: &str = "saved";
@@ -23,11 +23,8 @@ pub(crate) fn remember_saved_form(ctx: &RequestContext, response: &mut Response)
         return;
     }
     let location = response.headers().get(header::LOCATION).and_then(|location| location.to_str().ok());
-    if let Some(path) = location.and_then(|location| location.split(['?', '#', ';']).next())
-        && let Ok(cookie) =
-            HeaderValue::try_from(format!("{COOKIE_NAME}={path}; Path=/; Max-Age=10; HttpOnly; SameSite=Lax"))
-    {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
+    if let Some(path) = location.and_then(|location| location.split(['?', '#', ';']).next()).map(str::to_owned) {
+        set_cookie(&ctx.app, response, (COOKIE_NAME, path), Some(10));
     }
 }
 

@@ -3,7 +3,7 @@
 //! Without a data version nothing is cached. Pages are cached compressed for browsers that accept it, which is all of
 //! them, because compressing a page costs more than finding it.
 
-use super::cookie::find_cookie;
+use super::cookies::find_cookie;
 use super::request_context::{DisplayMode, REQUEST_ID_HEADER, Theme, read_display_preferences};
 use app::Lang;
 use axum::body::{Body, Bytes, to_bytes};

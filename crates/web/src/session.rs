@@ -1,10 +1,10 @@
 //! Sessions: a random token is stored in a `__Host-` cookie, and its digest in the `session` table.
 
-use super::cookie::find_cookie;
+use super::cookies::{find_cookie, set_cookie};
 use super::plain_http;
 use super::request_context::RequestContext;
 use app::{App, Result};
-use axum::http::{HeaderMap, HeaderValue, header};
+use axum::http::HeaderMap;
 use axum::response::Response;
 use civic::hex::{decode_hex_exact, encode_hex};
 use civic::id::{AccountId, CountyId, Entropy, ResidentId};
@@ -31,14 +31,10 @@ pub(super) fn find_session_token<'a>(app: &App, headers: &'a HeaderMap) -> Optio
     find_cookie(headers, SESSION_COOKIE).or_else(plain).filter(|token| token.len() == 64)
 }
 
-/// Sets the session cookies on a response. `age` is the `Max-Age` attribute with its semicolon, or empty.
-fn set_session_cookies(ctx: &RequestContext, mut response: Response, token: &str, age: &str) -> Response {
-    let plain = ctx.needs_non_secure_cookie().then_some((PLAIN_HTTP_COOKIE, ""));
-    for (name, secure) in [(SESSION_COOKIE, "; Secure")].into_iter().chain(plain) {
-        if let Ok(value) = HeaderValue::try_from(format!("{name}={token}; Path=/{secure}; HttpOnly; SameSite=Lax{age}"))
-        {
-            response.headers_mut().append(header::SET_COOKIE, value);
-        }
+fn set_session_cookies(ctx: &RequestContext, mut response: Response, token: &str, seconds: Option<i64>) -> Response {
+    let plain = ctx.needs_non_secure_cookie().then_some(PLAIN_HTTP_COOKIE);
+    for name in [SESSION_COOKIE].into_iter().chain(plain) {
+        set_cookie(&ctx.app, &mut response, (name, token), seconds);
     }
     response
 }
@@ -80,13 +76,11 @@ pub fn with_session_cookie(
     token: &str,
     lasting: SessionLifetime,
 ) -> Response {
-    let age = match lasting {
-        SessionLifetime::Long | SessionLifetime::OwnPhone => {
-            format!("; Max-Age={}", lasting.absolute_timeout_seconds())
-        }
-        SessionLifetime::Short => String::new(),
+    let seconds = match lasting {
+        SessionLifetime::Long | SessionLifetime::OwnPhone => Some(lasting.absolute_timeout_seconds()),
+        SessionLifetime::Short => None,
     };
-    set_session_cookies(ctx, response, token, &age)
+    set_session_cookies(ctx, response, token, seconds)
 }
 
 /// Ends the current session and clears its cookie.
@@ -101,7 +95,7 @@ pub async fn end_session(ctx: &RequestContext, response: Response) -> Result<Res
             })
             .await?;
     }
-    Ok(set_session_cookies(ctx, response, "", "; Max-Age=0"))
+    Ok(set_session_cookies(ctx, response, "", Some(0)))
 }
 
 /// Loads the signed-in user for a token, and updates the session's last-used time if that is old.

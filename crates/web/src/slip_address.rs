@@ -4,7 +4,7 @@
 //! browser's cookie, and no fragment is sent. Elsewhere the alias leads to the look-up form, whose script reads the fragment.
 
 use crate::RequestContext;
-use crate::cookie::find_cookie;
+use crate::cookies::{find_cookie, set_cookie};
 use crate::outbox::{OUTBOX_HEADER, OUTBOX_KEY_HEADER};
 use app::App;
 use axum::body::HttpBody;
@@ -52,12 +52,6 @@ fn starts_with(pattern: &Regex, address: &str) -> bool {
     pattern.find(address).is_some_and(|found| found.start() == 0)
 }
 
-fn add_cookie(response: &mut Response, cookie: &str) {
-    if let Ok(cookie) = HeaderValue::try_from(format!("{cookie}; Path=/; HttpOnly; SameSite=Lax")) {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
-}
-
 /// The address for a QR code.
 pub fn build_printed_url(ctx: &RequestContext, code: ReceiptCode) -> String {
     ctx.absolute_url_for(&format!("{LOOK_UP_PATH}#{}", code.to_digit_string()))
@@ -66,6 +60,7 @@ pub fn build_printed_url(ctx: &RequestContext, code: ReceiptCode) -> String {
 /// The server stores nothing of it, and the browser forgets it when it closes.
 #[derive(Clone)]
 pub(crate) struct BrowserKey {
+    app: App,
     key: CodeHashingKey,
     new_cookie: Option<String>,
     is_look_up_form: bool,
@@ -105,7 +100,8 @@ pub(crate) fn reveal_codes(app: &App, head: &mut Parts) {
         head.uri = uri;
     }
 
-    head.extensions.insert(BrowserKey { key, new_cookie, is_look_up_form: head.uri.path() == LOOK_UP_PATH });
+    let is_look_up_form = head.uri.path() == LOOK_UP_PATH;
+    head.extensions.insert(BrowserKey { app: app.clone(), key, new_cookie, is_look_up_form });
 }
 
 impl BrowserKey {
@@ -154,7 +150,7 @@ impl BrowserKey {
 
     pub(crate) fn set_cookie(&self, response: &mut Response) {
         if let Some(cookie) = &self.new_cookie {
-            add_cookie(response, &format!("{KEY_COOKIE}={cookie}"));
+            set_cookie(&self.app, response, (KEY_COOKIE, cookie.as_str()), None);
         }
     }
 }
@@ -162,7 +158,7 @@ impl BrowserKey {
 /// Lets the browser that has just made a slip open it, even while others at its address have used up the limit.
 pub(crate) fn vouch_for_new_slip(ctx: &RequestContext, address: &str, response: &mut Response) {
     if let Some(code) = find_code(address) {
-        add_cookie(response, &format!("{NEW_SLIP_COOKIE}={}; Max-Age=1800", ctx.hashed_rate_limit_key("made", code)));
+        set_cookie(&ctx.app, response, (NEW_SLIP_COOKIE, ctx.hashed_rate_limit_key("made", code)), Some(1800));
     }
 }
 

@@ -1,9 +1,9 @@
 //! Gives each form of staff its way back, unless its route declares an exception or a table makes it final.
 
 use crate::submitted_form::SubmittedForm;
-use crate::{FormState, RequestContext, Route, UndeclaredTexts};
+use crate::{FormState, RequestContext, Route, UndeclaredTexts, set_cookie};
 use app::{Error, Result};
-use axum::http::{HeaderValue, header};
+use axum::http::header;
 use axum::response::Response;
 use civic::id::{PlaceId, StepId};
 use civic::people::standing::{Action, StaffRole, Visibility};
@@ -12,7 +12,7 @@ use store::UnitOfWork;
 use store::step::StepInput;
 
 const COOKIE_NAME: &str = "step";
-const COOKIE_SECONDS: u32 = 600;
+const COOKIE_SECONDS: i64 = 600;
 
 /// A form that is sent with this field saves nothing, and comes back filled in.
 pub const REOPEN_FIELD: &str = "reopen_only";
@@ -153,12 +153,10 @@ pub(crate) fn pass_step_on(ctx: &RequestContext, writes: bool, response: &mut Re
     let path = location.and_then(|to| to.split(['?', '#', ';']).next());
     let has_saved = writes && response.status().as_u16() < 400;
 
-    let cookie = match step.zip(path) {
-        Some((step, path)) => format!("{COOKIE_NAME}={step}:{path}; Max-Age={COOKIE_SECONDS}"),
-        None if has_saved && ctx.cookie(COOKIE_NAME).is_some() => format!("{COOKIE_NAME}=; Max-Age=0"),
+    let (value, seconds) = match step.zip(path) {
+        Some((step, path)) => (format!("{step}:{path}"), COOKIE_SECONDS),
+        None if has_saved && ctx.cookie(COOKIE_NAME).is_some() => (String::new(), 0),
         None => return,
     };
-    if let Ok(cookie) = HeaderValue::try_from(format!("{cookie}; Path=/; HttpOnly; SameSite=Lax")) {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
+    set_cookie(&ctx.app, response, (COOKIE_NAME, value), Some(seconds));
 }

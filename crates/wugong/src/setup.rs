@@ -9,7 +9,7 @@ use app::record::witness::WitnessFolder;
 use app::{App, Lang, Locale};
 use askama::Template;
 use axum::extract::{DefaultBodyLimit, FromRequest, Path, Request, State};
-use axum::http::{Method, StatusCode, header};
+use axum::http::{Method, StatusCode};
 use axum::response::{Html, IntoResponse, Response};
 use axum::routing::get;
 use civic::hex::encode_hex;
@@ -162,16 +162,24 @@ impl Setup {
 
         // The cookie comes with the form, so that a second press on its button still leads on.
         let cookie = if cookie.len() == 64 { cookie.to_owned() } else { encode_hex(&OsEntropy.token()) };
-        let set_cookie = [(header::SET_COOKIE, format!("setup={cookie}; Path=/setup; HttpOnly; SameSite=Lax"))];
+        let add_cookie = |mut response: Response| {
+            web::set_cookie(
+                &self.app,
+                &mut response,
+                web::Cookie::build(("setup", cookie.as_str())).path("/setup"),
+                None,
+            );
+            response
+        };
         let made = if is_post { form::create_county(self.app.db(), &mut page.form, &page.w)? } else { None };
-        let Some(token) = made else { return Ok((set_cookie, page.respond(Step::County)?).into_response()) };
+        let Some(token) = made else { return Ok(add_cookie(page.respond(Step::County)?)) };
 
         *founder = Some(Founder {
-            cookie,
+            cookie: cookie.clone(),
             password_path: format!("/staff-link/{token}"),
             until: self.app.now().plus_seconds(KEY_STEP_SECONDS),
         });
-        Ok((set_cookie, redirect_see_other(&page.path)).into_response())
+        Ok(add_cookie(redirect_see_other(&page.path)))
     }
 
     fn take_key_step(&self, mut page: SetupPage, is_post: bool, password_path: &str) -> Result<Response> {

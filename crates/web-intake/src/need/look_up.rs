@@ -10,7 +10,7 @@ use civic::people::standing::Visibility;
 use civic::text::to_half_width;
 use civic::time::Day;
 use web::parts::need::{ReceiptKind, find_receipt_kind_by_code};
-use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
+use web::{COOKIE_YEAR_SECONDS, Cookie, FormState, Page, PageLayout, RequestContext, redirect_see_other, set_cookie};
 
 /// The browser sends it to `/look-up` alone, and the server stores nothing. So no row joins an unnamed need to a person.
 const KEPT_SLIPS_COOKIE: &str = "slips";
@@ -29,19 +29,15 @@ fn list_kept_slips(ctx: &RequestContext) -> Vec<KeptSlip> {
     ctx.cookie(KEPT_SLIPS_COOKIE).unwrap_or_default().split('.').take(KEPT_SLIPS_MAX).filter_map(parse).collect()
 }
 
-fn keep_or_forget_slip(ctx: &RequestContext, code: ReceiptCode, keeps: bool) -> Result<Response> {
+fn keep_or_forget_slip(ctx: &RequestContext, code: ReceiptCode, keeps: bool) -> Response {
     let others = list_kept_slips(ctx).into_iter().filter(|slip| slip.code != code);
     let slips = keeps.then_some(KeptSlip { code, kept_on: ctx.today }).into_iter().chain(others).take(KEPT_SLIPS_MAX);
     let parts: Vec<String> = slips.map(|slip| format!("{}_{}", slip.code.to_digit_string(), slip.kept_on)).collect();
 
-    let secure = if ctx.absolute_url_for("").starts_with("https:") { "; Secure" } else { "" };
-    let cookie = format!(
-        "{KEPT_SLIPS_COOKIE}={}; Path=/look-up; Max-Age=31536000; HttpOnly; SameSite=Lax{secure}",
-        parts.join(".")
-    );
+    let cookie = Cookie::build((KEPT_SLIPS_COOKIE, parts.join("."))).path("/look-up");
     let mut response = redirect_see_other("/look-up");
-    response.headers_mut().append(axum::http::header::SET_COOKIE, cookie.try_into().map_err(|_| Error::Malformed)?);
-    Ok(response)
+    set_cookie(&ctx.app, &mut response, cookie, Some(COOKIE_YEAR_SECONDS));
+    response
 }
 
 /// A restore is the one way in which a true code becomes unknown, so the answer names the latest ones.
@@ -86,7 +82,7 @@ pub(super) async fn look_up_code(ctx: RequestContext, fields: FormState) -> Resu
     if let Ok(code) = ReceiptCode::parse(typed)
         && !fields.value("keep").is_empty()
     {
-        return keep_or_forget_slip(&ctx, code, fields.has_value("keep", "yes"));
+        return Ok(keep_or_forget_slip(&ctx, code, fields.has_value("keep", "yes")));
     }
 
     let sentence = if to_half_width(typed).chars().any(|c| c.is_ascii_alphabetic()) {

@@ -6,7 +6,6 @@ use super::{complete_first_step, tour};
 use app::clock_gate::read_machine_day;
 use app::{Error, Result};
 use askama::Template;
-use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use civic::people::account::AccountKind;
 use civic::people::sign_in::SessionLifetime;
@@ -169,7 +168,7 @@ pub(super) async fn sign_in_as_role(ctx: RequestContext, fields: FormState) -> R
     }
 
     let response = sign_in_with_role(&ctx, &fields, load_demo_roles(&ctx).await?, fields.value("role"), None).await?;
-    Ok(if ctx.cookie("tour").is_some() { tour::add_cookie(response, tour::END_OF_TOUR_COOKIE) } else { response })
+    Ok(if ctx.cookie("tour").is_some() { tour::end_tour(&ctx, response) } else { response })
 }
 
 pub(super) async fn sign_in_with_role(
@@ -197,12 +196,12 @@ pub(super) async fn sign_in_with_role(
     let mut response = signed.to_response(ctx, fields)?;
     // The elderly resident gets large type. Switching away from that role turns it off again.
     let look = match (role.role == LARGE_TYPE_DEMO_ROLE, from_elder) {
-        (true, _) => Some("look=elder; Path=/; Max-Age=31536000; SameSite=Lax"),
-        (false, true) => Some("look=plain; Path=/; Max-Age=31536000; SameSite=Lax"),
+        (true, _) => Some("elder"),
+        (false, true) => Some("plain"),
         (false, false) => None,
     };
     if let Some(look) = look {
-        response.headers_mut().append(header::SET_COOKIE, HeaderValue::from_static(look));
+        web::set_cookie(&ctx.app, &mut response, ("look", look), Some(web::COOKIE_YEAR_SECONDS));
     }
     Ok(response)
 }

@@ -1,7 +1,6 @@
 //! Tickets hold the state between two sign-in steps. The browser carries them with an HMAC, and the server stores
 //! nothing.
 
-use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use civic::hex::encode_hex;
 use civic::id::Entropy;
@@ -80,30 +79,20 @@ impl SignInTicket {
     }
 }
 
-/// Returns the name of a ticket's cookie and its `Secure` attribute. Over https the name has the `__Host-` prefix, so
-/// that no sibling domain can plant the cookie.
-fn cookie_name_and_secure_flag(ctx: &RequestContext, name: &str) -> (String, &'static str) {
-    if ctx.app.setup().base_url.starts_with("https://") {
-        (format!("__Host-wugong-{name}"), "; Secure")
-    } else {
-        (format!("wugong-{name}"), "")
-    }
+/// Over https the name has the `__Host-` prefix, so that no sibling domain can plant the cookie.
+fn name_cookie(ctx: &RequestContext, name: &str) -> String {
+    let prefix = if ctx.app.setup().base_url.starts_with("https://") { "__Host-" } else { "" };
+    format!("{prefix}wugong-{name}")
 }
 
 /// Returns the sealed ticket from a cookie, or an empty string.
 pub(super) fn read_cookie<'v>(ctx: &'v RequestContext, name: &str) -> &'v str {
-    ctx.cookie(&cookie_name_and_secure_flag(ctx, name).0).unwrap_or_default()
+    ctx.cookie(&name_cookie(ctx, name)).unwrap_or_default()
 }
 
-/// Sets a signed ticket as a cookie; an empty ticket deletes the cookie. `SameSite=Lax` lets the browser send it on the
-/// redirect back from the provider.
+/// Sets a signed ticket as a cookie; an empty ticket deletes the cookie.
 pub(super) fn set_ticket_cookie(ctx: &RequestContext, mut response: Response, name: &str, sealed: &str) -> Response {
-    let ((name, secure), age) =
-        (cookie_name_and_secure_flag(ctx, name), if sealed.is_empty() { 0 } else { TICKET_VALID_MINUTES * 60 });
-    if let Ok(value) =
-        HeaderValue::try_from(format!("{name}={sealed}; Path=/{secure}; HttpOnly; SameSite=Lax; Max-Age={age}"))
-    {
-        response.headers_mut().append(header::SET_COOKIE, value);
-    }
+    let seconds = if sealed.is_empty() { 0 } else { TICKET_VALID_MINUTES * 60 };
+    web::set_cookie(&ctx.app, &mut response, (name_cookie(ctx, name), sealed), Some(seconds));
     response
 }

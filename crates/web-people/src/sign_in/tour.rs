@@ -2,7 +2,6 @@
 
 use super::demo::{load_demo_roles, pass_days, sign_in_with_role};
 use app::{Error, Lang, Result};
-use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use civic::build::doorstep::HouseholdWorksState;
 use civic::cash::bill::{BillState, SignerRole};
@@ -15,8 +14,6 @@ use store::Tx;
 use store::build::doorstep;
 use web::demo_tour::{TourPosition, TourStep};
 use web::{FormState, RequestContext, redirect_see_other};
-
-pub(super) const END_OF_TOUR_COOKIE: &str = "tour=; Path=/; Max-Age=0; SameSite=Lax";
 
 /// What the demo's generator left for visitors.
 pub(super) struct Showcase {
@@ -94,7 +91,7 @@ const fn cast_step(step: TourStep) -> (&'static str, u32) {
 pub(super) async fn move_tour(ctx: &RequestContext, fields: &FormState) -> Result<Response> {
     let roles = load_demo_roles(ctx).await?;
     if fields.has_value("tour", "stop") {
-        return Ok(add_cookie(redirect_see_other("/demo"), END_OF_TOUR_COOKIE));
+        return Ok(end_tour(ctx, redirect_see_other("/demo")));
     }
 
     let showcase = find_showcase(ctx).await?.ok_or(Error::NotFound)?;
@@ -124,12 +121,12 @@ pub(super) async fn move_tour(ctx: &RequestContext, fields: &FormState) -> Resul
         pictures: showcase.tour_pictures,
         slip: slip.filter(|_| step != TourStep::Raise),
     };
-    Ok(add_cookie(sign_in_with_role(ctx, fields, roles, role, Some(to)).await?, &position.to_cookie()))
+    let mut response = sign_in_with_role(ctx, fields, roles, role, Some(to)).await?;
+    position.store_in_cookie(ctx, &mut response);
+    Ok(response)
 }
 
-pub(super) fn add_cookie(mut response: Response, cookie: &str) -> Response {
-    if let Ok(cookie) = HeaderValue::try_from(cookie) {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
+pub(super) fn end_tour(ctx: &RequestContext, mut response: Response) -> Response {
+    web::set_cookie(&ctx.app, &mut response, ("tour", ""), Some(0));
     response
 }

@@ -2,7 +2,7 @@
 
 use super::{REQUEST_ID_HEADER, REQUEST_LOG_TARGET, RequestContext, read_display_preferences};
 use crate::access_log::{self};
-use crate::cookie::find_cookie;
+use crate::cookies::find_cookie;
 use crate::county_facts::CountyFacts;
 use crate::form_state::FormState;
 use crate::handler::error_to_response;

@@ -3,7 +3,7 @@
 pub(crate) mod middleware;
 
 use super::access_log::AuthorisedAccess;
-use super::cookie::find_cookie;
+use super::cookies::find_cookie;
 use super::form_state::FormState;
 use super::handler::ErrorResponse;
 use super::origin::{self};

@@ -77,6 +77,25 @@ fn over_https_a_browser_is_told_to_stay_there() {
 }
 
 #[test]
+fn over_https_every_cookie_is_secure_on_sqlite() {
+    let town = crate::town::Town::on_sqlite();
+    for (base_url, is_secure) in [("https://wugong.example.cn", true), ("http://127.0.0.1:8080", false)] {
+        let router = site::build_router(town.app_with(|setup| setup.base_url = base_url.to_owned()));
+        let visitor = Visitor::new(router, town.runtime.clone(), HOST);
+
+        let slip = crate::need::filled(&visitor, base_url, "村口").send().is(303);
+        for page in [slip, visitor.get("/set?lang=en&look=elder").is(303)] {
+            let cookies: Vec<&str> =
+                page.headers.get_all("set-cookie").iter().map(|line| line.to_str().unwrap()).collect();
+            assert!(
+                !cookies.is_empty() && cookies.iter().all(|line| line.contains("; Secure") == is_secure),
+                "{cookies:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_page_is_read_while_the_use_of_its_session_cannot_be_noted() {
     on_both(|town| {
         let staff = town.staff(StaffRole::Committee, town.village);

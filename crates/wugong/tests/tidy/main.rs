@@ -13,6 +13,7 @@
 mod address;
 mod chinese;
 mod citations;
+mod cookies;
 mod dependencies;
 mod doors;
 mod embedded;
