@@ -6,8 +6,10 @@ use civic::decide::convocation::MeetingNoticeRefusal;
 use civic::evaluate::survey::SamplingFrame;
 use civic::id::{IdeaId, MatterId, ResidentId};
 use civic::intake::idea::IdeaLinks;
-use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, NewNeedInput, ReplyDeadline};
-use civic::intake::proposal::{Proposal, ProposalKind, ProposalRefusal, ProposalStep, count_households_needed};
+use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, NeedState, NewNeedInput, ReplyDeadline};
+use civic::intake::proposal::{
+    Proposal, ProposalKind, ProposalRefusal, ProposalStep, UNREVIEWED_PROPOSAL_TITLE, count_households_needed,
+};
 use civic::lifecycle::matter::{MATTER_TITLE_CHARS_MAX, Matter};
 use civic::people::place::PlaceKind;
 use civic::record::AuditVerb;
@@ -52,7 +54,7 @@ pub fn check_need_may_move(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
 }
 
 fn is_own_text(one: &Proposal, text: &String) -> bool {
-    [&one.words, &one.title, &format_matter_title(one)].contains(&text)
+    *text == format_matter_title(one) || (one.is_shown() && [&one.words, &one.title].contains(&text))
 }
 
 /// Refuses to correct a text of the matter that repeats a proposal.
@@ -78,12 +80,30 @@ pub fn check_triage_keeps_proposal(tx: &mut Tx<'_>, need: &Need, matter: &Matter
     if matter.place == one.place && matter.title.iter().chain(&need.public_text).all(|text| is_own_text(&one, text)) {
         Ok(())
     } else {
-        Err(ProposalRefusal::KeepWords).refuse()
+        Err(if one.is_shown() { ProposalRefusal::KeepWords } else { ProposalRefusal::Unreviewed }).refuse()
     }
 }
 
-pub fn format_matter_title(one: &Proposal) -> String {
-    one.title.chars().take(MATTER_TITLE_CHARS_MAX).collect()
+/// The committee may answer before the review, which must publish no word of the proposal.
+pub fn format_matter_title(proposal: &Proposal) -> String {
+    let title = if proposal.is_shown() { &proposal.title } else { UNREVIEWED_PROPOSAL_TITLE };
+    title.chars().take(MATTER_TITLE_CHARS_MAX).collect()
+}
+
+/// Gives a matter that was published before the review the words of its shown proposal.
+pub fn name_matter_after_review(uow: &mut UnitOfWork<'_, '_>, idea: &IdeaLinks, proposal: &Proposal) -> Result<()> {
+    let need = uow.get(idea.need)?;
+    let matter = uow.get(need.matter)?;
+    if !proposal.is_shown() || matter.title.as_deref() != Some(UNREVIEWED_PROPOSAL_TITLE) {
+        return Ok(());
+    }
+
+    let matter = uow.update(&Matter { title: Some(format_matter_title(proposal)), ..matter }, AuditVerb::Change)?;
+    store::decide::promise::source::sync_promises_with_matter(uow, &matter, AuditVerb::Change)?;
+
+    let need = uow.get(idea.need)?;
+    uow.update(&Need { public_text: Some(proposal.words.clone()), ..need }, AuditVerb::Change)?;
+    Ok(())
 }
 
 /// Returns how many must support a proposal, and how many could: households, or adults for a petition.
@@ -112,6 +132,13 @@ pub fn load_support_threshold(tx: &mut Tx<'_>, rules: &Rules, one: &Proposal, to
 /// Publishes the support that was given before today, and deletes its rows after the last day.
 pub fn count_proposal_support(uow: &mut UnitOfWork<'_, '_>, rules: &Rules, id: IdeaId) -> Result<()> {
     let (idea, today) = (uow.get(id)?, uow.today);
+
+    // Up to schema 0492, a shown proposal outlived its withdrawal.
+    let need = uow.get(idea.need)?;
+    if need.state == NeedState::Withdrawn {
+        return Ok(store::intake::proposal::erase_words(uow, &need)?);
+    }
+
     let Some(one) = idea.proposal.as_ref().filter(|one| one.checked.is_none()) else { return Ok(()) };
     let (households, persons) = store::intake::proposal::count_support(uow.tx, id, today)?;
     let (needed, _) = load_support_threshold(uow.tx, rules, one, today)?;

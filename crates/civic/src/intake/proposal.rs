@@ -5,6 +5,7 @@ use crate::decide::conversation::{StatementDeclineReason, StatementState};
 use crate::decide::option::OPTION_TITLE_CHARS_MAX;
 use crate::id::{IdeaId, MatterId, MeetingId, PlaceId};
 use crate::intake::complaint::GovernmentLevel;
+use crate::intake::need::NeedState;
 use crate::moderation::removal::REMOVED_SENTENCE_PLACEHOLDER;
 use crate::moderation::speaker::Speaker;
 use crate::moderation::{ModerationFinding, mask_harmful_content};
@@ -17,6 +18,8 @@ use crate::wait::{PendingTask, PendingTaskAddressee, PendingTaskKind, PendingTas
 use crate::{refusals, str_enum, text};
 
 pub const PROPOSAL_WORDS_CHARS_MAX: usize = 300;
+/// The title of a proposal's matter until the review.
+pub const UNREVIEWED_PROPOSAL_TITLE: &str = "一条村民提议";
 pub const PROPOSALS_PER_DAY_MAX: i64 = 2;
 /// After this many days without a review, the next level gets the task too.
 const REVIEW_DAYS: i32 = 5;
@@ -73,6 +76,7 @@ refusals! {
         Stays => Conflict("proposal-stays"),
         NotCorrectable => Conflict("proposal-not-correctable"),
         KeepWords => Invalid("proposal-keep-words").field("title"),
+        Unreviewed => Invalid("proposal-unreviewed").field("title"),
         Reviewed => Conflict("refusal-proposal-reviewed"),
         /// This level may not decline it, or not decide its appeal.
         Level => Forbidden("refusal-proposal-level"),
@@ -210,12 +214,16 @@ impl Proposal {
         Ok(Self { state: StatementState::Waiting, desk: GovernmentLevel::County, since: today, ..self.clone() })
     }
 
-    /// Words that never became public go with their need's personal data.
-    pub fn erase_unless_shown(&self) -> Option<Self> {
-        (!self.is_shown()).then(|| Self {
+    /// The words go with their need's personal data. Shown ones stay once the committee has taken the need in hand.
+    pub fn erase_with_need(&self, need: NeedState) -> Option<Self> {
+        (!self.is_shown() || need == NeedState::Withdrawn).then(|| Self {
             title: String::new(),
             words: String::new(),
             state: StatementState::Declined,
+            support: 0,
+            backed: None,
+            checked: None,
+            meeting: None,
             ..self.clone()
         })
     }

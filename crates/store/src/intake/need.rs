@@ -397,7 +397,7 @@ pub fn erase_personal_data(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<
     uow.save_erased_entity(&gone)?;
     super::referral::erase_private_reasons(uow, need.matter.uuid())?;
     if need.door == law::NeedEntryPoint::Idea {
-        super::proposal::erase_unshown_words(uow, need.id)?;
+        super::proposal::erase_words(uow, &gone)?;
     }
     super::follow_up::erase_contact(uow, TicketId::Need(need.id))?;
     crate::revision::erase_history(uow, need.id.uuid())?;

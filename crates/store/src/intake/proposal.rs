@@ -5,8 +5,9 @@ use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::decide::meeting::{Meeting, MeetingState};
-use civic::id::{HouseholdId, IdeaId, MatterId, NeedId, PlaceId, ResidentId, WeTooId};
+use civic::id::{HouseholdId, IdeaId, MatterId, PlaceId, ResidentId, WeTooId};
 use civic::intake::idea::IdeaLinks;
+use civic::intake::need::Need;
 use civic::intake::proposal::{Proposal, ProposalKind};
 use civic::record::AuditVerb;
 use civic::rules::DecisionBody;
@@ -35,12 +36,14 @@ pub fn save(uow: &mut UnitOfWork<'_, '_>, idea: &IdeaLinks, after: Proposal, ver
     uow.update(&IdeaLinks { proposal: Some(after), ..idea.clone() }, verb).map(drop)
 }
 
-pub(super) fn erase_unshown_words(uow: &mut UnitOfWork<'_, '_>, need: NeedId) -> Result<()> {
-    let Some(one) = super::idea::find_by_need(uow.tx, need)? else { return Ok(()) };
-    match one.proposal.as_ref().and_then(Proposal::erase_unless_shown) {
-        None => Ok(()),
-        proposal => uow.save_erased_entity(&IdeaLinks { proposal, ..one }).map(drop),
-    }
+pub fn erase_words(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
+    let Some(idea) = super::idea::find_by_need(uow.tx, need.id)? else { return Ok(()) };
+    let Some(erased) = idea.proposal.as_ref().and_then(|proposal| proposal.erase_with_need(need.state)) else {
+        return Ok(());
+    };
+
+    delete_all_support(uow.tx, idea.id)?;
+    uow.save_erased_entity(&IdeaLinks { proposal: Some(erased), ..idea }).map(drop)
 }
 
 /// An assembly on a petition's matter answers the petition, unless it is called off or fails.
@@ -143,11 +146,14 @@ pub fn list_backed(tx: &mut Tx<'_>, place: PlaceId) -> Result<ProposalRows> {
     ).map(pair_with_proposals)
 }
 
-/// Lists the proposals that were shown on or after `from`, or that still have rows of support.
+/// Lists the proposals that were shown on or after `from`, that still have rows of support, or that stayed
+/// shown after their withdrawal.
 pub fn list_ids_to_count(tx: &mut Tx<'_>, from: Day) -> Result<Vec<(IdeaId,)>> {
     tx.fetch_all(
         sql!(
             "SELECT id FROM idea WHERE county_id = $1 AND place_id IS NOT NULL AND support > 0 AND since >= $2
+             UNION SELECT i.id FROM idea i JOIN need n ON n.county_id = $1 AND n.id = i.need_id
+               WHERE i.county_id = $1 AND i.place_id IS NOT NULL AND i.state = 'shown' AND n.state = 'withdrawn'
              UNION SELECT idea_id FROM idea_support WHERE county_id = $1 LIMIT 20000"
         ),
         args![from],

@@ -155,7 +155,10 @@ pub(super) async fn review_proposal(ctx: RequestContext, Path(id): Path<String>,
             }
             _ => return Err(Error::invalid("field-choose", None)),
         };
-        proposal::save(uow, &idea, after.refuse()?, AuditVerb::Sort)?;
+        let after = after.refuse()?;
+
+        proposal::save(uow, &idea, after.clone(), AuditVerb::Sort)?;
+        app::intake::proposal::name_matter_after_review(uow, &idea, &after)?;
         Ok(if matches!(choice.as_str(), "show" | "mask" | "mask_names") {
             format!("/ideas/{id}")
         } else {

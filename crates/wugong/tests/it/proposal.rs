@@ -353,3 +353,45 @@ fn no_word_refuses_a_critic_and_the_reviewer_masks_private_persons() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn withdrawing_a_shown_proposal_takes_down_its_words_and_its_support() {
+    on_both(|town| {
+        let (people, anybody) = (households(town, 5), town.visitor());
+        settle(town, 45);
+        let (slip, page) = shown(town, &proposal_form(&people[0], "", "巷口装反光镜"));
+        people.iter().for_each(|who| support(who, &page));
+        pass_night(town);
+        committee(town).get("/work?kind=proposal_take_up").ok().says("巷口装反光镜");
+
+        let withdrawal = anybody.get(&slip).ok().form_ending("/withdraw").tick("sure", "1");
+        withdrawal.send().is(303).follow().shows("need-withdrawn").omits("proposal-is-shown");
+        pass_night(town);
+
+        anybody.get(&page).is(404);
+        anybody.get("/ideas?at=429990101201").ok().hides("反光镜");
+        committee(town).get("/work").ok().hides("反光镜");
+        assert!(ids(town, "SELECT id FROM idea_support WHERE county_id = $1").is_empty());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn an_answer_before_the_review_publishes_no_word_of_a_proposal() {
+    on_both(|town| {
+        let (author, anybody) = (households(town, 1).remove(0), town.visitor());
+        proposal_form(&author, "", "把懒汉的鸡赶走").send().is(303);
+        let need = format!("/needs/{}", ids(town, "SELECT need_id FROM idea WHERE county_id = $1")[0]);
+
+        let answer = committee(town).get(&need).ok().form_ending("/sort").set("outcome", "discuss");
+        let answer = answer.set("reply", "下次屋场会商量。").tick("category", "other");
+        answer.clone().set("title", "把懒汉的鸡赶走").send().is(422).shows("proposal-unreviewed");
+        answer.clone().set("public_text", "每年收了多少，贴出来。").send().is(422).shows("proposal-unreviewed");
+        answer.send().is(303);
+        anybody.get("/m/ZX-2026-001").ok().says("一条村民提议").hides("懒汉").hides("贴出来");
+
+        review_form(&town.staff(StaffRole::Supervision, town.village)).set("find", "show").send().is(303);
+        anybody.get("/m/ZX-2026-001").ok().says("把懒汉的鸡赶走").hides("一条村民提议");
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -77,6 +77,7 @@ refusal-proposal-backed = Enough households back this option. Only a meeting can
 proposal-door = Propose in public, or demand an assembly
 proposal-door-hint = Your own words, for neighbours to support
 proposal-keep-words = This is a resident's public proposal. Copy its first line as the title, keep its place, and leave the public text empty or copy it.
+proposal-unreviewed = This proposal awaits its review, so its words cannot be public. Keep the preset title and the place, and leave the public text empty. Its own words follow once it is shown.
 proposal-vote-own-words = A resident's proposal is put in its own words, so leave this empty. To change it, move an amendment afterwards.
 proposal-motion = The residents' proposal: { $title } ({ $words }). The committee estimates at most { $cost }
 petition-reminder = { $n } villagers signed to have “{ $title }” discussed.

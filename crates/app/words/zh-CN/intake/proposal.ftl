@@ -77,6 +77,7 @@ refusal-proposal-backed = 这个方案是支持户数已达标的村民提议，
 proposal-door = 公开提议，或联名要求开会
 proposal-door-hint = 照原话公开，邻居可以支持
 proposal-keep-words = 这是村民的公开提议。标题请照抄原话的第一行，地方不要改，公开的话留空或者照抄。
+proposal-unreviewed = 这条提议还没有审核，原话不能公开。标题请写“一条村民提议”，地方不要改，公开的话留空。审核通过后会自动换成原话。
 proposal-vote-own-words = 村民的提议照原话表决，这里请留空。要改，提出来以后再提修正案。
 proposal-motion = 村民的提议：{ $title }（{ $words }）。村委会估算最多花{ $cost }
 petition-reminder = { $n }位村民联名，要求会上议“{ $title }”。
