@@ -1,8 +1,10 @@
 //! A matter is one village issue, and the central entity: everything from the first resident's request (need) to the
 //! final result is attached to it. States and limits: `docs/reference/matters.md`.
 
+use crate::decide::promise::{Promise, PromiseState};
 use crate::ground::Ground;
 use crate::id::{MatterId, PlaceId, ProgrammeId};
+use crate::intake::need::{AdoptionDecision, Need, NeedState};
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::picture::Picture;
 use crate::point::GeoPoint;
@@ -140,6 +142,8 @@ refusals! {
         Private => Conflict("refusal-matter-private"),
         /// The matter has progressed too far to be merged.
         TooLate { at: DecisionStageState } => Conflict("refusal-matter-too-late").values(at),
+        /// The matter was refused, given up or done.
+        Ended => Conflict("refusal-matter-ended"),
         /// Some needs are still unanswered.
         Unanswered { needs: usize } => Conflict("refusal-matter-unanswered").values(needs),
     } wraps {
@@ -332,6 +336,17 @@ fn validate_categories(categories: &[Category]) -> Result<Vec<Category>, MatterR
     categories.sort_unstable();
     categories.dedup();
     if categories.len() > MATTER_CATEGORIES_MAX { Err(MatterRefusal::TooManyCategories) } else { Ok(categories) }
+}
+
+/// An ended matter does not merge, because its refusal or broken promise would turn into the survivor's success.
+pub fn has_ended(needs: &[Need], promises: &[Promise]) -> bool {
+    let has_state = |states: &[PromiseState]| promises.iter().any(|promise| states.contains(&promise.state));
+    let is_refused = needs.iter().any(|need| {
+        need.is_public() && need.state == NeedState::Answered && need.adoption == Some(AdoptionDecision::NotAdopted)
+    });
+    let is_over = has_state(&[PromiseState::Done, PromiseState::Confirmed, PromiseState::GivenUp]);
+
+    (is_refused || is_over) && !has_state(&[PromiseState::Open])
 }
 
 /// The matters changed by a merge.

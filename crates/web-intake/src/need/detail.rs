@@ -39,6 +39,7 @@ use web::{FormState, Page, PageLayout, RequestContext};
 pub(super) struct NeedData {
     /// A proposal is neither merged nor passed up.
     is_proposal: bool,
+    may_merge: bool,
     suggested_title: String,
     pub(super) need: Need,
     own: Matter,
@@ -126,7 +127,8 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 Some(same) => Some(tx.get(same)?),
                 None => None,
             };
-            let mut alikes = if can_merge(&need, &own) {
+            let may_merge = can_merge(tx, &need, &own)?;
+            let mut alikes = if may_merge {
                 SimilarMatterSearch::from_need(&need, &own).find_matches(tx, &ancestors)?
             } else {
                 LookAlikes::default()
@@ -167,6 +169,7 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
                 own,
                 living,
                 ancestors,
+                may_merge,
                 suggested_title: String::new(),
                 map: String::new(),
             })
@@ -180,10 +183,11 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
 }
 
 /// Whether the matter can still be merged into another.
-fn can_merge(need: &Need, own: &Matter) -> bool {
+fn can_merge(tx: &mut Tx<'_>, need: &Need, own: &Matter) -> Result<bool> {
     let (_, own) = need.undo_household_triage(own);
 
-    own.allows(MatterStep::Merge) && !need.needs_own_answer()
+    let is_allowed = own.allows(MatterStep::Merge) && !need.needs_own_answer();
+    Ok(is_allowed && !(own.is_public() && super::handle::has_matter_ended(tx, own.id)?))
 }
 
 /// Whether the user may read what only some of the village's staff may: a confidential case, or a private answer.
@@ -438,11 +442,11 @@ fn build_need_page(
         comeback,
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
         arrival: loaded.answer.as_ref().map(|one| w.join_list(&[&w.enum_label(one.channel), &w.enum_label(one.state)])),
-        same: loaded.same.as_ref().filter(|_| can_merge(need, own)).and_then(|m| SimilarMatterView::new(m, &w, true)),
+        same: loaded.same.as_ref().filter(|_| loaded.may_merge).and_then(|m| SimilarMatterView::new(m, &w, true)),
         has_likely_duplicate: !loaded.alikes.are_only_near && !loaded.alikes.matters.is_empty(),
         alikes: loaded.alikes.matters.iter().filter_map(alike).collect(),
         sort: part(NeedFormKind::Sort, !outcomes.is_empty()),
-        merge: part(NeedFormKind::Merge, can_merge(need, own) && !loaded.is_proposal),
+        merge: part(NeedFormKind::Merge, loaded.may_merge && !loaded.is_proposal),
         reply: part(NeedFormKind::Reply, private && need.allows(NeedStep::Answer)),
         pass_on: part(NeedFormKind::PassOn, !outcomes.is_empty() && !need.is_public() && !loaded.is_proposal),
         together: loaded.together,

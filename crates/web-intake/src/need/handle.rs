@@ -25,7 +25,7 @@ use civic::intake::need::{
 };
 use civic::intake::referral::HandlingParty;
 use civic::lifecycle::code::PublicNumber;
-use civic::lifecycle::matter::{Category, Matter, merge_matters as merged};
+use civic::lifecycle::matter::{Category, Matter, MatterRefusal, has_ended, merge_matters as merged};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::time::Day;
@@ -34,7 +34,7 @@ use store::intake::referral::{TicketId, forward_ticket, load_ticket, merge_and_t
 use store::intake::{answer, need};
 use store::lifecycle::matter;
 use store::people::place;
-use store::{Entity, UnitOfWork};
+use store::{Entity, Tx, UnitOfWork};
 use web::{FormState, RequestContext, idempotent_write};
 
 pub(super) async fn save_transcript(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
@@ -295,11 +295,20 @@ pub(super) async fn show_hand_over_note(ctx: RequestContext, Path(id): Path<Stri
     hand_over::render_hand_over_note(&ctx, &loaded.need, &loaded.ancestors, format!("/needs/{}", loaded.need.id))
 }
 
+pub(crate) fn has_matter_ended(tx: &mut Tx<'_>, matter: MatterId) -> Result<bool> {
+    let (needs, promises) = (need::list_by_matter(tx, matter)?, store::decide::promise::list_by_matter(tx, matter)?);
+    Ok(has_ended(&needs, &promises))
+}
+
 /// Merges a matter, with all matters previously merged into it, into another.
 pub(crate) fn save_merge(uow: &mut UnitOfWork<'_, '_>, from: MatterId, into: &Matter) -> Result<()> {
     let from = uow.get(from)?;
     let under = matter::list_merged_into(uow.tx, from.id)?;
     let done = merged(&from, into, &under).refuse()?;
+    if has_matter_ended(uow.tx, from.id)? {
+        return Err(MatterRefusal::Ended).refuse();
+    }
+
     for moved in std::iter::once(&done.merged).chain(&done.moved) {
         uow.update(moved, AuditVerb::Merge)?;
     }

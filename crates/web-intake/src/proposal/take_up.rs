@@ -133,6 +133,7 @@ pub(super) async fn take_up_proposal(ctx: RequestContext, Path(id): Path<String>
             && spare.is_public()
             && spare.plan == DecisionStageState::Answered
             && spare.merged_into.is_none()
+            && !crate::need::handle::has_matter_ended(uow.tx, spare.id)?
         {
             crate::need::handle::save_merge(uow, spare.id, &own)?;
         }

@@ -486,3 +486,32 @@ fn an_upgrade_makes_the_promises_of_open_resolutions_points_and_tasks() {
         assert_eq!(ended.code, 0, "{ended:?}");
     });
 }
+
+#[test]
+fn a_matter_that_was_given_up_done_or_refused_does_not_merge() {
+    on_both(|town| {
+        let (who, success) = (committee(town), town.public_matter(town.hamlet, "修好的路"));
+
+        for (what, ending) in [("水沟塌了", "given up"), ("路灯不亮", "done"), ("想要篮球场", "refused")] {
+            let code = code_of(&filled(&town.visitor(), what, "西巷口").send().is(303));
+            sort(&who, &row(town, code), what, what).is(303);
+            let page = || page_of(&who, &row(town, code)).ok();
+            let left_open = page().form_ending("/merge").set("number", &success);
+
+            if ending == "refused" {
+                page().form_ending("/answer").set("outcome", "refuse").set("reply", "没有地方。").send().is(303);
+            } else {
+                answer(town, code, &town.today().plus_days(1).to_string()).send().is(303);
+                let reports = who.get(&format!("{}/done", newest(town))).ok();
+                let form = match ending {
+                    "done" => reports.form_ending("/done").set("note", "换好了"),
+                    _ => reports.form_ending("/give-up").set("reason", "没有钱"),
+                };
+                form.send().is(303);
+            }
+
+            page().offers_no("/merge");
+            left_open.send().shows("refusal-matter-ended");
+        }
+    });
+}

@@ -69,6 +69,7 @@ refusal-matter-survivor-closed = The other one is closed
 refusal-matter-survivor-not-public = The other one has no public number yet
 refusal-matter-private = This matter is not public and cannot be merged
 refusal-matter-too-late = This matter is { $at } and cannot be merged any more
+refusal-matter-ended = This matter was done, refused or given up, and cannot be merged any more
 refusal-matter-unanswered = { $needs } households have no answer yet
 options-compare = Options and proposals
 options-none-yet = There is no option yet.

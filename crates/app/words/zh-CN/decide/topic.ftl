@@ -69,6 +69,7 @@ refusal-matter-survivor-closed = 那一件已经办结了
 refusal-matter-survivor-not-public = 所选事项还没有公开编号，不能并入
 refusal-matter-private = 这件事不公开，不能合并
 refusal-matter-too-late = 这件事已经“{ $at }”，不能再合并
+refusal-matter-ended = 这件事已经办完或者不办了，不能再合并
 refusal-matter-unanswered = 还有{ $needs }户没有得到答复
 options-compare = 方案和提议
 options-none-yet = 还没有方案。
