@@ -112,7 +112,7 @@ pub struct Danger {
     pub climbs: Option<Timestamp>,
     /// When the deadline stopped. In an open danger, the time of the answer.
     pub ended: Option<Timestamp>,
-    /// The body that decided that this was not a danger.
+    /// The body that decided that this was not a danger. It stays if the raiser marks the danger again.
     pub lowered_by: Option<HandlingParty>,
     pub version: i64,
 }
@@ -127,6 +127,7 @@ refusals! {
         Already => Conflict("refusal-danger-already"),
         /// The need or fault is not an open danger.
         NotOpen => Conflict("refusal-danger-not-open"),
+        MarkedAgain => Conflict("refusal-danger-marked-again"),
     }
 }
 
@@ -221,11 +222,24 @@ impl Danger {
         Self { state, climbs: None, ended: Some(now.floor_to_multiple(MILLIS_PER_MINUTE)), ..self.clone() }
     }
 
-    /// Records that the body `by` decided that this is not a danger.
-    pub fn mark_not_dangerous(&self, by: HandlingParty, now: Timestamp) -> Result<Self, DangerRefusal> {
+    pub fn find_lowering_body(&self) -> Option<HandlingParty> {
+        self.lowered_by.filter(|_| self.state == DangerState::Lowered)
+    }
+
+    /// Once the raiser has contradicted a body, only a level above it decides. Nobody stands above the county.
+    pub fn check_may_be_lowered_by(&self, by: HandlingParty) -> Result<(), DangerRefusal> {
         if !self.is_open() {
             return Err(DangerRefusal::NotOpen);
         }
+
+        let level_of = |party: HandlingParty| party.government_level().unwrap_or(GovernmentLevel::Village);
+        let is_above = |earlier| level_of(by) > level_of(earlier) || level_of(by) == GovernmentLevel::County;
+        if self.lowered_by.is_none_or(is_above) { Ok(()) } else { Err(DangerRefusal::MarkedAgain) }
+    }
+
+    /// Records that the body `by` decided that this is not a danger.
+    pub fn mark_not_dangerous(&self, by: HandlingParty, now: Timestamp) -> Result<Self, DangerRefusal> {
+        self.check_may_be_lowered_by(by)?;
         Ok(Self { lowered_by: Some(by), ..self.end_with_state(DangerState::Lowered, now) })
     }
 

@@ -290,6 +290,27 @@ fn a_handler_marks_a_need_hands_it_on_and_finds_it_false() {
 }
 
 #[test]
+fn a_danger_that_its_raiser_marks_again_is_lowered_only_by_the_level_above() {
+    on_both(|town| {
+        let need = wire(town, &town.visitor());
+        let levels = [committee(town), town.staff(StaffRole::Township, town.township)];
+
+        for level in &levels {
+            let left_open = open(level, &need).form_ending("/danger");
+            open(level, &need).form_ending("/danger").send().is(303);
+            slip(town, &need).says("认为没有危险").form_ending("/danger").send().is(303).follow().hides("认为没有危险");
+
+            open(level, &need).shows("refusal-danger-marked-again").offers_no("/danger");
+            left_open.send().shows("refusal-danger-marked-again");
+        }
+
+        open(&town.staff(StaffRole::County, town.root), &need).form_ending("/danger").send().is(303);
+        slip(town, &need).says("认为没有危险");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn an_answered_need_is_not_offered_as_a_danger() {
     on_both(|town| {
         let (who, need) = (committee(town), wire(town, &town.visitor()));

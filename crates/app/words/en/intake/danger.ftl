@@ -64,6 +64,7 @@ referral-done-marked = It is now a danger.
 referral-done-lowered = It is now an ordinary need.
 refusal-danger-already = It is a danger already.
 refusal-danger-not-open = It is not an open danger.
+refusal-danger-marked-again = Its raiser has marked it as a danger again, so only the level above can lower it.
 danger-message = A danger was reported in { $place }: { $kind }. Please go at once, and answer by { $time }: { $to }
 danger-message-late = A danger in { $place } ({ $kind }) has had no answer by { $time }. Please step in now: { $to }
 danger-message-many = { $n } more dangers are waiting. Please look now: { $to }

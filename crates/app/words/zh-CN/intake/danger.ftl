@@ -64,6 +64,7 @@ referral-done-marked = 已按危险事项办理。
 referral-done-lowered = 改按一般的事办了。
 refusal-danger-already = 这件事已按危险事项办理。
 refusal-danger-not-open = 这件事现在未按危险事项办理。
+refusal-danger-marked-again = 反映人再次说有危险，现在只有上一级才能改按一般事项办理。
 danger-message = { $place }有人报危险：{ $kind }。请马上去看，{ $time }前答复：{ $to }
 danger-message-late = { $place }的危险（{ $kind }）过了{ $time }还没人答复，请马上过问：{ $to }
 danger-message-many = 又有{ $n }处危险等着办，请马上看：{ $to }

@@ -103,7 +103,11 @@ pub fn mark_as_danger(
         },
     };
     match old {
-        Some(old) => new = uow.update(&Danger { id: old.id, version: old.version, ..new }, AuditVerb::Open)?,
+        Some(old) => {
+            // The holder of a slip acts without an account. Staff who mark it again only correct themselves.
+            let lowered_by = old.lowered_by.filter(|_| uow.actor.account.is_none());
+            new = uow.update(&Danger { id: old.id, version: old.version, lowered_by, ..new }, AuditVerb::Open)?;
+        }
         None => uow.insert(&new, AuditVerb::Create)?,
     }
     alert::alert_office_and_committee(uow, &new).map(Ok)

@@ -6,7 +6,7 @@ use crate::RequestContext;
 use app::{Error, Locale, Result};
 use askama::Template;
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::danger::{AlertState, Danger};
+use civic::intake::danger::{AlertState, Danger, DangerRefusal};
 use civic::intake::need::Need;
 use civic::intake::referral::{HandlingParty, TicketId};
 use civic::people::place::PlaceCode;
@@ -72,7 +72,7 @@ impl DangerDeadlineCountdown {
     /// Loads the countdown for a staff page, without phone numbers.
     pub fn load(tx: &mut Tx<'_>, about: TicketId) -> Result<Self> {
         let Some(danger) = danger::find_by_need_or_fault(tx, about.uuid())? else { return Ok(Self::default()) };
-        let office = danger.lowered_by.map_or(danger.organisation, HandlingParty::organisation);
+        let office = danger.find_lowering_body().map_or(danger.organisation, HandlingParty::organisation);
         Ok(Self {
             desk: danger::find_private_need(tx, about)?.filter(Need::is_complaint).map(|need| need.desk),
             alerts: alert::list_by_danger(tx, danger.id)?,
@@ -110,6 +110,12 @@ impl DangerDeadlineCountdown {
         self.danger.as_ref().is_some_and(Danger::is_open)
     }
 
+    pub fn is_lowered_only_above(&self, party: HandlingParty) -> bool {
+        self.danger
+            .as_ref()
+            .is_some_and(|danger| danger.check_may_be_lowered_by(party) == Err(DangerRefusal::MarkedAgain))
+    }
+
     /// One line for each alert: when, to whom, and whether it arrived.
     pub fn describe_alerts(&self, ctx: &RequestContext) -> Vec<String> {
         let w = ctx.locale();
@@ -131,7 +137,7 @@ impl DangerDeadlineCountdown {
         let holder = danger
             .organisation
             .map_or(self.desk.map_or(HandlingParty::COMMITTEE, HandlingParty::Desk), HandlingParty::Organisation);
-        let says = match (danger.ended, danger.lowered_by) {
+        let says = match (danger.ended, danger.find_lowering_body()) {
             (Some(at), Some(by)) => w.t2("danger-lowered", "who", who(by), "time", moment(&at)),
             (Some(at), None) if danger.is_open() => w.t2("danger-answered", "who", who(holder), "time", moment(&at)),
             (Some(at), None) => w.t2("danger-ended", "from", moment(&danger.begun), "time", moment(&at)),
