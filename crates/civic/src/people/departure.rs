@@ -128,6 +128,11 @@ impl Departure {
         self.is_disputed && !self.is_confirmed
     }
 
+    /// It ends the person's sign-ins, and only the township takes it back.
+    pub fn is_confirmed_death(&self) -> bool {
+        self.is_confirmed && self.kind == DepartureKind::Died
+    }
+
     pub fn allows_erasure(&self) -> bool {
         self.is_confirmed && matches!(self.kind, DepartureKind::Removed | DepartureKind::Died)
     }

@@ -1,9 +1,10 @@
 //! Storage and steps of departures. Each step is recorded as an entry of its resident.
 
-use super::{erasure, membership, place, resident};
+use super::{account, card, erasure, membership, place, resident, session};
 use crate::{Error, FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::id::{PlaceId, ResidentId};
 use civic::people::account::AccountKind;
+use civic::people::card::{Card, SignInCardState};
 use civic::people::departure::{Departure, DepartureKind, DepartureReason};
 use civic::people::household::Household;
 use civic::people::membership::{Membership, MembershipKind};
@@ -61,8 +62,9 @@ pub fn find(tx: &mut Tx<'_>, who: ResidentId) -> Result<Option<Departure>> {
     )
 }
 
-/// Lists those of a township or of the county, the disputed ones first.
-pub fn list_unconfirmed(tx: &mut Tx<'_>, within: PlaceId, rows_max: u32) -> Result<Vec<ListedDeparture>> {
+/// Lists those that a township or the county can decide: the disputed ones, the waiting ones, and then the confirmed
+/// deaths whose names are not erased yet.
+pub fn list_for_second_party(tx: &mut Tx<'_>, within: PlaceId, rows_max: u32) -> Result<Vec<ListedDeparture>> {
     tx.fetch_all(
         sql!("SELECT d.resident_id, d.village_id, d.kind, d.until_day, d.entered_on, d.disputed, d.confirmed, r.name, p.name,
               (SELECT h.label FROM membership m JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
@@ -71,8 +73,8 @@ pub fn list_unconfirmed(tx: &mut Tx<'_>, within: PlaceId, rows_max: u32) -> Resu
                AND m.kind = 'collective' AND m.until_day >= d.until_day)
               FROM place p CROSS JOIN departure d CROSS JOIN resident r
               WHERE p.county_id = $1 AND $2 IN (p.township_id, p.root_id) AND d.county_id = $1 AND d.village_id = p.id
-              AND NOT d.confirmed AND r.county_id = $1 AND r.id = d.resident_id
-              ORDER BY d.disputed DESC, d.entered_on, d.resident_id LIMIT $3"),
+              AND (NOT d.confirmed OR d.kind = 'died') AND r.county_id = $1 AND r.id = d.resident_id
+              ORDER BY d.confirmed, d.disputed DESC, d.entered_on, d.resident_id LIMIT $3"),
         args![within, rows_max],
     )
 }
@@ -256,8 +258,28 @@ pub fn confirm(uow: &mut UnitOfWork<'_, '_>, one: &Departure) -> Result<()> {
         crate::manage::booking::free_bookings(uow.tx, one.resident, uow.now)?;
     }
 
+    if one.kind == DepartureKind::Died {
+        end_sign_ins(uow, one.resident)?;
+    }
+
     save(uow.tx, &Departure { is_confirmed: true, ..one.clone() })?;
     record_step(uow, one.resident, AuditVerb::Confirm)
+}
+
+/// A phone that a family shares stays signed in for the others.
+fn end_sign_ins(uow: &mut UnitOfWork<'_, '_>, who: ResidentId) -> Result<()> {
+    for card in card::list_by_resident(uow.tx, who)?.into_iter().filter(|card| card.state == SignInCardState::Issued) {
+        uow.update(&Card { state: SignInCardState::Replaced, ..card }, AuditVerb::End)?;
+    }
+
+    let today = uow.today;
+    for link in account::list_links_by_resident(uow.tx, who)?.iter().filter(|link| link.is_valid_on(today)) {
+        account::update_resident_link(uow.tx, &link.end_immediately(today))?;
+        if account::list_linked_residents(uow.tx, link.account, today)?.is_empty() {
+            session::delete_by_account(uow.tx, link.account, None)?;
+        }
+    }
+    Ok(())
 }
 
 /// Staff must not be able to erase a complaint about themselves.

@@ -59,12 +59,19 @@ pub(super) async fn issue_card(ctx: RequestContext, Path(id): Path<String>, mut 
                 return Ok(None);
             }
             form_key::insert_response(uow.tx, &owner, key, digest, &to, uow.now)?;
+            super::person::check_is_not_dead(uow.tx, id)?;
+
             let before = card::list_by_resident(uow.tx, id)?;
             let (new, replaced) = issue_sign_in_card(uow.new_id(), id, &kept, &secret, &before, uow.today);
             for old in &replaced {
                 uow.update(old, AuditVerb::End)?;
             }
             uow.insert(&new, AuditVerb::Create)?;
+
+            // The phone on which an earlier card was used may be lost.
+            if let Some(account) = card::find_account_created_by_card(uow.tx, id)? {
+                store::people::session::delete_by_account(uow.tx, account, None)?;
+            }
             notify_resident(uow.tx, &own, id, ActionOnBehalfKind::Card)?;
             Ok(Some(new.until))
         })

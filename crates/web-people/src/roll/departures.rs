@@ -41,6 +41,7 @@ fn name_field(one: &Departure) -> String {
 fn list_verdicts(row: &ListedDeparture) -> &'static [&'static str] {
     match (&row.name, row.has_lost_collective) {
         (None, _) => &["reviewed"],
+        _ if row.departure.is_confirmed => &["cancel"],
         (Some(_), true) if row.departure.kind != DepartureKind::Collective => &["confirm", "moved", "cancel"],
         (Some(_), _) => &["confirm", "cancel"],
     }
@@ -49,6 +50,7 @@ fn list_verdicts(row: &ListedDeparture) -> &'static [&'static str] {
 fn build_row_view(row: &ListedDeparture, w: &Locale) -> SelectView {
     let one = &row.departure;
     let notes = [
+        (one.is_confirmed, "departure-confirmed"),
         (one.is_disputed, "departure-disputed"),
         (row.has_lost_collective && one.kind != DepartureKind::Collective, "departure-lost-collective"),
         (row.name.is_none(), "departure-name-erased"),
@@ -67,7 +69,10 @@ fn build_row_view(row: &ListedDeparture, w: &Locale) -> SelectView {
             row.household.as_deref().unwrap_or_default(),
         ]),
         hint: sentences.join(" "),
-        options: [(String::new(), w.t("departure-later"))].into_iter().chain(verdicts).collect(),
+        options: [(String::new(), w.t(if one.is_confirmed { "departure-unchanged" } else { "departure-later" }))]
+            .into_iter()
+            .chain(verdicts)
+            .collect(),
     }
 }
 
@@ -85,7 +90,7 @@ fn list_confirming_posts(ctx: &RequestContext) -> Vec<(StaffRole, PlaceId)> {
 fn list_decidable(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<ListedDeparture>> {
     let mut rows = Vec::new();
     for (_, place) in list_confirming_posts(ctx) {
-        rows.extend(departure::list_unconfirmed(tx, place, LISTED_DEPARTURES_MAX)?);
+        rows.extend(departure::list_for_second_party(tx, place, LISTED_DEPARTURES_MAX)?);
     }
 
     let mut seen = BTreeSet::new();
@@ -153,6 +158,7 @@ pub(super) async fn answer_own_departure(ctx: RequestContext, form: FormState) -
     let answer = form.value("answer").to_owned();
 
     idempotent_write(&ctx, None, &form, move |uow| {
+        super::person::check_is_not_dead(uow.tx, who)?;
         let one = departure::find(uow.tx, who)?.filter(|one| !one.is_disputed).ok_or(Error::NotFound)?;
         match answer.as_str() {
             "stay" => departure::dispute(uow, &one)?,

@@ -12,7 +12,9 @@ use civic::people::account::{Account, AccountKind, AccountStep, create_account_f
 use civic::people::card::{Card, CardStep};
 use civic::people::departure::{Departure, DepartureKind, DepartureReason};
 use civic::people::household::LABEL_CHARS_MAX;
-use civic::people::membership::{Membership, MembershipKind, find_earliest_membership, validate_new_membership};
+use civic::people::membership::{
+    Membership, MembershipKind, MembershipRefusal, find_earliest_membership, validate_new_membership,
+};
 use civic::people::notification;
 use civic::people::place::{Place, find_village, format_full_place_name};
 use civic::people::resident::{Resident, check_min_age, placeholder_adulthood_date};
@@ -21,8 +23,8 @@ use civic::record::AuditVerb;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
-use store::UnitOfWork;
 use store::people::{account, card, departure, household, membership, place};
+use store::{Tx, UnitOfWork};
 use web::ListItemLinkView;
 use web::parts::notification::notify_resident;
 use web::pattern::Record;
@@ -109,6 +111,7 @@ struct PersonPage {
     /// Whether an issued card is still valid.
     card_open: bool,
     keeps: bool,
+    is_dead: bool,
     departure: Option<Departure>,
     reasons: Vec<(String, String)>,
     current: bool,
@@ -170,6 +173,7 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         card,
         card_open: person.cards.iter().any(|card| card.on(ctx.today).allows(CardStep::Redeem)),
         keeps: ctx.is_allowed(Action::KeepRoll, &person.place_path()) && !person.resident.name.is_empty(),
+        is_dead: person.departure.as_ref().is_some_and(Departure::is_confirmed_death),
         departure: person.departure.clone(),
         reasons: w.enum_select_options(DepartureReason::ALL),
         listed: find_earliest_membership(&person.memberships).is_some(),
@@ -330,6 +334,13 @@ pub(super) async fn record_departure(
     .await
 }
 
+pub(super) fn check_is_not_dead(tx: &mut Tx<'_>, id: ResidentId) -> Result<()> {
+    if departure::find(tx, id)?.is_some_and(|entry| entry.is_confirmed_death()) {
+        return Err(MembershipRefusal::DeathConfirmed).refuse();
+    }
+    Ok(())
+}
+
 /// Takes back a departure or a request for erasure that was entered by mistake.
 pub(super) async fn cancel_departure(
     ctx: RequestContext,
@@ -340,6 +351,7 @@ pub(super) async fn cancel_departure(
     let id = person.resident.id;
 
     write_or_rerender(&ctx, role, &person, fields, "form", move |uow| {
+        check_is_not_dead(uow.tx, id)?;
         let one = departure::find(uow.tx, id)?.filter(|one| !one.is_disputed).ok_or(store::Error::Clash)?;
         departure::cancel(uow, &one)?;
         Ok(success_url(id, "correct"))
@@ -424,6 +436,8 @@ pub(super) async fn set_sign_in_phone(
     let (own, id, typed) = (ctx.clone(), person.resident.id, fields.value("phone").to_owned());
     let place = person.ancestors.first().map(|p| p.id).ok_or(Error::NotFound)?;
     write_or_rerender(&ctx, role, &person, fields, "phone", move |uow| {
+        check_is_not_dead(uow.tx, id)?;
+
         let new = create_account_for_phone(uow.new_id(), &typed, place, uow.today).refuse()?;
         let phone = new.phone.clone().unwrap_or_default();
         let account = match account::find_by_phone(uow.tx, &phone)? {

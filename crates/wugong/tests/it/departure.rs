@@ -12,7 +12,8 @@ use wugong::work::Worker;
 /// The township gives the same verdict on all that waits.
 pub fn decide_departures(town: &Town, verdict: &str) {
     let form = town.staff(StaffRole::Township, town.township).get("/departures").ok().form("/departures");
-    form.picked().into_iter().fold(form.clone(), |form, name| form.set(name, verdict)).send().is(303);
+    let waiting = form.picked().into_iter().filter(|name| form.values(name).contains(&verdict));
+    waiting.fold(form.clone(), |form, name| form.set(name, verdict)).send().is(303);
 }
 
 pub fn pass_forty_days(town: &Town) {
@@ -92,8 +93,47 @@ fn i_still_live_here_restores_the_resident_until_the_township_rules() {
         town.staff(StaffRole::Township, town.township).get("/departures").shows("departure-disputed");
         decide_departures(town, "confirm");
         assert_eq!(list_open_kinds(town, who), []);
-        own.get("/mine").ok().omits("departure-stay");
+        own.get("/mine").is(303);
         assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_confirmed_death_ends_the_sign_ins_and_only_the_township_reverses_it() {
+    on_both(|town| {
+        let who = settle_member(town);
+        let page = leave(town, who, "died");
+        let card = crate::harm_do::sign_in_by_card(town, &town.card(who));
+        let protest = card.get("/mine").ok().form("/mine/departure");
+
+        decide_departures(town, "confirm");
+        protest.press("answer", "stay");
+        card.get("/mine").is(303);
+        for end in ["/stay", "/card"] {
+            page.form_ending(end).send().shows("departure-death-confirmed");
+            committee(town).get(&format!("/roll/person/{who}")).ok().offers_no(end);
+        }
+        assert_eq!(list_open_kinds(town, who), []);
+
+        decide_departures(town, "cancel");
+        assert_eq!(list_open_kinds(town, who).len(), 2);
+        crate::harm_do::sign_in_by_card(town, &town.card(who)).get("/mine").ok().says("柳建平");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn issuing_a_new_card_signs_the_old_one_out_at_once() {
+    on_both(|town| {
+        let who = settle_member(town);
+        let lost = crate::harm_do::sign_in_by_card(town, &town.card(who));
+        let neighbour = town.villager(town.hamlet, town.household(town.hamlet, "西巷4号"), "葛冬生");
+        let neighbour = crate::harm_do::sign_in_by_card(town, &town.card(neighbour));
+        lost.get("/mine").ok();
+
+        committee(town).get(&format!("/roll/person/{who}")).ok().form_ending("/card").send().ok();
+        lost.get("/mine").is(303);
+        neighbour.get("/mine").ok();
     });
 }
 

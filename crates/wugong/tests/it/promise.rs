@@ -499,7 +499,7 @@ fn a_matter_that_was_given_up_done_or_refused_does_not_merge() {
             let left_open = page().form_ending("/merge").set("number", &success);
 
             if ending == "refused" {
-                page().form_ending("/answer").set("outcome", "refuse").set("reply", "没有地方。").send().is(303);
+                page().form_ending("/answer").set("outcome", "refused").set("reply", "没有地方。").send().is(303);
             } else {
                 answer(town, code, &town.today().plus_days(1).to_string()).send().is(303);
                 let reports = who.get(&format!("{}/done", newest(town))).ok();

@@ -106,7 +106,8 @@ fn take_off_roll(run: &mut Run, route: &str, values: &[(&str, &str)], seed: u64)
 
     let township = run.staff(StaffRole::Township, seed);
     let waiting = run.visit(&township, "/departures")?.forms().into_iter().find(|form| form.action == "/departures")?;
-    let verdicts: Vec<_> = waiting.picked().into_iter().map(|name| (name, "confirm")).collect();
+    let undecided = waiting.picked().into_iter().filter(|name| waiting.values(name).contains(&"confirm"));
+    let verdicts: Vec<_> = undecided.map(|name| (name, "confirm")).collect();
     send(run, &township, "/departures", "/departures", &verdicts)
 }
 
