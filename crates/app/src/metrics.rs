@@ -2,6 +2,7 @@
 //! never paths, which may contain a receipt's secret lookup code or a one-time link.
 
 use civic::id::CountyId;
+use civic::time::Timestamp;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, RwLock};
@@ -70,24 +71,46 @@ struct MachineStats {
     memory: Option<u64>,
 }
 
+/// So many forms in a row that fail on our side are a fault, whatever the error.
+const FAILED_WRITES_MAX: u64 = 3;
+/// At night no success may come for hours. The probe goes on watching then.
+const FAILED_WRITES_MEMORY_MS: i64 = 10 * 60_000;
+
 /// What the server last saw of its own machine. Pages read it from here, so that a visitor's request causes no probe.
 #[derive(Default)]
 pub struct MachineWatch {
     /// Whether the last probe of a write failed.
     pub is_unwritable: AtomicBool,
-    /// Whether a request met a full disk since that probe. It can be a node's, which no probe reaches.
+    /// Whether a request met a full disk since that probe. A small write that still fits disproves nothing.
     pub met_full_disk: AtomicBool,
+    failed_writes: AtomicU64,
+    last_failed_write_ms: AtomicI64,
     /// The time of the newest state that the mirror holds, in milliseconds. Zero without copies.
     pub mirrored_at: AtomicI64,
 }
 
 impl MachineWatch {
-    pub fn can_save(&self) -> bool {
-        !self.is_unwritable.load(Ordering::Relaxed) && !self.met_full_disk.load(Ordering::Relaxed)
+    pub fn note_saved_form(&self) {
+        self.failed_writes.store(0, Ordering::Relaxed);
     }
 
-    pub fn find_mirrored_time(&self) -> Option<civic::time::Timestamp> {
-        Some(self.mirrored_at.load(Ordering::Relaxed)).filter(|at| *at != 0).map(civic::time::Timestamp::from_millis)
+    pub fn note_failed_form(&self, now: Timestamp) {
+        self.last_failed_write_ms.store(now.millis(), Ordering::Relaxed);
+        self.failed_writes.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub fn are_forms_failing(&self, now: Timestamp) -> bool {
+        let since_last_ms = now.millis().saturating_sub(self.last_failed_write_ms.load(Ordering::Relaxed));
+        self.failed_writes.load(Ordering::Relaxed) >= FAILED_WRITES_MAX && since_last_ms < FAILED_WRITES_MEMORY_MS
+    }
+
+    pub fn can_save(&self, now: Timestamp) -> bool {
+        let is_down = self.is_unwritable.load(Ordering::Relaxed) || self.met_full_disk.load(Ordering::Relaxed);
+        !is_down && !self.are_forms_failing(now)
+    }
+
+    pub fn find_mirrored_time(&self) -> Option<Timestamp> {
+        Some(self.mirrored_at.load(Ordering::Relaxed)).filter(|at| *at != 0).map(Timestamp::from_millis)
     }
 }
 

@@ -98,6 +98,11 @@ impl Finding {
     pub fn is_duty(&self) -> bool {
         self.grade == Severity::Wrong || (self.check == Check::Disk && self.grade == Severity::Look)
     }
+
+    /// It stays on the county's desk, but wakes nobody.
+    pub fn lacks_second_place(&self) -> bool {
+        self.check == Check::Mirror && self.grade == Severity::Look
+    }
 }
 
 /// Where the next slice of `verify` begins.

@@ -60,9 +60,16 @@ impl Error {
             Some(state) => match state.code() {
                 // The last two codes mean that another process created the same table or its type concurrently.
                 "23505" | "23503" | "23514" | "23502" | "42P07" | "42710" => Self::Clash,
-                // A conflict, a server that is stopping, starting or out of resources, or one that has become a
+                // A conflict, a server that is stopping or starting, or one that has become a
                 // standby (25006).
-                "40001" | "40P01" | "53200" | "57P01" | "57P02" | "57P03" | "53300" | "55P03" | "25006" => Self::Busy,
+                "40001" | "40P01" | "57P01" | "57P02" | "57P03" | "55P03" | "25006" => Self::Busy,
+                // Only the server's words name the setting that the operator must raise.
+                "53200" | "53300" => {
+                    let said = error.as_db_error().map(|said| (said.message(), said.hint().unwrap_or_default()));
+                    let (message, hint) = said.unwrap_or_default();
+                    tracing::warn!("PostgreSQL: {message}. {hint}");
+                    Self::Busy
+                }
                 // The server ended a session that stalled.
                 "25P03" | "57P05" => Self::Busy,
                 // Citus cannot reach a worker.

@@ -1,6 +1,6 @@
 //! Storage of a county's latest list of health.
 
-use crate::operating::{clear_fault, list_faults, record_fault};
+use crate::operating::{NO_SECOND_PLACE, clear_fault, list_faults, record_fault};
 use crate::{Result, Tx, args, sql};
 use civic::health::{Finding, HealthReport};
 use civic::operating::{OperatedPart, OperatingFault};
@@ -25,7 +25,8 @@ pub fn save_report(tx: &mut Tx<'_>, report: &HealthReport, today: Day) -> Result
     // A finding that repeats a fault of another part is a duty already, and ends with that fault.
     let is_repeat = |finding: &Finding| faults.iter().any(|fault| fault.part.find_check() == Some(finding.check));
     let duties = report.findings.iter().filter(|finding| finding.is_duty() && !is_repeat(finding));
-    let checks: Vec<&str> = duties.map(|finding| finding.check.as_str()).collect();
+    let mut checks: Vec<&str> = duties.map(|finding| finding.check.as_str()).collect();
+    checks.extend(report.findings.iter().any(Finding::lacks_second_place).then_some(NO_SECOND_PLACE));
 
     for mended in faults.iter().filter(|fault| fault.part == part && !checks.contains(&fault.template.as_str())) {
         clear_fault(tx, part, &mended.template)?;

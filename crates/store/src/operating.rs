@@ -9,6 +9,9 @@ use civic::people::standing::StaffRole;
 use civic::time::Day;
 use civic::token::StrEnum;
 
+/// The `template` of a fault that is a task, and for which no message leaves.
+pub(crate) const NO_SECOND_PLACE: &str = "second_place";
+
 impl FromRow for OperatingFault {
     const TABLE: &'static str = "operating_fault";
 
@@ -86,8 +89,8 @@ pub fn find_phone_for_faults(tx: &mut Tx<'_>, today: Day) -> Result<Option<Strin
 }
 
 pub fn has_untold_faults(tx: &mut Tx<'_>) -> Result<bool> {
-    let untold = sql!("SELECT COUNT(*) FROM operating_fault WHERE county_id = $1 AND NOT is_told");
-    Ok(tx.fetch_number(untold, &[])? > 0)
+    let untold = sql!("SELECT COUNT(*) FROM operating_fault WHERE county_id = $1 AND NOT is_told AND template <> $2");
+    Ok(tx.fetch_number(untold, args![NO_SECOND_PLACE])? > 0)
 }
 
 pub fn mark_faults_as_told(tx: &mut Tx<'_>) -> Result<()> {

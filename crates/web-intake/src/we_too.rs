@@ -191,6 +191,9 @@ async fn add_or_withdraw_support(
             }
             return Ok(format!("{to}?done=back"));
         }
+
+        // The step that made the matter public may have been taken back since it was loaded.
+        let matter = Some(tx.get(matter.id)?).filter(Matter::is_public).ok_or(Error::NotFound)?;
         let home = law::resolve_supporter_household(&matter, &membership::list_by_resident(tx, who)?, reader.today)
             .refuse()?;
         let id = WeTooId::generate(reader.now, &mut reader.app.entropy());

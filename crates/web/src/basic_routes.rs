@@ -27,7 +27,7 @@ pub(super) async fn answer_health_check(app: &App, uri: &Uri, request_id: &str) 
 
     let (status, said) = match uri.path() {
         "/healthz" => (StatusCode::OK, "ok\n"),
-        "/readyz" if asks_for_writes() && !app.metrics().machine_watch.can_save() => {
+        "/readyz" if asks_for_writes() && !app.metrics().machine_watch.can_save(app.now()) => {
             (StatusCode::SERVICE_UNAVAILABLE, "nothing can be saved\n")
         }
         "/readyz" => match app.db().read_shared_tables(store::people::county::list_ids).await {

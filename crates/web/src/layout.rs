@@ -497,10 +497,21 @@ pub(super) fn render_struck(ctx: &RequestContext, text: String) -> Response {
     Page(page).render_with_status(StatusCode::NOT_FOUND).unwrap_or_else(|_| StatusCode::NOT_FOUND.into_response())
 }
 
+const fn is_our_failure(error: &Error) -> bool {
+    match error {
+        Error::Store(inner) => !matches!(inner, store::Error::Missing | store::Error::Clash),
+        _ => matches!(error, Error::Internal(_)),
+    }
+}
+
 /// Renders an error as a page or, under `/api/`, as an RFC 9457 problem document.
 pub(super) fn render_error(ctx: &RequestContext, method: &Method, error: &Error) -> Response {
+    let watch = &ctx.app.metrics().machine_watch;
     if matches!(error, Error::Store(store::Error::Full)) {
-        ctx.app.metrics().machine_watch.met_full_disk.store(true, std::sync::atomic::Ordering::Relaxed);
+        watch.met_full_disk.store(true, std::sync::atomic::Ordering::Relaxed);
+    }
+    if !method.is_safe() && is_our_failure(error) {
+        watch.note_failed_form(ctx.now);
     }
 
     match error {

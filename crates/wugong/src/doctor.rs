@@ -428,21 +428,28 @@ fn check_clock(f: &mut DoctorFindings, settings: &Settings, now: Timestamp, thei
     );
 }
 
+/// A worker is judged by its oldest due job, and by the oldest entry that it has not sealed.
+pub(crate) fn is_worker_late(db: &Db, county: &County, now: Timestamp) -> Result<bool> {
+    let oldest = db.read_blocking(county.id, move |tx| {
+        let job = store::jobs::get_backlog(tx, now)?.late;
+        Ok::<_, store::Error>([job, store::record::entry::find_oldest_unsealed_time(tx)?])
+    })?;
+    Ok(oldest.into_iter().flatten().any(|at| now.millis().saturating_sub(at.millis()) > 10 * MINUTE_MS))
+}
+
 fn check_county(f: &mut DoctorFindings, db: &Db, county: &County, now: Timestamp) -> Result<()> {
-    let (open, backups, delayed, unsealed) = db.read_blocking(county.id, move |tx| {
+    let (open, backups, delayed) = db.read_blocking(county.id, move |tx| {
         Ok::<_, store::Error>((
             store::jobs::get_backlog(tx, now)?,
             store::backup::list_latest(tx, 100)?,
             store::messages::count_awaiting_retry(tx)?,
-            store::record::entry::find_oldest_unsealed_time(tx)?,
         ))
     })?;
     let name = &county.name;
     if delayed > 0 {
         f.add_warning(Check::Messages, text!("health-messages-wait", name, delayed), &text!("health-read-refusal"));
     }
-    let late = |at: Option<Timestamp>, ms: i64| at.is_some_and(|at| now.millis().saturating_sub(at.millis()) > ms);
-    if late(open.late, 10 * MINUTE_MS) || late(unsealed, 10 * MINUTE_MS) {
+    if is_worker_late(db, county, now)? {
         let todo = text!("health-start-worker");
         f.add_error(Check::Worker, text!("health-worker-late", name), &todo);
     } else {

@@ -84,13 +84,16 @@ fn publish(settings: &Settings, db: &Db, county: &County, mut report: HealthRepo
         report.findings.extend(earlier.findings.into_iter().filter(is_of_timers));
     }
 
+    // A demo owes no backup.
+    report.findings.retain(|finding| !(county.demo && finding.lacks_second_place()));
+
     let today = App::county_time_zone(county).local_day_of(Timestamp::from_millis(report.checked_at));
     Ok(db.write_blocking(county.id, move |tx| {
         store::health::save_report(tx, &report, today).map(|()| tx.commit_unaudited(UnauditedWriteReason::Backup, ()))
     })?)
 }
 
-/// A worker's last list. It is made anew on a new day, when the machine's duties change, and hourly while it has a duty.
+/// A process's last list. It is made anew on a new day, when the machine's duties change, and hourly while it has a duty.
 struct LastCheck {
     at: Timestamp,
     day: Day,
@@ -100,7 +103,11 @@ struct LastCheck {
 
 fn check_if_due(settings: &Settings, app: &App, alarm: &Alarm, day: Day, last: Option<LastCheck>) -> Option<LastCheck> {
     let now = app.now();
-    let machine_duties = crate::doctor::list_machine_duties(settings, now);
+    let counties = installation::list_reachable_counties(app.db()).unwrap_or_default();
+    let is_worker_late = |county: &County| crate::doctor::is_worker_late(app.db(), county, now).unwrap_or_default();
+
+    let mut machine_duties = crate::doctor::list_machine_duties(settings, now);
+    machine_duties.extend(counties.iter().any(is_worker_late).then_some(Check::Worker));
     let is_current = |last: &LastCheck| {
         last.day == day
             && last.machine_duties == machine_duties
@@ -108,7 +115,7 @@ fn check_if_due(settings: &Settings, app: &App, alarm: &Alarm, day: Day, last: O
     };
 
     if last.as_ref().is_some_and(is_current) {
-        for county in installation::list_reachable_counties(app.db()).unwrap_or_default() {
+        for county in counties {
             if let Err(error) = alarm.tell_new_faults(app.db(), &county, now) {
                 tracing::warn!(county = county.division_code, %error, "new faults cannot be read");
             }
@@ -128,7 +135,7 @@ fn check_if_due(settings: &Settings, app: &App, alarm: &Alarm, day: Day, last: O
     (!findings.iter().any(is_unready)).then_some(LastCheck { at: now, day, machine_duties, has_duty })
 }
 
-/// Runs beside the worker, so that a timer that never starts is noticed too.
+/// Runs in every server and worker, so that a timer or a worker that never starts is noticed too.
 pub(crate) async fn keep_checking(settings: Settings, app: App, alarm: Arc<Alarm>) {
     let mut last = None;
 

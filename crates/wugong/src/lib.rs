@@ -44,3 +44,4 @@ mod watch;
 mod whole_backup;
 mod witness;
 pub mod work;
+mod write_probe;

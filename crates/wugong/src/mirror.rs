@@ -135,8 +135,24 @@ impl<'s> Mirror<'s> {
         }
 
         // Whatever keeps rsync from looking will also fail the sending that follows, with its cause.
-        let is_there = matches!(self.would_send(&[&state.newest.to_string_lossy()]), Ok(false));
-        Ok(is_there.then_some(path))
+        let (index, piece) = (state.newest.to_string_lossy(), self.pick_piece_before(&path));
+        let sources: Vec<&str> = [&*index].into_iter().chain(piece.as_deref()).collect();
+        Ok(matches!(self.would_send(&sources), Ok(false)).then_some(path))
+    }
+
+    /// Any piece that the mirror must hold with that index. Each run asks for another.
+    fn pick_piece_before(&self, index: &Path) -> Option<String> {
+        let written_at = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+        let indexed_at = written_at(index)?;
+
+        let mut folders = self.folder.list_chunk_subfolders().ok()?;
+        let first = OsEntropy.below(u64::try_from(folders.len()).ok().filter(|count| *count > 0)?);
+        folders.rotate_left(usize::try_from(first).ok()?);
+
+        let mut pieces =
+            folders.iter().flat_map(|(_, folder)| std::fs::read_dir(folder).into_iter().flatten().flatten());
+        let piece = pieces.find(|piece| written_at(&piece.path()).is_some_and(|at| at <= indexed_at))?.path();
+        Some(piece.strip_prefix(self.folder.root()).ok()?.to_str()?.to_owned())
     }
 
     /// Pieces go before the nights that need them. No file there is replaced by one that may be damaged here.

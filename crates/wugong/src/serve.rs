@@ -212,9 +212,9 @@ fn spawn_watchers(runtime: &tokio::runtime::Runtime, settings: &Settings, app: &
     let alarm = Arc::new(crate::alarm::Alarm::load(settings));
     runtime.spawn(crate::watch::follow_contacts(app.clone(), Arc::clone(&alarm)));
     runtime.spawn(crate::watch::watch_writes(settings.clone(), app.clone(), Arc::clone(&alarm)));
+    runtime.spawn(crate::health::keep_checking(settings.clone(), app.clone(), alarm));
 
     if has_worker {
-        runtime.spawn(crate::health::keep_checking(settings.clone(), app.clone(), alarm));
         runtime.spawn(crate::nightly::follow_logs(settings.data.clone()));
     }
 }

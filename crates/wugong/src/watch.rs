@@ -2,51 +2,32 @@
 
 use crate::alarm::Alarm;
 use crate::copies::CopyRun;
-use anyhow::{Result, anyhow};
+use crate::write_probe::WriteProbe;
+use anyhow::anyhow;
 use app::App;
 use installation::settings::Settings;
 use std::net::SocketAddr;
-use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, UNIX_EPOCH};
 use tokio::task::spawn_blocking;
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(15);
-/// The size of a small photo. A file system can still find room for a few bytes.
-const PROBE_BYTES: usize = 256 * 1024;
 const CONTACTS_INTERVAL: Duration = Duration::from_secs(60);
 /// It holds the address of the last server of this data folder, and was written at that server's start.
 const SERVER_FILE_NAME: &str = "last-server";
 /// The supervisor restarts a server after two seconds.
 const RESTART_PATIENCE: Duration = Duration::from_secs(2);
 
-/// Stores nothing: a probe that left a row would make every copy differ.
-fn probe_write(settings: &Settings) -> Result<()> {
-    let database_file = installation::sqlite_path(settings);
-    let database_folder = database_file.as_deref().and_then(Path::parent).filter(|folder| *folder != settings.data);
-
-    for folder in [settings.data.as_path()].into_iter().chain(database_folder) {
-        let path = folder.join(format!(".probe-{}", std::process::id()));
-        let written = std::fs::write(&path, vec![1; PROBE_BYTES]);
-        let _ = std::fs::remove_file(&path);
-        written.map_err(|error| anyhow!("{}: {error}", folder.display()))?;
-    }
-
-    if database_file.is_none() {
-        store::about::probe_postgres_write(&settings.database)?;
-    }
-    Ok(())
-}
-
 pub(crate) async fn watch_writes(settings: Settings, app: App, alarm: Arc<Alarm>) {
     let watch = &app.metrics().machine_watch;
+    let write_probe = Arc::new(WriteProbe::new(settings, app.clone()));
     let mut unanswered = None;
 
     loop {
         // A probe that hangs is awaited again, so that threads do not pile up.
-        let own = settings.clone();
-        let mut probe = unanswered.take().unwrap_or_else(|| spawn_blocking(move || probe_write(&own)));
+        let write_probe = Arc::clone(&write_probe);
+        let mut probe = unanswered.take().unwrap_or_else(|| spawn_blocking(move || write_probe.run()));
         let outcome = match tokio::time::timeout(PROBE_INTERVAL, &mut probe).await {
             Ok(ended) => ended.unwrap_or_else(|panic| Err(panic.into())),
             Err(_) => {
@@ -61,8 +42,9 @@ pub(crate) async fn watch_writes(settings: Settings, app: App, alarm: Arc<Alarm>
         watch.met_full_disk.store(false, Ordering::Relaxed);
 
         // One failed probe can be a database that restarts.
-        if met_full_disk || (was_failing && is_failing) {
-            tracing::error!("nothing can be saved: {:#}", outcome.err().unwrap_or_else(|| store::Error::Full.into()));
+        if met_full_disk || (was_failing && is_failing) || watch.are_forms_failing(app.now()) {
+            let cause = outcome.err().unwrap_or_else(|| anyhow!("forms fail; the log names their errors above"));
+            tracing::error!("nothing can be saved: {cause:#}");
             let alarm = Arc::clone(&alarm);
             let now = app.now();
             let _ = spawn_blocking(move || alarm.raise_for_every_county(now)).await;

@@ -77,6 +77,15 @@ pub(crate) fn insert(tx: &mut Tx<'_>, entry: &AuditEntry) -> Result<()> {
     insert_as_turn(tx, entry, turn, at)
 }
 
+/// Takes the locks that every write needs, and adds no row.
+pub fn probe_insert(tx: &mut Tx<'_>) -> Result<()> {
+    let statement = sql!(
+        "INSERT INTO entry (county_id, id, at, turn, verb, noun, noun_id, post, actor, facts)
+         SELECT county_id, id, at, turn, verb, noun, noun_id, post, actor, facts FROM entry WHERE county_id = $1 AND id = $2"
+    );
+    tx.execute(statement, args![uuid::Uuid::nil()]).map(drop)
+}
+
 pub(crate) fn insert_as_turn(tx: &mut Tx<'_>, entry: &AuditEntry, turn: i64, at: Timestamp) -> Result<()> {
     tx.execute(
         sql!(

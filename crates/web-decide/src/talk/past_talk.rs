@@ -91,6 +91,11 @@ pub(super) async fn record_past_informal_meeting(ctx: RequestContext, mut f: For
     let agreed = f.has_value("agreed", "1");
     let subject = new_meeting_rate_limit_key(&ctx, place);
     let written = write_new_informal_meeting(&ctx, ground.role, &f, move |uow| {
+        // The step that made the matter public may have been taken back since the check above.
+        if heard.map(|id| uow.get(id)).transpose()?.is_some_and(|matter| !matter.is_public()) {
+            return Err(civic::lifecycle::matter::MatterRefusal::NotPublic).refuse();
+        }
+
         let draft = law::draft_informal_meeting(uow.new_id(), place, heard.into_iter().collect(), form, uow.now);
         let draft = assign_host(uow.tx, Meeting { venue: venue.clone(), form_name: form_name.clone(), ..draft }, host)?;
         let kept =

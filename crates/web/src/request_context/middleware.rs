@@ -301,6 +301,9 @@ async fn handle_request(
         // A POST can also return personal data: a form preview, or the data pack of the offline meeting app (kit).
         access_log::log_access_for_redisplayed_form(&ctx);
     } else if !reads {
+        if response.status().is_redirection() {
+            app.metrics().machine_watch.note_saved_form();
+        }
         crate::next_task::remember_saved_form(&ctx, &mut response);
     }
 

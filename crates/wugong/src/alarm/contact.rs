@@ -12,7 +12,7 @@ use installation::OsEntropy;
 use installation::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use store::Db;
 use store::cipher::StoredSecretCipher;
 use store::people::county::County;
@@ -59,13 +59,19 @@ fn locate_file(settings: &Settings, county: CountyId) -> PathBuf {
     super::locate_folder(settings).join(county.to_string())
 }
 
-fn read_key(settings: &Settings) -> Option<CodeHashingKey> {
-    installation::read_secret(&settings.secret_file).map(CodeHashingKey)
+/// The contact has a key of its own, so that the alarm also tells of a lost secret.
+fn locate_key(settings: &Settings) -> PathBuf {
+    settings.secret_file.with_file_name("alarm.key")
+}
+
+fn decrypt_with(settings: &Settings, county: CountyId, key_file: &Path) -> Option<String> {
+    let sealed = std::fs::read_to_string(locate_file(settings, county)).ok()?;
+    let key = CodeHashingKey(installation::read_secret(key_file)?);
+    StoredSecretCipher::ALARM_CONTACT.decrypt(&key, &county.to_string(), &sealed)
 }
 
 fn read_text(settings: &Settings, county: CountyId) -> Option<String> {
-    let sealed = std::fs::read_to_string(locate_file(settings, county)).ok()?;
-    StoredSecretCipher::ALARM_CONTACT.decrypt(&read_key(settings)?, &county.to_string(), &sealed)
+    [&locate_key(settings), &settings.secret_file].into_iter().find_map(|key| decrypt_with(settings, county, key))
 }
 
 pub(super) fn read_all(settings: &Settings) -> BTreeMap<CountyId, AlarmContact> {
@@ -88,11 +94,14 @@ pub(super) fn save(settings: &Settings, county: CountyId, contact: Option<&Alarm
     };
 
     let text = serde_json::to_string(contact)?;
-    if read_text(settings, county).is_some_and(|saved| saved == text) {
+    // The secret's folder may be read-only.
+    let has_own_key = installation::load_or_create_secret(&locate_key(settings)).is_ok();
+    let key_file = if has_own_key { locate_key(settings) } else { settings.secret_file.clone() };
+    if decrypt_with(settings, county, &key_file).is_some_and(|saved| saved == text) {
         return Ok(());
     }
 
-    let key = read_key(settings).context("there is no secret")?;
+    let key = CodeHashingKey(installation::read_secret(&key_file).context("there is no secret")?);
     let sealed = StoredSecretCipher::ALARM_CONTACT.encrypt(&key, &county.to_string(), &text, &mut OsEntropy);
     installation::create_private_folder(&super::locate_folder(settings))?;
     Ok(replace_private_file(&path, sealed.context("it cannot be encrypted")?.as_bytes())?)

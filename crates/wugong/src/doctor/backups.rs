@@ -14,7 +14,7 @@ use store::people::county::County;
 
 /// Fewer failures in a row can be a network's hiccup.
 const COPY_FAILURES_MAX: u32 = 3;
-/// The timer runs every five minutes, but a first copy to a new mirror sends everything.
+/// The timer runs every five minutes, but a long night leaves copies out, and a first copy to a new mirror sends everything.
 const COPY_SILENCE_MAX_MS: i64 = 3 * HOUR_MS;
 
 pub(super) fn check_nightly_run(f: &mut DoctorFindings, settings: &Settings, now: Timestamp) {
@@ -77,8 +77,9 @@ pub(super) fn check_copies(f: &mut DoctorFindings, settings: &Settings, now: Tim
     };
 
     // No timer runs while the machine is off.
-    let silent_since = run.ran_at.max(crate::watch::find_server_start(settings).unwrap_or_default());
-    if now.millis().saturating_sub(silent_since) > COPY_SILENCE_MAX_MS {
+    let started_at = crate::watch::find_server_start(settings).unwrap_or_default();
+    let is_overdue = |at: i64| now.millis().saturating_sub(at.max(started_at)) > COPY_SILENCE_MAX_MS;
+    if is_overdue(run.ran_at) {
         let found = add_age(text!("health-copies-stopped", minutes = count_minutes(run.ran_at)));
         return f.add_error(Check::Copies, found, &text!("health-start-copies"));
     }
@@ -88,6 +89,9 @@ pub(super) fn check_copies(f: &mut DoctorFindings, settings: &Settings, now: Tim
             let grade = if run.failures < COPY_FAILURES_MAX { Severity::Look } else { Severity::Wrong };
             let found = add_age(text!("health-copies-failed", n = run.failures, why));
             f.add(Check::Copies, grade, &found, &text!("health-see-copies"));
+        }
+        (None, Some(at)) if is_overdue(at) => {
+            f.add_error(Check::Copies, add_age(text!("health-copies-left-out")), &text!("health-see-copies"))
         }
         (None, Some(at)) => f.add_ok(Check::Copies, text!("health-copies-well", minutes = count_minutes(at))),
         (None, None) => f.add_warning(Check::Copies, text!("health-copies-never"), &text!("health-see-copies")),

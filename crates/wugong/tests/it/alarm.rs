@@ -63,6 +63,7 @@ fn the_timer_reports_a_stopped_server_without_its_database_and_once_an_hour() {
 
     program.kill();
     std::fs::remove_file(&program.database).unwrap();
+    std::fs::remove_file(data.join("secret")).unwrap();
     for _ in 0..2 {
         ends(run(&program, "copy"), 1, &program.address.to_string());
         assert_eq!(count_alarms(&data), 1);
@@ -76,4 +77,59 @@ fn the_timer_reports_a_stopped_server_without_its_database_and_once_an_hour() {
     std::fs::File::open(mark).unwrap().set_modified(SystemTime::now() - Duration::from_secs(3601)).unwrap();
     ends(run(&program, "nightly"), 1, &program.address.to_string());
     assert_eq!(count_alarms(&data), 1);
+}
+
+/// Starts a server, does `harm`, and waits for the duty phone's message. What `harm` returns lives until then.
+fn expect_alarm<T>(name: &str, harm: impl FnOnce(&Program) -> T) {
+    let mut program = Program::install(name, None);
+    set_duty_phone(&program.database, &program.data);
+    program.start();
+    let ask_ready = || crate::operation::ask(&program.address.to_string(), "GET", "/readyz?write=1", &[], "").status;
+    let wait_for = |what: &str, has_come: &dyn Fn() -> bool| {
+        let began = Instant::now();
+        while !has_come() {
+            assert!(began.elapsed() < Duration::from_secs(120), "{name}: never {what}\n{}", program.log());
+            std::thread::sleep(Duration::from_millis(100));
+        }
+    };
+
+    wait_for("a contact", &|| std::fs::read_dir(program.data.join("alarms")).is_ok_and(|files| files.count() > 0));
+    assert_eq!((ask_ready(), count_alarms(&program.data)), (200, 0));
+
+    let _lasting = harm(&program);
+    wait_for("a message", &|| count_alarms(&program.data) == 1);
+    assert_eq!(ask_ready(), 503);
+}
+
+#[test]
+#[ignore = "outage: disturbs running servers"]
+fn a_server_that_cannot_save_tells_the_duty_phone_whatever_the_cause() {
+    let run_sql = |program: &Program, statement: &str| {
+        let database = rusqlite::Connection::open(&program.database).unwrap();
+        database.execute_batch(statement).unwrap();
+        database
+    };
+
+    std::thread::scope(|scope| {
+        scope.spawn(|| expect_alarm("locked", |program| run_sql(program, "BEGIN IMMEDIATE")));
+        scope.spawn(|| expect_alarm("deleted", |program| std::fs::remove_file(&program.database).unwrap()));
+        scope.spawn(|| {
+            expect_alarm("files", |program| {
+                let files = program.data.join("files");
+                std::fs::remove_dir_all(&files).and_then(|()| std::fs::write(&files, "")).unwrap();
+            });
+        });
+        scope.spawn(|| {
+            expect_alarm("forms", |program| {
+                run_sql(program, "ALTER TABLE need RENAME TO mislaid");
+                for form in 1..=3 {
+                    let need = crate::operation::need(form, "the+lane+floods");
+                    assert_eq!(
+                        crate::operation::ask(&program.address.to_string(), "POST", "/need", &[], &need).status,
+                        500
+                    );
+                }
+            });
+        });
+    });
 }

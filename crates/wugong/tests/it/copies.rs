@@ -157,6 +157,21 @@ fn a_night_replaces_the_copies_and_a_mirror_that_has_gone_is_a_fault() {
     ends(run("copy"), 0, "Nothing has changed");
     vault.restore_from_mirror();
 
+    fs::remove_dir_all(fs::read_dir(&disk.0).unwrap().next().unwrap().unwrap().path().join("pieces")).unwrap();
+    ends(run("copy"), 0, "Nothing has changed");
+    vault.restore_from_mirror();
+
+    // Runs that are all left out keep the timer's note fresh, and the mirror old.
+    let note = program.data.join("copies.json");
+    let fresh = fs::read_to_string(&note).unwrap();
+    let mut old: serde_json::Value = serde_json::from_str(&fresh).unwrap();
+    old["mirrored_at"] = (installation::now().millis() - 4 * 3_600_000).into();
+    fs::write(&note, old.to_string()).unwrap();
+    let mirror = ["--backup-mirror", second.to_str().unwrap()];
+    let doctor = program.command(&[&["doctor"][..], &mirror].concat()).output().unwrap();
+    assert!(String::from_utf8_lossy(&doctor.stdout).contains("every run was left out"), "{doctor:?}");
+    fs::write(&note, fresh).unwrap();
+
     fs::remove_file(&second).and_then(|()| fs::create_dir(&second)).unwrap();
     for failures in 1..=3 {
         ends(run("copy"), 1, "probably not mounted");

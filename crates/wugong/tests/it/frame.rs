@@ -77,6 +77,27 @@ fn over_https_a_browser_is_told_to_stay_there() {
 }
 
 #[test]
+fn three_forms_that_fail_on_our_side_are_a_fault_until_one_is_saved_on_sqlite() {
+    let town = crate::town::Town::on_sqlite();
+    let anybody = town.visitor();
+    let forms = ["沟堵了", "灯不亮", "路塌了", "水管漏"].map(|what| crate::need::filled(&anybody, what, "村口"));
+    let database = rusqlite::Connection::open(&town.url).unwrap();
+
+    database
+        .execute_batch("CREATE TRIGGER broken BEFORE INSERT ON need BEGIN SELECT abs(-9223372036854775807 - 1); END")
+        .unwrap();
+    for (form, ready) in forms.iter().zip([200, 200, 503]) {
+        form.clone().set("what", "").send().is(422);
+        form.send().is(500);
+        anybody.get("/readyz?write=1").is(ready);
+    }
+
+    database.execute_batch("DROP TRIGGER broken").unwrap();
+    forms[3].send().is(303);
+    anybody.get("/readyz?write=1").ok();
+}
+
+#[test]
 fn over_https_every_cookie_is_secure_on_sqlite() {
     let town = crate::town::Town::on_sqlite();
     for (base_url, is_secure) in [("https://wugong.example.cn", true), ("http://127.0.0.1:8080", false)] {

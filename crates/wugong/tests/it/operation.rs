@@ -50,7 +50,7 @@ pub fn request(method: &str, path: &str, host: &str, headers: &[(&str, &str)], b
     text + "\r\n" + body
 }
 
-fn ask(address: &str, method: &str, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
+pub fn ask(address: &str, method: &str, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
     let mut stream = TcpStream::connect(address).unwrap();
     stream.write_all(request(method, path, address, headers, body).as_bytes()).unwrap();
     read(stream)

@@ -283,7 +283,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
     let mut faults = Vec::new();
     if lines.iter().any(|line| line.wait.kind == PendingTaskKind::OperatingMend) {
         faults = ctx.read_transaction(|tx| Ok(store::health::find_report(tx)?)).await?.unwrap_or_default().findings;
-        faults.retain(Finding::is_duty);
+        faults.retain(|finding| finding.is_duty() || finding.lacks_second_place());
     }
 
     let mut late_places = Vec::new();
