@@ -143,7 +143,12 @@ pub fn post_resolution_notice(
     }
     let days = rules.decision_posting_days()?;
     let until = posted_on.period_end(days.value);
+
+    // Nobody could object here before today, whenever the paper went up.
     let window = rules.objection_window();
+    let objections_until =
+        compute_objection_deadline(today, today.period_end(days.value), window.as_ref().map(|w| w.value));
+
     Ok(PublicNotice {
         id,
         matter: resolution.matter,
@@ -151,7 +156,7 @@ pub fn post_resolution_notice(
         resolution: resolution.id,
         posted_on,
         until,
-        objections_until: compute_objection_deadline(posted_on, until, window.as_ref().map(|w| w.value)),
+        objections_until,
         text,
         hangs_at,
         state: PublicNoticeState::Up,

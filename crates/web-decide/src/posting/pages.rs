@@ -67,6 +67,8 @@ struct PostingPage {
     days: u32,
     over: Option<String>,
     hangs_at: String,
+    /// Said only of a posting that was entered after its first day.
+    entered_late: Option<String>,
     rules: Vec<CitedRuleView>,
     why: CountExplanationView,
     who_acts: String,
@@ -151,6 +153,9 @@ pub(super) async fn show_posting(ctx: RequestContext, Path(id): Path<String>, as
         days: u32::try_from(days).unwrap_or(0),
         over,
         hangs_at: posting.hangs_at.clone(),
+        entered_late: Some(ctx.zone.local_day_of(posting.created_at))
+            .filter(|entered_on| *entered_on > posting.posted_on)
+            .map(|entered_on| w.t1("posting-entered-late", "day", w.format_day(&entered_on, &today))),
         rules: cited,
         why: loaded.explain_vote_count(&w, &rules, &today),
         who_acts: loaded.resolution.who_acts.clone(),

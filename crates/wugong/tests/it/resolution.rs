@@ -795,3 +795,25 @@ fn a_posting_counts_down_to_its_last_day() {
         }
     });
 }
+
+#[test]
+fn a_posting_that_is_entered_when_it_is_over_still_takes_objections_and_delays_nothing() {
+    on_both(|town| {
+        town.at("2026-04-12 21:00");
+        let passed = town.passed(DecisionBody::GroupMeeting, DAY, 35);
+        let resolution = resolve(&committee(town), &passed);
+
+        town.at("2026-05-10 9:00");
+        let posting = post(&committee(town), &resolution, "2026-04-13");
+        sweep(town);
+        assert_eq!(plan(town, &passed), DecisionStageState::Disclosed);
+
+        town.visitor().get(&posting).ok().says("5月10日录入本平台");
+        town.at("2026-05-13 9:00");
+        object(&town.visitor(), &posting, "这张纸没有贴过。").is(303);
+
+        town.at("2026-06-10 9:00");
+        assert!(!town.visitor().get(&posting).ok().html().contains("/object\""));
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -10,6 +10,7 @@ posting-left = { "" }
 posting-unit-days-left = { " " }days left
 posting-unit-days = days posted
 posting-hangs-at-is = On the wall at: { $where }
+posting-entered-late = It was entered here on { $day }, and the time to object counts from that day.
 posting-until-is = Posted until midnight on { $day }
 posting-say-open = The resolution is posted until { $day }.
 posting-say-over = The resolution was posted for its full days.

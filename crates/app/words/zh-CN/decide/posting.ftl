@@ -10,6 +10,7 @@ posting-left = 还剩
 posting-unit-days-left = 天
 posting-unit-days = 天公示
 posting-hangs-at-is = 张贴地点：{ $where }
+posting-entered-late = { $day }录入本平台，提异议的期限从这一天算起。
 posting-until-is = 贴到{ $day }24点
 posting-say-open = 决议张贴公示，到{ $day }。
 posting-say-over = 决议已张贴公示，公示期满。
