@@ -29,6 +29,8 @@ str_enum! {
         Erasure = "erasure",
         /// An adult was given a day of coming of age that lies ahead, and has lost her vote.
         Minor = "minor",
+        /// Staff ask for an earlier first day on the roll. Nothing has changed yet.
+        EarlierStart = "earlier_start",
     }
 }
 
@@ -47,11 +49,15 @@ impl DepartureReason {
     /// Returns the memberships that end. A fixed term that would run on ends too.
     pub fn end_memberships(self, all: &[Membership], until: Day) -> Result<Vec<Membership>, MembershipRefusal> {
         let runs_on = |one: &Membership| one.until.is_none_or(|last| until < last && one.from <= until);
-        let ended: Vec<Membership> = all
-            .iter()
-            .filter(|one| self.ends(one.kind) && runs_on(one))
-            .map(|one| one.end(until))
-            .collect::<Result<_, _>>()?;
+
+        // A roll is often imported as of today, with somebody who had died or left some days before.
+        let end = |held: &Membership| {
+            let is_only = !all.iter().any(|other| other.kind == held.kind && other.id != held.id);
+            Membership { from: if is_only { held.from.min(until) } else { held.from }, ..held.clone() }.end(until)
+        };
+
+        let ended: Vec<Membership> =
+            all.iter().filter(|one| self.ends(one.kind) && runs_on(one)).map(end).collect::<Result<_, _>>()?;
         if ended.is_empty() { Err(MembershipRefusal::AlreadyDeparted) } else { Ok(ended) }
     }
 
@@ -74,7 +80,7 @@ impl DepartureKind {
             Self::Moved => DepartureReason::Moved.ends(kind),
             Self::Collective => matches!(kind, MembershipKind::Collective | MembershipKind::CollectiveRep),
             Self::Removed | Self::Died | Self::Erasure => true,
-            Self::Minor => false,
+            Self::Minor | Self::EarlierStart => false,
         }
     }
 
@@ -97,7 +103,7 @@ pub struct Departure {
     pub resident: ResidentId,
     pub village: PlaceId,
     pub kind: DepartureKind,
-    /// The last day, as staff typed it. For a minor, the day of coming of age.
+    /// The last day, as staff typed it. For a minor, the day of coming of age, and for an earlier start, that day.
     pub until: Day,
     pub entered_on: Day,
     /// Whether the resident has said "I still live here".
@@ -144,7 +150,7 @@ impl Departure {
         };
 
         all.iter()
-            .filter(|_| self.kind != DepartureKind::Minor)
+            .filter(|_| !matches!(self.kind, DepartureKind::Minor | DepartureKind::EarlierStart))
             .filter(|one| one.until >= Some(self.until) && !is_replaced(one))
             .map(|one| Membership { until: None, ..one.clone() })
             .collect()

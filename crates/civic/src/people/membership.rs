@@ -101,6 +101,7 @@ refusals! {
         SinceTooLate { latest: Day } => Invalid("refusal-membership-since").field("since").values(latest),
         Ended { until: Day } => Conflict("refusal-membership-ended").values(until),
         EndsBeforeItBegins { from: Day } => Invalid("refusal-membership-ends-before-it-begins").field("until").values(from),
+        OtherEntryWaits => Invalid("departure-other-entry-waits").field("since"),
         DeathConfirmed => Conflict("departure-death-confirmed"),
         TownshipDecides => Invalid("departure-township-decides").field("why"),
         FutureDeath => Invalid("departure-future-death").field("until"),

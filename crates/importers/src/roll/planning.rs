@@ -56,7 +56,7 @@ pub fn plan_chosen_import(
     };
     let matches = match_with_roll(&rows, roll, &choices.answers, &is_expected);
 
-    let mut planner = Planner { plan, since: &choices.since, today };
+    let mut planner = Planner { plan, since: &choices.since, has_noted_second_party: false, today };
     let mut homes = BTreeMap::new();
     for household in &matches.households {
         let home = planner.find_or_add_home(household, &matches.identities, roll.village.id);
@@ -101,6 +101,7 @@ impl Home {
 struct Planner<'c> {
     plan: ResidentRegisterImportPlan,
     since: &'c BackdateOptions,
+    has_noted_second_party: bool,
     today: Day,
 }
 
@@ -146,8 +147,21 @@ impl Planner<'_> {
         corrected.is_some()
     }
 
+    fn choose_day_before(&mut self, row: &PersonRow, present_start: Day) -> Option<Day> {
+        let earlier = row.since.or(self.since.day).filter(|day| *day < present_start)?;
+        if !self.since.needs_second_party {
+            return Some(earlier);
+        }
+
+        if !self.has_noted_second_party {
+            self.has_noted_second_party = true;
+            self.plan.notes.push(RowError::new(row.row, 0, "row-note-since-needs-second-party", &row.name));
+        }
+        None
+    }
+
     fn keep(&mut self, row: &PersonRow, listed: &RegisteredResident) {
-        let earlier = row.since.or(self.since.day).filter(|day| *day < listed.membership.from);
+        let earlier = self.choose_day_before(row, listed.membership.from);
         if earlier.is_some() && self.since.moved.contains(&listed.resident.id) {
             self.plan.notes.push(RowError::new(row.row, 0, "row-note-since-moved", &row.name));
         } else if let Some(day) = earlier {
@@ -181,13 +195,14 @@ impl Planner<'_> {
         };
 
         warn_if_coming_of_age_this_year(row, self.today, &mut self.plan.notes);
+        let since = self.choose_day_before(row, self.today);
         self.plan.people.push(NewPerson {
             row: row.row,
             place: home.place,
             household: home.household,
             name: row.name.clone(),
             adult_from: coarsen_adulthood_date(adult_from, self.today),
-            since: row.since.or(self.since.day),
+            since,
         });
     }
 }

@@ -62,6 +62,11 @@ pub fn find(tx: &mut Tx<'_>, who: ResidentId) -> Result<Option<Departure>> {
     )
 }
 
+/// What she can answer. An earlier start takes nothing from her.
+pub fn find_for_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Option<Departure>> {
+    Ok(find(tx, who)?.filter(|entry| entry.kind != DepartureKind::EarlierStart))
+}
+
 /// Lists those that a township or the county can decide: the disputed ones, the waiting ones, and then the confirmed
 /// deaths whose names are not erased yet.
 pub fn list_for_second_party(tx: &mut Tx<'_>, within: PlaceId, rows_max: u32) -> Result<Vec<ListedDeparture>> {
@@ -98,7 +103,7 @@ pub(crate) fn delete(tx: &mut Tx<'_>, who: ResidentId) -> Result<()> {
     villages.into_iter().try_for_each(|(village,)| crate::wait::refresh_pending_tasks(tx, village))
 }
 
-fn record_step(uow: &mut UnitOfWork<'_, '_>, who: ResidentId, verb: AuditVerb) -> Result<()> {
+pub(super) fn record_step(uow: &mut UnitOfWork<'_, '_>, who: ResidentId, verb: AuditVerb) -> Result<()> {
     let person = uow.get(who)?;
     uow.update(&person, verb).map(drop)
 }
@@ -116,7 +121,7 @@ pub fn open(uow: &mut UnitOfWork<'_, '_>, last: &Membership, kind: DepartureKind
     };
 
     // A person has one entry, and a new one must not hide that she has lost her vote.
-    let mut earlier = find(uow.tx, last.resident)?;
+    let mut earlier = find(uow.tx, last.resident)?.filter(|earlier| earlier.kind != DepartureKind::EarlierStart);
     if let Some(minor) = earlier.take_if(|earlier| earlier.kind == DepartureKind::Minor) {
         restore(uow, &minor, |_| true)?;
     }
@@ -238,6 +243,12 @@ pub fn confirm(uow: &mut UnitOfWork<'_, '_>, one: &Departure) -> Result<()> {
 
     if one.kind == DepartureKind::Erasure {
         return erase_for_staff(uow, one.resident);
+    }
+
+    if one.kind == DepartureKind::EarlierStart {
+        super::first_day::set(uow, one.resident, one.until)?.map_err(|_| Error::Clash)?;
+        delete(uow.tx, one.resident)?;
+        return record_step(uow, one.resident, AuditVerb::Confirm);
     }
 
     if one.kind == DepartureKind::Minor {

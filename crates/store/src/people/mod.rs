@@ -11,6 +11,7 @@ pub mod deed;
 pub mod departure;
 pub mod erasure;
 pub mod factor_rule;
+pub mod first_day;
 pub mod follower;
 pub mod hand_over;
 pub mod household;

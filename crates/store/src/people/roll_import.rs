@@ -49,13 +49,14 @@ pub struct ResidentRegisterSnapshot {
     households: Vec<Household>,
     people: Vec<RegisteredResident>,
     moved: BTreeSet<ResidentId>,
+    needs_second_party: bool,
 }
 
 impl ResidentRegisterSnapshot {
     /// Builds the options for backdating imported people's memberships: to the start day in their table row, or else to
     /// `day`.
     pub fn backdate_options(&self, day: Option<Day>) -> BackdateOptions {
-        BackdateOptions { day, moved: self.moved.clone() }
+        BackdateOptions { day, moved: self.moved.clone(), needs_second_party: self.needs_second_party }
     }
 
     /// Leaves only these households, and their people.
@@ -109,6 +110,7 @@ pub fn load_snapshot(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<Resi
         args![village.id, kind.as_str()],
     )?;
     Ok(ResidentRegisterSnapshot {
+        needs_second_party: super::first_day::needs_second_party(tx, village.id, day)?,
         village,
         hamlets,
         households,

@@ -42,6 +42,7 @@ fn list_verdicts(row: &ListedDeparture) -> &'static [&'static str] {
     match (&row.name, row.has_lost_collective) {
         (None, _) => &["reviewed"],
         _ if row.departure.is_confirmed => &["cancel"],
+        _ if row.departure.kind == DepartureKind::EarlierStart => &["confirm", "refuse"],
         (Some(_), true) if row.departure.kind != DepartureKind::Collective => &["confirm", "moved", "cancel"],
         (Some(_), _) => &["confirm", "cancel"],
     }
@@ -52,7 +53,10 @@ fn build_row_view(row: &ListedDeparture, w: &Locale) -> SelectView {
     let notes = [
         (one.is_confirmed, "departure-confirmed"),
         (one.is_disputed, "departure-disputed"),
-        (row.has_lost_collective && one.kind != DepartureKind::Collective, "departure-lost-collective"),
+        (
+            row.has_lost_collective && !matches!(one.kind, DepartureKind::Collective | DepartureKind::EarlierStart),
+            "departure-lost-collective",
+        ),
         (row.name.is_none(), "departure-name-erased"),
     ];
     let mut sentences =
@@ -130,7 +134,7 @@ pub(super) async fn decide_departures(ctx: RequestContext, form: FormState) -> R
             let one = &row.departure;
             match typed.value(&name_field(one)) {
                 verdict if !list_verdicts(&row).contains(&verdict) => {}
-                "cancel" => departure::cancel(uow, one)?,
+                "cancel" | "refuse" => departure::cancel(uow, one)?,
                 "moved" => departure::confirm_as_move(uow, one)?,
                 _ => {
                     if one.is_disputed {
@@ -159,7 +163,7 @@ pub(super) async fn answer_own_departure(ctx: RequestContext, form: FormState) -
 
     idempotent_write(&ctx, None, &form, move |uow| {
         super::person::check_is_not_dead(uow.tx, who)?;
-        let one = departure::find(uow.tx, who)?.filter(|one| !one.is_disputed).ok_or(Error::NotFound)?;
+        let one = departure::find_for_resident(uow.tx, who)?.filter(|one| !one.is_disputed).ok_or(Error::NotFound)?;
         match answer.as_str() {
             "stay" => departure::dispute(uow, &one)?,
             "moved" if departure::can_confirm_own(uow.tx, &one, signed.account_kind, uow.today)? => {

@@ -15,7 +15,7 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::people::resident::{self as people, ResidentWithMembership};
-use store::people::{household as rows, membership, place};
+use store::people::{first_day, household as rows, membership, place};
 use web::ListItemLinkView;
 use web::pattern::{Link, Record, TagKind};
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
@@ -276,6 +276,8 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
         if !another && people::list_by_household(uow.tx, household)?.iter().any(same) {
             return Err(Error::refused(&resident::ResidentRefusal::Namesake));
         }
+
+        let is_request = from < uow.today && first_day::needs_second_party(uow.tx, place, uow.today)?;
         let membership = Membership {
             id: uow.new_id(),
             resident: new.id,
@@ -283,7 +285,7 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
             place,
             household: Some(household),
             area_cm2: None,
-            from,
+            from: if is_request { uow.today } else { from },
             until: None,
             basis: MembershipBasis::Register,
             represents: Vec::new(),
@@ -295,6 +297,11 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
         }
         uow.insert(&new, AuditVerb::Create)?;
         uow.insert(&membership, AuditVerb::Create)?;
+
+        if is_request {
+            first_day::set_or_request(uow, new.id, from)?.refuse()?;
+            return Ok(format!("/roll/person/{}?done=asked", new.id));
+        }
         Ok(format!("/roll/household/{household}"))
     })
     .await

@@ -23,7 +23,7 @@ use civic::record::AuditVerb;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
-use store::people::{account, card, departure, household, membership, place};
+use store::people::{account, card, departure, first_day, household, membership, place};
 use store::{Tx, UnitOfWork};
 use web::ListItemLinkView;
 use web::parts::notification::notify_resident;
@@ -199,7 +199,7 @@ fn default_form_state(ctx: &RequestContext, person: &PersonData) -> FormState {
 
 pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let (person, _) = load_authorised_person(&ctx, &id).await?;
-    let known = ["correct", "leave", "move", "phone", "card"];
+    let known = ["correct", "asked", "leave", "move", "phone", "card"];
     let done =
         known.into_iter().find(|d| *d == fields.value("done")).map(|d| ctx.locale().t(&format!("roll-done-{d}")));
     let form = default_form_state(&ctx, &person);
@@ -290,16 +290,10 @@ pub(super) async fn correct_membership_start_day(
         if uow.get(id)?.name.is_empty() {
             return Err(Error::NotFound);
         }
-        let all = membership::list_by_resident(uow.tx, id)?;
-        let first =
-            find_earliest_membership(&all).ok_or(Error::NotFound)?.correct_start_date(day, uow.today).refuse()?;
-        uow.update(&first, AuditVerb::Correct)?;
-        if let Some(home) = first.household
-            && let Some(older) = uow.get(home)?.backdate_start(day)
-        {
-            uow.update(&older, AuditVerb::Correct)?;
-        }
-        Ok(success_url(id, "correct"))
+
+        first_day::set_or_request(uow, id, day)?.refuse()?;
+        let waits = departure::find(uow.tx, id)?.is_some_and(|entry| entry.kind == DepartureKind::EarlierStart);
+        Ok(success_url(id, if waits { "asked" } else { "correct" }))
     })
     .await
 }
@@ -325,6 +319,11 @@ pub(super) async fn record_departure(
         let ended = reason.end_memberships(&membership::list_by_resident(uow.tx, id)?, until).refuse()?;
         for one in &ended {
             uow.update(one, AuditVerb::End)?;
+            if let Some(home) = one.household
+                && let Some(older) = uow.get(home)?.backdate_start(one.from)
+            {
+                uow.update(&older, AuditVerb::Correct)?;
+            }
         }
         if let Some(last) = ended.first().filter(|_| reason == DepartureReason::Died) {
             departure::open(uow, last, DepartureKind::Died, until)?;

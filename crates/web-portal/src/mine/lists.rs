@@ -81,7 +81,7 @@ fn load_shift_and_booking_views(
 /// Most residents have none of these.
 pub(super) fn cache_empty_lists(tx: &mut Tx<'_>, ctx: &RequestContext, who: ResidentId) -> store::Result<()> {
     tx.cache_empty_results(|tx| {
-        store::people::departure::find(tx, who)?;
+        store::people::departure::find_for_resident(tx, who)?;
         store::intake::need::list_sent_by_helper(tx, ctx.account()?, submissions::LISTED_SUBMISSIONS_MAX)?;
         store::manage::inspection::list_by_resident(tx, who)?;
         store::decide::poll_paper::list_polls_open_to_objection(tx, who, ctx.today)?;

@@ -60,7 +60,7 @@ async fn load_own_departure(ctx: &RequestContext, signed: &SignedInUser) -> Resu
     let form = FormState::empty(&ctx.app);
 
     ctx.read_transaction(move |tx| {
-        let Some(departure) = store::people::departure::find(tx, who)? else { return Ok(None) };
+        let Some(departure) = store::people::departure::find_for_resident(tx, who)? else { return Ok(None) };
 
         let can_confirm = store::people::departure::can_confirm_own(tx, &departure, by, today)?;
         Ok(Some(OwnDepartureView { departure, can_confirm, form: form.clone() }))

@@ -246,3 +246,53 @@ fn a_confirmed_death_frees_the_coming_turns_and_bookings() {
         assert_eq!(held(), [0, 0]);
     });
 }
+
+#[test]
+fn after_a_meeting_only_the_township_puts_somebody_on_the_roll_of_an_earlier_day() {
+    on_both(|town| {
+        let (clerk, home) = (committee(town), town.household(town.hamlet, "北巷9号"));
+        let add = |name: &str| {
+            let form = clerk.get(&format!("/roll/household/{home}")).ok().form_ending("/person");
+            form.set("name", name).set("from", "2025-01-05").send().is(303).follow().ok()
+        };
+        let first_day = |name: &'static str| {
+            let members = town.read(move |tx| store::people::resident::list_by_household(tx, home));
+            members.into_iter().find(|member| member.resident.name == name).unwrap().membership.from.to_string()
+        };
+
+        add("桑立春").omits("roll-done-asked");
+        assert_eq!(first_day("桑立春"), "2025-01-05");
+
+        town.at("2026-04-12 21:00");
+        town.passed(civic::rules::DecisionBody::GroupMeeting, "2026-04-12", 35);
+        let page = add("桑雨水").shows("roll-done-asked");
+        decide_departures(town, "refuse");
+        assert_eq!(first_day("桑雨水"), "2026-04-12");
+
+        page.form_ending("/since").set("since", "2025-06-01").send().is(303);
+        assert_eq!(first_day("桑雨水"), "2026-04-12");
+        decide_departures(town, "confirm");
+        assert_eq!(first_day("桑雨水"), "2025-06-01");
+
+        let table = "塆,户名,姓名,是否成年,迁入日期\n柳塆,北巷9号,桑惊蛰,成年,2024-09-01\n";
+        let preview = crate::people_roll::import(&clerk, table, "additions").ok().says("导入不再提前在册日期");
+        preview.form("/roll/import/take").send().is(303);
+        assert_eq!(first_day("桑惊蛰"), "2026-04-12");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_death_before_the_day_of_entry_takes_its_real_day() {
+    on_both(|town| {
+        let home = town.household(town.hamlet, "北巷9号");
+        let form = committee(town).get(&format!("/roll/household/{home}")).ok().form_ending("/person");
+        form.set("name", "桑立春").send().is(303);
+        let who = town.read(move |tx| store::people::resident::list_by_household(tx, home)).remove(0).resident.id;
+
+        leave(town, who, "died").says("2026年3月1日");
+        let ended = town.read(move |tx| store::people::membership::list_by_resident(tx, who)).remove(0);
+        assert_eq!(ended.until.unwrap().to_string(), "2026-03-01");
+        assert_eq!(town.verify().problems, []);
+    });
+}

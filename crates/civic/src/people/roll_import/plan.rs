@@ -130,6 +130,8 @@ pub struct BackdateOptions {
     pub day: Option<Day>,
     /// People who had another membership before their current one. Backdating the current one would count them twice.
     pub moved: BTreeSet<ResidentId>,
+    /// The import then backdates nobody. Each earlier day is asked for on the person's page.
+    pub needs_second_party: bool,
 }
 
 impl ResidentRegisterImportPlan {
