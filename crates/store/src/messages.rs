@@ -117,11 +117,23 @@ pub fn enqueue_at(
 ) -> Result<JobId> {
     let job = jobs::enqueue(tx, SEND_JOB_KIND, &build_payload(message), due, now, chance)?;
 
-    // A digest only points at a desk, and a notification's resident is known.
-    if !message.kind.starts_with("digest") && message.kind != "notification" {
+    // A digest only points at a desk, a notification's resident is known, and an answer's slip tells of a step taken back.
+    if !message.kind.starts_with("digest") && message.kind != "notification" && message.answer.is_none() {
         tx.note_announcement(job);
     }
     Ok(job)
+}
+
+/// Whether the message still waits, no worker is sending it, and no service has taken it.
+pub(crate) fn is_unsent(tx: &mut Tx<'_>, id: JobId) -> Result<bool> {
+    let waiting: Option<jobs::Job> = tx.fetch_optional(
+        sql!(
+            "SELECT id, kind, payload, attempts, created_at FROM job
+             WHERE county_id = $1 AND id = $2 AND state = 'waiting' AND claimed_until = 0"
+        ),
+        args![id],
+    )?;
+    Ok(waiting.and_then(|job| TextMessage::parse(&job.payload)).is_some_and(|message| message.handover.is_none()))
 }
 
 /// Rewrites a waiting message, to keep its handover.

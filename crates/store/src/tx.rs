@@ -24,6 +24,8 @@ pub struct Tx<'c> {
     pub(crate) named_ids: BTreeSet<Uuid>,
     /// `Some` during a step, until a write makes the step final.
     pub(crate) journal: Option<crate::step::Journal>,
+    /// A step that outlives an erasure, because its copies are cleaned instead.
+    pub(crate) spared_step: Option<civic::id::StepId>,
     /// `Some` while `count_lists` notes the statements of a list.
     pub(crate) counted: Option<crate::list_count::CountedList>,
 }
@@ -113,6 +115,7 @@ impl<'c> Tx<'c> {
             revocations: 0,
             named_ids: BTreeSet::new(),
             journal: None,
+            spared_step: None,
             counted: None,
         }
     }

@@ -160,6 +160,7 @@ step-struck-title = This record was struck
 step-struck = On { $day }, it was taken back by: { $post }.
 refusal-step-closed = This step cannot be taken back. Its matter or book has a later entry, or 30 days have passed, or it is not your post's. Open the thing, and correct, strike or change it there.
 refusal-step-late = This is overdue, and taking it back would hide that. Carry it out, or end it with a reason.
+refusal-step-published = This step is public, and could be taken back only through the next working day. Open the thing, and correct it in public. A household's affair can be made private at any time.
 refusal-step-announced = Its text messages have gone out, so it stays. Open the thing, and postpone or cancel it. Everybody is then told again.
 way-back-access = Access that was ended does not come back. Grant it anew if it is needed.
 way-back-cash-seen = This is your own check, and it cannot be taken back.

@@ -160,6 +160,7 @@ step-struck-title = 这条记录已作废
 step-struck = { $day }，{ $post }撤回了这条记录。
 refusal-step-closed = 这一步不能撤回：这件事或这本账后来又有了记录，或者已过30天，或者不是您的岗位办的。请打开那件事，用页面上的更正、作废或变更来改。
 refusal-step-late = 这件事已经逾期，撤回会抹掉逾期的记录。请如实办理，或者写明理由结束它。
+refusal-step-published = 这一步已经公开，过了下一个工作日就不能撤回。请打开那件事，公开更正。只是一家的事，随时可以改为不公开。
 refusal-step-announced = 通知短信已经发出，不能撤回。请打开那件事，改期或取消，大家会再收到通知。
 way-back-access = 收回的权限不能恢复。还需要的，重新授予。
 way-back-cash-seen = 这是您本人的核对，确认以后不能撤回。

@@ -16,6 +16,8 @@ refusals! {
         CommonBusiness => Conflict("refusal-privacy-common-business"),
         /// Staff know the code of a need that they entered, and could hide their own broken promise with it.
         NotOwnSlip => Forbidden("refusal-privacy-not-own-slip"),
+        /// The committee corrects only what staff entered, so that it cannot hide what a resident raised herself.
+        RaisersChoice => Forbidden("refusal-privacy-raisers-choice"),
     }
 }
 

@@ -4,7 +4,8 @@ use super::Revision;
 use crate::id::{OrganisationId, PlaceId, StepId};
 use crate::people::standing::{Action, Appointment, StaffRole};
 use crate::refusals;
-use crate::time::Timestamp;
+use crate::rules::{DeadlinePeriod, RulesInForce};
+use crate::time::{Day, Timestamp};
 use crate::token::StrEnum;
 use uuid::Uuid;
 
@@ -60,6 +61,16 @@ impl Step {
         bodies.contains(&self.body) && (!self.is_personal || self.owner == owner)
     }
 
+    /// What the public has read is corrected in public, once the next working day is over.
+    pub fn check_publication_is_fresh(
+        rules: &RulesInForce<'_>,
+        made_on: Day,
+        asked_on: Day,
+    ) -> Result<(), StepRefusal> {
+        let last_day = rules.period_end(made_on, DeadlinePeriod { days: 1, working: true, forward: false });
+        if asked_on <= last_day { Ok(()) } else { Err(StepRefusal::Published) }
+    }
+
     pub fn revision_field(&self) -> String {
         self.second_post.map_or_else(|| STEP_FIELD.to_owned(), |post| format!("{STEP_FIELD}.{}", post.as_str()))
     }
@@ -86,6 +97,7 @@ refusals! {
         Closed => Conflict("refusal-step-closed"),
         Done => Conflict("refusal-step-done"),
         Late => Conflict("refusal-step-late"),
+        Published => Conflict("refusal-step-published"),
         Announced => Conflict("refusal-step-announced"),
     }
 }

@@ -105,10 +105,17 @@ pub fn erase_need_phone_number(uow: &mut UnitOfWork<'_, '_>, need: NeedId) -> Re
 /// Records the result of sending an answer by SMS; `taken` means that it was accepted. Does nothing if the answer was
 /// delivered meanwhile, so the worker can safely run it twice.
 pub fn record_sms_outcome(uow: &mut UnitOfWork<'_, '_>, id: AnswerId, taken: bool) -> Result<()> {
-    let old = uow.get(id)?;
+    // The answer may have been taken back while its message was under way.
+    let old = match uow.get(id) {
+        Err(crate::Error::Missing) => return Ok(()),
+        found => found?,
+    };
     let Ok(new) = (if taken { old.mark_sms_sent(uow.today) } else { old.mark_sms_failed(uow.today) }) else {
         return Ok(());
     };
-    uow.update(&new, AuditVerb::Deliver)?;
-    if taken { erase_need_phone_number(uow, new.need) } else { Ok(()) }
+
+    uow.write_delivery_beside_step(&old, |uow| {
+        uow.update(&new, AuditVerb::Deliver)?;
+        if taken { erase_need_phone_number(uow, new.need) } else { Ok(()) }
+    })
 }

@@ -14,7 +14,7 @@ pub fn count_by_category(tx: &mut Tx<'_>, within: PlaceId, from: Day, until: Day
         sql!(
             "SELECT COALESCE(n.category, 'other'), COUNT(*) FROM place v CROSS JOIN need n
              WHERE v.county_id = $1 AND v.id = v.village_id AND $2 IN (v.id, v.township_id, v.root_id)
-                 AND n.county_id = $1 AND n.village_id = v.id AND n.sorting = 'household' AND n.raised_on BETWEEN $3 AND $4
+                 AND n.county_id = $1 AND n.village_id = v.id AND n.sorting IN ('household', 'mediation') AND n.raised_on BETWEEN $3 AND $4
                  AND n.desk = 'village' AND n.reply IS NOT NULL
              GROUP BY COALESCE(n.category, 'other') LIMIT 100"
         ),
@@ -36,12 +36,12 @@ pub fn list_came_back(tx: &mut Tx<'_>, village: PlaceId, since: Day, rows_max: u
     )
 }
 
-/// Lists the household affairs that were raised under exactly this name, the latest first.
+/// Lists the household affairs and mediated disputes that were raised under exactly this name, the latest first.
 pub fn list_by_name(tx: &mut Tx<'_>, village: PlaceId, name: &str, rows_max: u32) -> Result<Vec<Need>> {
     tx.fetch_all(
         sql!(
             Need,
-            "SELECT {} FROM need WHERE county_id = $1 AND village_id = $2 AND sorting = 'household' AND name = $3
+            "SELECT {} FROM need WHERE county_id = $1 AND village_id = $2 AND sorting IN ('household', 'mediation') AND name = $3
              ORDER BY raised_on DESC LIMIT $4"
         ),
         args![village, name, rows_max],

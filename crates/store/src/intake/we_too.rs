@@ -3,7 +3,7 @@
 
 use crate::{Result, RowWithExtraColumn, Tx, args, sql};
 use civic::id::{HouseholdId, MatterId, ResidentId, WeTooId};
-use civic::intake::we_too::SUPPORT_RETENTION_DAYS;
+use civic::intake::we_too::{SUPPORT_RETENTION_DAYS, public_supporter_count};
 use civic::lifecycle::matter::Matter;
 use civic::time::Day;
 use uuid::Uuid;
@@ -21,8 +21,17 @@ pub fn insert_support(
             "INSERT INTO we_too (county_id, matter_id, resident_id, household_id, id, said_on) VALUES ($1, $2, $3, $4, $5, $6)"
         ),
         args![matter, who, home, id, today],
-    )
-    .map(drop)
+    )?;
+
+    if has_visible_support(tx, matter)? {
+        tx.note_reliance(matter.uuid());
+    }
+    Ok(())
+}
+
+/// Fewer taps must change nothing that anybody else can see.
+pub fn has_visible_support(tx: &mut Tx<'_>, matter: MatterId) -> Result<bool> {
+    Ok(public_supporter_count(count_supporting_households(tx, matter)?).is_some())
 }
 
 /// Counts the distinct households that support a matter or any matter merged into it.

@@ -2,7 +2,7 @@
 
 use super::matter_parts::{MatterParts, find_parts};
 use crate::decide::promise;
-use crate::intake::need;
+use crate::intake::{need, we_too};
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::id::MatterId;
 use civic::intake::need::{Need, NeedEntryPoint};
@@ -26,7 +26,8 @@ fn has_common_business(parts: MatterParts) -> bool {
     own != MatterParts::default()
 }
 
-/// Says why a matter cannot leave public view. Neighbours who said "we too" stop its raiser, but not the township.
+/// Says why a matter cannot leave public view. Five households that said "we too" stop its raiser and the committee, but
+/// not the township.
 pub fn check_may_become_private(
     tx: &mut Tx<'_>,
     matter: &Matter,
@@ -42,7 +43,8 @@ pub fn check_may_become_private(
         None => need::list_by_matter(tx, matter.id)?,
     };
 
-    let is_shared = parts.merged || matter.merged_into.is_some() || (raisers_need.is_some() && parts.supporters);
+    let has_neighbours = raisers_need.is_some() && parts.supporters && we_too::has_visible_support(tx, matter.id)?;
+    let is_shared = parts.merged || matter.merged_into.is_some() || has_neighbours;
     let ([need], false) = (needs.as_slice(), is_shared) else { return Ok(Err(PrivacyRefusal::NotOneHousehold)) };
 
     // A proposal has public pages of its own, and a distribution is no part of its matter.

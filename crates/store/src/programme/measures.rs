@@ -420,7 +420,7 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             own in_matter!("m.id"))
         }
         F::LatePromises => figure!(from "promise r", at "r.place_id",
-            on "r.due_on", shows "r.what, r.id", if "NOT r.is_private AND (r.state <> 'void' OR (r.source = 'task' AND r.ended_on > $4))
+            on "r.due_on", shows "r.what, r.id", if "(r.state <> 'void' OR (r.source = 'task' AND r.ended_on > $4))
              AND r.due_on <= $4 AND COALESCE(r.ended_on, '9999') > $4
              AND (r.due_on < $4 OR (SELECT counted_on FROM annual_report WHERE county_id = $1 AND id = $5) > $4)
              AND NOT EXISTS (SELECT 1 FROM task t WHERE t.county_id = $1 AND t.id = r.source_id AND t.is_standing)",
@@ -434,7 +434,7 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
 
             own in_matter!("r.matter_id")),
         F::AbandonedPromises => figure!(from "promise r", at "r.place_id",
-            on "r.ended_on", shows "r.what, r.id", if "NOT r.is_private AND r.state = 'given_up' AND r.ended_on BETWEEN $3 AND $4",
+            on "r.ended_on", shows "r.what, r.id", if "r.state = 'given_up' AND r.ended_on BETWEEN $3 AND $4",
             own own!("r.organisation_id")),
         F::DroppedTasks => {
             figure!(from "task r JOIN programme g ON g.county_id = $1 AND g.id = r.programme_id", at "g.place_id",

@@ -3,6 +3,7 @@
 //! Foreign keys do not tell what rests on a row. So every later write that names one of a step's rows, its matter or
 //! its book deletes the step with its copies.
 
+mod delivery;
 mod journal;
 mod policy;
 mod rows;
@@ -41,6 +42,12 @@ pub struct StepSummary {
     pub landing: String,
     /// Only its input is left.
     pub is_taken_back: bool,
+}
+
+impl StepSummary {
+    pub fn has_published(&self) -> bool {
+        self.lines.iter().any(|line| !line.title.is_empty())
+    }
 }
 
 /// What only the author sees.
@@ -225,11 +232,15 @@ impl Tx<'_> {
 
 /// Deletes every step whose copies name the erased row.
 fn delete_naming(tx: &mut Tx<'_>, erased: Uuid) -> Result<()> {
+    let spared = tx.spared_step.map_or_else(Uuid::nil, StepId::uuid);
     tx.execute_deferred(
-        sql!("DELETE FROM step WHERE county_id = $1 AND id IN (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2 LIMIT 1000000)"),
-        args![erased],
+        sql!("DELETE FROM step WHERE county_id = $1 AND id IN (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2 AND step_id <> $3 LIMIT 1000000)"),
+        args![erased, spared],
     )?;
-    tx.execute_deferred(sql!("DELETE FROM step_name WHERE county_id = $1 AND named_id = $2"), args![erased])
+    tx.execute_deferred(
+        sql!("DELETE FROM step_name WHERE county_id = $1 AND named_id = $2 AND step_id <> $3"),
+        args![erased, spared],
+    )
 }
 
 /// An organisation's permission comes from its responsibilities, which no step names.

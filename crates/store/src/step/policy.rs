@@ -51,11 +51,13 @@ pub fn find_table_policy(table: &str) -> TablePolicy {
 
         // Each tells what one resident asked for, or who was visited.
         "removal" | "removal_recusal" | "matter_follower" | "visit_note" | "promise_reminder" => Hidden,
+        // Only a number of taps that pages show ends a way back.
+        "we_too" => Hidden,
 
         // A resident's words count at once, whoever typed them.
         "need" | "objection" | "question" | "danger" | "idea" => OnlyOld,
         "due" | "due_head" => OnlyNew,
-        "relief" | "booking" | "sign_up" | "we_too" | "idea_support" | "statement" => Final,
+        "relief" | "booking" | "sign_up" | "idea_support" | "statement" => Final,
 
         // No posting gets shorter, no deleted file returns, and no ended access or consent.
         "posting" | "file" | "responsibility" | "authorisation" | "honour" => OnlyNew,

@@ -59,7 +59,7 @@ pub struct TakenBack {
     pub(super) named: BTreeSet<Uuid>,
 }
 
-fn get_copies(tx: &mut Tx<'_>, id: StepId) -> Result<Copies> {
+pub(super) fn get_copies(tx: &mut Tx<'_>, id: StepId) -> Result<Copies> {
     let (stored,): (String,) =
         tx.fetch_one(sql!("SELECT copies FROM step WHERE county_id = $1 AND id = $2"), args![id])?;
     super::decrypt_json(tx, id, stored)
@@ -83,11 +83,7 @@ pub fn find_obstacle(tx: &mut Tx<'_>, step: &Step, made_on: Day, today: Day) -> 
     }
 
     for job in &copies.announcements {
-        let unsent = tx.fetch_number(
-            sql!("SELECT COUNT(*) FROM job WHERE county_id = $1 AND id = $2 AND state = 'waiting' AND attempts = 0"),
-            args![*job],
-        )?;
-        if unsent == 0 {
+        if !crate::messages::is_unsent(tx, (*job).into())? {
             return Ok(Some(StepRefusal::Announced));
         }
     }
@@ -131,6 +127,7 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
         (EntityWriter::get(entity)?.strike)(uow, entity.id)?;
         uow.tx
             .execute(sql!("DELETE FROM matter_follower WHERE county_id = $1 AND matter_id = $2"), args![entity.id])?;
+        uow.tx.execute(sql!("DELETE FROM we_too WHERE county_id = $1 AND matter_id = $2"), args![entity.id])?;
     }
     put_rows_back(uow.tx, &copies, &rows)?;
 
@@ -147,8 +144,10 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
 
     for job in &copies.jobs {
         uow.tx.execute(
-            sql!("DELETE FROM job WHERE county_id = $1 AND id = $2 AND state = 'waiting' AND attempts = 0"),
-            args![*job],
+            sql!(
+                "DELETE FROM job WHERE county_id = $1 AND id = $2 AND state = 'waiting' AND (attempts = 0 OR kind = $3)"
+            ),
+            args![*job, crate::messages::SEND_JOB_KIND],
         )?;
     }
     copies.text_mark.map(|mark| crate::form_key::delete_sent_text(uow.tx, mark)).transpose()?;

@@ -48,8 +48,23 @@ struct PromisePage {
     whole: Option<String>,
 }
 
+/// A late promise is counted and listed also after its matter has left public view. Its number's page says that.
+async fn lead_to_private_number(ctx: &RequestContext, id: &str, error: app::Error) -> Result<Response> {
+    let Some(id) = civic::id::PromiseId::parse(id).filter(|_| error.status().as_u16() == 404) else {
+        return Err(error);
+    };
+    let matter = ctx.read_transaction(move |tx| Ok(tx.get(id)?.matter.map(|id| tx.get(id)).transpose()?)).await;
+    let Some(number) = matter.ok().flatten().and_then(|matter| matter.private_number) else { return Err(error) };
+
+    ctx.authorise(&[], civic::people::standing::Visibility::Public)?;
+    Ok(web::redirect_see_other(&format!("/m/{number}")))
+}
+
 pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, query: FormState) -> Result<Response> {
-    let placed = load_authorised_promise(&ctx, &id).await?;
+    let placed = match load_authorised_promise(&ctx, &id).await {
+        Ok(placed) => placed,
+        Err(error) => return lead_to_private_number(&ctx, &id, error).await,
+    };
     let (one, reader) = (placed.noun.clone(), ctx.clone());
     let (source, about, reminders, judges, revised, reporter) = ctx
         .read_transaction(move |tx| {

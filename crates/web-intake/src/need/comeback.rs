@@ -41,6 +41,7 @@ impl ComebackView {
 
         let follows = match need.lowest_desk() {
             _ if comeback.concerns_neighbours => "comeback-follows-public",
+            _ if need.is_in_mediation() => "comeback-will-mediation",
             GovernmentLevel::Village => "comeback-follows-village",
             _ => "comeback-follows-township",
         };
@@ -51,18 +52,20 @@ impl ComebackView {
     }
 }
 
-pub(super) fn list_comeback_options(need: &Need, w: &Locale) -> Vec<NotedOption> {
+pub(super) fn list_comeback_options(need: &Need, is_relayed: bool, w: &Locale) -> Vec<NotedOption> {
     let has_said_no = need.comeback.is_some_and(|said| said.times > 0 && !said.concerns_neighbours);
     let build_option = |reason: &ComebackReason| NotedOption {
         value: reason.as_str(),
         label: w.enum_label(*reason),
         note: w.t(match reason {
+            ComebackReason::NotSettled if need.is_in_mediation() => "comeback-will-mediation",
+            ComebackReason::Neighbours if need.is_in_mediation() => "comeback-will-end-mediation",
             ComebackReason::NotSettled if has_said_no => "comeback-will-township",
             ComebackReason::NotSettled => "comeback-will-village",
             ComebackReason::Neighbours => "comeback-will-public",
         }),
     };
-    need.list_comeback_reasons().iter().map(build_option).collect()
+    need.list_comeback_reasons(is_relayed).iter().map(build_option).collect()
 }
 
 pub(super) async fn submit_comeback(
@@ -153,7 +156,7 @@ async fn build_page(
 
     let raised = |need: &Need| w.t1("answers-raised", "day", w.format_day(&need.raised, &today));
     let build_link = |need: &Need| ListItemLinkView {
-        href: format!("/needs/{}", need.id),
+        href: if need.is_confidential() { String::new() } else { format!("/needs/{}", need.id) },
         name: need.text_excerpt().unwrap_or_else(|| raised(need)),
         text: w.join_list(&[
             &ComebackView::new(need, &w, today).map(|view| view.said).unwrap_or_default(),
@@ -161,7 +164,7 @@ async fn build_page(
         ]),
     };
     let build_found =
-        |need: &Need| FoundAnswer { id: need.id, title: raised(need), options: list_comeback_options(need, &w) };
+        |need: &Need| FoundAnswer { id: need.id, title: raised(need), options: list_comeback_options(need, true, &w) };
 
     Ok(Page(PrivateAnswersPage {
         layout: PageLayout::for_place(ctx, ancestors),
@@ -202,7 +205,7 @@ pub(super) async fn find_private_answers(ctx: RequestContext, mut form: FormStat
             Ok(Vec::from_iter(is_here.then_some(need)))
         })
         .await?;
-    found.retain(|need| !need.list_comeback_reasons().is_empty());
+    found.retain(|need| !need.list_comeback_reasons(true).is_empty());
 
     if found.is_empty() {
         form.add_error("who", ctx.locale().t("needs-private-not-found"));

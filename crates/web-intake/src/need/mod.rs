@@ -130,8 +130,8 @@ pub fn routes() -> Vec<Route> {
         Route::post("/s/{code}/unpublish", Action::RaiseNeed, slip::withdraw_media_consent).no_public_text(),
         Route::post("/s/{code}/back", Action::RaiseNeed, comeback::submit_comeback).no_public_text(),
         Route::post("/s/{code}/private", Action::RaiseNeed, privacy::make_own_matter_private).no_public_text(),
-        Route::get("/m/{number}/private", Action::DecideRemoval, MenuEntry::Matters, privacy::show_privacy_form),
-        Route::post("/m/{number}/private", Action::DecideRemoval, privacy::make_matter_private_on_request)
+        Route::get("/m/{number}/private", Action::Announce, MenuEntry::Matters, privacy::show_privacy_form),
+        Route::post("/m/{number}/private", Action::Announce, privacy::make_matter_private_on_request)
             .way_back(WayBack::Final("way-back-private"))
             .no_public_text(),
         Route::post("/s/{code}/same", Action::RaiseNeed, slip::mark_need_as_same_matter).no_public_text(),

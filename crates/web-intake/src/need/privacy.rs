@@ -1,4 +1,5 @@
-//! Takes a household's affair out of public view: its raiser on her slip, or the township on her request.
+//! Takes a household's affair out of public view: its raiser on her slip, the township on her request, or the committee
+//! that entered it.
 
 use super::slip::{parse_need_receipt_code, show_slip_errors};
 use app::{Error, OrRefuse, Result};
@@ -6,11 +7,11 @@ use askama::Template;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
-use civic::intake::need::Need;
+use civic::intake::need::{Need, SubmissionChannel};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
 use civic::lifecycle::privacy::PrivacyRefusal;
-use civic::people::standing::Visibility;
+use civic::people::standing::{StaffRole, Visibility};
 use civic::time::Day;
 use store::Tx;
 use store::intake::need;
@@ -29,6 +30,18 @@ pub(super) fn find_raisers_obstacle(
         return Ok(Some(refusal));
     }
     Ok((!need::is_slip_first_hand(tx, need, today)?).then_some(PrivacyRefusal::NotOwnSlip))
+}
+
+fn find_staffs_obstacle(tx: &mut Tx<'_>, matter: &Matter, role: Option<StaffRole>) -> Result<Option<PrivacyRefusal>> {
+    let obstacle = privacy::check_may_become_private(tx, matter, None)?.err();
+    if obstacle.is_some() || role != Some(StaffRole::Committee) {
+        return Ok(obstacle);
+    }
+
+    match need::list_by_matter(tx, matter.id)?.first().filter(|need| need.via != SubmissionChannel::Site) {
+        Some(entered) => Ok(privacy::check_may_become_private(tx, matter, Some(entered))?.err()),
+        None => Ok(Some(PrivacyRefusal::RaisersChoice)),
+    }
 }
 
 pub(super) async fn make_own_matter_private(
@@ -68,15 +81,15 @@ struct PrivacyPage {
 }
 
 async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Result<Page<PrivacyPage>> {
-    let (about, _) = load_authorised_matter(ctx, number).await?;
+    let (about, role) = load_authorised_matter(ctx, number).await?;
     let matter = about.matter.clone();
-    let checked = ctx.read_transaction(move |tx| Ok(privacy::check_may_become_private(tx, &matter, None)?)).await?;
+    let obstacle = ctx.read_transaction(move |tx| find_staffs_obstacle(tx, &matter, role)).await?;
 
     Ok(Page(PrivacyPage {
         layout: PageLayout::for_place(ctx, &about.ancestors),
         number: about.number(),
         title: about.matter.title.unwrap_or_default(),
-        obstacle: checked.err().map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
+        obstacle: obstacle.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
         form,
     }))
 }
@@ -107,7 +120,7 @@ pub(super) async fn make_matter_private_on_request(
     let page = format!("/m/{}", about.number());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let matter = uow.get(id)?;
-        privacy::check_may_become_private(uow.tx, &matter, None)?.refuse()?;
+        find_staffs_obstacle(uow.tx, &matter, role)?.map_or(Ok(()), Err).refuse()?;
 
         privacy::make_private(uow, id)?;
         Ok(page.clone())

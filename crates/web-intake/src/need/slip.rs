@@ -485,7 +485,7 @@ async fn render_need_receipt_page(
         withdraws: raised,
         is_private_answer: need.is_answered_privately(),
         comeback,
-        comeback_options: list_comeback_options(&need, &w),
+        comeback_options: list_comeback_options(&need, false, &w),
         private_number: living.private_number.as_ref().map(ToString::to_string),
         offers_privacy: privacy_obstacle.is_none(),
         privacy_detour: privacy_obstacle

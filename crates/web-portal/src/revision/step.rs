@@ -14,6 +14,7 @@ use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::{AuditVerb, EntityKind};
 use civic::revision::step::{Step, StepRefusal};
 use civic::revision::{REASON_CHARS_MAX, Revision, RevisionKind};
+use civic::rules::Rules;
 use std::sync::{Arc, Mutex};
 use store::step::{self, KeptStep, StepInput, TakenBack};
 use store::{Tx, UnitOfWork};
@@ -62,7 +63,7 @@ fn to_path(places: &[Place]) -> Vec<PlaceId> {
 }
 
 impl StepScene {
-    fn load(tx: &mut Tx<'_>, ctx: &RequestContext, id: StepId) -> Result<Self> {
+    fn load(tx: &mut Tx<'_>, ctx: &RequestContext, rules: &Rules, id: StepId) -> Result<Self> {
         let kept = step::find(tx, id, ctx.now)?;
         let request = store::revision::list_asked(tx, id.uuid())?.pop();
         let place = kept.as_ref().map(|kept| kept.step.place).or(request.as_ref().map(|request| request.place));
@@ -81,7 +82,14 @@ impl StepScene {
         };
         let kept = kept.filter(|kept| answers_as.is_some() || is_own(&kept.step));
         let obstacle = match &kept {
-            Some(KeptStep { step, .. }) => step::find_obstacle(tx, step, ctx.zone.local_day_of(step.at), ctx.today)?,
+            Some(KeptStep { step, summary }) => {
+                // The second post's delay does not count against the author.
+                let asked_on = request.as_ref().map_or(ctx.today, |request| request.on);
+                let (made_on, in_force) = (ctx.zone.local_day_of(step.at), rules.rules_in_force_at(&path, ctx.today));
+                let stale = Step::check_publication_is_fresh(&in_force, made_on, asked_on).err();
+
+                step::find_obstacle(tx, step, made_on, ctx.today)?.or(stale.filter(|_| summary.has_published()))
+            }
             None if store::revision::is_step_taken_back(tx, id)? => Some(StepRefusal::Done),
             None => Some(StepRefusal::Closed),
         };
@@ -95,8 +103,8 @@ impl StepScene {
     async fn load_authorised(ctx: &RequestContext, id: StepId) -> Result<Self> {
         ctx.authorise_any_body()?;
 
-        let reader = ctx.clone();
-        let scene = ctx.read_transaction(move |tx| Self::load(tx, &reader, id)).await?;
+        let (reader, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
+        let scene = ctx.read_transaction(move |tx| Self::load(tx, &reader, &rules, id)).await?;
         let path = to_path(&scene.places);
         if ctx.is_allowed(Action::Revise, &path) {
             ctx.authorise(&path, Visibility::Public)?;
@@ -265,10 +273,10 @@ pub(super) async fn submit_step(ctx: RequestContext, Path(id): Path<String>, mut
     let reopened = Arc::new(Mutex::new(None));
     let slot = reopened.clone();
     let verdict = form.value("verdict").to_owned();
-    let writer = ctx.clone();
+    let (writer, rules) = (ctx.clone(), ctx.app.rules(ctx.county.id).await?);
 
     let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let scene = StepScene::load(uow.tx, &writer, id)?;
+        let scene = StepScene::load(uow.tx, &writer, &rules, id)?;
         if scene.answers_as.is_some() {
             return answer_request(uow, &writer, &scene, &verdict).map(|()| "/work".to_owned());
         }

@@ -311,6 +311,138 @@ fn counts_by_subject_include_private_answers_from_five_on() {
 }
 
 #[test]
+fn a_mediated_dispute_is_counted_and_contested_without_showing_its_words() {
+    on_both(|town| {
+        let need = raise(town, "谁租了塘，租金在哪里");
+        let hand_over = page_of(&committee(town), &need).ok().form_ending("/hand");
+        hand_over.set("sorting", "mediation").set("referred_to", "调解委员会").send().is(303);
+        let reply =
+            || page_of(&committee(town), &need).ok().form_ending("/answer").set("reply", "已经调解。").send().is(303);
+        if row(town, need.code).is_open() {
+            reply();
+        }
+        supervision(town).get("/needs/private").ok().says("不公开答复 1件");
+
+        let search = supervision(town).get("/needs/private").form("/needs/private");
+        let found = search.set("who", &need.code.to_digit_string()).send().ok().hides("租金");
+        assert_eq!(found.form_ending("/back").values("comeback"), ["not_settled"]);
+
+        come_back(town, &need, "not_settled").shows("comeback-will-mediation");
+        supervision(town).get("/needs/private").ok().shows("comeback-not_settled").hides("租金");
+        assert!(page_of(&supervision(town), &need).status.is_client_error());
+
+        reply();
+        come_back(town, &need, "neighbours");
+        assert!(row(town, need.code).must_become_public());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_late_promise_still_counts_when_its_matter_becomes_private() {
+    on_both(|town| {
+        let need = raise(town, "想申请低保");
+        let form = outcome_form(town, &need).set("outcome", "do").set("title", "申请低保").set("due", "2026-04-20");
+        form.send().is(303);
+        town.at("2026-04-25 9:00");
+
+        committee(town).get(&format!("{FIRST_MATTER}/private")).ok().shows("refusal-privacy-raisers-choice");
+        slip(town, &need).form_ending("/private").tick("own_affair", "1").send().is(303);
+
+        let late = town.visitor().get(&format!("/p/{VILLAGE}/figures/late_promises")).ok();
+        late.says("ZX-2026-001").hides("低保").open("/promises/{id}").follow().shows("privacy-left");
+    });
+}
+
+#[test]
+fn the_committee_makes_private_what_it_published_by_mistake() {
+    on_both(|town| {
+        let need = row(town, crate::need_work::helped(town));
+        let form = outcome_form(town, &need).set("outcome", "do").set("title", "西巷积水").set("due", "2026-06-30");
+        form.send().is(303);
+        town.at("2026-05-25 9:00");
+
+        let form = committee(town).get(FIRST_MATTER).ok().open("/m/{number}/private").ok().form_ending("/private");
+        form.tick("own_affair", "1").send().is(303);
+        town.visitor().get(FIRST_MATTER).shows("privacy-left").hides("西巷积水");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn fewer_than_five_taps_change_neither_the_way_back_nor_the_slip() {
+    on_both(|town| {
+        let (need, clerk) = (raise(town, "巷口的灯不亮"), committee(town));
+        let form = outcome_form(town, &need).set("outcome", "do").set("title", "修路灯").set("due", "2026-04-30");
+        form.send().is(303);
+        let step = crate::step::find_latest(&clerk);
+
+        let neighbours = crate::survey::households(town, 5);
+        for neighbour in &neighbours {
+            clerk.get(&step).ok().form(&step);
+            slip(town, &need).form_ending("/private");
+            crate::we_too::tap(neighbour, FIRST_MATTER);
+        }
+
+        crate::step::assert_closed(&clerk, &step, "后来又有了记录");
+        slip(town, &need).offers_no("/private");
+    });
+}
+
+#[test]
+fn a_wrong_answer_is_taken_back_whether_its_text_message_waits_or_has_arrived() {
+    on_both(|town| {
+        for (phone, has_arrived) in [("13900004441", false), ("13900004442", true)] {
+            let form = filled(&town.visitor(), &format!("想申请低保{has_arrived}"), "").set("reply", "sms");
+            let need = row(town, code_of(&form.set("phone", phone).send().is(303)));
+            answer(town, &need, "这是别家的答复。").is(303);
+
+            let send = || crate::harm_quiet_hours::sent_at(town, "2026-04-12 11:00");
+            if has_arrived {
+                assert_eq!(send().len(), 1);
+            } else {
+                crate::messages::refuse(town);
+            }
+
+            let clerk = committee(town);
+            let step = crate::step::find_latest(&clerk);
+            clerk.get(&step).ok().form(&step).set("reason", "答错了人").send().ok();
+            assert_eq!(send(), [""; 0]);
+            slip(town, &need).hides("别家");
+            assert_eq!(row(town, need.code).phone.is_none(), has_arrived);
+
+            answer(town, &need, "带户口本来。").is(303);
+            assert_eq!(send().len(), usize::from(!has_arrived));
+            slip(town, &need).says("带户口本来");
+        }
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_public_answer_is_taken_back_through_the_next_working_day_and_a_private_one_later_too() {
+    on_both(|town| {
+        town.at("2026-04-17 9:00");
+        let (public, private) = (raise(town, "巷口的灯不亮"), raise(town, "想申请低保"));
+        let clerk = committee(town);
+
+        outcome_form(town, &public).set("outcome", "do").set("title", "修路灯").set("due", "2026-05-30").send().is(303);
+        let published = crate::step::find_latest(&clerk);
+        town.wait_minutes(1);
+        answer(town, &private, "带户口本到村里来。").is(303);
+        let unpublished = crate::step::find_latest(&clerk);
+
+        // The step was made on a Friday.
+        town.at("2026-04-20 17:00");
+        committee(town).get(&published).ok().form(&published);
+        town.at("2026-04-21 9:00");
+        crate::step::assert_closed(&committee(town), &published, "过了下一个工作日");
+        committee(town).get(&unpublished).ok().form(&unpublished).set("reason", "答错了人").send();
+        assert!(row(town, private.code).is_open());
+    });
+}
+
+#[test]
 fn a_matter_leaves_public_view_with_its_number_and_duty_unless_others_have_a_part_in_it() {
     on_both(|town| {
         let need = raise(town, "想申请低保");

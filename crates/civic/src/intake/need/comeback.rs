@@ -47,6 +47,11 @@ impl Need {
         self.sorted.is_some() && !self.is_public() && !self.is_confidential()
     }
 
+    /// Its answer is counted and contested like a private one, but its words stay with the committee.
+    pub fn is_in_mediation(&self) -> bool {
+        self.sorting == Some(TriageDecision::Mediation) && !self.is_complaint()
+    }
+
     pub fn is_answered_privately(&self) -> bool {
         self.state == NeedState::Answered && self.is_household_affair()
     }
@@ -85,13 +90,18 @@ impl Need {
     }
 
     /// What the raiser can say now. An erased need has nothing left that anybody could answer.
-    pub fn list_comeback_reasons(&self) -> &'static [ComebackReason] {
+    pub fn list_comeback_reasons(&self, is_relayed: bool) -> &'static [ComebackReason] {
         let has_words = self.what.is_some() || self.audio.is_some() || self.photo.is_some();
         let was_answered = self.reply.is_some();
+        let is_private = self.is_household_affair() || self.is_in_mediation();
 
+        // "It concerns my neighbours" ends the mediation, and supervision must not open its words by its own entry.
+        let stays_in_mediation = is_relayed && self.is_in_mediation();
         match self.state {
-            _ if !has_words || !was_answered || !self.is_household_affair() || self.must_become_public() => &[],
+            _ if !has_words || !was_answered || !is_private || self.must_become_public() => &[],
+            NeedState::Answered if stays_in_mediation => &[ComebackReason::NotSettled],
             NeedState::Answered => &[ComebackReason::NotSettled, ComebackReason::Neighbours],
+            _ if stays_in_mediation => &[],
             _ => &[ComebackReason::Neighbours],
         }
     }
@@ -103,7 +113,7 @@ impl Need {
         due: Option<ReplyDeadline>,
         today: Day,
     ) -> Result<Self, NeedRefusal> {
-        if !self.list_comeback_reasons().contains(&form.reason) {
+        if !self.list_comeback_reasons(form.is_relayed).contains(&form.reason) {
             return Err(NeedRefusal::NoPrivateAnswer);
         }
         let note = text::parse_optional_multiline_text(form.note, COMEBACK_NOTE_CHARS_MAX)
@@ -127,7 +137,9 @@ impl Need {
         let said = self.what.as_deref().unwrap_or_default();
         let what = addition.map(|addition| transcript::add_own_words(said, &addition)).or_else(|| self.what.clone());
 
-        Ok(Self { comeback: Some(comeback), sorting: Some(TriageDecision::Household), what, ..open })
+        let stays_in_mediation = self.is_in_mediation() && form.reason == ComebackReason::NotSettled;
+        let sorting = if stays_in_mediation { TriageDecision::Mediation } else { TriageDecision::Household };
+        Ok(Self { comeback: Some(comeback), sorting: Some(sorting), what, ..open })
     }
 
     /// Reopens the need after its raiser's no to a follow-up or a hotline. To a private answer, that is a "not settled".

@@ -52,6 +52,7 @@ pub(super) async fn list_actions(
     let may_levy =
         is_works && may(Action::KeepLevy) && loaded.ancestors.iter().any(|one| one.kind == PlaceKind::Village);
     // The page, its label, whether it is offered, and whether it is usual now. Later stages come first.
+    let was_entered_by_staff = loaded.needs.iter().all(|need| need.via != civic::intake::need::SubmissionChannel::Site);
     let pages = [
         ("benefit", "benefit-title", shares, has_gates),
         ("case", "case-write", shares || (leads && has_begun(Stage::Share)), has_gates),
@@ -94,7 +95,12 @@ pub(super) async fn list_actions(
         ("panel", "panel-make", consults, false),
         ("pictures", "picture-add", may(Action::HandleNeeds), false),
         ("point", "map-set", may(Action::HandleNeeds), false),
-        ("private", "privacy-take-out", may(Action::DecideRemoval) && loaded.needs.len() == 1, false),
+        (
+            "private",
+            "privacy-take-out",
+            loaded.needs.len() == 1 && (may(Action::DecideRemoval) || (may(Action::Announce) && was_entered_by_staff)),
+            false,
+        ),
         ("dossier", "dossier-read", may(Action::ReadRecord), true),
     ];
     let offered = pages.into_iter().filter(|(_, _, is_offered, _)| *is_offered);
