@@ -1,8 +1,27 @@
 //! Deterministic zip archives: the same entries give the same bytes.
 
+use std::collections::BTreeMap;
 use std::io::{Cursor, Result, Seek, Write};
 use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipWriter};
+use zip::{CompressionMethod, ZipArchive, ZipWriter};
+
+/// Copies an archive. `changes` has the new content of an entry by its index, or `None` to leave it out.
+pub(crate) fn replace_entries(
+    archive: &mut ZipArchive<Cursor<&[u8]>>,
+    changes: &BTreeMap<usize, Option<Vec<u8>>>,
+) -> Result<Vec<u8>> {
+    let mut copy = InMemoryZipArchive::default();
+
+    for at in 0..archive.len() {
+        let entry = archive.by_index_raw(at)?;
+        match changes.get(&at) {
+            Some(Some(content)) => copy.add_entry(&String::from_utf8_lossy(entry.name_raw()), content, true)?,
+            Some(None) => {}
+            None => copy.0.raw_copy_file(entry)?,
+        }
+    }
+    copy.finish()
+}
 
 /// A zip archive built in memory.
 pub struct InMemoryZipArchive(ZipWriter<Cursor<Vec<u8>>>);

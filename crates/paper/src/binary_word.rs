@@ -1,7 +1,8 @@
 //! Checks and cleans the binary Word format (`.doc` and `.wps`). Names and section numbers are those of \[MS-DOC\].
 
 use crate::read::{read_byte_array_at, read_little_endian_u32_at};
-use crate::word::{UnseenContent, WordRefusal};
+use crate::word::{CleanWordFile, UnseenContent, WordRefusal};
+use crate::word_text::{Mask, WordText};
 use cfb::{CompoundFile, Entry, Version};
 use std::collections::BTreeSet;
 use std::io::{Cursor, Read, Write};
@@ -15,8 +16,9 @@ const STYLE_DEPTH_MAX: usize = 64;
 const PAGE_BYTES: usize = 512;
 
 const DOCUMENT_STREAM: &str = "WordDocument";
-/// The file's properties, and the table stream of an earlier save beside the one in use.
-const DROPPED_STREAMS: [&str; 4] = ["\u{5}SummaryInformation", "\u{5}DocumentSummaryInformation", "0Table", "1Table"];
+/// The file's properties, the table stream of an earlier save, and the two streams that are written anew.
+const DROPPED_STREAMS: [&str; 5] =
+    ["\u{5}SummaryInformation", "\u{5}DocumentSummaryInformation", "0Table", "1Table", DOCUMENT_STREAM];
 
 // Fields of the Fib, the header of the document stream (2.5.1).
 const IDENT_AT: usize = 0;
@@ -61,8 +63,22 @@ const FIELD_BEGIN: char = '\u{13}';
 const FIELD_SEPARATOR: char = '\u{14}';
 const FIELD_END: char = '\u{15}';
 
+/// The type of each record that holds a picture, with its instance for one id of the picture (\[MS-ODRAW\] 2.2.23).
+const PICTURE_RECORDS: [(usize, usize); 10] = [
+    (0xF01A, 0x3D4),
+    (0xF01B, 0x216),
+    (0xF01C, 0x542),
+    (0xF01D, 0x46A),
+    (0xF01D, 0x6E2),
+    (0xF01E, 0x6E0),
+    (0xF01F, 0x7A8),
+    (0xF029, 0x6E4),
+    (0xF02A, 0x46A),
+    (0xF02A, 0x6E2),
+];
+
 /// Returns the file in a new container, because the unused sectors of the old one can hold earlier versions.
-pub(crate) fn clean_binary_word_file(bytes: &[u8]) -> Result<Vec<u8>, WordRefusal> {
+pub(crate) fn clean_binary_word_file(bytes: &[u8], mask: Mask<'_>) -> Result<CleanWordFile, WordRefusal> {
     use WordRefusal::Unreadable;
 
     let mut container = CompoundFile::open(Cursor::new(bytes)).map_err(|_| Unreadable)?;
@@ -88,12 +104,30 @@ pub(crate) fn clean_binary_word_file(bytes: &[u8]) -> Result<Vec<u8>, WordRefusa
     if entries.iter().any(|entry| entry.is_stream() && entry.path().starts_with("/ObjectPool")) {
         found.insert(UnseenContent::EmbeddedFile);
     }
+    let data = read_stream(&mut container, "Data").unwrap_or_default();
+    if [&data, &document.stream, &document.table].into_iter().any(|stream| has_picture(stream)) {
+        found.insert(UnseenContent::PictureInBinaryFile);
+    }
     if !found.is_empty() {
         return Err(WordRefusal::Unseen(found));
     }
 
     document.blank_names();
-    write_container(&mut container, &entries, &document).ok_or(Unreadable)
+    let text = document.mask_text(mask).ok_or(Unreadable)?;
+
+    Ok(CleanWordFile { bytes: write_container(&mut container, &entries, &document).ok_or(Unreadable)?, text })
+}
+
+/// Looks everywhere, because a picture that was deleted can stay without anything that points at it.
+fn has_picture(stream: &[u8]) -> bool {
+    // The lowest bit of the instance says that a second id follows. The version, below it, is zero.
+    let read_header = |header: &[u8]| Some((read_u16(header, 2)?, read_u16(header, 0)? & !0x10));
+
+    stream
+        .windows(4)
+        .filter(|header| header.last() == Some(&0xF0))
+        .filter_map(read_header)
+        .any(|header| PICTURE_RECORDS.iter().any(|&(kind, instance)| header == (kind, instance << 4)))
 }
 
 /// Streams that together claim more than the file's length are cut off or share their sectors.
@@ -122,6 +156,7 @@ fn write_stream(container: &mut CompoundFile<Cursor<Vec<u8>>>, path: impl AsRef<
 fn write_container(old: &mut Container<'_>, entries: &[Entry], document: &Document) -> Option<Vec<u8>> {
     let mut new = CompoundFile::create_with_version(Version::V3, Cursor::new(Vec::new())).ok()?;
     write_stream(&mut new, document.table_name, &document.table)?;
+    write_stream(&mut new, DOCUMENT_STREAM, &document.stream)?;
 
     for entry in entries {
         let path = entry.path();
@@ -376,8 +411,7 @@ impl Document {
             outside_pieces.get_mut(run.bytes.clone())?.fill(0);
 
             for at in run.bytes.step_by(character_bytes) {
-                let unit = if character_bytes == 1 { read_u8(&self.stream, at) } else { read_u16(&self.stream, at) };
-                let character = char::from_u32(unit?.try_into().ok()?).unwrap_or(char::REPLACEMENT_CHARACTER);
+                let character = self.read_character(at, character_bytes)?;
                 let format = run.format.or(find_format(&character_runs, at)).or(find_format(&paragraph_runs, at));
                 inspection.read_character(character, format);
             }
@@ -397,6 +431,39 @@ impl Document {
             found.insert(UnseenContent::DeletedText);
         }
         Some(found)
+    }
+
+    fn read_character(&self, at: usize, character_bytes: usize) -> Option<char> {
+        let unit = if character_bytes == 1 { read_u8(&self.stream, at) } else { read_u16(&self.stream, at) };
+
+        Some(char::from_u32(unit?.try_into().ok()?).unwrap_or(char::REPLACEMENT_CHARACTER))
+    }
+
+    /// Masks the text in its stream, and returns it.
+    fn mask_text(&mut self, mask: Mask<'_>) -> Option<String> {
+        let mut text = WordText::default();
+        let mut previous = None;
+
+        for Piece { run, character_bytes } in self.read_pieces()? {
+            for at in run.bytes.step_by(character_bytes) {
+                let character = self.read_character(at, character_bytes)?;
+                match character {
+                    // A row ends with a mark of its own, behind that of its last cell.
+                    CELL_MARK if previous != Some(CELL_MARK) => text.end_cell(),
+                    '\t' => text.push(' ', None),
+                    CELL_MARK | '\r' | '\u{B}' | SECTION_MARK => text.end_line(),
+                    _ if character.is_control() => Some(()),
+                    _ => text.push(character, Some((0, at..at + character_bytes))),
+                }?;
+                previous = Some(character);
+            }
+        }
+
+        for (_, bytes) in text.mask(mask) {
+            let star = b"*\0".get(..bytes.len())?;
+            self.stream.get_mut(bytes)?.copy_from_slice(star);
+        }
+        Some(text.text)
     }
 
     /// Word keeps the bullets of lists as hidden pictures under a bookmark.

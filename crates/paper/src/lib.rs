@@ -43,6 +43,7 @@ mod read;
 pub mod scanned_pdf;
 pub mod sheet;
 pub mod word;
+mod word_text;
 
 /// Why rendering or an upload failed. It holds no user input and no message: the page translates each variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

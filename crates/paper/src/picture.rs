@@ -58,14 +58,43 @@ pub struct Picture {
 /// `TooLarge` above `UPLOAD_BYTES_MAX`, `NotAPicture` for any other format, `TooManyPixels` above `PIXELS_MAX`,
 /// `Broken` if it cannot be fully decoded.
 pub fn reencode_photo(bytes: &[u8]) -> Result<Picture, PaperError> {
+    guard_decoder(bytes, reencode_without_panic_guard)
+}
+
+/// Like [`reencode_photo`], for a picture inside a document. The document names its format, and says how it is turned.
+pub(crate) fn reencode_embedded_picture(bytes: &[u8]) -> Result<Vec<u8>, PaperError> {
+    guard_decoder(bytes, |bytes| {
+        let (image, _) = decode_and_shrink(bytes)?;
+        let format = image::guess_format(bytes).map_err(|_| PaperError::NotAPicture)?;
+        if format == ImageFormat::Jpeg {
+            return Ok(encode_picture(image, PHOTO_JPEG_QUALITY)?.bytes);
+        }
+
+        let pixels: DynamicImage =
+            if image.color().has_alpha() { image.into_rgba8().into() } else { image.into_rgb8().into() };
+        let mut encoded = Cursor::new(Vec::new());
+        pixels.write_to(&mut encoded, format).map_err(|_| PaperError::Broken)?;
+
+        Ok(encoded.into_inner())
+    })
+}
+
+fn guard_decoder<T>(bytes: &[u8], reencode: fn(&[u8]) -> Result<T, PaperError>) -> Result<T, PaperError> {
     if bytes.len() > UPLOAD_BYTES_MAX {
         return Err(PaperError::TooLarge { max: UPLOAD_BYTES_MAX });
     }
     // A decoder panic on a hostile file must fail this upload, not the worker.
-    catch_unwind(AssertUnwindSafe(|| reencode_without_panic_guard(bytes))).unwrap_or(Err(PaperError::Broken))
+    catch_unwind(AssertUnwindSafe(|| reencode(bytes))).unwrap_or(Err(PaperError::Broken))
 }
 
 fn reencode_without_panic_guard(bytes: &[u8]) -> Result<Picture, PaperError> {
+    let (mut image, orientation) = decode_and_shrink(bytes)?;
+    image.apply_orientation(orientation);
+
+    encode_picture(image, PHOTO_JPEG_QUALITY)
+}
+
+fn decode_and_shrink(bytes: &[u8]) -> Result<(DynamicImage, Orientation), PaperError> {
     let whole = match image::guess_format(bytes) {
         Ok(ImageFormat::Jpeg) => {
             // The decoder fills a truncated file with grey; a signature sheet must not silently lose its lower half.
@@ -86,8 +115,7 @@ fn reencode_without_panic_guard(bytes: &[u8]) -> Result<Picture, PaperError> {
             image.resize_exact(width, height, FilterType::Triangle)
         };
     }
-    image.apply_orientation(orientation);
-    encode_picture(image, PHOTO_JPEG_QUALITY)
+    Ok((image, orientation))
 }
 
 /// Shrinks a size to `area`, or less far if its shorter side would fall below `short_side_min`. The rounding leaves a

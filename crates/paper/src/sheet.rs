@@ -1,8 +1,10 @@
 //! Writes a table as a workbook (.xlsx). The crate `table` reads workbooks.
 
 mod grid;
+mod texts;
 
 pub use grid::{CellContent, SheetGrid, SumFormula};
+pub use texts::{read_texts, replace_texts};
 
 use rust_xlsxwriter::{ExcelDateTime, Format, Formula, Workbook, Worksheet, XlsxError};
 

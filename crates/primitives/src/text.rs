@@ -1,5 +1,9 @@
 //! Validates user text: stored as typed (Unicode NFC), bounded in length, without characters that hide or reorder text.
+//! Identity numbers are masked, except in a reference.
 
+mod identity;
+
+pub use identity::{find_identity_numbers, mask_identity_numbers, mask_identity_numbers_except};
 pub use table::plain;
 use unicode_normalization::UnicodeNormalization;
 
@@ -20,6 +24,11 @@ pub enum TextError {
 
 /// Validates and trims a single-line text of at most `max` characters. Line breaks become spaces.
 pub fn parse_line(raw: &str, max: usize) -> Result<String, TextError> {
+    parse_reference(raw, max).map(|line| mask_identity_numbers(&line))
+}
+
+/// Like `parse_line`, for a number that somebody else gave out, such as a bank or a shop. Nothing in it is masked.
+pub fn parse_reference(raw: &str, max: usize) -> Result<String, TextError> {
     let text: String = raw
         .chars()
         .filter(|c| !is_harmless_bidi_mark(*c))
@@ -40,12 +49,17 @@ pub fn parse_multiline_text(raw: &str, max: usize) -> Result<String, TextError> 
         .replace(is_harmless_bidi_mark, "")
         .replace("\r\n", "\n")
         .replace(['\r', LINE_SEPARATOR, PARAGRAPH_SEPARATOR, SOFT_LINE_BREAK], "\n");
-    check_text_chars_and_length(text.trim(), max)
+    check_text_chars_and_length(text.trim(), max).map(|text| mask_identity_numbers(&text))
 }
 
 /// Like `parse_line`, but empty input gives `None`.
 pub fn parse_optional_line(raw: &str, max: usize) -> Result<Option<String>, TextError> {
     none_if_empty(parse_line(raw, max))
+}
+
+/// Like `parse_reference`, but empty input gives `None`.
+pub fn parse_optional_reference(raw: &str, max: usize) -> Result<Option<String>, TextError> {
+    none_if_empty(parse_reference(raw, max))
 }
 
 /// Like `parse_multiline_text`, but empty input gives `None`.
@@ -221,6 +235,13 @@ mod tests {
     fn a_line_is_one_line_whatever_breaks_it() {
         assert_eq!(parse_line("巷口\u{2028}淹水", 10), Ok("巷口 淹水".to_owned()));
         assert_eq!(parse_multiline_text("巷口\u{2029}淹水", 10), Ok("巷口\n淹水".to_owned()));
+    }
+
+    #[test]
+    fn only_a_reference_keeps_what_may_be_a_persons_number() {
+        let (number, stars) = ("11010519491231002X", Ok("*".repeat(18)));
+        assert_eq!([parse_line(number, 18), parse_multiline_text(number, 18)], [stars.clone(), stars]);
+        assert_eq!(parse_optional_reference(number, 18), Ok(Some(number.to_owned())));
     }
 
     #[test]

@@ -45,6 +45,7 @@ pub mod pile;
 pub mod programme;
 mod public;
 pub mod record;
+pub mod references;
 pub mod restore;
 pub mod retirement;
 pub mod revision;

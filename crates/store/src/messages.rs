@@ -199,6 +199,25 @@ pub fn delete_failed(tx: &mut Tx<'_>, before: Timestamp, rows_max: u32) -> Resul
     )
 }
 
+/// Deletes the waiting messages that `fits` chooses. An alarm stays, because it goes to a duty phone and not to a person.
+pub(crate) fn delete_waiting(tx: &mut Tx<'_>, fits: impl Fn(&TextMessage) -> bool) -> Result<()> {
+    // The numbers are encrypted, so no statement can choose.
+    let waiting: Vec<jobs::Job> = tx.fetch_all(
+        sql!(
+            "SELECT id, kind, payload, attempts, created_at FROM job
+             WHERE county_id = $1 AND state = 'waiting' AND kind = $2 LIMIT 1000000"
+        ),
+        args![SEND_JOB_KIND],
+    )?;
+
+    for job in waiting {
+        if TextMessage::parse(&job.payload).is_some_and(|message| !message.is_alarm() && fits(&message)) {
+            tx.execute(sql!("DELETE FROM job WHERE county_id = $1 AND id = $2"), args![job.id])?;
+        }
+    }
+    Ok(())
+}
+
 /// Postpones a message until `due` without using up an attempt. Changes nothing if another worker claimed it meanwhile.
 pub fn postpone(tx: &mut Tx<'_>, job: &jobs::Job, due: Timestamp) -> Result<()> {
     tx.execute(

@@ -10,7 +10,7 @@ use axum::response::Response;
 use civic::people::table::marked;
 use paper::sheet::{self, SheetCell, SheetGrid};
 
-const WORKBOOK_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+pub(crate) const WORKBOOK_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 /// Maximum number of rows in one file; a page has far fewer. A longer list is exported place by place.
 pub const EXPORT_ROWS_MAX: u32 = 5000;

@@ -1,4 +1,4 @@
-//! Form state: the submitted values, unchanged, and the validation error of each field.
+//! Form state: the submitted values, and the validation error of each field.
 
 use super::handler::ErrorResponse;
 use super::request_context::RequestContext;
@@ -63,6 +63,8 @@ pub struct FormState {
     /// The state of the form's map picker; see the `map` module.
     pub picker: crate::map::picker::MapPicker,
     pub table_step: crate::table_upload::TableStep,
+    /// The text of each Word file that came with the form, after the name of its field.
+    pub(crate) attached_texts: Vec<(String, String)>,
 }
 
 impl FormState {
@@ -232,6 +234,15 @@ impl FormState {
         let result = text::parse_optional_line(self.value(name), max);
         self.report_text_error(name, result, w)
     }
+    pub fn parse_reference(&mut self, name: &str, max: usize, w: &Locale) -> Option<String> {
+        let result = text::parse_reference(self.value(name), max);
+        self.report_text_error(name, result, w)
+    }
+    /// `Some(None)` means empty; `None` means invalid.
+    pub fn parse_optional_reference(&mut self, name: &str, max: usize, w: &Locale) -> Option<Option<String>> {
+        let result = text::parse_optional_reference(self.value(name), max);
+        self.report_text_error(name, result, w)
+    }
     /// Validates a required multi-line field.
     pub fn parse_multiline_text(&mut self, name: &str, max: usize, w: &Locale) -> Option<String> {
         let result = text::parse_multiline_text(self.value(name), max);
@@ -311,6 +322,7 @@ impl FormState {
         let mut fields = Self::default();
         let read = read_form(request, app, multipart, &mut fields).await;
         if let Some(ctx) = &ctx {
+            ctx.masked_input.mask_fields(&mut fields.values);
             ctx.remember_submitted_form(&fields, read.is_ok());
         }
         read?;

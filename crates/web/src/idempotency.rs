@@ -129,17 +129,24 @@ const DUPLICATE_SUBMISSION_PARAM: (&str, &str) = ("again", "1");
 
 /// Whether a URL carries the duplicate-submission mark.
 pub(super) fn has_duplicate_submission_param(here: &str) -> bool {
+    has_query_param(here, DUPLICATE_SUBMISSION_PARAM)
+}
+
+pub(crate) fn has_query_param(here: &str, param: (&str, &str)) -> bool {
     let query = here.split_once('?').map_or("", |(_, query)| query);
-    form_urlencoded::parse(query.as_bytes())
-        .any(|(name, value)| (name.as_ref(), value.as_ref()) == DUPLICATE_SUBMISSION_PARAM)
+    form_urlencoded::parse(query.as_bytes()).any(|(name, value)| (name.as_ref(), value.as_ref()) == param)
 }
 
 /// Adds the duplicate-submission mark to a URL.
 fn add_duplicate_submission_param(to: &str) -> String {
+    add_query_param(to, DUPLICATE_SUBMISSION_PARAM)
+}
+
+pub(crate) fn add_query_param(to: &str, (name, value): (&str, &str)) -> String {
     let (page, part) = to.split_once('#').map_or((to, None), |(page, part)| (page, Some(part)));
     let joint = if page.contains('?') { '&' } else { '?' };
     let part = part.map(|part| format!("#{part}")).unwrap_or_default();
-    format!("{page}{joint}{}={}{part}", DUPLICATE_SUBMISSION_PARAM.0, DUPLICATE_SUBMISSION_PARAM.1)
+    format!("{page}{joint}{name}={value}{part}")
 }
 
 /// The key for detecting that a session sends the same text twice. It derives from the session's cookie, which is not

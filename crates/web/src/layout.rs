@@ -82,6 +82,8 @@ pub struct PageLayout {
     pub other_lang: &'static str,
     /// Whether this page is the response to a duplicate submission.
     pub again: bool,
+    /// Whether an identity number was masked in the form that led here.
+    pub tells_of_masking: bool,
     /// Whether elder mode (larger type, simpler pages) is on.
     pub elder: bool,
     /// Whether the dark theme was chosen.
@@ -175,6 +177,7 @@ impl PageLayout {
             phone: ctx.county.phone.clone(),
             other_lang: ctx.lang.other_language().tag(),
             again: super::idempotency::has_duplicate_submission_param(&ctx.here),
+            tells_of_masking: crate::masking::should_tell_of_masking(ctx),
             elder: ctx.look != DisplayMode::Plain,
             dark: ctx.theme == Theme::Dark,
             w,

@@ -42,6 +42,7 @@ mod in_browser;
 mod layout;
 pub mod manual;
 pub mod map;
+mod masking;
 mod menu;
 pub mod moderation;
 mod next_task;

@@ -36,6 +36,7 @@ pub fn wants_pdf(asked: &FormState) -> bool {
 /// Renders a sheet as an inline PDF response. `name` is plain ASCII without an extension.
 pub async fn render_pdf(ctx: &RequestContext, name: &str, mut sheet: PrintableDocument) -> Result<Response> {
     ctx.lang.tag().clone_into(&mut sheet.lang);
+    crate::masking::mask_shown_texts(ctx, sheet.list_texts_mut()).await?;
     if ctx.app.setup().demo {
         sheet.mark = ctx.locale().t("demo-strip");
     }
@@ -59,6 +60,7 @@ pub async fn render_pdf_or_docx(
     if ctx.app.setup().demo {
         sheet.mark = ctx.locale().t("demo-strip");
     }
+    crate::masking::mask_shown_texts(ctx, sheet.list_texts_mut()).await?;
     sheet.foot.push(ctx.locale().t("sheet-docx-editable"));
     let bytes = run_blocking(move || pdf::document::render_docx(&sheet)).await?;
     let media_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";

@@ -14,7 +14,7 @@ use civic::people::sign_in::hmac_length_prefixed_parts;
 use civic::time::Timestamp;
 use paper::PaperError;
 use paper::file_format::{FileFormat, FormatFamily, detect_format};
-use paper::word::{UnseenContent, WordRefusal, clean_word_file};
+use paper::word::{Mask, UnseenContent, WordRefusal, clean_word_file, read_word_text};
 use store::files::{self, FileKind, FileRow};
 use store::{Tx, UnauditedWriteReason, limit};
 use subtle::ConstantTimeEq;
@@ -94,6 +94,8 @@ pub async fn save_documents(
 }
 
 /// Takes photos, PDF, OFD and Word files. Serve them with `download_handout`.
+///
+/// The text of a Word file is checked as public, unless the route declares the field private.
 pub async fn save_handouts(
     ctx: &RequestContext,
     form: &mut FormState,
@@ -103,7 +105,17 @@ pub async fn save_handouts(
     if form.has_empty_upload(name) {
         form.add_error(name, ctx.locale().t("upload-no-bytes"));
     }
-    save_uploads(ctx, form, name, (0, most), AcceptedFiles::Handouts).await
+    let files = save_uploads(ctx, form, name, (0, most), AcceptedFiles::Handouts).await?;
+
+    // Read from the stored file, because a form that is sent again brings only its receipt.
+    for digest in files.iter().filter(|file| [DOC, DOCX].contains(&file.media_type)).map(|file| file.digest) {
+        let folder = ctx.app.setup().files.clone();
+        match run_blocking(move || folder.read(&digest).map(|bytes| read_word_text(&bytes))).await? {
+            Some(text) => form.attached_texts.push((name.to_owned(), text)),
+            None => form.add_error(name, ctx.locale().t("upload-unchecked-word")),
+        }
+    }
+    Ok(files)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -125,7 +137,7 @@ fn detect_word_type(bytes: &[u8]) -> Option<&'static str> {
 }
 
 /// Returns the bytes to store, or says why the file is no handout. What may be a photo passes.
-fn prepare_handout(bytes: Bytes, w: &Locale) -> std::result::Result<Bytes, String> {
+fn prepare_handout(bytes: Bytes, mask: Mask<'_>, w: &Locale) -> std::result::Result<Bytes, String> {
     if paper::file_format::is_damaged_archive(&bytes) {
         return Err(w.t("upload-damaged"));
     }
@@ -134,7 +146,9 @@ fn prepare_handout(bytes: Bytes, w: &Locale) -> std::result::Result<Bytes, Strin
 
     match format.name {
         "Word" if paper::file_format::has_macros(&bytes) => Err(w.t("upload-macros")),
-        "Word" => clean_word_file(&bytes).map(Bytes::from).map_err(|refusal| describe_word_refusal(refusal, w)),
+        "Word" => clean_word_file(&bytes, mask)
+            .map(|file| file.bytes.into())
+            .map_err(|refusal| describe_word_refusal(refusal, w)),
         _ if detect_document_type(&bytes).is_some() => Ok(bytes),
         "PDF" => Err(w.t("upload-damaged")),
         "Office" => Err(w.t("upload-locked")),
@@ -150,6 +164,9 @@ fn describe_word_refusal(refusal: WordRefusal, w: &Locale) -> String {
         UnseenContent::Comments => w.t("upload-comments"),
         UnseenContent::EmbeddedFile => w.t("upload-embedded-file"),
         UnseenContent::DeletedText => w.t("upload-deleted-text"),
+        UnseenContent::CroppedPicture => w.t("upload-cropped-picture"),
+        UnseenContent::ForeignPicture => w.t("upload-foreign-picture"),
+        UnseenContent::PictureInBinaryFile => w.t("upload-binary-picture"),
     };
 
     match refusal {
@@ -300,10 +317,11 @@ async fn save_uploads(
             let prepared = match accepted {
                 AcceptedFiles::Documents => Ok(bytes),
                 AcceptedFiles::Handouts => {
-                    let w = w.clone();
+                    let (w, input) = (w.clone(), ctx.masked_input.clone());
                     let _turn =
                         PHOTO_REENCODE_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
-                    run_blocking(move || Ok::<_, Error>(prepare_handout(bytes, &w))).await?
+                    run_blocking(move || Ok::<_, Error>(prepare_handout(bytes, &|text| input.mask_text(text), &w)))
+                        .await?
                 }
                 AcceptedFiles::Photos => {
                     describe_unreadable_photo(&bytes, &w).filter(|_| document.is_none()).map_or(Ok(bytes), Err)

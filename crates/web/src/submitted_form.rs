@@ -16,7 +16,7 @@ use uuid::Uuid;
 pub const PENDING_FORM_FIELD_NAME: &str = "carried";
 
 /// Secret fields: a form with one of them is never echoed.
-const SECRET_FIELDS: &[&str] = &["password", "again", "old", "code", "card", "proof", "api_key", "secret"];
+pub(crate) const SECRET_FIELDS: &[&str] = &["password", "again", "old", "code", "card", "proof", "api_key", "secret"];
 
 /// Fields that are not kept with a submitted form, because the framework generates them again.
 const FRAMEWORK_FIELDS: &[&str] = &["form", "csrf", PENDING_FORM_FIELD_NAME];

@@ -14,6 +14,18 @@ pub struct PublicFormText {
     pub text: String,
     pub alarms: Vec<ModerationFinding>,
     pub reach: FieldVisibility,
+    /// A wording of the field that the check lets pass.
+    pub suggestion: Option<String>,
+    /// The field of the Word file that holds the text.
+    pub file_field: Option<String>,
+}
+
+impl PublicFormText {
+    pub fn new(field: Option<String>, text: &str, reach: FieldVisibility) -> Self {
+        // A handler may ignore a field, so its control characters may not have been rejected.
+        let text = text.replace("\r\n", "\n").replace('\0', "");
+        Self { field, text, alarms: Vec::new(), reach, suggestion: None, file_field: None }
+    }
 }
 
 /// What a moderation warning is about: the sentence, the kind of harm, and the resident concerned, if any.

@@ -326,7 +326,7 @@ pub(crate) fn contains_account_like_number(line: &str) -> bool {
 
 /// Validates a one-line text, rejecting account-like numbers.
 fn validate_single_line(raw: &str, field: &'static str) -> Result<String, ContributionRefusal> {
-    let line = text::parse_line(raw, GIFT_LINE_CHARS_MAX).map_err(TextFieldError::for_field(field))?;
+    let line = text::parse_reference(raw, GIFT_LINE_CHARS_MAX).map_err(TextFieldError::for_field(field))?;
     if contains_account_like_number(&line) {
         return Err(ContributionRefusal::Number { field });
     }

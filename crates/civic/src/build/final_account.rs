@@ -322,7 +322,7 @@ pub fn create_account(
                 .map_err(TextFieldError::for_field("lines")),
         );
         let voucher = faults.take_value_or_add_error(
-            text::parse_optional_line(typed.voucher, ACCOUNT_LINE_CHARS_MAX)
+            text::parse_optional_reference(typed.voucher, ACCOUNT_LINE_CHARS_MAX)
                 .map_err(TextFieldError::for_field("lines")),
         );
         let number = match planned.cover {

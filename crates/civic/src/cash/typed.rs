@@ -55,7 +55,8 @@ fn parse_manual_movement_draft(
         None
     };
     let reference = faults.take_value_or_add_error(
-        text::parse_optional_line(form.reference, REFERENCE_CHARS_MAX).map_err(TextFieldError::for_field("reference")),
+        text::parse_optional_reference(form.reference, REFERENCE_CHARS_MAX)
+            .map_err(TextFieldError::for_field("reference")),
     );
     let reference = reference.flatten().map(|text| text::to_half_width(&text));
     faults.into_result(draft.map(|draft| MovementDraft { words, reference, ..draft }))

@@ -169,7 +169,8 @@ pub fn parse_upkeep_agreement_terms(
     let money = taken("money", text::parse_multiline_text(form.money, AGREEMENT_TEXT_CHARS_MAX));
     let trouble = taken("trouble", text::parse_multiline_text(form.trouble, AGREEMENT_TEXT_CHARS_MAX));
     let filing = faults.take_value_or_add_error(
-        text::parse_optional_line(form.filing, AGREEMENT_LINE_CHARS_MAX).map_err(TextFieldError::for_field("filing")),
+        text::parse_optional_reference(form.filing, AGREEMENT_LINE_CHARS_MAX)
+            .map_err(TextFieldError::for_field("filing")),
     );
     let agreed_by = faults.take_value_or_add_error(
         text::parse_optional_line(form.agreed_by, AGREEMENT_LINE_CHARS_MAX)

@@ -157,6 +157,7 @@ struct ModerationPatterns {
     reported: Regex,
     adopted: Regex,
     collection: Regex,
+    hardship: Regex,
     office: Regex,
     rules: Vec<(HarmKind, PatternContextRequirement, Regex)>,
 }
@@ -181,6 +182,7 @@ static PATTERNS: LazyLock<Option<ModerationPatterns>> = LazyLock::new(|| {
         reported: cue("reported")?,
         adopted: cue("adopted")?,
         collection: cue("collection")?,
+        hardship: cue("hardship")?,
         office: cue("office")?,
         rules: rules.collect::<Option<_>>()?,
     })
@@ -212,6 +214,19 @@ pub fn find_harmful_content(text: &str, known: &KnownResidents) -> Vec<Moderatio
 pub fn may_concern_collection(text: &str, known: &KnownResidents) -> bool {
     let bare = NormalisedText::from_text(text, true).text;
     known.is_given_name_used(&bare) || PATTERNS.as_ref().is_some_and(|patterns| patterns.collection.is_match(&bare))
+}
+
+/// Finds the sentences of a title or a result that speak of hardship. Neighbours know whose roof was mended, so no name is needed.
+pub fn find_hardship_in_title(title: &str) -> Vec<ModerationFinding> {
+    let find = |sentence: Range<usize>| {
+        let bare = NormalisedText::from_text(title.get(sentence.clone())?, true);
+        let words = bare.original_range(PATTERNS.as_ref()?.hardship.find(&bare.text)?.range());
+        let words = sentence.start + words.start..sentence.start + words.end;
+
+        Some(ModerationFinding { harm: HarmKind::Hardship, resident: None, sentence, words })
+    };
+
+    sentence_spans(title).into_iter().filter_map(find).collect()
 }
 
 fn find_resident_names(typed: &str, bare: &NormalisedText, known: &KnownResidents) -> Vec<(ResidentId, Range<usize>)> {
@@ -300,10 +315,26 @@ pub fn mask_harmful_content(text: &str, alarms: &[ModerationFinding]) -> String 
         let harms = find_harmful_content(&mended, &KnownResidents::default())
             .iter()
             .any(|left| own.iter().any(|one| one.harm == left.harm));
-        // The check cannot judge these again without the roll.
+        // Without a name to mask, whatever pointed at the person is still there, though only the roll shows it.
         let blames = own.iter().all(|one| one.harm != HarmKind::Name)
-            && own.iter().any(|one| matches!(one.harm, HarmKind::Debt | HarmKind::Shame));
+            && own.iter().any(|one| !matches!(one.harm, HarmKind::Phone | HarmKind::Identity));
         parts.push((span, if harms || blames { String::new() } else { mended }));
     }
     replace_ranges(text, parts).trim().to_owned()
+}
+
+/// Masks a text until `check` finds nothing in it. `None` if nothing of it is left.
+pub fn suggest_harmless_text(text: &str, check: impl Fn(&str) -> Vec<ModerationFinding>) -> Option<String> {
+    // Names and numbers go first, then the sentences that they leave harmful. The last round confirms.
+    const ROUNDS_MAX: usize = 4;
+
+    let mut suggestion = text.to_owned();
+    for _ in 0..ROUNDS_MAX {
+        let alarms = check(&suggestion);
+        if alarms.is_empty() {
+            return Some(suggestion).filter(|suggestion| !suggestion.is_empty());
+        }
+        suggestion = mask_harmful_content(&suggestion, &alarms);
+    }
+    None
 }

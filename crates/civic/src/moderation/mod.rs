@@ -14,6 +14,7 @@ mod tests;
 pub(crate) use bare::simplify_char;
 pub use bare::{normalise_for_matching, normalise_letters, split_sentences};
 pub use check::{
-    HarmKind, KnownResidents, ModerationFinding, find_harmful_content, mask_harmful_content, may_concern_collection,
+    HarmKind, KnownResidents, ModerationFinding, find_hardship_in_title, find_harmful_content, mask_harmful_content,
+    may_concern_collection, suggest_harmless_text,
 };
 pub use numbers::find_mobile_numbers;

@@ -89,6 +89,29 @@ fn masking_keeps_what_harms_nobody() {
     assert_eq!(mask_harmful_content(text, &alarms(text)), "周六清沟。柳某没交水费，电话****。\n带上铁锹。");
 }
 
+#[test]
+fn no_suggestion_raises_an_alarm() {
+    let labelled = include_str!("sentences.txt").lines().filter_map(|line| Some(line.split_once(' ')?.1));
+
+    for text in labelled.chain(["春梅婆婆家的残疾人坡道", "柳长河和春梅婆婆都没交水费"]) {
+        let suggestion = suggest_harmless_text(&format!("{text}\n带上铁锹。"), alarms).unwrap();
+        assert!(alarms(&suggestion).is_empty() && suggestion.ends_with("带上铁锹。"), "{text}");
+    }
+    assert_eq!(suggest_harmless_text("春梅婆婆家的残疾人坡道", alarms), None);
+}
+
+#[test]
+fn a_title_speaks_of_hardship_without_a_name() {
+    for title in
+        ["给低保户修的坡道", "五保老人的屋顶", "给留守娃娃做的书桌", "大毛家的残疾人坡道", "帮瘫痪的大毛装扶手"]
+    {
+        assert_eq!(find_hardship_in_title(title).len(), 1, "{title}");
+    }
+    for title in ["村部的残疾人坡道", "低保政策宣传栏", "解决吃水困难", "老人活动室"] {
+        assert_eq!(find_hardship_in_title(title), [], "{title}");
+    }
+}
+
 proptest::proptest! {
     #[test]
     fn alarms_point_into_the_text(text in "(柳长河|罚款|13912345678|信教|[。，\n ㈠½İ]|.){0,30}") {

@@ -220,7 +220,7 @@ pub fn create_staff_account(
 
 /// Normalises a staff user name for storage and lookup: lower-case letters of any script, digits, `.`, `-` and `_`.
 pub fn parse_staff_user_name(typed: &str) -> Result<String, AccountRefusal> {
-    let login = text::parse_line(&text::to_half_width(typed).to_lowercase(), LOGIN_CHARS_MAX)
+    let login = text::parse_reference(&text::to_half_width(typed).to_lowercase(), LOGIN_CHARS_MAX)
         .map_err(TextFieldError::for_field("login"))?;
     let fits = login.chars().count() >= LOGIN_CHARS_MIN
         && login.chars().all(|c| c.is_alphanumeric() || matches!(c, '.' | '-' | '_'));

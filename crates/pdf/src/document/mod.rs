@@ -55,6 +55,12 @@ pub struct PrintableDocument {
 }
 
 impl PrintableDocument {
+    /// Every text that can hold somebody's own words.
+    pub fn list_texts_mut(&mut self) -> Vec<&mut String> {
+        let around = [&mut self.name, &mut self.title].into_iter().chain(&mut self.about).chain(&mut self.foot);
+        around.chain(self.parts.iter_mut().flat_map(DocumentPart::list_texts_mut)).collect()
+    }
+
     /// The index after the [`DocumentPart::Closing`], which only an official document has.
     fn find_first_annex(&self) -> Option<usize> {
         self.parts.iter().position(|part| matches!(part, DocumentPart::Closing { .. })).map(|at| at + 1)
@@ -157,6 +163,25 @@ impl DocumentPart {
     pub fn labelled_values(rows: impl IntoIterator<Item = (String, String)>) -> Self {
         let rows = rows.into_iter().filter(|(_, text)| !text.is_empty());
         Self::Facts { rows: rows.map(|(name, text)| (name, vec![text])).collect() }
+    }
+
+    fn list_texts_mut(&mut self) -> Vec<&mut String> {
+        match self {
+            Self::Text { text, .. }
+            | Self::Heading { text }
+            | Self::Subheading { text }
+            | Self::Closing { text }
+            | Self::Annex { title: text, .. }
+            | Self::Lines { heading: text, .. }
+            | Self::Picture { alt: text, .. }
+            | Self::Photo { caption: text, .. } => vec![text],
+            Self::Facts { rows } => rows.iter_mut().flat_map(|(name, lines)| lines.iter_mut().chain([name])).collect(),
+            Self::Table { caption, head, rows, sum, .. } => {
+                rows.iter_mut().flatten().chain(head).chain(sum).chain([caption]).collect()
+            }
+            Self::Box { heading, lines, note, .. } => lines.iter_mut().chain([heading, note]).collect(),
+            Self::Signs { words } => words.iter_mut().collect(),
+        }
     }
 
     fn count_rows(&self) -> usize {

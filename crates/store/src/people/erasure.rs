@@ -3,9 +3,10 @@
 
 use super::{account, card, consent, household, membership, resident, roll_import, session};
 use crate::record::entry::erase_salts;
-use crate::{Result, Tx, UnitOfWork, persons};
+use crate::{Result, Tx, UnitOfWork, messages, persons};
 use civic::id::{AccountId, HouseholdId, ResidentId};
 use civic::intake::need::Need;
+use civic::manage::inspection::Inspection;
 use civic::people::account::{Account, AccountState};
 use civic::people::card::{Card, SignInCardState};
 use civic::people::household::{Household, LABEL_CHARS_MAX};
@@ -24,12 +25,35 @@ pub const ERASURE_JOB_KIND: &str = "erasure.note";
 /// replay may run twice.
 pub fn erase_resident(uow: &mut UnitOfWork<'_, '_>, id: ResidentId) -> Result<()> {
     let before = uow.written_audit_entries().len();
+    let needs = crate::intake::need::list_by_resident(uow.tx, id, None, persons::ERASED_ROWS_PER_KIND_MAX)?;
+    let faults = crate::manage::inspection::list_by_resident(uow.tx, id)?;
+    delete_messages_about_slips(uow.tx, &needs, &faults)?;
+
     let accounts = remove_from_resident_register(uow, id)?;
     persons::erase_by_policy(uow, id, ErasurePolicy::OnRequest)?;
     if uow.written_audit_entries().len() > before {
         note_erasure(uow, Some(id), &accounts)?;
     }
     Ok(())
+}
+
+/// An answer or a follow-up question can go to a number that no account has, and that its row has forgotten already.
+fn delete_messages_about_slips(tx: &mut Tx<'_>, needs: &[Need], faults: &[Inspection]) -> Result<()> {
+    let codes = needs.iter().map(|need| need.code).chain(faults.iter().map(|fault| fault.code));
+    let codes: Vec<String> = codes.map(|code| code.to_digit_string()).collect();
+    if codes.is_empty() {
+        return Ok(());
+    }
+
+    let mut answers = Vec::new();
+    for need in needs {
+        answers.extend(crate::intake::answer::find_by_need(tx, need.id)?.map(|answer| answer.id));
+    }
+
+    messages::delete_waiting(tx, |message| {
+        message.answer.is_some_and(|answer| answers.contains(&answer))
+            || codes.iter().any(|code| message.text.contains(code))
+    })
 }
 
 /// Erases the name of a resident who has no membership left, and closes accounts that served nobody else. Submissions
@@ -114,6 +138,9 @@ fn remove_from_resident_register(uow: &mut UnitOfWork<'_, '_>, id: ResidentId) -
         if serves.is_empty() && one.state != AccountState::Closed {
             accounts.push(one.id);
             close_account_and_unlink_residents(uow, &one)?;
+        } else if let Some(phone) = one.phone.filter(|_| !person.name.is_empty()) {
+            // The others who share the phone still get their own messages.
+            messages::delete_waiting(uow.tx, |message| message.to == phone && message.text.contains(&person.name))?;
         }
     }
     Ok(accounts)
@@ -151,6 +178,10 @@ fn close_account_and_unlink_residents(uow: &mut UnitOfWork<'_, '_>, one: &Accoun
             account::update_resident_link(uow.tx, &link.end_immediately(uow.today))?;
         }
     }
+    if let Some(phone) = &one.phone {
+        messages::delete_waiting(uow.tx, |message| message.to == *phone)?;
+    }
+
     uow.save_erased_entity(&closed)?;
     session::delete_by_account(uow.tx, one.id, None)?;
     Ok(())
@@ -205,6 +236,7 @@ fn find_unused_label(tx: &mut Tx<'_>, old: &Household, name: &str) -> Result<Str
 
 /// Erases the reporting resident's personal data from one need, at the request of whoever holds its receipt code.
 pub fn erase_need(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
+    delete_messages_about_slips(uow.tx, std::slice::from_ref(need), &[])?;
     crate::intake::need::erase_personal_data(uow, need)?;
     let payload =
         serde_json::json!({ "accounts": [], "at": uow.now.millis(), "need": need.id.to_string(), "resident": null });

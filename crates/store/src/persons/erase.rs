@@ -12,7 +12,7 @@ use civic::id::ResidentId;
 use civic::persons::{ErasurePolicy, PersonalDataKind};
 
 /// Row limit per kind of data when erasing. It is more than a person creates in a lifetime.
-const ERASED_ROWS_PER_KIND_MAX: u32 = 10_000;
+pub(crate) const ERASED_ROWS_PER_KIND_MAX: u32 = 10_000;
 
 /// Erases all kinds of data whose policy is `erasure`. Writes nothing if nothing is left.
 pub(crate) fn erase_by_policy(uow: &mut UnitOfWork<'_, '_>, who: ResidentId, erasure: ErasurePolicy) -> Result<()> {

@@ -6,7 +6,7 @@ mod find;
 mod found;
 mod summaries;
 
-pub(crate) use erase::erase_by_policy;
+pub(crate) use erase::{ERASED_ROWS_PER_KIND_MAX, erase_by_policy};
 pub use find::PersonalDataRows;
 pub use found::{PersonalRowSummary, StartDayOrTimestamp};
 

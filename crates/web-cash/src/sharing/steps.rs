@@ -85,7 +85,7 @@ fn parse_terms(form: &mut FormState, w: &Locale, today: Day) -> Option<PlanTerms
 /// The typed sum is the bank's or the sheet's, so it shows a line that was left out.
 fn parse_batch(form: &mut FormState, one: &Distribution, w: &Locale, today: Day) -> Option<payout::Batch> {
     let (till, day) = (parse_field(form, "till", w.t("field-choose"), Id::parse), form.parse_day("day", w));
-    let reference = form.parse_optional_single_line_text("reference", BILL_LINE_CHARS_MAX, w);
+    let reference = form.parse_optional_reference("reference", BILL_LINE_CHARS_MAX, w);
     let numbers = one
         .parse_numbers(form.value("numbers"))
         .map_err(|why| form.add_refusal_error(&why, "numbers", w, &today))

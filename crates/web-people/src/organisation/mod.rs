@@ -22,8 +22,9 @@ pub(crate) use forms::{
     PlaceChoices, authorise_chosen_place, authorise_keeper, load_kept_organisation, load_place_choices,
 };
 
-const ORGANISATION_TEXTS: Texts =
-    Texts::public("name contact document purpose venue reason").private("matter").in_templates("people/organisation/");
+const ORGANISATION_TEXTS: Texts = Texts::public("name contact document purpose venue reason")
+    .private("matter files")
+    .in_templates("people/organisation/");
 
 pub fn routes() -> Vec<Route> {
     vec![

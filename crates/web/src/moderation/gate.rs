@@ -12,7 +12,10 @@ use civic::moderation::clearance::{
     ClearanceState, FINDINGS_PER_TEXT_MAX, TextAwaitingClearance, initial_clearance_state, is_finding_already_cleared,
 };
 use civic::moderation::speaker::Speaker;
-use civic::moderation::{HarmKind, KnownResidents, ModerationFinding, find_harmful_content, may_concern_collection};
+use civic::moderation::{
+    HarmKind, KnownResidents, ModerationFinding, find_hardship_in_title, find_harmful_content, may_concern_collection,
+    normalise_letters, suggest_harmless_text,
+};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::find_village;
 use civic::programme::question::QuestionSubject;
@@ -30,10 +33,19 @@ pub(super) const SPOKEN_CONSENT_BUTTON_NAME: &str = "named_agreed";
 /// How much of an announcement names its review.
 const REVIEW_TITLE_CHARS_MAX: usize = 60;
 
+/// The columns that name a matter or its result in lists and galleries.
+const TITLE_COLUMNS: [(EntityKind, &[&str]); 4] = [
+    (EntityKind::Matter, &["title", "result_name"]),
+    (EntityKind::Project, &["title", "result"]),
+    (EntityKind::Facility, &["name"]),
+    (EntityKind::Case, &["title", "result"]),
+];
+
 /// The moderation check for one submitted form.
 pub struct FormModerationCheck {
     form: Texts,
     fields: FormState,
+    attached_texts: Vec<(String, String)>,
     ctx: RequestContext,
     /// The sender's account and place, if the sender acts in a staff role.
     officer: Option<(AccountId, PlaceId)>,
@@ -46,6 +58,7 @@ impl FormModerationCheck {
         Some(Self {
             form: ctx.properties().texts?,
             fields: FormState::from_pairs(fields.pairs().to_vec()),
+            attached_texts: fields.attached_texts.clone(),
             officer,
             ctx: ctx.clone(),
         })
@@ -74,10 +87,15 @@ impl FormModerationCheck {
         // account.
         let place = at.map(|at| at.id).filter(|_| self.officer.is_some());
         let mut parts = self.collect_public_texts(tx, entries, place)?;
+        let join =
+            |parts: &[PublicFormText]| parts.iter().map(|part| part.text.as_str()).collect::<Vec<_>>().join("\n");
+        // A file has a second reader in any case, so only the typed text can ask for one.
+        let typed = join(&parts);
+        parts.extend(self.collect_attached_texts());
         if parts.is_empty() {
             return Ok(());
         }
-        let text = parts.iter().map(|part| part.text.as_str()).collect::<Vec<_>>().join("\n");
+        let text = join(&parts);
         // An organisation's text is compared with its whole area. Village by village, it could find out where somebody is registered.
         let organisation = self.ctx.acting_organisation();
         let area = ancestors.iter().rev().take(2).find(|above| organisation.is_some_and(|own| own.place == above.id));
@@ -101,17 +119,36 @@ impl FormModerationCheck {
         // A listed word names its own cause, and brings its own review.
         let is_doubtful = announces
             && entries.iter().any(|(kind, ..)| *kind == EntityKind::Announcement)
-            && civic::synonyms::may_put_pressure(&text)
-            && find_harmful_content(&text, &known).is_empty();
+            && civic::synonyms::may_put_pressure(&typed)
+            && find_harmful_content(&typed, &known).is_empty();
         let needs_second_reader = is_doubtful
             || self.opens_doubtful_survey(tx, entries)?
-            || (!collections.is_empty() && may_concern_collection(&text, &known))
-            || collections.iter().any(|title| app::intake::need::mentions_subject(&text, title))
-            || (organisation_calls && may_concern_collection(&text, &KnownResidents::default()));
+            || (!collections.is_empty() && may_concern_collection(&typed, &known))
+            || collections.iter().any(|title| app::intake::need::mentions_subject(&typed, title))
+            || (organisation_calls && may_concern_collection(&typed, &KnownResidents::default()));
         let agreed = self.officer.is_some() && self.fields.has_value(SPOKEN_CONSENT_BUTTON_NAME, "1");
+        let titles = match place.filter(|_| speaker == Speaker::InPower && !find_hardship_in_title(&typed).is_empty()) {
+            Some(place) => list_written_titles(tx, entries, place)?,
+            None => Vec::new(),
+        };
         for part in &mut parts {
-            let mut alarms = find_harmful_content(&part.text, &known);
-            alarms.retain(|alarm| speaker.is_bound_by(alarm.harm));
+            let is_title = titles.contains(&normalise_letters(&part.text));
+            let is_signed = part.reach == FieldVisibility::Signed;
+            let check = |text: &str| {
+                let mut alarms = find_harmful_content(text, &known);
+                if is_title {
+                    alarms.extend(find_hardship_in_title(text));
+                    alarms.sort_by_key(|alarm| alarm.sentence.start);
+                }
+
+                alarms.retain(|alarm| speaker.is_bound_by(alarm.harm) && !(is_signed && alarm.harm == HarmKind::Name));
+                alarms
+            };
+
+            let mut alarms = check(&part.text);
+            if !alarms.is_empty() && part.field.is_some() {
+                part.suggestion = suggest_harmless_text(&part.text, check);
+            }
             if needs_second_reader {
                 let whole = 0..part.text.len();
                 alarms.push(ModerationFinding {
@@ -124,9 +161,6 @@ impl FormModerationCheck {
             for alarm in alarms {
                 if let Some(who) = alarm.resident.filter(|_| agreed && self.form.may_name_host(part.field.as_deref())) {
                     notify_once_per_day(tx, &self.ctx, who, ActionOnBehalfKind::Named, &self.ctx.path)?;
-                    continue;
-                }
-                if part.reach == FieldVisibility::Signed && alarm.harm == HarmKind::Name {
                     continue;
                 }
                 // The second reader reads the whole announcement once, so all its fields share one review.
@@ -171,6 +205,15 @@ impl FormModerationCheck {
         Ok(tx.get(civic::id::SurveyId::from(*id))?.needs_second_reader())
     }
 
+    fn collect_attached_texts(&self) -> impl Iterator<Item = PublicFormText> {
+        self.attached_texts.iter().filter_map(|(field, text)| {
+            let reach = self.form.field_visibility(field).unwrap_or(FieldVisibility::Public);
+            let part = PublicFormText { file_field: Some(field.clone()), ..PublicFormText::new(None, text, reach) };
+
+            (reach != FieldVisibility::Private && !text.trim().is_empty()).then_some(part)
+        })
+    }
+
     /// The texts that this write makes public.
     fn collect_public_texts(
         &self,
@@ -181,9 +224,7 @@ impl FormModerationCheck {
         let mut parts = Vec::new();
         let mut add = |field: Option<&String>, text: &str, reach| {
             if reach != FieldVisibility::Private && !text.trim().is_empty() {
-                // A handler may ignore a field, so its control characters may not have been rejected.
-                let text = text.replace("\r\n", "\n").replace('\0', "");
-                parts.push(PublicFormText { field: field.cloned(), text, alarms: Vec::new(), reach });
+                parts.push(PublicFormText::new(field.cloned(), text, reach));
             }
         };
         let written =
@@ -232,6 +273,24 @@ impl FormModerationCheck {
         }
         Ok(parts)
     }
+}
+
+/// The letters of the titles of what this write saved. They are found by their columns, because a correction, a batch and a
+/// promise each call the field otherwise.
+fn list_written_titles(
+    tx: &mut Tx<'_>,
+    entries: &[(EntityKind, AuditVerb, Uuid)],
+    place: PlaceId,
+) -> Result<Vec<String>> {
+    let mut titles = Vec::new();
+
+    for (noun, columns) in TITLE_COLUMNS.into_iter().filter(|(noun, _)| entries.iter().any(|(kind, ..)| kind == noun)) {
+        let texts = published::list_texts(tx, place, Some(noun))?.into_iter();
+        let written =
+            texts.filter(|text| columns.contains(&text.column) && entries.iter().any(|(.., id)| *id == text.id));
+        titles.extend(written.map(|title| normalise_letters(&title.text)));
+    }
+    Ok(titles)
 }
 
 /// Whether the write puts words on an announcement's page, by whichever form: its text, a correction, or an answer below it.

@@ -2,13 +2,13 @@
 //! rewrite it, or request a review (clearance).
 
 use crate::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
-use app::moderation::gate::FormBlockedByModeration;
+use app::moderation::gate::{FormBlockedByModeration, PublicFormText};
 use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
 use civic::id::{AccountId, PlaceId};
+use civic::moderation::HarmKind;
 use civic::moderation::clearance::{FINDINGS_PER_TEXT_MAX, FindingClearance, TextAwaitingClearance};
-use civic::moderation::{HarmKind, mask_harmful_content};
 use civic::record::AuditVerb;
 use serde::{Deserialize, Serialize};
 use store::moderation::clearance;
@@ -51,6 +51,8 @@ struct BlockedFormPage {
     typed: FormResubmissionData,
     /// The form with the masked texts, and those texts for display.
     mended: Option<(FormResubmissionData, Vec<String>)>,
+    /// The field of a Word file that holds flagged sentences.
+    file_field: Option<String>,
     may_ask: bool,
     /// Whether only a host or a volunteer is named, so that the keeper may note their spoken consent.
     may_note_consent: bool,
@@ -146,26 +148,31 @@ fn render_blocked_form_page(
         }
         let Some(field) = &part.field else { continue };
         form.add_error(field, w.t("wording-rewrite-here"));
-        let text = mask_harmful_content(&part.text, &harmful);
-        if let Some((_, value)) = mended.pairs.iter_mut().find(|(name, _)| name == field && !text.is_empty()) {
-            value.clone_from(&text);
-            texts.push(text);
+
+        // Several fields can share a name.
+        let is_part = |(name, value): &&mut (String, String)| {
+            name == field && PublicFormText::new(None, value, part.reach).text == part.text
+        };
+        if let (Some(suggestion), Some((_, value))) = (&part.suggestion, mended.pairs.iter_mut().find(is_part)) {
+            value.clone_from(suggestion);
+            texts.push(suggestion.clone());
         }
     }
-    let names_helper = |part: &app::moderation::gate::PublicFormText| {
+    let names_helper = |part: &PublicFormText| {
         ctx.properties().texts.is_some_and(|texts| texts.may_name_host(part.field.as_deref()))
             && part.alarms.iter().all(|one| one.harm == HarmKind::Name)
     };
     let may_note_consent = stopped.place.is_some() && stopped.parts.iter().all(names_helper);
-    let harmful =
-        stopped.parts.iter().filter(|part| part.alarms.iter().any(|one| one.harm != HarmKind::Collection)).count();
-    let mended = (texts.len() == harmful).then_some((mended, texts));
+    let harmful = stopped.parts.iter().filter(|part| part.alarms.iter().any(|one| one.harm != HarmKind::Collection));
+    let file_field = harmful.clone().find_map(|part| part.file_field.clone());
+    let mended = (texts.len() == harmful.count()).then_some((mended, texts));
     Page(BlockedFormPage {
         layout: PageLayout::new(ctx),
         form,
         sentences,
         typed,
         mended,
+        file_field,
         may_ask: stopped.place.is_some(),
         may_note_consent,
     })

@@ -216,6 +216,7 @@ async fn handle_request(
         asked: Arc::new(AtomicBool::new(false)),
         let_in: Arc::default(),
         kept_step: Arc::default(),
+        masked_input: Arc::default(),
         app: app.clone(),
     };
     let loaded = match loaded {
@@ -252,7 +253,8 @@ async fn handle_request(
                 let _ = app.db().read(county.id, move |tx| serial.advance_past_newest_audit_entry(tx)).await;
             }
             request.extensions_mut().insert(ctx.clone());
-            let mut response = crate::demo_texts::translate_response(&ctx, next.run(request).await).await;
+            let response = crate::demo_texts::translate_response(&ctx, next.run(request).await).await;
+            let mut response = Box::pin(crate::masking::mask_response(&ctx, response)).await;
             if ctx.inlines_style() {
                 crate::route::allow_inline_style(&mut response);
             }
@@ -305,6 +307,7 @@ async fn handle_request(
             app.metrics().machine_watch.note_saved_form();
         }
         crate::next_task::remember_saved_form(&ctx, &mut response);
+        crate::masking::pass_notice_on(&ctx, &mut response);
     }
 
     crate::way_back::pass_step_on(&ctx, !reads, &mut response);

@@ -128,6 +128,7 @@ pub struct RequestContext {
     pub(super) let_in: Arc<Mutex<AuthorisedAccess>>,
     /// Set once this request has saved a step that can be taken back.
     pub(super) kept_step: Arc<std::sync::OnceLock<civic::id::StepId>>,
+    pub(crate) masked_input: Arc<crate::masking::MaskedInput>,
 }
 
 impl RequestContext {
@@ -400,6 +401,7 @@ impl RequestContext {
     /// Remembers the submitted form, so that an error page can echo it.
     pub(super) fn remember_submitted_form(&self, fields: &FormState, whole: bool) {
         self.errand_form.get_or_init(|| super::errand::DelegatedTaskFormFields::from_fields(fields));
+        self.masked_input.note_references(fields.pairs());
         if let Ok(mut sent) = self.sent.lock() {
             *sent = SubmittedForm::capture_from_request(self, fields, whole);
         }

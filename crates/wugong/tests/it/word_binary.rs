@@ -62,6 +62,7 @@ struct Doc {
     comment_characters: usize,
     bookmark: &'static str,
     other_stream: &'static str,
+    other_content: &'static [u8],
 }
 
 const CLEAN: Doc = Doc {
@@ -75,6 +76,7 @@ const CLEAN: Doc = Doc {
     comment_characters: 0,
     bookmark: "",
     other_stream: "/Data",
+    other_content: b"other",
 };
 
 impl Doc {
@@ -121,7 +123,7 @@ impl Doc {
             ("/WordDocument", stream),
             ("/0Table", table),
             ("/\u{5}SummaryInformation", utf16(AUTHOR)),
-            (self.other_stream, b"other".into()),
+            (self.other_stream, self.other_content.into()),
         ] {
             file.create_stream(name).unwrap().write_all(&content).unwrap();
         }
@@ -162,21 +164,25 @@ fn unseen_content_is_found_and_formatting_alone_is_none() {
         (Doc { flags: FAST_SAVED, cut: 2, ..CLEAN }, Some(DeletedText)),
         (Doc { flags: FAST_SAVED, ..CLEAN }, None),
     ] {
-        assert_eq!(clean_word_file(&doc.write()).err(), unseen.map(|it| WordRefusal::Unseen([it].into())), "{doc:?}");
+        assert_eq!(
+            clean_word_file(&doc.write(), &str::to_owned).err(),
+            unseen.map(|it| WordRefusal::Unseen([it].into())),
+            "{doc:?}"
+        );
     }
 }
 
 #[test]
 fn damage_never_panics_and_a_cut_file_is_unreadable() {
     let file = CLEAN.write();
-    assert_eq!(clean_word_file(&file[..file.len() / 2]), Err(WordRefusal::Unreadable));
+    assert_eq!(clean_word_file(&file[..file.len() / 2], &str::to_owned), Err(WordRefusal::Unreadable));
 
     for at in (0..file.len()).filter(|&at| !matches!(file[at], 0 | 0xFF)) {
         let mut damaged = file.clone();
         damaged[at] = !file[at];
 
-        if let Ok(cleaned) = clean_word_file(&damaged) {
-            assert!(cleaned.len() <= 2 * file.len(), "{at}");
+        if let Ok(cleaned) = clean_word_file(&damaged, &str::to_owned) {
+            assert!(cleaned.bytes.len() <= 2 * file.len(), "{at}");
         }
     }
 }
@@ -193,6 +199,9 @@ fn a_doc_file_is_refused_with_its_cause_or_loses_its_authors_on_sqlite() {
         (Doc { flags: ENCRYPTED, ..CLEAN }, "加了密码"),
         (Doc { version: 0x68, ..CLEAN }, "比Word 97还旧"),
         (Doc { text: "\u{13}何川", ..CLEAN }, "有一部分读不了"),
+        (Doc { other_content: b"\xA0\x46\x1D\xF0 a JPEG record", ..CLEAN }, "文件里有图片"),
+        (Doc { other_content: b"\x10\x6E\x1E\xF0 a PNG record with two ids", ..CLEAN }, "文件里有图片"),
+        (Doc { text: "请打13912345678", ..CLEAN }, "这几句话不能这样公开"),
     ] {
         announce(&author, &doc.write()).is(422).says(cause).says("材料见附件");
     }
@@ -206,4 +215,13 @@ fn a_doc_file_is_refused_with_its_cause_or_loses_its_authors_on_sqlite() {
     assert!(names_author(&file) && !names_author(&download.bytes));
     assert_eq!(read_stream(&download.bytes, "WordDocument"), read_stream(&file, "WordDocument"));
     assert_eq!(read_stream(&download.bytes, "Data"), b"other");
+}
+
+#[test]
+fn an_identity_number_is_masked_where_it_stands() {
+    let file = Doc { text: "何川\u{7}11010519491231002X\u{7}\u{7}完", ..CLEAN }.write();
+    let cleaned = clean_word_file(&file, &civic::text::mask_identity_numbers).unwrap();
+
+    assert_eq!(cleaned.text, "何川，******************，\n完\n");
+    assert_eq!(paper::word::read_word_text(&cleaned.bytes).unwrap(), cleaned.text);
 }

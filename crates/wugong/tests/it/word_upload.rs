@@ -1,11 +1,12 @@
 //! A Word file goes out with nothing but what its pages show.
 
 use crate::attachment::{announce, word_file};
+use crate::masking::{IDENTITY, STARS, holds};
 use crate::town::Town;
 use civic::people::standing::StaffRole;
-use paper::word::UnseenContent::{Comments, EmbeddedFile, HiddenText, TrackedChanges};
+use paper::word::UnseenContent::{Comments, CroppedPicture, EmbeddedFile, HiddenText, TrackedChanges};
 use paper::word::{WordRefusal, clean_word_file};
-use std::io::{Cursor, Write};
+use std::io::{Cursor, Read, Write};
 
 const HIDDEN: &str = "<w:p><w:r><w:rPr><w:vanish/></w:rPr><w:t>13900000001</w:t></w:r></w:p>";
 const DELETED: &str = r#"<w:p><w:del w:author="杜梅"><w:r><w:delText>何川</w:delText></w:r></w:del></w:p>"#;
@@ -14,11 +15,15 @@ const HIDDEN_STYLES: &str = r#"<w:style w:styleId="a"><w:rPr><w:vanish/></w:rPr>
     <w:style w:styleId="b"><w:basedOn w:val="a"/></w:style>"#;
 
 fn add_parts(parts: &[(&str, String)]) -> Vec<u8> {
+    add_bytes(&Vec::from_iter(parts.iter().map(|(name, content)| (*name, content.as_bytes()))))
+}
+
+fn add_bytes(parts: &[(&str, &[u8])]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new_append(Cursor::new(word_file())).unwrap();
 
     for (name, content) in parts {
         archive.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
-        archive.write_all(content.as_bytes()).unwrap();
+        archive.write_all(content).unwrap();
     }
     archive.finish().unwrap().into_inner()
 }
@@ -45,6 +50,10 @@ fn unseen_content_is_found_in_any_part_and_formatting_alone_is_none() {
         (styled(r#"<w:rPrChange w:author="杜梅"/>"#), Some(TrackedChanges)),
         (COMMENT.to_owned(), Some(Comments)),
         ("<w:altChunk/>".to_owned(), Some(EmbeddedFile)),
+        (r#"<a:srcRect r="50000"/>"#.to_owned(), Some(CroppedPicture)),
+        (r#"<a:fillRect b="-20%"/>"#.to_owned(), Some(CroppedPicture)),
+        (r#"<v:imagedata croptop="9000f"/>"#.to_owned(), Some(CroppedPicture)),
+        (r#"<a:srcRect/><a:srcRect l="-3000" t="1"/><a:fillRect/>"#.to_owned(), None),
         (styled(r#"<w:vanish w:val="0"/><w:webHidden/>"#), None),
         (format!("<w:p><w:pPr><w:rPr><w:vanish/></w:rPr></w:pPr><w:r>{text}</w:r></w:p>"), None),
     ];
@@ -52,7 +61,11 @@ fn unseen_content_is_found_in_any_part_and_formatting_alone_is_none() {
     for part in ["word/header1.xml", "word/footnotes.xml", "word/glossary/document.xml"] {
         for (content, unseen) in &cases {
             let file = add_parts(&[(part, wrap(content)), ("word/glossary/styles.xml", wrap(HIDDEN_STYLES))]);
-            assert_eq!(clean_word_file(&file).err(), unseen.map(|it| WordRefusal::Unseen([it].into())), "{content}");
+            assert_eq!(
+                clean_word_file(&file, &str::to_owned).err(),
+                unseen.map(|it| WordRefusal::Unseen([it].into())),
+                "{content}"
+            );
         }
     }
 }
@@ -93,4 +106,71 @@ fn a_written_file_has_chinese_quotation_marks_and_no_compatibility_mode() {
     assert!(read_part(&render("“五共”报告"), "word/document.xml").contains(r#"w:hint="eastAsia""#));
     assert!(!read_part(&render("The “report”"), "word/document.xml").contains("w:hint"));
     assert!(read_part(&render(""), "word/settings.xml").contains("compatibilityMode"));
+}
+
+#[test]
+fn the_whole_text_of_a_word_file_is_checked_like_typed_text_on_sqlite() {
+    let town = Town::on_sqlite();
+    let author = crate::resolution::committee(&town);
+    town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
+    let in_header = |content: &str| add_parts(&[("word/header1.xml", wrap(content))]);
+
+    let white = r#"<w:p><w:r><w:rPr><w:color w:val="FFFFFF"/></w:rPr><w:t>1391234</w:t></w:r><w:r><w:t>567&#56;</w:t></w:r></w:p>"#;
+    for (content, harm) in [
+        (white, "harm-phone"),
+        ("<w:tr><w:tc><w:p><w:r><w:t>葛长山</w:t></w:r></w:p></w:tc></w:tr>", "harm-name"),
+        (r#"<wp:docPr descr="不扫地的罚款50元"/>"#, "harm-fine"),
+    ] {
+        announce(&author, &in_header(content)).is(422).shows(harm).shows("wording-in-file").omits("wording-masked-go");
+    }
+
+    // The stopped page sends the receipt of the stored file, unless another is chosen.
+    let stopped = announce(&author, &in_header(white)).is(422).form("/announcements/new");
+    stopped.send().is(422).shows("harm-phone");
+
+    let parted = "<w:p><w:r><w:t>证号1101051949</w:t></w:r><w:r><w:t>1231002X &amp; 完</w:t></w:r></w:p>";
+    let saved = stopped.upload("files", "a.docx", "application/octet-stream", &in_header(parted)).send().is(303);
+    let page = saved.follow().shows("wording-number-masked").open("/announcements/{id}/files");
+    let download = author.get(&page.links("下载附件1").remove(0)).ok();
+
+    let text = paper::word::read_word_text(&download.bytes).unwrap();
+    assert!(text.contains(&format!("证号{STARS} & 完")) && !text.contains(IDENTITY), "{text}");
+}
+
+#[test]
+fn a_picture_in_a_word_file_keeps_only_its_pixels_or_is_refused_on_sqlite() {
+    const PLACE: &str = "29 58 12 N 113 54 37 E";
+    let town = Town::on_sqlite();
+    let author = town.staff(StaffRole::County, town.root);
+
+    let encode = |format| {
+        let mut picture = Cursor::new(Vec::new());
+        image::RgbImage::new(40, 20).write_to(&mut picture, format).unwrap();
+        [picture.get_ref(), PLACE.as_bytes()].concat()
+    };
+    let pictures = [("word/media/a.jpeg", image::ImageFormat::Jpeg), ("word/b.png", image::ImageFormat::Png)];
+    let thumbnail =
+        r#"<Relationships><Relationship Type="a/metadata/thumbnail" Target="b"/><Relationship/></Relationships>"#;
+    let file = add_bytes(&[
+        (pictures[0].0, &encode(pictures[0].1)),
+        (pictures[1].0, &encode(pictures[1].1)),
+        ("docProps/thumbnail.wmf", PLACE.as_bytes()),
+        ("_rels/other.rels", thumbnail.as_bytes()),
+    ]);
+
+    let page = announce(&author, &file).is(303).follow().open("/announcements/{id}/files");
+    let download = author.get(&page.links("下载附件1").remove(0)).ok();
+    assert!(holds(&file, PLACE) && !holds(&download.bytes, PLACE));
+    assert_eq!(read_part(&download.bytes, "_rels/other.rels"), "<Relationships><Relationship/></Relationships>");
+
+    for (name, format) in pictures {
+        let mut picture = Vec::new();
+        let mut archive = zip::ZipArchive::new(Cursor::new(&download.bytes)).unwrap();
+        archive.by_name(name).unwrap().read_to_end(&mut picture).unwrap();
+        assert_eq!(image::load_from_memory_with_format(&picture, format).unwrap().width(), 40);
+    }
+
+    let cropped = add_parts(&[("word/header1.xml", wrap(r#"<a:srcRect r="50000"/>"#))]);
+    announce(&author, &cropped).is(422).shows("upload-cropped-picture");
+    announce(&author, &add_bytes(&[("word/media/a.tiff", b"II*\0")])).is(422).shows("upload-foreign-picture");
 }

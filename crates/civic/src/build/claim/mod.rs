@@ -206,7 +206,7 @@ fn unmet_condition_message_key(gap: &UnmetCondition) -> &'static str {
 }
 
 fn validate_single_line(raw: &str, field: &'static str) -> Result<String, ClaimRefusal> {
-    let line = text::parse_line(raw, CLAIM_LINE_CHARS_MAX).map_err(TextFieldError::for_field(field))?;
+    let line = text::parse_reference(raw, CLAIM_LINE_CHARS_MAX).map_err(TextFieldError::for_field(field))?;
     if contains_account_like_number(&line) { Err(ClaimRefusal::Number { field }) } else { Ok(line) }
 }
 

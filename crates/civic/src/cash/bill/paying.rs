@@ -62,9 +62,9 @@ impl Bill {
             faults.add(BillRefusal::TransferOnly { from });
         }
         let reference = if cash {
-            text::parse_optional_line(&form.reference, BILL_LINE_CHARS_MAX)
+            text::parse_optional_reference(&form.reference, BILL_LINE_CHARS_MAX)
         } else {
-            text::parse_line(&form.reference, BILL_LINE_CHARS_MAX).map(Some)
+            text::parse_reference(&form.reference, BILL_LINE_CHARS_MAX).map(Some)
         };
         let reference = faults.take_value_or_add_error(reference.map_err(TextFieldError::for_field("reference")));
         let movement = MovementId::from(uuid::Uuid::nil());
@@ -107,7 +107,7 @@ impl Bill {
 
     pub fn with_voucher(&self, voucher: &str) -> Result<Self, BillRefusal> {
         let voucher =
-            Some(text::parse_line(voucher, BILL_LINE_CHARS_MAX).map_err(TextFieldError::for_field("voucher"))?);
+            Some(text::parse_reference(voucher, BILL_LINE_CHARS_MAX).map_err(TextFieldError::for_field("voucher"))?);
         Ok(Self { voucher, ..self.clone() })
     }
 

@@ -194,7 +194,8 @@ impl BillForm {
             faults.add(BillRefusal::Closed { day });
         }
         let receipt = faults.take_value_or_add_error(
-            text::parse_optional_line(&self.receipt, BILL_LINE_CHARS_MAX).map_err(TextFieldError::for_field("receipt")),
+            text::parse_optional_reference(&self.receipt, BILL_LINE_CHARS_MAX)
+                .map_err(TextFieldError::for_field("receipt")),
         );
         let purse = faults.take_value_or_add_error(
             ground.purses.iter().find(|(id, _)| Some(*id) == self.purse).ok_or(BillRefusal::Purse),

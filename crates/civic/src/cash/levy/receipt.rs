@@ -79,7 +79,7 @@ pub fn sum_receipts(receipts: &[Receipt]) -> MoneyAndDays {
 pub fn normalise_receipt_number(typed: &str) -> Result<String, TextFieldError> {
     let plain: String = text::to_half_width(typed).to_uppercase().split_whitespace().collect();
     let bare = ["NO.", "NO:", "NO：", "NO", "№"].iter().find_map(|mark| plain.strip_prefix(mark)).unwrap_or(&plain);
-    text::parse_line(bare, RECEIPT_NUMBER_CHARS_MAX).map_err(TextFieldError::for_field("number"))
+    text::parse_reference(bare, RECEIPT_NUMBER_CHARS_MAX).map_err(TextFieldError::for_field("number"))
 }
 
 crate::steps! {

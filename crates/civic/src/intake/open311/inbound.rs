@@ -68,7 +68,7 @@ impl TicketSubmission {
             address: text::parse_optional_line(&self.address, ADDRESS_CHARS_MAX)
                 .map_err(TextFieldError::for_field("address_string"))?
                 .unwrap_or_default(),
-            external_id: text::parse_optional_line(external_id, EXTERNAL_ID_CHARS_MAX)
+            external_id: text::parse_optional_reference(external_id, EXTERNAL_ID_CHARS_MAX)
                 .map_err(TextFieldError::for_field("attribute[external_id]"))?,
             ..self.clone()
         })

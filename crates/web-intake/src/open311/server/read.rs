@@ -132,7 +132,7 @@ pub(super) async fn get_request(call: &ApiCall) -> Result<Open311Document> {
 /// Resolves an Open311 token to a request id. Every service is real-time, so no token is ever issued; a partner's
 /// external id or a request's own id is accepted instead.
 pub(super) async fn resolve_token_to_request_id(call: &ApiCall) -> Result<Open311Document> {
-    let token = text::parse_line(&call.name, EXTERNAL_ID_CHARS_MAX).map_err(|_| Error::NotFound)?;
+    let token = text::parse_reference(&call.name, EXTERNAL_ID_CHARS_MAX).map_err(|_| Error::NotFound)?;
     let (partner, external) = (call.partner_organisation_id(), token.clone());
     let ticket = call
         .ctx

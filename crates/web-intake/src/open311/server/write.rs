@@ -96,12 +96,12 @@ pub(super) async fn create_request(call: &ApiCall) -> Result<Open311Document> {
 /// we sent it, identified by the external id.
 pub(super) async fn post_update(call: &ApiCall) -> Result<Open311Document> {
     let (partner, form, app) = (require_partner(call)?, &call.fields, call.ctx.app.clone());
-    let id = text::parse_line(form.value("service_request_id"), EXTERNAL_ID_CHARS_MAX)
+    let id = text::parse_reference(form.value("service_request_id"), EXTERNAL_ID_CHARS_MAX)
         .map_err(TextFieldError::for_field("service_request_id"))
         .refuse()?;
     let status = RemoteStatus::parse(form.value("status")).ok_or_else(|| Error::refused(&Open311Refusal::Status))?;
     let own_id = if form.value("update_id").is_empty() { form.value("update_id_ext") } else { form.value("update_id") };
-    let external = text::parse_optional_line(own_id, EXTERNAL_ID_CHARS_MAX)
+    let external = text::parse_optional_reference(own_id, EXTERNAL_ID_CHARS_MAX)
         .map_err(TextFieldError::for_field("update_id"))
         .refuse()?;
     let note = text::parse_optional_multiline_text(form.value("description"), REQUEST_DESCRIPTION_CHARS_MAX)

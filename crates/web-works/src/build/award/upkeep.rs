@@ -250,7 +250,7 @@ pub(super) async fn decide_award(ctx: RequestContext, Path(id): Path<String>, mu
 pub(super) async fn book_receipt(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let ((id, data, role), w) = (load_by_award(&ctx, &id).await?, ctx.locale());
     let Some((day, reference)) =
-        form.parse_day("day", &w).zip(form.parse_single_line_text("reference", CLAIM_LINE_CHARS_MAX, &w))
+        form.parse_day("day", &w).zip(form.parse_reference("reference", CLAIM_LINE_CHARS_MAX, &w))
     else {
         return build_page(&ctx, &data, form).await?.render_unprocessable();
     };

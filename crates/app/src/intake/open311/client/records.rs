@@ -21,7 +21,7 @@ impl XmlRecord {
 
     /// The child's text, if it is valid as an id, token or code.
     pub(super) fn parse_id_field(&self, name: &str) -> Option<String> {
-        text::parse_line(self.child_text(name), EXTERNAL_ID_CHARS_MAX).ok()
+        text::parse_reference(self.child_text(name), EXTERNAL_ID_CHARS_MAX).ok()
     }
 }
 
