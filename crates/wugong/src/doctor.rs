@@ -462,7 +462,7 @@ fn check_county(f: &mut DoctorFindings, db: &Db, county: &County, now: Timestamp
     // A backup that a wrong clock dated ahead must not hide that the later ones fail.
     match backups.iter().find(|backup| backup.at <= now.plus_millis(HOUR_MS)) {
         _ if county.demo => {}
-        None if late(Some(county.created_at), BACKUP_AGE_MAX_MS) => {
+        None if now.millis().saturating_sub(county.created_at.millis()) > BACKUP_AGE_MAX_MS => {
             f.add_error(Check::Backup, text!("health-no-backup", name), &text!("health-back-up-nightly"))
         }
         None => f.add_warning(Check::Backup, text!("health-no-backup", name), &text!("health-back-up-nightly")),
