@@ -208,6 +208,19 @@ export async function answerUsually(page) {
   }
 }
 
+/** Says of each matter that is asked about that it is building, until the form that calls the meeting shows. */
+export async function answerAffairs(page) {
+  for (;;) {
+    await page.locator("[name=venue], [name=affair]").first().waitFor({ state: "attached" });
+    if ((await page.locator("[name=affair]").count()) === 0) return;
+
+    const question = await page.locator("form:has([name=affair])").getAttribute("action");
+    await page.locator("label:has([name=affair][value=construction])").click();
+    await page.locator("form:has([name=affair]) button[type=submit]").click();
+    await page.locator(`form[action="${question}"]`).waitFor({ state: "detached" });
+  }
+}
+
 /** Opens the `details` element with this selector, unless it is open. */
 export async function openDetails(page, selector) {
   const details = page.locator(selector);

@@ -1,7 +1,7 @@
 // One matter, walked by everybody who has a part in it: from what an old woman tells a helper to the resolution that stands disclosed,
 // and back. Everything is pressed and typed by its label; nobody types an address but the first one.
 import assert from "node:assert/strict";
-import { acceptRoll, chooseConcern, openDetails, photo, printed, walk } from "../walk.mjs";
+import { acceptRoll, answerAffairs, chooseConcern, openDetails, photo, printed, walk } from "../walk.mjs";
 
 export const name = "one matter from the first word to the resolution";
 export const modes = ["plain", "elder-nojs", "en"];
@@ -273,6 +273,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await lookUp(p, number);
     await link(p, "matter-prepare").click();
     await link(p, "prepare-meeting").click();
+    await answerAffairs(p);
     const choice = t("call-choice", { place: whole ? "竹溪村" : "柳塆", body: t(whole ? "body-villagers_assembly" : "body-group_meeting"), mode: t("mode-household") });
     await pick(p, choice);
     await field(p, "call-convener").selectOption({ label: t("convener-villagers_committee") });
@@ -383,6 +384,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
     await look(p);
     await field(p, "motion-text").fill(`${about.title}：全部重做，各户自愿出一半，再报奖补。`);
     await field(p, "motion-mode").selectOption({ label: t("ballot-mode-hands") });
+    await p.locator('form[action$="/motions"] [name=affair]').selectOption("construction");
     await button(p, "motion-put").click();
     await p.locator("summary", { hasText: t("motion-recuse-open") }).click();
     await look(p);

@@ -1,7 +1,7 @@
 // What else becomes of a meeting: put off, too few came, taken up again, a tie, a recount, held on paper last week, a notice that was
 // too short. In the demo's own village, on a matter that was there before.
 import assert from "node:assert/strict";
-import { acceptRoll, walk } from "../walk.mjs";
+import { acceptRoll, answerAffairs, walk } from "../walk.mjs";
 
 export const name = "meetings that go another way";
 
@@ -21,6 +21,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   const put = async () => {
     await field(p, "motion-text").fill("搭一个棚，材料各户凑。");
     await field(p, "motion-mode").selectOption({ label: t("ballot-mode-hands") });
+    await p.locator('form[action$="/motions"] [name=affair]').selectOption("construction");
     await button(p, "motion-put").click();
   };
   const start = async () => {
@@ -42,6 +43,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await p.goto(matter);
     await link(p, "matter-prepare").click();
     await link(p, "prepare-meeting").click();
+    await answerAffairs(p);
     await field(p, "call-convener").selectOption({ label: t("convener-villagers_committee") });
     await pick(p, t("call-choice", { place: hamlet, body: t("body-group_meeting"), mode: t("mode-household") }));
     await field(p, "call-venue").fill("广场");

@@ -1,6 +1,6 @@
 // One meeting hears two matters: one call, a signed sheet page by page, an amendment, and minutes to print.
 import assert from "node:assert/strict";
-import { acceptRoll, walk } from "../walk.mjs";
+import { acceptRoll, answerAffairs, walk } from "../walk.mjs";
 
 export const name = "a meeting with two matters and its minutes";
 export const modes = ["elder-nojs"];
@@ -29,6 +29,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     const first = places.findIndex((place, at) => places.includes(place, at + 1));
     for (const at of [first, places.indexOf(places[first], first + 1)]) await matters.nth(at).click();
     await button(p, "agenda-next-day").click();
+    await answerAffairs(p);
     await field(p, "call-convener").selectOption({ label: t("convener-villagers_committee") });
     await field(p, "call-venue").fill("晒谷场");
     await field(p, "call-notice-on").fill(await day(-15));
@@ -61,9 +62,11 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
     await link(p, "room-to-motions").click();
     await field(p, "motion-matter").selectOption({ index: 2 });
     await field(p, "motion-text").fill("每户出一半。");
+    await p.locator('form[action$="/motions"] [name=affair]').selectOption("construction");
     await button(p, "motion-put").click();
     await p.locator("summary", { hasText: t("amendment-open") }).click();
     await field(p, "amendment-text").fill("每户出三成。");
+    await p.locator('form[action$="/amend"] [name=affair]').selectOption("construction");
     await button(p, "amendment-put").click();
     await says(p, t("refusal-motion-amendment-first"));
     await look(p);

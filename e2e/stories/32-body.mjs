@@ -1,4 +1,4 @@
-// A committee learns which body may decide a matter, is refused another one, and enters the assembly's authorisation once.
+// A committee learns which body may decide a matter, is offered no other one, and enters the assembly's authorisation once.
 import assert from "node:assert/strict";
 import { answerUsually, openDetails, walk } from "../walk.mjs";
 
@@ -28,6 +28,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await seen(p, "questions");
     await choose("affair", "assistance");
     await answerUsually(p);
+    await field(p, "competence-reason").fill("要定帮哪几户");
     await button(p, "competence-save").click();
     await says(p, t("competence-rounds"));
     await representatives("#others .t").waitFor();
@@ -36,16 +37,13 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     await seen(anybody, "public");
   });
 
-  await step("the call form offers the assembly first and refuses the collective with the clause", async () => {
+  await step("the call form offers the assembly first and names the clause that bars the collective", async () => {
     await link(p, "prepare-meeting").click();
     assert.equal(await p.locator("[name=mode]:checked").inputValue(), "villagers_assembly.household");
     await seen(p, "call");
     await p.locator("summary", { hasText: t("competence-call-barred") }).click();
-    await choose("mode", "collective_assembly.person");
-    await field(p, "call-venue").fill("村部");
-    await field(p, "call-held-on").fill(await day(12));
-    await button(p, "call-go").click();
-    assert.match(await p.locator(".err").first().innerText(), /第二十八条|art\. 28/);
+    assert.equal(await p.locator('[name=mode][value="collective_assembly.person"]').count(), 0);
+    assert.match(await p.locator("details p", { hasText: t("body-collective_assembly") }).first().innerText(), /第二十八条|art\. 28/);
     await seen(p, "refused");
   });
 

@@ -216,10 +216,12 @@ export async function run({ page: anybody, browser, base, copy, mode, open, step
       await link(p, "kit-page-votes").click();
       await field(p, "motion-text").fill("修一条路，每户自愿出一天工。");
       await field(p, "motion-mode").selectOption({ label: t("ballot-mode-secret") });
+      await field(p, "competence-affair").selectOption("construction");
       await button(p, "motion-put").click();
       await button(p, "kit-say-amend").click();
       await field(p, "motion-text").fill("修路带水沟，每户自愿出两天工。");
       await field(p, "motion-mode").selectOption({ label: t("ballot-mode-hands") });
+      await field(p, "competence-affair").selectOption("construction");
       await button(p, "motion-put").click();
       await says(p, t("refusal-motion-amendment-first"));
       await link(p, "count-now").click();

@@ -85,6 +85,7 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
     const put = p.locator('form[action$="/motions"]');
     await field(put, "motion-text").fill("塘边那块空地修成晒谷场，三年内分两期做完，每期不超过六万元。");
     await field(put, "motion-mode").selectOption({ label: t("ballot-mode-secret") });
+    await field(put, "competence-affair").selectOption("construction");
     await button(put, "motion-put").click();
     const pile = await link(p, "pile-ballots").getAttribute("href");
     const files = await print(await link(p, "pile-print-ballot").getAttribute("href"), "ballot");

@@ -66,10 +66,11 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
     }
     await there(n);
   };
-  const put = async (text) => {
+  const put = async (affair, text) => {
     await link(p, "kit-page-votes").click();
     await field(p, "motion-text").fill(text);
     await field(p, "motion-mode").selectOption({ label: t("ballot-mode-hands") });
+    await field(p, "competence-affair").selectOption(affair);
     await button(p, "motion-put").click();
     await link(p, "count-now").click();
     await field(p, "count-teller").fill("会计");
@@ -117,7 +118,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await pick(p, t("kit-page-online"));
       await p.locator("#adults button", { hasText: second[1] }).click();
       await everybody(roll.length);
-      await put("老仓库租给合作社。");
+      await put("collective_property", "老仓库租给合作社。");
       await field(p, "count-in-favour").fill(String(roll.length - 2));
       await field(p, "count-against").fill("2");
       await button(p, "count-save").click();
@@ -133,7 +134,7 @@ export async function run({ page: anybody, browser, base, sql, mode, open, step,
       await field(p, "kit-page-search").click();
       await shot("owners", p, { fullPage: false });
       await everybody(roll.length);
-      await put("楼顶重做防水。");
+      await put("common_parts", "楼顶重做防水。");
       await field(p, "count-in-favour").fill(String(roll.length));
       await field(p, "count-against").fill("0");
       await button(p, "count-save").click();

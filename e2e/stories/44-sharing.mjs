@@ -75,6 +75,7 @@ export async function run({ page: anybody, mode, open, step, shot, axe, noSidewa
     const [present] = /\d+/.exec(await p.locator(".tally").innerText());
     await p.goto(`${meeting}/motions`);
     await p.locator("[name=ballot_mode]").selectOption("hands");
+    await formTo("motions").locator("[name=affair]").selectOption("collective_property");
     await send(formTo("motions"));
     await send(formTo("count"), { in_favour: present, against: "0", abstained: "0", teller: "柳会计", scrutineer: "任师傅" });
     await p.goto(`${matter}/resolve`);

@@ -1,5 +1,5 @@
-//! Sets up which body may decide each demo matter: the committee's answers that select the collective's or the owners'
-//! assembly, and each village's authorisation of its representatives.
+//! Sets up which body may decide each demo matter: the committee's answer to what is to be decided, and
+//! each village's authorisation of its representatives.
 
 use super::matter_run::MatterSimulation;
 use super::write_queue::{ExpectAllowed, WriteQueue};
@@ -9,24 +9,45 @@ use civic::decide::competence::{DecidingBodyAnswerRound, DecidingBodyAnswers};
 use civic::people::place::PlaceKind;
 use civic::record::AuditVerb;
 use civic::rules::{DecisionBody, DecisionSubject};
+use civic::stage::MatterKind;
 use civic::time::Timestamp;
 
 impl MatterSimulation<'_> {
-    /// Records the committee's answers that select `body`, if the matter's place and kind do not already.
+    /// What the committee answers when it wants `body` to decide the matter.
+    pub(super) fn choose_affair(&self, body: DecisionBody) -> DecisionSubject {
+        let is_village = self.village.place.kind == PlaceKind::Village;
+
+        match (body, self.matter.kind) {
+            (DecisionBody::CollectiveAssembly, _) => DecisionSubject::CollectiveProperty,
+            (DecisionBody::OwnersAssembly, _) => DecisionSubject::CommonParts,
+            (_, MatterKind::Works) => DecisionSubject::Construction,
+            (_, MatterKind::Rule) if self.matter.place == self.village.place.id => DecisionSubject::Rules,
+            (_, MatterKind::Allocation) if is_village => DecisionSubject::CollectiveIncome,
+            _ => DecisionSubject::Other,
+        }
+    }
+
+    /// Records the committee's answer to what is to be decided, before the matter's first meeting.
     pub(super) fn record_which_body_decides(&self, book: &mut WriteQueue, body: DecisionBody) -> Result<()> {
-        let (affair, reason) = match body {
-            DecisionBody::CollectiveAssembly => (DecisionSubject::CollectiveProperty, "要动用集体经济组织的地和积累。"),
-            DecisionBody::OwnersAssembly => (DecisionSubject::CommonParts, "要动的是小区业主共有的地方。"),
-            _ => return Ok(()),
+        if !book.answered_matters.insert(self.matter.id) {
+            return Ok(());
+        }
+
+        let affair = self.choose_affair(body);
+        let reason = match affair {
+            DecisionSubject::CollectiveProperty => Some("要动用集体经济组织的地和积累。"),
+            DecisionSubject::CommonParts => Some("要动的是小区业主共有的地方。"),
+            _ => None,
         };
+
         let at = self.last_event_at();
         book.run_with_isolated_rng_and_state(|book| {
             let round = DecidingBodyAnswerRound {
                 id: book.new_id(at),
                 matter: self.matter.id,
                 round: 1,
-                answers: DecidingBodyAnswers { affair, whole_village: true, levy: false },
-                reason: Some(reason.to_owned()),
+                answers: DecidingBodyAnswers { affair, whole_village: body != DecisionBody::GroupMeeting, levy: false },
+                reason: reason.map(str::to_owned),
                 answered_on: self.world.when.zone.local_day_of(at),
             };
             book.queue_insert(&round, AuditVerb::Create, self.committee_actor(), at);

@@ -99,6 +99,8 @@ impl MatterSimulation<'_> {
     /// Creates a draft meeting; no notice is given yet.
     pub(super) fn draft_meeting(&mut self, book: &mut WriteQueue, plan: MeetingPlan) -> Result<MeetingSimulation> {
         let (at, _) = self.advance_clock_to(plan.entered.unwrap_or(plan.notice), 8, 40);
+        self.record_which_body_decides(book, plan.body)?;
+
         let place = self.meeting_place(MeetingSimulation::is_village_wide(plan.body));
         let title = format!("{}：{}", deciding_body_chinese_name(plan.body), self.story.title);
         let id = book.new_id(at);
@@ -135,7 +137,6 @@ impl MatterSimulation<'_> {
             record(book)?;
         }
 
-        self.record_which_body_decides(book, body)?;
         self.update_last_activity_time(book, self.world.when.timestamp_capped_at_now(until, 10, 0));
         Ok(taken)
     }
@@ -512,6 +513,7 @@ impl MatterSimulation<'_> {
             matter: self.matter.id,
             topic: self.topic.as_ref().map(|topic| topic.id),
             option: chosen.map(|option| option.id),
+            affair: Some(self.choose_affair(gathering.body)),
             item: MotionCategory::General,
             ballot_mode,
             text,

@@ -189,6 +189,7 @@ impl LevyContext<'_> {
             matter,
             topic: None,
             option: None,
+            affair: Some(civic::rules::DecisionSubject::Construction),
             item: MotionCategory::General,
             ballot_mode: BallotMode::Hands,
             text: text.to_owned(),

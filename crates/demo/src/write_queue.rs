@@ -16,7 +16,7 @@ use civic::people::place::PlaceAbbreviation;
 use civic::record::{Actor, AuditVerb, Auditable};
 use civic::time::{CountyTimeZone, Timestamp};
 use std::any::Any;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::mem::take;
 use store::{Db, Entity, Error, Tx, UnauditedWriteReason, UnitOfWork};
@@ -59,6 +59,8 @@ pub(super) struct WriteQueue {
     pub(super) awarded: Vec<(PlaceId, i16, Fen)>,
     /// What each village's assembly authorised its representatives to decide.
     pub(super) authorisations: BTreeMap<PlaceId, civic::decide::authorisation::Authorisation>,
+    /// The matters for which the committee has said what is to be decided.
+    pub(super) answered_matters: BTreeSet<MatterId>,
     /// The Chinese translations.
     words: Locale,
     /// Preset lookup codes for the next receipts (slips). When the list is empty, codes are random.
@@ -86,6 +88,7 @@ impl WriteQueue {
             receipts: 0,
             awarded: Vec::new(),
             authorisations: BTreeMap::new(),
+            answered_matters: BTreeSet::new(),
             words: Locale::new(Translations::load(), Lang::Zh),
             slips: Vec::new(),
             past: false,

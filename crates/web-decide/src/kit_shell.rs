@@ -41,6 +41,7 @@ const SHARED_TRANSLATION_KEYS: &[&str] = &[
     "point-due-needs-who",
     "refusal-motion-amendment-first",
     "refusal-motion-same-teller",
+    "refusal-motion-amends-affair",
     "refusal-motion-unchanged",
     "room-mark-came",
     "room-mark-left",

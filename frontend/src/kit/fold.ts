@@ -173,8 +173,8 @@ export class Room {
     return this.amendments(motion).filter((one) => this.result(one, door)?.outcome === "passed").pop()?.text ?? motion.text;
   }
 
-  private put(id: string, { text, matter, item, mode, amends }: Wording): void {
-    this.motions.set(id, { id, text, matter, item, mode, amends: amends ?? null, withdrawn: false, back: new Set(), piles: new Map(), at: null });
+  private put(id: string, { text, matter, affair, item, mode, amends }: Wording): void {
+    this.motions.set(id, { id, text, matter, affair: affair ?? null, item, mode, amends: amends ?? null, withdrawn: false, back: new Set(), piles: new Map(), at: null });
   }
 
   private unmark(unit: string): void {

@@ -8,6 +8,9 @@ import { type Choice, PARTS, size, type Tally, uuid, type Weight } from "./wire"
 /** The server takes 8 kB a jotting. Only a long dissent in emoji comes near it. */
 const BYTES_MAX = 7800;
 
+/** Both an affair and the category of its majority. */
+const HAMLET_PROPERTY = "hamlet_property";
+
 function verdict({ over, outcome }: Result): string {
   return over > 0 ? say("kit-say-over", { n: over }) : outcome ? say("kit-say-provisional", { outcome: say(`outcome-${outcome}`) }) : "";
 }
@@ -32,9 +35,10 @@ export function motions(desk: Desk): Draw {
     amended = motion;
     form.clear();
     form.offer("matter", pack.matters.map(({ id, title }): Choice => [id, title]));
+    form.offer("affair", [["", say("field-choose")], ...(pack.affairs ?? [])]);
     form.offer("item", pack.items);
     form.offer("mode", pack.modes);
-    form.set({ text: motion ? room.wording(motion, desk.own.door) : "", mover: "", seconder: "" });
+    form.set({ text: motion ? room.wording(motion, desk.own.door) : "", affair: "", mover: "", seconder: "" });
     // An amendment shares its motion's matter and majority.
     if (motion) for (const name of ["matter", "item"]) form.show(name, false);
     byId("amending").hidden = !motion;
@@ -47,8 +51,16 @@ export function motions(desk: Desk): Draw {
   form.onPress(async () => {
     const [text, mover, seconder] = [form.text("text", 1000, true), form.text("mover", 40), form.text("seconder", 40)];
     if (amended && same(text, room.wording(amended, desk.own.door))) form.wrong("text", say("refusal-motion-unchanged"));
-    const { matter, item } = amended ?? { matter: form.field("matter").value, item: form.field("item").value };
-    const more = given({ mover, seconder, amends: amended?.id });
+
+    const affair = form.field("affair").value;
+    const needsTwoThirds = affair === HAMLET_PROPERTY;
+    const { matter, item } = amended ?? { matter: form.field("matter").value, item: needsTwoThirds ? HAMLET_PROPERTY : form.field("item").value };
+    const barred = pack.barred?.[matter]?.[affair];
+    if (barred) form.wrong("affair", barred);
+    if (!affair && pack.affairs?.length) form.wrong("affair", say("field-choose"));
+    if (amended && (needsTwoThirds ? item !== HAMLET_PROPERTY : affair && amended.affair && affair !== amended.affair)) form.wrong("affair", say("refusal-motion-amends-affair"));
+
+    const more = given({ affair, mover, seconder, amends: amended?.id });
     if (form.fine && (await desk.jot([{ what: "motion", motion: uuid(), text, matter, item, mode: form.field("mode").value, ...more }]))) begin(null);
   });
 

@@ -20,6 +20,7 @@ export interface Decision {
 export interface Wording {
   text: string;
   matter: string;
+  affair?: string | null;
   item: string;
   mode: string;
   amends?: string | null;
@@ -54,6 +55,10 @@ export interface Pack {
   };
   matters: { id: string; title: string }[];
   motions: ({ id: string } & Wording)[];
+  /** The answers to "What is to be decided?". Missing in a talk's pack, and in one of an earlier release. */
+  affairs?: Choice[];
+  /** By matter and affair: why this meeting cannot decide it. */
+  barred?: Record<string, Record<string, string>>;
   items: Choice[];
   modes: Choice[];
   forms: Choice[];

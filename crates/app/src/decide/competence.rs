@@ -9,6 +9,7 @@ use civic::decide::competence::{
 use civic::decide::meeting::{Meeting, MeetingKind};
 use civic::decide::motion::Motion;
 use civic::id::MatterId;
+use civic::lifecycle::matter::Matter;
 use civic::people::membership::MembershipKind;
 use civic::rules::{DecisionBody, MotionCategory, RulesInForce, VoteCountingMode};
 use civic::time::Day;
@@ -73,23 +74,13 @@ pub fn load_decidable_case(
     Ok(Some(case))
 }
 
-/// Checks that the meeting may decide the matter, and returns the category of a motion about it.
-pub fn settle_motion_category(
-    tx: &mut Tx<'_>,
-    rules: &RulesInForce<'_>,
-    meeting: &Meeting,
-    motion: &Motion,
-) -> Result<MotionCategory> {
+/// Checks that the meeting may decide the motion, and returns it with its affair and its category.
+pub fn settle_motion(tx: &mut Tx<'_>, rules: &RulesInForce<'_>, meeting: &Meeting, motion: Motion) -> Result<Motion> {
     check_dividend_was_shown(tx, rules, meeting, motion.matter)?;
-    let case = load_decidable_case(tx, rules, meeting, motion.matter)?;
-    let Some((case, body)) = case.zip(meeting.sort.deciding_body()) else { return Ok(motion.item) };
-    case.check_owner_is_known(body, &motion.text).map_err(|refusal| Error::refused(&*refusal))?;
+    let Some(case) = load_decidable_case(tx, rules, meeting, motion.matter)? else { return Ok(motion) };
 
-    let notice = match case.current_answers().motion_category() {
-        MotionCategory::General => None,
-        _ => store::decide::convocation::list_by_meeting(tx, meeting.id)?.pop(),
-    };
-    case.settle_motion_category(rules, body, motion.item, notice.as_ref()).map_err(|refusal| Error::refused(&*refusal))
+    let notice = store::decide::convocation::list_by_meeting(tx, meeting.id)?.pop();
+    case.settle_motion(rules, meeting, notice.as_ref(), motion).map_err(|refusal| Error::refused(&*refusal))
 }
 
 /// The categories of a meeting's matters, the strictest first.
@@ -107,6 +98,26 @@ pub fn load_agenda_categories(tx: &mut Tx<'_>, meeting: &Meeting) -> Result<Vec<
     categories.sort_unstable_by(|first, second| second.cmp(first));
     categories.dedup();
     Ok(categories)
+}
+
+/// Says what an agenda's matters decide, as answered by `day`: in one line if they are alike, or else matter by matter.
+pub fn describe_agenda_affairs(tx: &mut Tx<'_>, matters: &[Matter], day: Day, w: &Locale) -> Result<Vec<String>> {
+    let mut answered = Vec::new();
+    for matter in matters {
+        let round = competence::list_by_matter(tx, matter.id)?.into_iter().rfind(|round| round.answered_on <= day);
+        answered.extend(round.map(|round| (matter, w.enum_label(round.answers.affair))));
+    }
+
+    if let [(_, first), ..] = answered.as_slice()
+        && answered.iter().filter(|(_, affair)| affair == first).count() == matters.len()
+    {
+        return Ok(vec![first.clone()]);
+    }
+
+    let lines = answered.into_iter().map(|(matter, affair)| {
+        w.t2("competence-of-matter", "title", matter.title.clone().unwrap_or_default(), "affair", affair)
+    });
+    Ok(lines.collect())
 }
 
 pub fn describe_competence_answers(w: &Locale, answers: DecidingBodyAnswers) -> String {

@@ -3,6 +3,8 @@
 
 use super::authorisation::Authorisation;
 use super::convocation::MeetingNotice;
+use super::meeting::{Meeting, MeetingKind};
+use super::motion::Motion;
 use super::prior_step::{self, MissingPriorStep, PriorStep};
 use crate::id::{CompetenceId, MatterId, PlaceId};
 use crate::lifecycle::matter::{DecisionStageState, Matter};
@@ -25,7 +27,8 @@ pub const COMPETENCE_REASON_CHARS_MAX: usize = 200;
 /// Maximum number of times that the questions about one matter can be answered.
 pub const ANSWER_ROUNDS_MAX: usize = 50;
 
-/// Words for giving property away or out of hand. They decide nothing, and only make the questions compulsory.
+/// Words for giving property away or out of hand: a backstop against a careless answer. The answers select the law, so
+/// never add a word here.
 const DISPOSAL_WORDS: &str =
     "出租 租给 租出 租赁 发包 承包 转包 转让 出让 流转 入股 出售 变卖 卖给 卖掉 拍卖 抵押 置换";
 /// After such a word, these make it the name of a thing, as in 承包款 or 出租屋.
@@ -118,7 +121,9 @@ refusals! {
         /// The meeting was called with less notice than this matter needs.
         ShortNotice { matter: String, days: u16, source: BilingualText, rule: RuleRef }
             => Conflict("refusal-body-short-notice").values(matter, days, source).rule(rule),
-        /// The motion reads as if it disposed of property, and nobody has said whose that is.
+        /// Nobody has said what is to be decided.
+        AffairUnasked { matter: String } => Conflict("refusal-body-affair-unasked").values(matter),
+        /// The motion reads as if it disposed of property, and nobody has explained why it does not.
         OwnerUnasked { matter: String, word: String } => Conflict("refusal-body-owner-unasked").values(matter, word),
         /// The motion was counted before the matter was known to need a larger majority.
         OtherMajority { matter: String } => Conflict("refusal-body-other-majority").values(matter),
@@ -162,6 +167,38 @@ pub fn meets_within(body: DecisionBody, ancestors: &[Place]) -> bool {
     find_meeting_place(body, ancestors).is_some()
 }
 
+fn find_rule_empowering_body(
+    rules: &RulesInForce<'_>,
+    ancestors: &[Place],
+    answers: DecidingBodyAnswers,
+    body: DecisionBody,
+) -> Option<RuleRef> {
+    // The owner decides on its property, whoever else uses it. A levy binds all who are concerned.
+    let beyond_hamlet = answers.whole_village && (answers.affair != DecisionSubject::HamletProperty || answers.levy);
+    let reaches =
+        find_meeting_place(body, ancestors).is_some() && !(body == DecisionBody::GroupMeeting && beyond_hamlet);
+
+    let covers = |affair| rules.decidable_subjects(body, affair).filter(|ruled| ruled.value.contains(&affair));
+    let all = answers.required_affairs().all(|affair| covers(affair).is_some());
+    covers(answers.affair).filter(|_| reaches && all).map(|ruled| ruled.rule)
+}
+
+/// The answers to "What is to be decided?" at a place. They include what only another body may decide, so that nobody
+/// is pushed to a false answer.
+pub fn list_selectable_affairs(rules: &RulesInForce<'_>, ancestors: &[Place]) -> Vec<DecisionSubject> {
+    let has_body = |affair: &DecisionSubject| {
+        let answers = DecidingBodyAnswers { affair: *affair, whole_village: true, levy: false };
+        DecisionBody::ALL.iter().any(|body| find_rule_empowering_body(rules, ancestors, answers, *body).is_some())
+    };
+
+    DecisionSubject::ALL
+        .iter()
+        .copied()
+        .filter(|affair| !matches!(affair, DecisionSubject::Levy | DecisionSubject::Distribution))
+        .filter(has_body)
+        .collect()
+}
+
 /// All data needed to determine which body decides a matter.
 #[derive(Clone, Debug)]
 pub struct DecidingBodyContext {
@@ -178,11 +215,18 @@ pub struct DecidingBodyContext {
     pub steps: Vec<PriorStep>,
     /// The bodies that have no registered members here. No page names one of them as the body to turn to.
     pub memberless: Vec<DecisionBody>,
+    /// What one motion decides. It replaces the matter's affair while that motion is checked.
+    pub motion_affair: Option<DecisionSubject>,
 }
 
 impl DecidingBodyContext {
     /// The latest answers. If there are none, defaults are derived from the matter's kind and place.
     pub fn current_answers(&self) -> DecidingBodyAnswers {
+        let answers = self.find_matters_answers();
+        DecidingBodyAnswers { affair: self.motion_affair.unwrap_or(answers.affair), ..answers }
+    }
+
+    fn find_matters_answers(&self) -> DecidingBodyAnswers {
         if let Some(last) = self.rounds.last() {
             // Treat the matter as village-wide if a matter from another hamlet was merged into it, possibly after the
             // answers were given.
@@ -213,21 +257,19 @@ impl DecidingBodyContext {
         find_meeting_place(DecisionBody::VillagersAssembly, &self.ancestors).is_some()
     }
 
-    /// The kinds of issue (affairs) that the questionnaire's first question offers.
-    pub fn selectable_affairs(&self, rules: &RulesInForce<'_>) -> Vec<DecisionSubject> {
-        let decided = |affair: &DecisionSubject| {
-            self.first_body_allowed_to_decide(
-                rules,
-                DecidingBodyAnswers { affair: *affair, whole_village: true, levy: false },
-            )
-            .is_some()
-        };
-        DecisionSubject::ALL
-            .iter()
-            .copied()
-            .filter(|affair| !matches!(affair, DecisionSubject::Levy | DecisionSubject::Distribution))
-            .filter(decided)
-            .collect()
+    /// Whether somebody must say what is to be decided before the matter goes on an agenda. A decided matter takes no
+    /// answer, so only its motions are asked.
+    pub fn lacks_answer(&self, rules: &RulesInForce<'_>) -> bool {
+        self.rounds.is_empty()
+            && self.can_change_answers()
+            && !list_selectable_affairs(rules, &self.ancestors).is_empty()
+    }
+
+    pub fn check_is_answered(&self, rules: &RulesInForce<'_>) -> Result<(), Box<DecidingBodyRefusal>> {
+        if self.lacks_answer(rules) {
+            return Err(Box::new(DecidingBodyRefusal::AffairUnasked { matter: self.format_matter_number() }));
+        }
+        Ok(())
     }
 
     /// Whether the answers can still change. A resolution locks them until the matter is reopened.
@@ -252,14 +294,15 @@ impl DecidingBodyContext {
         if !self.can_change_answers() {
             return Err(CompetenceAnswersRefusal::Settled);
         }
-        if !self.selectable_affairs(rules).contains(&answers.affair) {
+        if !list_selectable_affairs(rules, &self.ancestors).contains(&answers.affair) {
             return Err(CompetenceAnswersRefusal::NotAsked);
         }
         if self.first_body_allowed_to_decide(rules, answers).is_none() {
             return Err(CompetenceAnswersRefusal::TwoBodies);
         }
         let last = self.rounds.last();
-        if last.is_some_and(|last| last.answers == answers) {
+        // The same answers may get the reason that they lacked, which the words for leasing ask for.
+        if last.is_some_and(|last| last.answers == answers && (last.reason.is_some() || reason.is_none())) {
             return Err(CompetenceAnswersRefusal::Same);
         }
         // Choosing one of these kinds of issue lets fewer people decide, so it needs a public reason.
@@ -288,22 +331,6 @@ impl DecidingBodyContext {
         bodies
     }
 
-    fn find_rule_empowering_body(
-        &self,
-        rules: &RulesInForce<'_>,
-        answers: DecidingBodyAnswers,
-        body: DecisionBody,
-    ) -> Option<RuleRef> {
-        // The owner decides on its property, whoever else uses it. A levy binds all who are concerned.
-        let beyond_hamlet =
-            answers.whole_village && (answers.affair != DecisionSubject::HamletProperty || answers.levy);
-        let reaches = find_meeting_place(body, &self.ancestors).is_some()
-            && !(body == DecisionBody::GroupMeeting && beyond_hamlet);
-        let covers = |affair| rules.decidable_subjects(body, affair).filter(|ruled| ruled.value.contains(&affair));
-        let all = answers.required_affairs().all(|affair| covers(affair).is_some());
-        covers(answers.affair).filter(|_| reaches && all).map(|ruled| ruled.rule)
-    }
-
     fn first_body_allowed_to_decide(
         &self,
         rules: &RulesInForce<'_>,
@@ -311,13 +338,13 @@ impl DecidingBodyContext {
     ) -> Option<(DecisionBody, RuleRef)> {
         self.available_bodies()
             .into_iter()
-            .find_map(|body| Some((body, self.find_rule_empowering_body(rules, answers, body)?)))
+            .find_map(|body| Some((body, find_rule_empowering_body(rules, &self.ancestors, answers, body)?)))
     }
 
     /// The rule, if any, that lets `body` decide the matter. A representatives' meeting may additionally need an
     /// authorisation.
     pub fn rule_allowing_body_to_decide(&self, rules: &RulesInForce<'_>, body: DecisionBody) -> Option<RuleRef> {
-        self.find_rule_empowering_body(rules, self.current_answers(), body)
+        find_rule_empowering_body(rules, &self.ancestors, self.current_answers(), body)
     }
 
     /// The authorisations that let the representatives decide the matter on `day`. The error is a kind of issue
@@ -331,6 +358,14 @@ impl DecidingBodyContext {
             }
         }
         Ok(found)
+    }
+
+    /// Whether `body` consists of representatives who were authorised for the matter on some day. A meeting of that
+    /// day can still be entered from paper.
+    pub fn was_once_authorised(&self, rules: &RulesInForce<'_>, body: DecisionBody) -> bool {
+        matches!(body, DecisionBody::VillagersReps | DecisionBody::ResidentsReps)
+            && self.rule_allowing_body_to_decide(rules, body).is_some()
+            && self.authorisations.iter().any(|given| self.covering_authorisations(given.grant.given_on).is_ok())
     }
 
     /// The required preliminary steps still missing before `body` may decide, on the day for which `rules` apply.
@@ -397,7 +432,7 @@ impl DecidingBodyContext {
 
     /// Returns the category of a motion about the matter. The answers can change after a meeting was called, so its
     /// last notice is measured again.
-    pub fn settle_motion_category(
+    fn settle_motion_category(
         &self,
         rules: &RulesInForce<'_>,
         body: DecisionBody,
@@ -419,11 +454,67 @@ impl DecidingBodyContext {
         Ok(item)
     }
 
-    /// The presumed answers would let a village's or a hamlet's simple majority decide on a collective's property.
-    pub fn check_owner_is_known(&self, body: DecisionBody, motion: &str) -> Result<(), Box<DecidingBodyRefusal>> {
+    /// Checks a motion against its matter's answers and against its own, and returns both as the motion keeps them.
+    /// The matter's answers have already passed `check_body_may_decide`.
+    pub fn settle_motion(
+        &self,
+        rules: &RulesInForce<'_>,
+        meeting: &Meeting,
+        notice: Option<&MeetingNotice>,
+        motion: Motion,
+    ) -> Result<Motion, Box<DecidingBodyRefusal>> {
+        let Some(body) = meeting.sort.deciding_body() else { return Ok(motion) };
+        let matters_item = self.settle_motion_category(rules, body, motion.item, notice)?;
+
+        // A kit of an earlier release does not ask its motions.
+        let Some(affair) = motion.affair else {
+            if self.rounds.is_empty() {
+                self.check_disposal_words(body, &motion.text)?;
+            }
+            return Ok(Motion {
+                item: matters_item,
+                affair: self.rounds.last().map(|last| last.answers.affair),
+                ..motion
+            });
+        };
+
+        let moved = self.with_motion_affair(affair);
+        let item = moved.check_meeting_may_decide(rules, meeting, notice)?.max(matters_item);
+        let is_explained = self.rounds.last().is_some_and(|last| last.reason.is_some());
+        if item != MotionCategory::HamletProperty && !is_explained {
+            self.check_disposal_words(body, &motion.text)?;
+        }
+        Ok(Motion { item, affair: Some(moved.current_answers().affair), ..motion })
+    }
+
+    /// The matter as a motion about `affair` would decide it.
+    pub fn with_motion_affair(&self, affair: DecisionSubject) -> Self {
+        // The question counts sharing proceeds among a collective's property, and only a plan tells them apart.
+        let shares_proceeds = (self.current_answers().affair, affair)
+            == (DecisionSubject::Distribution, DecisionSubject::CollectiveProperty);
+
+        Self { motion_affair: Some(affair).filter(|_| !shares_proceeds), ..self.clone() }
+    }
+
+    /// Checks a meeting's body, its way of counting and its notice, and returns the category that the answers ask for.
+    pub fn check_meeting_may_decide(
+        &self,
+        rules: &RulesInForce<'_>,
+        meeting: &Meeting,
+        notice: Option<&MeetingNotice>,
+    ) -> Result<MotionCategory, Box<DecidingBodyRefusal>> {
+        let MeetingKind::Formal { body, mode } = meeting.sort else { return Ok(MotionCategory::General) };
+
+        self.check_body_may_decide(rules, body, meeting.place)?;
+        self.check_counting_mode(rules, body, mode)?;
+        self.settle_motion_category(rules, body, MotionCategory::General, notice)
+    }
+
+    /// A wrong answer would let a village's or a hamlet's simple majority decide on a collective's property.
+    fn check_disposal_words(&self, body: DecisionBody, motion: &str) -> Result<(), Box<DecidingBodyRefusal>> {
         let has_simple_majority =
             matches!(body, DecisionBody::GroupMeeting | DecisionBody::VillagersAssembly | DecisionBody::VillagersReps);
-        if !has_simple_majority || !self.rounds.is_empty() || !self.can_change_answers() {
+        if !has_simple_majority || !self.can_change_answers() {
             return Ok(());
         }
 

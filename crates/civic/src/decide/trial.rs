@@ -109,6 +109,7 @@ pub fn meeting_with_vote(in_favour: i64) -> (Meeting, Motion, MotionVoteCount) {
         matter: test_id(20),
         topic: None,
         option: None,
+        affair: None,
         item: MotionCategory::General,
         ballot_mode: BallotMode::Hands,
         text: "修西巷水泥路180米".into(),

@@ -43,7 +43,7 @@ str_enum! {
         /// Committees Law art. 31).
         VillageRules = "village_rules",
         /// A hamlet's own property, on which its group follows the collective's law (Collective Organisations Law
-        /// art. 64). It follows from the matter, so nobody chooses it for a motion.
+        /// art. 64). It follows from what is to be decided, so nobody chooses it.
         HamletProperty = "hamlet_property",
     }
     /// The subject of a matter, which determines the deciding body. The first six follow the Villagers' Committees Law

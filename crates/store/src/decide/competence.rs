@@ -84,6 +84,7 @@ pub fn load_context(tx: &mut Tx<'_>, id: MatterId) -> Result<DecidingBodyContext
         },
         steps: prior_step::list_by_matter(tx, matter.id)?,
         memberless: Vec::new(),
+        motion_affair: None,
         matter,
         ancestors,
     })

@@ -17,6 +17,7 @@ entity_table! {
         matter: fixed "matter_id",
         topic: fixed "topic_id",
         option: fixed "option_id",
+        affair: fixed as token_or_none,
         item: fixed as token,
         ballot_mode: fixed as token,
         text: fixed,

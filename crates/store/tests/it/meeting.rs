@@ -226,6 +226,7 @@ fn a_meeting_is_kept_from_its_call_to_its_count_and_read_as_it_was() {
             matter: id(MATTER),
             topic: None,
             option: None,
+            affair: None,
             item: MotionCategory::General,
             ballot_mode: BallotMode::Hands,
             text: "修西巷水泥路".into(),

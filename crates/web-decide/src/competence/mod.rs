@@ -4,12 +4,14 @@
 mod authorisation;
 mod check;
 mod pages;
+mod question;
 mod view;
 
 use civic::people::standing::Action;
 use web::{MenuEntry, Route, Texts};
 
 pub(crate) use check::{check_body_may_decide_agenda, record_authorisations_as_steps};
+pub(crate) use question::{WaitingAgenda, ask_unanswered_matter, list_affair_options, parse_affair};
 pub(crate) use view::{describe_steps_if_important, explain_whether_body_may_decide};
 
 const COMPETENCE_TEXTS: Texts = Texts::public("reason document").in_templates("decide/competence/");

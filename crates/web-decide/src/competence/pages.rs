@@ -1,5 +1,6 @@
 //! The public page "who decides this?" of a matter, with the questionnaire whose answers determine the deciding body.
 
+use super::question::{WaitingAgenda, describe_affair, save_affair};
 use super::view::{describe_steps_if_important, explain_whether_body_may_decide};
 use crate::topic::describe_missing_step;
 use app::decide::competence::{describe_competence_answers, load_context_with_members};
@@ -11,6 +12,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::competence::{
     COMPETENCE_REASON_CHARS_MAX, DecidingBodyAnswers, DecidingBodyContext, find_meeting_place, find_representatives,
+    list_selectable_affairs,
 };
 use civic::id::PlaceId;
 use civic::lifecycle::code::PublicNumber;
@@ -123,12 +125,11 @@ async fn build_deciding_body_page(
     // Today's rules and authorisations do not apply to a past decision.
     let (lawful, others) =
         if case.can_change_answers() { build_deciding_body_views(&w, case, &force, today) } else { Default::default() };
-    let affairs: Vec<(String, String, String)> = case
-        .selectable_affairs(&force)
+    let affairs: Vec<(String, String, String)> = list_selectable_affairs(&force, &case.ancestors)
         .into_iter()
         // The question about the owner leads to this affair.
         .filter(|one| *one != DecisionSubject::HamletProperty)
-        .map(|one| (one.as_str().to_owned(), w.enum_label(one), w.t(&format!("competence-like-{}", one.as_str()))))
+        .map(|affair| describe_affair(&w, affair))
         .collect();
     let own = case.ancestors.first().map(|place| place.name.as_str()).unwrap_or_default();
     let reaches = [
@@ -212,6 +213,10 @@ pub(super) async fn save_deciding_body_answers(
 ) -> Result<Response> {
     let (case, path) = load_deciding_body_context(&ctx, &number).await?;
     let role = ctx.authorise(&path, Visibility::Public)?;
+    if let Some(agenda) = WaitingAgenda::from_form(&form) {
+        return save_affair(&ctx, role, &case, agenda, form).await;
+    }
+
     let w = ctx.locale();
     let mut affair = form.parse_enum::<DecisionSubject>("affair", &w);
     // A form of an earlier release does not ask for the owner, and means the village's collective.

@@ -5,6 +5,7 @@ use crate::meeting::find_head_of_household;
 use app::decide::meeting::membership_required_to_vote;
 use app::{Locale, OrRefuse, Result};
 use civic::decide::attendance::{AttendanceState, QuorumHeadcount};
+use civic::decide::competence::list_selectable_affairs;
 use civic::decide::kit::jotting::OFFLINE_KIT_FORMAT_VERSION;
 use civic::decide::kit::{NAMES_ON_PHONE_RETENTION_DAYS, OfflineKit};
 use civic::decide::meeting::{InformalMeetingFormat, Meeting, MeetingKind, MeetingState};
@@ -13,7 +14,9 @@ use civic::decide::roll::{VoteWeight, VoterRegister};
 use civic::hex::encode_hex;
 use civic::id::{HouseholdId, PlaceId};
 use civic::people::place::format_full_place_name;
-use civic::rules::{DecisionBody, MotionCategory, ProxyRule, RulesInForce, VoteCountingMode, VoteShareMeasure};
+use civic::rules::{
+    DecisionBody, DecisionSubject, MotionCategory, ProxyRule, RulesInForce, VoteCountingMode, VoteShareMeasure,
+};
 use civic::token::StrEnum;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -85,6 +88,35 @@ fn list_eligible_voters_as_json(
     Ok(rows.collect())
 }
 
+/// Adds the question of a motion, and for each matter why this meeting cannot take some of the answers.
+fn add_affair_question(
+    tx: &mut Tx<'_>,
+    pack: &mut Value,
+    w: &Locale,
+    held: &Meeting,
+    rules: &RulesInForce<'_>,
+) -> Result<()> {
+    let affairs = list_selectable_affairs(rules, &place::ancestors(tx, held.place)?);
+    let notice = store::decide::convocation::list_by_meeting(tx, held.id)?.pop();
+
+    let mut barred = Map::new();
+    for matter in &held.matters {
+        let case = app::decide::competence::load_context_with_members(tx, *matter, rules.day())?;
+        let explain_refusal = |affair: &DecisionSubject| {
+            let moved = case.with_motion_affair(*affair);
+            let refusal = moved.check_meeting_may_decide(rules, held, notice.as_ref()).err()?;
+
+            // What the matter itself lacks, such as an authorisation, can be entered before the phone returns.
+            (moved.current_answers() != case.current_answers())
+                .then(|| (affair.as_str().to_owned(), json!(w.refusal_message(&*refusal, &rules.day()))))
+        };
+        barred.insert(matter.to_string(), Value::Object(affairs.iter().filter_map(explain_refusal).collect()));
+    }
+
+    extend_json_object(pack, "", json!({ "affairs": options_to_json(w, affairs), "barred": barred }));
+    Ok(())
+}
+
 /// Adds the roll, rules and motions of a formal meeting to the pack. Returns the ids of the units included.
 fn add_formal_meeting_data(
     tx: &mut Tx<'_>,
@@ -118,7 +150,7 @@ fn add_formal_meeting_data(
     let motions = motions.iter().filter(|one| one.state == MotionState::Put).map(|one| {
         json!({
             "id": one.id.to_string(), "matter": one.matter.to_string(), "item": one.item.as_str(),
-            "mode": one.ballot_mode.as_str(), "text": one.current_wording(), "amends": one.amends.map(|id| id.to_string()),
+            "affair": one.affair.map(StrEnum::as_str), "mode": one.ballot_mode.as_str(), "text": one.current_wording(), "amends": one.amends.map(|id| id.to_string()),
         })
     });
     let came =
@@ -146,6 +178,7 @@ fn add_formal_meeting_data(
         "motions": motions.collect::<Value>(), "units": rows, "came": came,
     });
     extend_json_object(pack, "", more);
+    add_affair_question(tx, pack, w, held, rules)?;
     Ok(named)
 }
 

@@ -3,6 +3,7 @@
 
 use super::call::check_agenda_matter;
 use super::load::{MeetingData, append_legal_clause, load_authorised_meeting};
+use crate::competence::{WaitingAgenda, ask_unanswered_matter};
 use crate::talk::invitation;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -184,12 +185,20 @@ async fn build_agenda_page(ctx: &RequestContext, loaded: &MeetingData, form: For
     }))
 }
 
-pub(super) async fn show_agenda_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
+/// The query holds the ticks that were made before a new matter got its question.
+pub(super) async fn show_agenda_form(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    query: FormState,
+) -> Result<Response> {
     let (loaded, _) = load_authorised_meeting(&ctx, &id).await?;
-    let form = loaded
-        .matters
-        .iter()
-        .fold(FormState::empty(&ctx.app), |form, one| form.with_value("matter", format_matter_number(one)));
+
+    let mut ticked = parse_matter_numbers(&query);
+    if ticked.is_empty() {
+        ticked.extend(loaded.matters.iter().map(format_matter_number));
+    }
+
+    let form = ticked.into_iter().fold(FormState::empty(&ctx.app), |form, number| form.with_value("matter", number));
     build_agenda_page(&ctx, &loaded, form).await?.render_ok()
 }
 
@@ -229,7 +238,15 @@ pub(super) async fn update_agenda(
         );
         return build_agenda_page(&ctx, &loaded, form).await?.render_unprocessable();
     }
+
     let ids: Vec<MatterId> = matters.iter().map(|one| one.id).collect();
+    let added = ids.iter().copied().filter(|id| !loaded.meeting.matters.contains(id)).collect();
+    let numbers = matters.iter().map(format_matter_number).collect();
+    let waiting = WaitingAgenda { meeting: Some(loaded.meeting.id), numbers };
+    if let Some(question) = ask_unanswered_matter(&ctx, added, waiting).await? {
+        return Ok(question);
+    }
+
     let rules = ctx.app.rules(ctx.county.id).await?;
     let (id, path) = (loaded.meeting.id, loaded.place_path());
     let last = loaded.calls.last().filter(|_| loaded.meeting.state == MeetingState::Convened);

@@ -2,7 +2,7 @@
 
 use super::agenda;
 use super::load::{MeetingData, cite_rule, load_authorised_meeting};
-use crate::competence;
+use crate::competence::{self, WaitingAgenda};
 use crate::reach::load_meeting_reminders;
 use crate::talk::invitation;
 use app::decide::competence::load_agenda_categories;
@@ -48,11 +48,17 @@ struct DecidingBodyChoice {
     at: Place,
     /// Why the body may (`Ok`) or may not (`Err`) decide the matter.
     why: std::result::Result<String, String>,
+    /// Whether the body may not decide today, but could on an earlier day.
+    was_authorised: bool,
     /// The category of the strictest matter.
     item: MotionCategory,
 }
 
 impl DecidingBodyChoice {
+    fn is_offered(&self) -> bool {
+        self.why.is_ok() || self.was_authorised
+    }
+
     fn form_value(&self) -> String {
         format!("{}.{}", self.body.as_str(), self.mode.as_str())
     }
@@ -69,6 +75,7 @@ fn list_deciding_body_choices(rules: &RulesInForce<'_>, ancestors: &[Place]) -> 
                 mode,
                 at: at.clone(),
                 why: Ok(String::new()),
+                was_authorised: false,
                 item: MotionCategory::General,
             });
         }
@@ -114,6 +121,7 @@ async fn load_deciding_body_choices(
                 choice.why = Err(w.refusal_message(&refusal, &today));
             }
             if let Err(why) = &mut choice.why {
+                choice.was_authorised = case.was_once_authorised(&force, choice.body);
                 if cases.len() > 1 {
                     *why = w.t2("agenda-barred", "title", matter.title.clone().unwrap_or_default(), "why", why.clone());
                 }
@@ -130,6 +138,7 @@ struct DecidingBodyChoiceView {
     label: String,
     note: String,
     lawful: bool,
+    is_offered: bool,
     on: bool,
 }
 
@@ -168,6 +177,7 @@ fn build_choice_view(
             Err(why) => why.clone(),
         },
         lawful: choice.why.is_ok(),
+        is_offered: choice.is_offered(),
         on: choice.form_value() == chosen,
     }
 }
@@ -236,7 +246,7 @@ async fn build_call_meeting_page(
     let mut petitioners: Vec<MeetingPetitioner> = Vec::new();
     let mut earliest = Vec::new();
     let mut bodies: Vec<DecisionBody> = Vec::new();
-    for choice in ground.choices {
+    for choice in ground.choices.iter().filter(|choice| choice.is_offered()) {
         if bodies.contains(&choice.body) {
             continue;
         }
@@ -458,7 +468,12 @@ pub(super) fn check_agenda_matter(
     if matter.place != meeting.place && !place::ancestor_ids(uow.tx, matter.place)?.contains(&meeting.place) {
         return Err(Error::refused(&AgendaRefusal::Elsewhere { title: matter.title.unwrap_or_default() }));
     }
+
     let path = place::ancestor_ids(uow.tx, meeting.place)?;
+    store::decide::competence::load_context(uow.tx, id)?
+        .check_is_answered(&rules.rules_in_force_at(&path, uow.today))
+        .map_err(|refusal| Error::refused(&*refusal))?;
+
     app::decide::competence::check_body_may_decide_matter(
         uow.tx,
         &rules.rules_in_force_at(&path, meeting.held_on.unwrap_or(uow.today)),
@@ -468,7 +483,7 @@ pub(super) fn check_agenda_matter(
 }
 
 /// Shows the form for a new meeting about the matters in the query. Without any, or with `choose`, shows the matter
-/// picker first.
+/// picker first. Before the form comes the question what is to be decided, for each matter that lacks an answer.
 pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormState) -> Result<Response> {
     let none = agenda::parse_matter_numbers(&query).is_empty();
     if none && query.has_value("chosen", "1") {
@@ -485,6 +500,13 @@ pub(super) async fn show_new_meeting_form(ctx: RequestContext, mut query: FormSt
         query.add_refusal_error(&refusal, "matter", &ctx.locale(), &ctx.today);
         return agenda::show_matter_picker(&ctx, query).await;
     }
+
+    let matters = heard.matters.iter().map(|matter| matter.id).collect();
+    let waiting = WaitingAgenda { meeting: None, numbers: heard.public_numbers() };
+    if let Some(question) = competence::ask_unanswered_matter(&ctx, matters, waiting).await? {
+        return Ok(question);
+    }
+
     let w = ctx.locale();
     let rules = ctx.app.rules(ctx.county.id).await?;
     let choices = load_deciding_body_choices(&ctx, &rules, &heard).await?;
@@ -629,7 +651,14 @@ fn list_current_body_choice(loaded: &MeetingData) -> Result<Vec<DecidingBodyChoi
     Ok(loaded
         .ancestors
         .first()
-        .map(|at| DecidingBodyChoice { body, mode, at: at.clone(), why: Ok(String::new()), item })
+        .map(|at| DecidingBodyChoice {
+            body,
+            mode,
+            at: at.clone(),
+            why: Ok(String::new()),
+            was_authorised: false,
+            item,
+        })
         .into_iter()
         .collect())
 }

@@ -13,7 +13,7 @@ use civic::id::{MeetingId, PlaceId, ResidentId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::Place;
 use civic::people::standing::{StaffRole, Visibility};
-use civic::rules::{DecisionBody, MotionCategory, RuleRef, Rules, RulesInForce, VoteCountingMode};
+use civic::rules::{DecisionBody, DecisionSubject, MotionCategory, RuleRef, Rules, RulesInForce, VoteCountingMode};
 use civic::time::Day;
 use std::collections::BTreeSet;
 use store::Tx;
@@ -133,6 +133,12 @@ impl MeetingData {
     /// The day whose rules apply: the meeting's date, or today if it has none.
     pub fn rules_effective_day(&self, today: Day) -> Day {
         self.meeting.held_on.unwrap_or(today)
+    }
+
+    /// The answers that the question of a motion offers.
+    pub fn list_affairs(&self, rules: &Rules, today: Day) -> Vec<DecisionSubject> {
+        let in_force = rules.rules_in_force_at(&self.place_path(), self.rules_effective_day(today));
+        civic::decide::competence::list_selectable_affairs(&in_force, &self.ancestors)
     }
 
     /// Compares the attendance with the quorum; `None` without a frozen voter list or a quorum rule.

@@ -3,6 +3,7 @@
 use super::load::{MeetingData, load_authorised_meeting};
 use super::motion_count::submit_vote_count;
 use super::motion_page::{RejectedMotionForm, render_motions_page, show_motions};
+use crate::competence::parse_affair;
 use app::decide::meeting::writes;
 use app::{Error, Locale, Result};
 use axum::extract::Path;
@@ -68,16 +69,17 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     if own.is_none() {
         fields.add_error("matter", w.t("field-choose"));
     }
+    let rules = ctx.app.rules(ctx.county.id).await?;
     let text = fields.parse_multiline_text("text", MOTION_TEXT_CHARS_MAX, &w);
+    let affair = parse_affair(&mut fields, &loaded.list_affairs(&rules, ctx.today), &w);
     let ballot_mode = fields.parse_enum::<BallotMode>("ballot_mode", &w);
     let item = MotionCategory::parse(fields.value("item")).unwrap_or(MotionCategory::General);
-    let movers = parse_mover_and_seconder(&mut fields, &w);
+    let movers = parse_mover_and_seconder(&mut fields, &w).filter(|_| fields.is_valid());
     let (Some(own), Some(text), Some(ballot_mode), Some((mover, seconder))) = (own, text, ballot_mode, movers) else {
         return render_motions_page(&ctx, loaded, RejectedMotionForm::Motion(fields)).await;
     };
     let meeting_id = loaded.meeting.id;
-    let (rules, path, day) =
-        (ctx.app.rules(ctx.county.id).await?, loaded.place_path(), loaded.rules_effective_day(ctx.today));
+    let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
     let stands = |tx: &mut Tx<'_>, to: &str| {
         let Some(id) = to.rsplit_once("#m-").and_then(|(_, id)| MotionId::parse(id)) else { return Ok(false) };
         Ok(tx.get(id)?.state != MotionState::Withdrawn)
@@ -92,6 +94,7 @@ async fn create_motion(ctx: RequestContext, Path(id): Path<String>, mut fields: 
             matter: own,
             topic: option.as_ref().map(|o| o.topic),
             option: option.as_ref().map(|o| o.id),
+            affair,
             item,
             ballot_mode,
             text: text.clone(),
@@ -138,14 +141,19 @@ async fn amend_motion(
 ) -> Result<Response> {
     let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let (w, motion) = (ctx.locale(), find_meeting_motion(&loaded, &motion_id)?);
-    if let (Some(text), Some((mover, seconder))) =
-        (fields.parse_multiline_text("text", MOTION_TEXT_CHARS_MAX, &w), parse_mover_and_seconder(&mut fields, &w))
-    {
+    let rules = ctx.app.rules(ctx.county.id).await?;
+
+    let text = fields.parse_multiline_text("text", MOTION_TEXT_CHARS_MAX, &w);
+    let affair = parse_affair(&mut fields, &loaded.list_affairs(&rules, ctx.today), &w);
+    let movers = parse_mover_and_seconder(&mut fields, &w);
+
+    if let (Some(text), Some((mover, seconder)), true) = (text, movers, fields.is_valid()) {
         let Motion { id, meeting, matter, item, ballot_mode, .. } = motion;
         let wording = MotionInput {
             matter,
             topic: None,
             option: None,
+            affair,
             item,
             ballot_mode,
             text,
@@ -153,8 +161,7 @@ async fn amend_motion(
             seconder,
             amends: Some(id),
         };
-        let (rules, path, day) =
-            (ctx.app.rules(ctx.county.id).await?, loaded.place_path(), loaded.rules_effective_day(ctx.today));
+        let (path, day) = (loaded.place_path(), loaded.rules_effective_day(ctx.today));
         let done = idempotent_write(&ctx, role, &fields, move |uow| {
             let put =
                 writes::propose_motion(uow, &rules.rules_in_force_at(&path, day), meeting, wording.clone(), uow.now)?;

@@ -71,6 +71,7 @@ struct MotionsPage {
     form: FormState,
     matters: Vec<(String, String)>,
     options: Vec<(String, String)>,
+    affairs: Vec<(String, String)>,
     items: Vec<(String, String)>,
     /// A note on which decisions this body must leave to another body.
     leaves: Option<String>,
@@ -282,6 +283,7 @@ pub(super) async fn render_motions_page(
                     (o.id.to_string(), w.join_list(&[of_matter(o.matter), &o.title, &w.format_money(&o.cost)]))
                 }))
                 .collect(),
+            affairs: crate::competence::list_affair_options(&w, &loaded.list_affairs(&rules, ctx.today)),
             items: body.motion_categories().iter().map(|i| (i.as_str().to_owned(), w.enum_label(*i))).collect(),
             leaves: (body == DecisionBody::VillagersReps).then(|| w.t("motion-village-rules-elsewhere")),
             modes: BallotMode::ALL

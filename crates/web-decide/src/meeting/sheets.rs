@@ -42,6 +42,8 @@ struct NoticePage {
     who: String,
     stand_in: Option<String>,
     agenda: Vec<String>,
+    /// What is to be decided. Empty if nobody was asked.
+    affairs: Vec<String>,
     needed: Option<String>,
     qr: String,
     called: String,
@@ -56,14 +58,17 @@ impl NoticePage {
         let (layout, t) = (&self.layout, |key: &str| self.layout.t(key));
         let who = std::iter::once(self.who.clone()).chain(self.stand_in.clone()).collect();
         let agenda = self.agenda.iter().zip(1..).map(|(line, n)| format!("{n}. {line}")).collect();
-        let mut parts = vec![DocumentPart::Facts {
-            rows: vec![
-                (t("meeting-when-label"), vec![self.when.clone()]),
-                (t("meeting-where"), vec![self.venue.clone()]),
-                (t("meeting-who"), who),
-                (t("meeting-stamp-agenda"), agenda),
-            ],
-        }];
+        let mut rows = vec![
+            (t("meeting-when-label"), vec![self.when.clone()]),
+            (t("meeting-where"), vec![self.venue.clone()]),
+            (t("meeting-who"), who),
+            (t("meeting-stamp-agenda"), agenda),
+        ];
+        if !self.affairs.is_empty() {
+            rows.push((t("competence-affair"), self.affairs.clone()));
+        }
+
+        let mut parts = vec![DocumentPart::Facts { rows }];
         parts.extend(
             self.needed
                 .clone()
@@ -127,8 +132,13 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
     };
     let (who, stand_in) = super::pages::describe_attendance_rules(&w, body, mode, force.proxy_rule(body, mode).0);
     let (matters, day, words) = (loaded.matters.clone(), loaded.meeting.held_on.unwrap_or(ctx.today), ctx.locale());
-    let mut reminders = ctx
-        .read_transaction(move |tx| app::decide::reach::describe_petitions_and_advice(tx, &matters, day, &words))
+    // A meeting from paper gets its answers on the day on which it is entered.
+    let answered_by = day.max(ctx.zone.local_day_of(made.created_at));
+    let (mut reminders, affairs) = ctx
+        .read_transaction(move |tx| {
+            let reminders = app::decide::reach::describe_petitions_and_advice(tx, &matters, day, &words)?;
+            Ok((reminders, app::decide::competence::describe_agenda_affairs(tx, &matters, answered_by, &words)?))
+        })
         .await?;
     // Without the matters, so that the wall names no hamlet as unheard.
     reminders.extend(load_meeting_reminders(&ctx, loaded.meeting.place, &[], loaded.meeting.held_on).await?);
@@ -143,6 +153,7 @@ pub(super) async fn show_notice(ctx: RequestContext, Path(id): Path<String>, ask
         who,
         stand_in,
         agenda: made.call.agenda_lines(),
+        affairs,
         needed: describe_quorum(&w, loaded.headcount(&force), mode),
         qr,
         accounts: made.call.accounts_on.map(|on| w.t1("notice-accounts", "day", w.format_full_day(&on))),

@@ -34,6 +34,7 @@ struct PostingPrintPage {
     overturned_note: Option<String>,
     recorded: bool,
     why: CountExplanationView,
+    affair: Option<String>,
     who_acts: String,
     sum: Option<String>,
     deadline: Option<String>,
@@ -56,6 +57,7 @@ impl PostingPrintPage {
         parts.extend(self.overturned_note.clone().map(DocumentPart::bold_paragraph));
         parts.extend(self.why.to_printable_parts(&layout.w));
         parts.push(DocumentPart::labelled_values([
+            (t("competence-affair"), self.affair.clone().unwrap_or_default()),
             (t("sheet-who-acts"), self.who_acts.clone()),
             (t("resolution-sum"), self.sum.clone().unwrap_or_default()),
             (t("sheet-deadline"), self.deadline.clone().unwrap_or_default()),
@@ -125,7 +127,9 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
     let sources: Vec<&str> = sources.iter().map(String::as_str).collect();
     let voted = quote_voted_words(&loaded.resolution.bare_text, &corrections, &w);
     let is_overturned = loaded.status.is_overturned();
+    let affair = loaded.motion.affair.map(|affair| w.enum_label(affair));
     let said = posting.text.chars().count()
+        + affair.as_deref().map_or(0, |text| text.chars().count())
         + voted.as_deref().map_or(0, |text| text.chars().count())
         + loaded.count.counting.dissent.as_deref().map_or(0, |text| text.chars().count())
         + loaded.resolution.who_acts.chars().count()
@@ -149,6 +153,7 @@ pub(super) async fn print_posting(ctx: RequestContext, Path(id): Path<String>, a
         overturned_note: is_overturned.then(|| loaded.status.format_note(&w)),
         recorded: loaded.status == ResolutionStatus::Recorded,
         why,
+        affair,
         who_acts: loaded.resolution.who_acts.clone(),
         sum: loaded.resolution.sum.map(|sum| w.format_money(&sum)),
         deadline: loaded.resolution.deadline.filter(|_| !is_overturned).map(|day| w.format_full_day(&day)),

@@ -115,6 +115,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
     let mut record = Record::new(loaded.matter.title.clone().unwrap_or_default(), &w);
     record.set_state(loaded.status.format_label(&w), super::list::choose_tag_kind(loaded.status));
     record.head.facts = vec![w.t("resolution-title"), number.clone()];
+    record.add_fact("competence-affair", loaded.motion.affair.map(|affair| w.enum_label(affair)));
     record.add_fact("sheet-who-acts", loaded.resolution.who_acts.clone());
     record.add_money("resolution-sum", loaded.resolution.sum);
     if !void {

@@ -1,6 +1,6 @@
 //! Going back and sending again without a script: the page comes anew with a new key, and the same text is still one thing.
 
-use crate::meeting::{call_form, topic};
+use crate::meeting::{call_form, motion_form, topic};
 use crate::need::code_of;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::resolved_and_posted;
@@ -186,7 +186,7 @@ fn an_objection_a_talk_a_point_an_option_a_step_and_a_motion_sent_again_stand_on
     on_both(|town| {
         let (keeper, meeting, _) = opened(town, 12);
         let motion = || {
-            let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+            let form = motion_form(&keeper, &meeting, "construction");
             form.set("text", "西巷修一条明沟").set("ballot_mode", "hands")
         };
         sent_twice(motion);

@@ -2,7 +2,7 @@
 //! list of representatives with who may sit there.
 
 use crate::competence::{answer, authorise};
-use crate::meeting::address;
+use crate::meeting::{address, motion_form, open_call};
 use crate::page::Visitor;
 use crate::resolution::photo;
 use crate::room::{come, doors};
@@ -152,7 +152,7 @@ fn called(town: &Town, who: &Visitor, case: &Thresholds, at: At) -> (String, Str
         _ => 11,
     };
     let held = town.today().plus_days(days);
-    let form = who.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+    let form = open_call(who, &number).form("/meetings/new");
     let convener = match case.body {
         DecisionBody::CollectiveAssembly => "collective_board",
         DecisionBody::OwnersAssembly => "owners_committee",
@@ -187,9 +187,18 @@ pub fn open(who: &Visitor, meeting: &str) {
     room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
 }
 
+/// Puts a motion about what the meeting's notice announced.
 pub fn put(who: &Visitor, meeting: &str) {
-    let page = who.get(&format!("{meeting}/motions")).ok();
-    page.form_ending("/motions").set("text", "换大管，每户自愿出一半").set("ballot_mode", "hands").send().is(303);
+    let notice = who.get(&format!("{meeting}/notice")).ok().text();
+    let affairs = [
+        ("集体的财产和成员权益", "collective_property"),
+        ("本组自己的财产", "hamlet_property"),
+        ("业主共有的部分", "common_parts"),
+        ("自治章程", "rules"),
+    ];
+    let affair = affairs.iter().find(|(label, _)| notice.contains(label)).map_or("construction", |(_, affair)| affair);
+
+    motion_form(who, meeting, affair).set("text", "换大管，每户自愿出一半").set("ballot_mode", "hands").send().is(303);
 }
 
 pub fn count(who: &Visitor, meeting: &str, hands: [usize; 3]) -> crate::page::Form {
@@ -317,8 +326,8 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         // Without a list nobody can be counted, and the page leads to where the list is kept.
         let number = town.public_matter(town.village, "祠堂漏雨");
         crate::topic::make_topic(&who, &number);
-        let form = who.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
-        let form = form.set("mode", "villagers_rep_meeting.person").set("convener", "villagers_committee");
+        let form = open_call(&who, &number).form("/meetings/new");
+        let form = form.forge("mode", "villagers_rep_meeting.person").set("convener", "villagers_committee");
         let form = form.set("held_on", "2026-04-16").set("minute", "19:30").set("venue", "村部");
         who.get(&format!("/m/{number}/prepare")).ok().says("如由代表会议决定，须先完成：村民会议授权代表会议");
         authorise(&who, &["construction"], "2026-01-10", "2026-12-31").is(303);
@@ -338,7 +347,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         open(&who, &meeting);
         who.get(&format!("{meeting}/sign-in")).ok().says("葛长9").hides("葛长10");
         who.get(&format!("{meeting}/motions")).ok().shows("motion-village-rules-elsewhere").omits("item-village_rules");
-        let rules = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let rules = motion_form(&who, &meeting, "construction");
         let rules = rules.set("text", "改村规").set("ballot_mode", "hands").forge("item", "village_rules");
         rules.send().is(422);
         let all = doors(&who, &meeting);

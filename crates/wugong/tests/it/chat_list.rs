@@ -1,6 +1,6 @@
 //! Lists from the chat group: who comes, who gives, who raised a hand.
 
-use crate::meeting::{address, call_form, lane, topic};
+use crate::meeting::{address, call_form, lane, open_call, topic};
 use crate::page::{Form, Page, Visitor};
 use crate::room;
 use crate::town::{Town, on_both};
@@ -110,8 +110,13 @@ fn a_sounding_is_kept_as_sums_decides_nothing_and_is_refused_for_a_secret_vote()
         confirm(&paste(&keeper, &at, &list).send().ok()).is(303).follow().ok().says("赞成9户，反对2户，弃权0户");
         assert_eq!(motions().form_ending("/count").value("in_favour").unwrap_or_default(), "");
 
-        let put =
-            motions().form_ending("/motions").set("text", "请谁来管账").set("ballot_mode", "secret").send().is(303);
+        let put = motions()
+            .form_ending("/motions")
+            .set("affair", "other")
+            .set("text", "请谁来管账")
+            .set("ballot_mode", "secret")
+            .send()
+            .is(303);
         let secret = format!("{meeting}/motion/{}/chat-list", put.location().rsplit_once("#m-").unwrap().1);
         assert_eq!(motions().links("粘贴群接龙").len(), 1);
         assert!(keeper.get(&secret).ok().says("无记名").forms().iter().all(|form| form.action != secret));
@@ -131,7 +136,7 @@ fn members_of_a_collective_take_part_online_and_their_hands_go_to_the_tellers() 
         let number = town.public_matter(town.village, "鱼塘发包");
         crate::topic::make_topic(&keeper, &number);
         crate::competence::answer(&keeper, &number, "collective_property", "鱼塘是集体的").is(303);
-        let call = keeper.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+        let call = open_call(&keeper, &number).form("/meetings/new");
         let call = call.set("mode", "collective_assembly.person").set("convener", "collective_board");
         let call = call.set("notice_on", "2026-04-12").set("held_on", "2026-04-24").set("minute", "19:30");
         let called = call.set("venue", "村部").send().is(303);

@@ -2,7 +2,7 @@
 //! `bodies.rs` walks each body through a matter that it may decide.
 
 use crate::bodies::{community, count, open, people, put, step, steps};
-use crate::meeting::{address, call_form};
+use crate::meeting::{address, call_form, motion_form, open_call};
 use crate::page::{Form, Page, Visitor};
 use crate::room::come;
 use crate::town::{Town, on_both};
@@ -12,7 +12,6 @@ use civic::people::membership::MembershipKind;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::rules::{DECISION_POWERS_2026_TOML, DecisionSubject, Pack, PackActivation, Rules, RulesError};
-use civic::stage::MatterKind;
 
 const AUTHORISATIONS: &str = "/p/429990101201/authorisations";
 const ART_28: &str = "依据：村民委员会组织法第二十八条";
@@ -46,23 +45,27 @@ pub fn authorise(who: &Visitor, affairs: &[&str], given_on: &str, until: &str) -
     form.set("given_on", given_on).set("until", until).set("document", "村民会议记录本第12页").send()
 }
 
-fn topic(town: &Town, who: &Visitor, place: PlaceId, title: &str) -> String {
+pub fn topic(town: &Town, who: &Visitor, place: PlaceId, title: &str) -> String {
     let number = town.public_matter(place, title);
     crate::topic::make_topic(who, &number);
     number
 }
 
-/// The call form for a body, with a notice that is long enough for every body.
-fn call(who: &Visitor, number: &str, mode: &str, notice_on: &str, held_on: &str) -> Form {
+/// The call form for a body. One that the form does not offer is forged, to see it refused.
+pub fn call(who: &Visitor, number: &str, mode: &str, notice_on: &str, held_on: &str) -> Form {
     let convener = match mode {
         COLLECTIVE => "collective_board",
         OWNERS => "owners_committee",
         _ if mode.starts_with("residents") => "residents_committee",
         _ => "villagers_committee",
     };
-    let form = who.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
-    let form = form.set("mode", mode).set("convener", convener).set("notice_on", notice_on).set("held_on", held_on);
-    let form = form.set("venue", "村部");
+    let form = open_call(who, number).form("/meetings/new");
+    let form = form.set("notice_on", notice_on).set("held_on", held_on).set("venue", "村部");
+    if !form.values("mode").contains(&mode) {
+        return form.forge("mode", mode).forge("convener", convener);
+    }
+
+    let form = form.set("mode", mode).set("convener", convener);
     match mode {
         OWNERS => form.tick("also_told", "1"),
         COLLECTIVE => form.set("accounts_on", notice_on),
@@ -76,7 +79,7 @@ fn called(who: &Visitor, number: &str, mode: &str) -> Page {
 
 /// Asserts that the call is refused beside its field with these words. The form's own notes do not count.
 #[track_caller]
-fn refused(page: Page, words: &[&str]) {
+pub fn refused(page: Page, words: &[&str]) {
     let page = page.is(422);
     let html = page.html();
     let said = html.split("<span class=\"err\"").nth(1).and_then(|rest| rest.split("</span>").next()).unwrap();
@@ -86,7 +89,7 @@ fn refused(page: Page, words: &[&str]) {
 }
 
 #[test]
-fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body() {
+fn a_villages_matter_goes_to_its_assembly_and_to_no_other_body() {
     on_both(|town| {
         let who = town.staff(StaffRole::Committee, town.village);
         let number = topic(town, &who, town.village, "全村的路灯");
@@ -95,7 +98,7 @@ fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body()
             .says("竹溪村的村民会议")
             .says("尚未登记：党支部提议")
             .omits("competence-questions");
-        let form = who.get(&format!("/meetings/new?matter={number}")).ok().says("可以决定：规划和建设").says(ART_28);
+        let form = open_call(&who, &number).says("可以决定：规划和建设").says(ART_28);
         assert_eq!(form.form("/meetings/new").value("mode"), Some(ASSEMBLY));
 
         refused(called(&who, &number, COLLECTIVE), &["成员大会不能定", number.as_str(), "要由村民会议定", ART_28]);
@@ -108,15 +111,10 @@ fn without_answers_a_villages_matter_goes_to_its_assembly_and_to_no_other_body()
         who.set_cookie("lang", "zh-CN");
         called(&who, &number, ASSEMBLY).is(303);
 
-        // The kind "rule" makes it a village rule, which no authorisation covers.
+        // No authorisation covers a village rule.
         authorise(&who, &["construction", "other"], "2026-01-10", "2026-12-31").is(303);
         let rules = topic(town, &who, town.village, "红白事从简");
-        let id = civic::lifecycle::code::PublicNumber::parse(&rules).unwrap();
-        town.deed(move |deed| {
-            let matter = store::lifecycle::matter::get_by_number(deed.tx, &id)?;
-            deed.update(&civic::lifecycle::matter::Matter { kind: MatterKind::Rule, ..matter }, AuditVerb::Change)
-                .map(drop)
-        });
+        answer(&who, &rules, "rules", "").is(303);
         refused(called(&who, &rules, REPS), &["村民代表会议不能定", "第三十一条"]);
         called(&who, &rules, ASSEMBLY).is(303);
         assert_eq!(town.verify().problems, []);
@@ -128,9 +126,9 @@ fn answers_lead_to_the_group_the_assembly_or_the_collective_and_every_correction
     on_both(|town| {
         let who = town.staff(StaffRole::Committee, town.village);
         let number = topic(town, &who, town.hamlet, "塘边的空地");
-        let form = who.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+        let form = open_call(&who, &number).form("/meetings/new");
         assert_eq!(form.value("mode"), Some(GROUP));
-        questions(&who, &number).set("reach", "village").send().is(303);
+        questions(&who, &number).set("reach", "village").set("reason", "别的组也用").send().is(303);
         refused(called(&who, &number, GROUP), &["村民小组会议不能定", "不在这个会里的人", ART_28]);
         refused(questions(&who, &number).send(), &["与现有内容相同"]);
         refused(answer(&who, &number, "collective_property", ""), &["请填写理由"]);
@@ -162,7 +160,7 @@ fn a_hamlet_leases_its_own_pond_and_nobody_is_sent_to_a_body_without_members() {
         let page = pond().set("owner", "village").send().is(303).follow();
         let page = page.shows("competence-none").says("没有人能参加成员大会").hides("要由成员大会定");
         page.open("/roll/members").ok();
-        let call = who.get(&format!("/meetings/new?matter={number}")).ok().shows("refusal-body-nobody");
+        let call = open_call(&who, &number).shows("refusal-body-nobody");
         assert!(call.forms().iter().all(|form| !form.action.starts_with("/meetings/new")));
 
         pond()
@@ -186,7 +184,7 @@ fn say_that_the_hamlet_owns_it(who: &Visitor, number: &str) {
 }
 
 /// Sends the call, and opens the meeting on its day with so many present.
-fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
+pub fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
     let day = call.value("held_on").unwrap().to_owned();
     let sent = call.send().is(303);
     let meeting = address(&sent);
@@ -198,7 +196,7 @@ fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
     meeting
 }
 
-fn resolve(who: &Visitor, number: &str) -> Page {
+pub fn resolve(who: &Visitor, number: &str) -> Page {
     who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").forge("who_acts", "组长").send()
 }
 
@@ -232,9 +230,8 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
         let number = topic(town, &who, town.hamlet, "门口塘怎么用");
         let meeting = hold(town, &who, call(&who, &number, GROUP_BY_PERSON, "2026-04-12", "2026-04-16"), 4);
 
-        // Nobody has answered the questions, and the motion says what the title does not.
-        who.get(&format!("/m/{number}/body")).ok().shows("competence-may-presumed");
-        let lease = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("ballot_mode", "hands");
+        // The answer was careless, and the motion says what the title does not.
+        let lease = motion_form(&who, &meeting, "construction").set("ballot_mode", "hands");
         refused(lease.set("text", "把塘租给养殖户三年").send(), &["租给", "决策权限"]);
 
         put(&who, &meeting);
@@ -243,7 +240,7 @@ fn a_late_answer_cannot_pass_a_hamlets_pond_with_the_notice_and_majority_of_a_sm
         let resolution = who.get(&format!("/m/{number}/resolve")).form_ending("/resolve").set("who_acts", "村委会");
         say_that_the_hamlet_owns_it(&who, &number);
         refused(resolution.send(), &["按一般的事算的票"]);
-        let motion = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let motion = motion_form(&who, &meeting, "construction");
         refused(motion.set("text", "出租").set("ballot_mode", "hands").send(), &["要提前10天通知"]);
     });
 }
@@ -264,7 +261,7 @@ fn a_pond_that_was_leased_under_the_released_packs_keeps_its_rules() {
         let round = DecidingBodyAnswerRound {
             id: town.id(),
             matter: town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &number)).id,
-            round: 1,
+            round: 2,
             answers: DecidingBodyAnswers { affair: DecisionSubject::HamletProperty, whole_village: false, levy: false },
             reason: Some("塘是本组的".to_owned()),
             answered_on: town.today(),
@@ -366,7 +363,7 @@ fn a_correction_stops_the_new_call_the_motion_and_the_resolution_of_the_wrong_bo
         open(&who, &meeting);
         come(&who, &meeting, 6);
 
-        let motion = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let motion = motion_form(&who, &meeting, "construction");
         reach("village");
         let page = motion.set("text", "修路").set("ballot_mode", "hands").send().is(422).offers_no("/motions");
         wrong.iter().fold(page, |page, words| page.says(words));

@@ -1,5 +1,6 @@
 //! Open differences, a mixed panel's advice, and the hamlets that were not heard.
 
+use crate::meeting::open_call;
 use crate::page::{Form, Page, Visitor};
 use crate::proposal::pass_night;
 use crate::resolution::committee;
@@ -116,7 +117,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
             people[1].get(&format!("{panel}/advice")).forms().into_iter().find(|form| form.action.contains("/advice/"));
         object.unwrap().send().is(303).follow().omits("panel-advice-common");
         staff.get("/work?kind=finding_answer").says("沟上加盖板");
-        staff.get(&format!("/meetings/new?matter={number}")).says("沟上加盖板");
+        open_call(&staff, &number).says("沟上加盖板");
         answer(town, &number, "promise").set("taken_by", "村委会").set("due", "2026-05-20").send().is(303);
         answer(town, &number, "reason")
             .set("reason", "钱够一次修完")
@@ -153,7 +154,7 @@ fn a_hamlet_is_heard_by_a_fifth_of_its_households_or_by_a_talk() {
         assert_eq!(reach(&number).text(), untouched);
         pass_night(town);
         reach(&number).says("柳塆，已征求");
-        staff.get(&format!("/meetings/new?matter={other}")).says("还没听到这些塆组的意见：柳塆");
+        open_call(&staff, &other).says("还没听到这些塆组的意见：柳塆");
         crate::topic::hold_talk(&staff, &format!("{other}&at=429990101201-H01"));
         reach(&other).says("柳塆，已征求");
         assert_eq!(town.verify().problems, []);

@@ -1,5 +1,6 @@
 //! Ideas have a door and a pool, and become options. What was heard is counted without small numbers.
 
+use crate::meeting::motion_form;
 use crate::need::{code_of, row};
 use crate::need_work::{answer, page_of, sort};
 use crate::page::{Form, Page, Visitor};
@@ -77,7 +78,7 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         let id = first.id.uuid();
         let sql = "SELECT option_id FROM idea WHERE county_id = $1 AND need_id = $2";
         let (chosen,): (uuid::Uuid,) = town.read(move |tx| tx.fetch_one(sql, &[id.into()]));
-        let motion = keeper.get(&format!("{meeting}/motions")).form_ending("/motions").set("ballot_mode", "hands");
+        let motion = motion_form(&keeper, &meeting, "construction").set("ballot_mode", "hands");
         motion.set("option", &chosen.to_string()).set("text", "挖明沟").send().is(303);
         crate::room::count_form(&keeper, &meeting, ["6", "0", "0"]).send().is(303);
         author.get("/mine").ok().says("“沿墙明沟”，开会选中了");

@@ -46,7 +46,7 @@ impl<'t> Phone<'t> {
         self
     }
 
-    fn marks(&mut self, rows: std::ops::Range<usize>) -> &mut Self {
+    pub fn marks(&mut self, rows: std::ops::Range<usize>) -> &mut Self {
         for row in rows {
             self.notes(json!({ "what": "came", "unit": self.pack["units"][row][0], "who": null }));
         }
@@ -71,7 +71,7 @@ impl<'t> Phone<'t> {
         self.notes(json!({ "what": "count", "motion": key, "tally": tally, "teller": "熊家", "scrutineer": "杜家" }))
     }
 
-    fn ends(&mut self, what: &str) -> &mut Self {
+    pub fn ends(&mut self, what: &str) -> &mut Self {
         self.notes(json!({ "what": what, "agreed": true }))
     }
 
@@ -102,7 +102,7 @@ fn called(town: &Town, households: usize) -> (Visitor, String) {
     (town.staff(StaffRole::Committee, town.village), address(&called))
 }
 
-fn join(keeper: &Visitor, meeting: &str) -> Page {
+pub fn join(keeper: &Visitor, meeting: &str) -> Page {
     keeper.get(&format!("{meeting}/join")).ok()
 }
 

@@ -28,9 +28,27 @@ pub fn leaves(town: &Town, who: ResidentId, day: &str) {
     });
 }
 
+/// Answers "planning and building" for each matter that is asked about, and returns the page that follows.
+pub fn say_it_is_building(page: Page) -> Page {
+    match page.forms().into_iter().find(|form| form.action.ends_with("/body")) {
+        Some(question) => say_it_is_building(question.set("affair", "construction").send().is(303).follow().ok()),
+        None => page,
+    }
+}
+
+/// The page that calls a meeting, behind the question what is to be decided.
+pub fn open_call(committee: &Visitor, number: &str) -> Page {
+    say_it_is_building(committee.get(&format!("/meetings/new?matter={number}")).ok())
+}
+
+/// The form of a new motion, with its question answered.
+pub fn motion_form(keeper: &Visitor, meeting: &str, affair: &str) -> Form {
+    keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("affair", affair)
+}
+
 /// The call form of a matter, filled in for a group meeting by household: notice and meeting as given, everything else right.
 pub fn call_form(committee: &Visitor, number: &str, notice_on: &str, held_on: &str) -> Form {
-    let form = committee.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+    let form = open_call(committee, number).form("/meetings/new");
     form.set("mode", "group_meeting.household")
         .set("convener", "villagers_committee")
         .set("notice_on", notice_on)
@@ -74,7 +92,7 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
     on_both(|town| {
         lane(town, 48);
         let (committee, number) = topic(town);
-        let asked = committee.get(&format!("/meetings/new?matter={number}")).ok();
+        let asked = open_call(&committee, &number);
         // The demo county's overlay asks for three days in a group, the law for ten in an assembly.
         asked.says("村民小组会议最早4月16日").says("村民会议最早4月23日").says("户").says("2/3");
         let early = call_form(&committee, &number, "2026-04-12", "2026-04-15").send().is(422);

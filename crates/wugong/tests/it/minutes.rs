@@ -1,6 +1,6 @@
 //! A formal meeting with several matters, and its minutes: amendments, what was said, observers, dissent, tellers, online members.
 
-use crate::meeting::{address, call_form, lane, topic};
+use crate::meeting::{address, call_form, lane, motion_form, open_call, say_it_is_building, topic};
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::photo;
 use crate::room::{come, count_form, doors, motion, opened};
@@ -70,7 +70,8 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         let (lamps, shed) = (another(town, &keeper, "东头没有路灯"), another(town, &keeper, "晒场要搭棚"));
         let choose = keeper.get("/meetings").ok().choose("meetings-call").ok().form("/meetings/new");
         choose.send().is(422).says("请选择会议议题");
-        let call = choose.tick("matter", &drain).tick("matter", &shed).send().ok().form("/meetings/new");
+        let call =
+            say_it_is_building(choose.tick("matter", &drain).tick("matter", &shed).send().ok()).form("/meetings/new");
         let call = call.set("mode", "group_meeting.household").set("convener", "villagers_committee");
         let called =
             call.set("title", "四月的小组会").set("held_on", "2026-04-18").set("venue", "葛家院子").send().is(303);
@@ -83,6 +84,8 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         town.at("2026-04-14 9:00");
         let agenda = || keeper.get(&meeting).ok().choose("meeting-step-agenda").ok();
         agenda().form_ending("/agenda").send().is(422).says("议题没有变化");
+        let asked = agenda().form_ending("/agenda").tick("matter", &lamps).send().ok().shows("competence-affair-hint");
+        assert!(say_it_is_building(asked).form_ending("/agenda").sent().contains(&("matter", lamps.as_str())));
         let stale = agenda().form_ending("/agenda").tick("matter", &lamps).send().ok().form_ending("/agenda");
         let seen = agenda().form_ending("/agenda").tick("matter", &lamps).untick("matter", &shed).send().ok();
         seen.form_ending("/agenda").send().is(303);
@@ -97,8 +100,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         town.at("2026-04-18 19:30");
         open(&keeper, &meeting);
         come(&keeper, &meeting, 6);
-        let form =
-            || keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions").set("ballot_mode", "hands");
+        let form = || motion_form(&keeper, &meeting, "construction").set("ballot_mode", "hands");
         form().set("text", "换大管").send().is(422);
         let about = |title: &str| {
             let page = keeper.get(&format!("{meeting}/motions")).ok().html();
@@ -168,7 +170,7 @@ fn a_hamlets_meeting_does_not_take_a_matter_of_another_hamlet() {
     on_both(|town| {
         let (keeper, number) = topic(town);
         let far = town.public_matter(town.hamlet_2, "石埠的桥");
-        let both = keeper.get(&format!("/meetings/new?matter={number}&matter={far}")).ok().form("/meetings/new");
+        let both = open_call(&keeper, &format!("{number}&matter={far}")).form("/meetings/new");
         assert!(both.values("mode").iter().all(|mode| !mode.starts_with("group_meeting")));
         let meeting = address(&call_form(&keeper, &number, "2026-04-12", "2026-04-20").send().is(303));
         let form = keeper.get(&format!("{meeting}/agenda")).ok().hides("石埠的桥").form_ending("/agenda");
@@ -181,14 +183,15 @@ fn ballots_bear_the_last_amendment_even_if_an_earlier_one_is_recounted() {
     on_both(|town| {
         let (keeper, meeting, _) = opened(town, 6);
         come(&keeper, &meeting, 6);
-        let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let form = motion_form(&keeper, &meeting, "construction");
         let main = put(form.set("text", "每户200元").set("ballot_mode", "secret").send());
         let count = |id: &str, yes| {
             let form = hands(form_of(&keeper, &meeting, id, "count"), yes, "0").forge("on_paper_ballots", "1");
             form.set("teller", "熊家").set("scrutineer", "杜家")
         };
         let amendments = ["每户300元", "每户500元"].map(|text| {
-            let id = put(form_of(&keeper, &meeting, &main, "amend").set("text", text).send());
+            let id =
+                put(form_of(&keeper, &meeting, &main, "amend").set("affair", "construction").set("text", text).send());
             count(&id, "5").send().is(303);
             id
         });
@@ -207,13 +210,13 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
         let (keeper, meeting, number) = opened(town, 6);
         come(&keeper, &meeting, 6);
         let page = format!("{meeting}/motions");
-        let form = keeper.get(&page).ok().form_ending("/motions").set("text", "每户出一半").set("ballot_mode", "hands");
+        let form = motion_form(&keeper, &meeting, "construction").set("text", "每户出一半").set("ballot_mode", "hands");
         let main = put(form.send());
         let count = |id: &str, yes, no| {
             hands(form_of(&keeper, &meeting, id, "count"), yes, no).set("teller", "熊家").set("scrutineer", "杜家")
         };
         let early = count(&main, "6", "0");
-        let amend = || form_of(&keeper, &meeting, &main, "amend");
+        let amend = || form_of(&keeper, &meeting, &main, "amend").set("affair", "construction");
         amend().send().is(422).shows("refusal-motion-unchanged");
         amend()
             .set("text", "每户出三成")
@@ -241,7 +244,7 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
             .set("text", "明天动工")
             .set("ballot_mode", "hands")
             .send());
-        put(form_of(&keeper, &meeting, &other, "amend").set("text", "后天动工").send());
+        put(form_of(&keeper, &meeting, &other, "amend").set("affair", "construction").set("text", "后天动工").send());
         form_of(&keeper, &meeting, &other, "withdraw").send().is(303);
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
 
@@ -284,7 +287,7 @@ fn the_minutes_hold_what_was_said_observers_dissent_and_signed_papers_and_only_k
         dissent("杜老三").send().is(422).shows("refusal-annex-not-asked");
         dissent("杜老三").tick("own_wish", "1").send().is(303);
         dissent("杜老四").tick("own_wish", "1").send().is(422).shows("refusal-annex-more-than-against");
-        let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let form = motion_form(&keeper, &meeting, "construction");
         let secret = put(form.set("text", "请外村的人来修").set("ballot_mode", "secret").send());
         hands(form_of(&keeper, &meeting, &secret, "count"), "4", "2").tick("on_paper_ballots", "1").send().is(303);
         assert!(!dissent("杜老四").values("against").contains(&secret.as_str()));
@@ -327,7 +330,7 @@ fn members_of_a_collective_take_part_online_and_are_shown_apart() {
         let number = town.public_matter(town.village, "集体的鱼塘发包");
         let keeper = town.staff(StaffRole::Committee, town.village);
         crate::competence::answer(&keeper, &number, "collective_property", "鱼塘是集体的").is(303);
-        let form = keeper.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+        let form = open_call(&keeper, &number).form("/meetings/new");
         let form = form.set("mode", "collective_assembly.person").set("convener", "collective_board");
         let called = form.set("held_on", "2026-04-23").set("venue", "村部").send().is(303);
         let meeting = address(&called);

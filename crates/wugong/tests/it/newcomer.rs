@@ -2,6 +2,7 @@
 //! HTTP, by people who have nothing but what the program gives them.
 
 use crate::database_pool::EmptyDatabase;
+use crate::meeting::open_call;
 use crate::page::{Page, Visitor};
 use crate::program::Place;
 use crate::resolution::photo;
@@ -183,7 +184,7 @@ fn course(place: &Place, url: &str, places: &str) {
     crate::topic::make_topic(&committee, &number);
 
     // The group meets by household. National law asks for no notice in a group; two thirds of six households are four.
-    let form = committee.get(&format!("/meetings/new?matter={number}")).ok().form("/meetings/new");
+    let form = open_call(&committee, &number).form("/meetings/new");
     let form = form.set("mode", "group_meeting.household").set("convener", "villagers_committee");
     let form = form.set("notice_on", &today).set("held_on", &today).set("minute", "19:30").set("venue", "葛家院子");
     let called = form.send().is(303);

@@ -181,6 +181,7 @@ impl Town {
             matter,
             topic: topic.map(|topic| topic.id),
             option: None,
+            affair: None,
             item: MotionCategory::General,
             ballot_mode: BallotMode::Hands,
             text: MOTION.into(),

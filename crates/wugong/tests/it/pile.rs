@@ -1,7 +1,7 @@
 //! Paper that comes back by camera: sign-in sheets, ballots and questionnaires, photographed by the reader's own generator.
 //! `e2e/stories/35-paper.mjs` does the same with pages as they are really printed.
 
-use crate::meeting::{address, call_form, lane, topic};
+use crate::meeting::{address, call_form, lane, motion_form, topic};
 use crate::page::{Page, Visitor};
 use crate::resolution::committee;
 use crate::room::{come, count_form, opened};
@@ -68,7 +68,7 @@ fn kept(town: &Town) -> (usize, usize) {
 
 /// Puts a secret motion; its address.
 pub fn secret_motion(keeper: &Visitor, meeting: &str) -> String {
-    let form = keeper.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+    let form = motion_form(keeper, meeting, "construction");
     form.set("text", "塘边那块地修什么").set("ballot_mode", "secret").send().is(303);
     let link = keeper.get(&format!("{meeting}/motions")).ok().links("打印表决票").remove(0);
     link.strip_suffix("/ballot").unwrap().to_owned()

@@ -1,5 +1,6 @@
 //! Residents' proposals and petitions, which a village cannot bury.
 
+use crate::meeting::{motion_form, open_call};
 use crate::page::{Form, Visitor};
 use crate::resolution::committee;
 use crate::survey::{households, ids, settle};
@@ -87,10 +88,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         people[9].get(&page).form_ending("/support").press("back", "1").is(303);
         pass_night(town);
         anybody.get(&page).ok().says("至少5户").says("4月30日前把它列为方案");
-        staff
-            .get(&format!("/meetings/new?matter={}", town.public_matter(town.village, "修桥")))
-            .ok()
-            .shows("proposal-missing");
+        open_call(&staff, &town.public_matter(town.village, "修桥")).shows("proposal-missing");
         let form =
             staff.get("/work?kind=proposal_take_up").click("公开水塘承包款").form_ending("/option").set("cost", "0");
         let options = ["benefits", "pays", "upkeep", "feasibility"]
@@ -206,6 +204,8 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
             .send()
             .is(303)
             .follow();
+        let question = call.form_ending("/body").set("affair", "other").set("reason", "只议要不要请成员大会再议");
+        let call = question.send().is(303).follow();
         let form = call
             .form("/meetings/new")
             .set("mode", "villagers_assembly.person")
@@ -238,7 +238,7 @@ fn a_meeting_votes_on_the_proposers_own_words() {
             .is(303);
         crate::room::come(&staff, &meeting, 6);
         let option = ids(town, "SELECT id FROM topic_option WHERE county_id = $1 AND is_proposed")[0].to_string();
-        let motion = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
+        let motion = motion_form(&staff, &meeting, "construction").set("option", &option);
         motion.clone().set("text", "不修了").send().is(422).shows("proposal-vote-own-words");
         motion
             .set("text", "")
@@ -251,12 +251,7 @@ fn a_meeting_votes_on_the_proposers_own_words() {
             .hides("谁出钱：村集体");
         crate::room::count_form(&staff, &meeting, ["6", "0", "0"]).send().is(303);
         town.visitor().get(&slip).says("先修排水沟");
-        staff
-            .get(&format!("{meeting}/motions"))
-            .form_ending("/motions")
-            .set("text", "村民的提 议：每户交钱")
-            .send()
-            .is(303);
+        motion_form(&staff, &meeting, "construction").set("text", "村民的提 议：每户交钱").send().is(303);
         town.visitor().get(&meeting).shows("proposal-motion-typed");
     });
 }
@@ -296,7 +291,7 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         close.send().is(409).shows("proposal-vote-first");
         assert_eq!(town.verify().problems, []);
         let option = ids(town, "SELECT option_id FROM idea WHERE county_id = $1")[0].to_string();
-        let form = staff.get(&format!("{meeting}/motions")).form_ending("/motions").set("option", &option);
+        let form = motion_form(&staff, &meeting, "construction").set("option", &option);
         form.set("ballot_mode", "hands").send().is(303);
         let forms = staff.get(&format!("{meeting}/motions")).forms();
         let form = forms.into_iter().rfind(|form| form.action.ends_with("/count")).unwrap();

@@ -1,5 +1,6 @@
 //! Public texts and photos are corrected with history.
 
+use crate::meeting::motion_form;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::photo;
 use crate::town::{Town, on_both};
@@ -167,7 +168,7 @@ fn wording_that_went_to_a_vote_stays() {
             store::decide::option::list_by_matter(tx, id)
         });
         let topic = who.get(&format!("{page}/prepare")).form_ending("/topic");
-        let put = who.get(&format!("{meeting}/motions")).form_ending("/motions");
+        let put = motion_form(&who, &meeting, "construction");
         put.set("option", &options[0].id.to_string()).set("text", "照第一种办法修").send().is(303);
         for form in early {
             form.send().is(422).shows("refusal-revision-voted");

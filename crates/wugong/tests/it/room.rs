@@ -1,6 +1,6 @@
 //! The room of a formal meeting: who came for which household, hands counted, counted again, a tie, too few.
 
-use crate::meeting::{address, call_form, lane, topic};
+use crate::meeting::{address, call_form, lane, motion_form, topic};
 use crate::page::{Form, Visitor};
 use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
@@ -33,8 +33,11 @@ pub fn come(keeper: &Visitor, meeting: &str, households: usize) {
 
 /// Puts the motion of the lane and answers the count form's action.
 pub fn motion(keeper: &Visitor, meeting: &str) {
-    let page = keeper.get(&format!("{meeting}/motions")).ok();
-    page.form_ending("/motions").set("text", "换大管，每户自愿出一半").set("ballot_mode", "hands").send().is(303);
+    motion_form(keeper, meeting, "construction")
+        .set("text", "换大管，每户自愿出一半")
+        .set("ballot_mode", "hands")
+        .send()
+        .is(303);
 }
 
 /// The count form of the only motion.
@@ -188,7 +191,7 @@ fn nonsense_in_the_room_is_said_beside_its_field_and_nothing_typed_is_lost() {
         assert_eq!(open.send().is(303).location(), open.send().is(303).location());
         come(&keeper, &meeting, 6);
 
-        let put = || keeper.get(&motions).ok().form_ending("/motions").set("ballot_mode", "hands");
+        let put = || motion_form(&keeper, &meeting, "construction").set("ballot_mode", "hands");
         put().send().is(422).says("请填写这一项");
         put().set("text", "换\u{0}大管").send().is(422).says("看不见的符号");
         put()

@@ -2,6 +2,7 @@
 
 use crate::bill;
 use crate::cash::{self, Cash, yuan};
+use crate::meeting::motion_form;
 use crate::page::{Form, Visitor};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -178,7 +179,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let (who, meeting) = (committee(town), crate::meeting::address(&called));
     bodies::open(&who, &meeting);
     crate::room::come(&who, &meeting, in_favour);
-    let motion = || who.get(&format!("{meeting}/motions")).form_ending("/motions").set("ballot_mode", "hands");
+    let motion = || motion_form(&who, &meeting, "collective_property").set("ballot_mode", "hands");
     let prepared = motion().value("text").unwrap().to_owned();
     for (text, why) in [
         ("同意公示的方案".to_owned(), "没有写方案的总数"),

@@ -143,7 +143,9 @@ impl<'t> Road<'t> {
 
     fn vote(&self) {
         let clerk = &self.clerk;
-        let call = follow(clerk, &self.job_page(), "/meetings/new")
+        let question = follow(clerk, &self.job_page(), "/meetings/new").form_ending("/body");
+        let call = self
+            .send(question.set("affair", "construction"), &[])
             .form("/meetings/new")
             .set("mode", "group_meeting.household");
         let meeting = self.send(call.pressed("freeze", "1"), &[("held_on", "2026-04-27"), ("venue", "葛家院子")]).path;
@@ -155,7 +157,13 @@ impl<'t> Road<'t> {
             &[("chair", "葛家老大")],
         );
         self.send(follow(clerk, &room, "/signed-page").form_ending("/signed-page"), &[("signatures", "12")]);
-        let put = self.send(follow(clerk, &room, "/motions").form_ending("/motions").set("ballot_mode", "hands"), &[]);
+        let put = self.send(
+            follow(clerk, &room, "/motions")
+                .form_ending("/motions")
+                .set("affair", "construction")
+                .set("ballot_mode", "hands"),
+            &[],
+        );
         let hands =
             [("in_favour", "11"), ("against", "1"), ("abstained", "0"), ("teller", "葛长2"), ("scrutineer", "葛长3")];
         self.send(put.form_ending("/count"), &hands);
@@ -256,7 +264,7 @@ fn a_job_of_5000_yuan_keeps_its_vote_postings_and_signatures() {
         road.pay();
         road.supervise(&["/check"]);
 
-        assert_eq!(road.finish("5,000 yuan"), (18, 21));
+        assert_eq!(road.finish("5,000 yuan"), (19, 21));
         assert_eq!(road.stages(), [Done, Open, Done, Done]);
         let project = follow(&town.visitor(), &road.public(MATTER).says("支出5,000元"), "/projects/");
         road.public(&format!("{}/account", project.path)).says("5月20日起公示");

@@ -186,7 +186,7 @@ fn the_village_raises_its_hands(here: &Village<'_>, meeting: &str) {
     come(&here.committee, meeting, 38);
     here.committee.get(&roll).ok().says("葛小川到了").says("到了39户").says("够了");
 
-    let put = here.committee.get(&motions).ok().form_ending("/motions");
+    let put = here.committee.get(&motions).ok().form_ending("/motions").set("affair", "construction");
     let larger_pipe = put.values("option")[1].to_owned();
     put.set("option", &larger_pipe).set("text", MOTION).set("ballot_mode", "hands").send().is(303);
     count_form(&here.committee, meeting, ["35", "2", "2"]).set("dissent", "怕水排到后墙").send().is(303);

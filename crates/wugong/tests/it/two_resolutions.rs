@@ -1,5 +1,6 @@
 //! A matter with two resolutions goes back to a meeting only when neither stands. A recount and an objection have the same effect.
 
+use crate::meeting::motion_form;
 use crate::page::Visitor;
 use crate::passed::Passed;
 use crate::resolution::{object, plan, post, resolve, resolve_without_sum, resolved_and_posted, sweep};
@@ -222,14 +223,7 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         let (who, meeting, number) = crate::room::opened(town, 12);
         crate::room::come(&who, &meeting, 10);
         for words in ["修西巷的路", "装两盏路灯"] {
-            let forms = who.get(&format!("{meeting}/motions")).ok().forms();
-            forms
-                .into_iter()
-                .rfind(|form| form.value("ballot_mode").is_some())
-                .unwrap()
-                .set("text", words)
-                .send()
-                .is(303);
+            motion_form(&who, &meeting, "construction").set("text", words).send().is(303);
             let forms = who.get(&format!("{meeting}/motions")).ok().forms();
             let count = forms.into_iter().rfind(|form| form.action.ends_with("/count")).unwrap();
             let count = count.set("in_favour", "9").set("against", "1").set("abstained", "0");
@@ -266,7 +260,7 @@ fn a_chosen_option_words_its_motion() {
     on_both(|town| {
         let (who, meeting, _) = crate::room::opened(town, 12);
         crate::room::come(&who, &meeting, 10);
-        let form = who.get(&format!("{meeting}/motions")).ok().form_ending("/motions");
+        let form = motion_form(&who, &meeting, "construction");
         form.clone().set("option", form.values("option")[1]).send().is(303).follow().ok().says("元。谁出钱：");
     });
 }

@@ -236,6 +236,7 @@ impl OfflineMeetingReplayer<'_> {
                     matter: moved.matter,
                     topic: None,
                     option: None,
+                    affair: moved.affair,
                     item: moved.item,
                     ballot_mode: moved.mode,
                     text: moved.text.clone(),

@@ -142,16 +142,20 @@ pub fn propose_motion(
     at: Timestamp,
 ) -> Result<Motion> {
     let held = load_and_lock_meeting(uow, id)?;
-    let wording = match wording.amends {
-        Some(amends) => {
-            let motion = Some(uow.get(amends)?).filter(|motion| motion.meeting == id).ok_or(Error::NotFound)?;
-            amendment::prepare_amendment(&motion, wording).refuse()?
-        }
+    let is_asked = wording.affair.is_some();
+    let amended = wording.amends.map(|amends| uow.get(amends)).transpose()?;
+    let wording = match &amended {
+        Some(motion) if motion.meeting != id => return Err(Error::NotFound),
+        Some(motion) => amendment::prepare_amendment(motion, wording).refuse()?,
         None => wording,
     };
+
     let put = motion_law::create_motion(&held, wording, uow.new_id(), at).refuse()?;
-    let item = crate::decide::competence::settle_motion_category(uow.tx, rules, &held, &put)?;
-    let put = Motion { item, ..put };
+    let put = crate::decide::competence::settle_motion(uow.tx, rules, &held, put)?;
+    if let Some(motion) = amended.filter(|_| is_asked) {
+        amendment::check_amendment_keeps_affair(&motion, &put).refuse()?;
+    }
+
     uow.insert(&put, AuditVerb::Create)?;
     Ok(put)
 }

@@ -7,7 +7,7 @@ use crate::decide::motion::{BallotMode, CastVoteTotals, VoteCountInput};
 use crate::decide::roll::VoteWeight;
 use crate::hex::decode_hex_exact;
 use crate::id::{MatterId, MotionId, ResidentId};
-use crate::rules::MotionCategory;
+use crate::rules::{DecisionSubject, MotionCategory};
 use crate::time::Day;
 use crate::token::StrEnum;
 use serde_json::Value;
@@ -38,6 +38,7 @@ impl UnparsedOfflineEvent {
             u32::try_from(value.get("n")?.as_u64()?).ok().filter(|n| (1..=OFFLINE_EVENTS_PER_KIT_MAX).contains(n))?;
         let body = value.to_string();
         let digest = Sha256::digest(&body).into();
+        let body = crate::text::mask_identity_numbers(&body);
         Some(Self { n, digest, body: if body.len() > OFFLINE_EVENT_BYTES_MAX { "{}".to_owned() } else { body } })
     }
 }
@@ -92,6 +93,8 @@ pub struct OfflineMotion {
     pub key: Uuid,
     pub text: String,
     pub matter: MatterId,
+    /// `None` from a kit of an earlier release.
+    pub affair: Option<DecisionSubject>,
     pub item: MotionCategory,
     pub mode: BallotMode,
     pub mover: Option<String>,
@@ -217,6 +220,7 @@ impl JsonFieldReader<'_> {
                 key: self.read_id_field("motion")?,
                 text: self.read_text_field("text")?,
                 matter: self.read_id_field("matter")?.into(),
+                affair: self.read_optional_field("affair", DecisionSubject::parse)?,
                 item: self.read_optional_field("item", MotionCategory::parse)?.unwrap_or(MotionCategory::General),
                 mode: self.read_enum_field("mode")?,
                 mover: self.read_text_field("mover"),

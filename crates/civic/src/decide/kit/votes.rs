@@ -50,7 +50,9 @@ fn collect_motions(
             let others = kept.iter().rev().take(EARLIER_MOTIONS_COMPARED_MAX).filter(|(step, _)| step.kit != one.kit);
             others.map(|(_, known)| known).filter(|known| known.matter == own.matter && known.amends == own.amends)
         };
-        let same = near().find(|known| (&known.text, known.item, known.mode) == (&own.text, own.item, own.mode));
+        let same = near().find(|known| {
+            (&known.text, known.affair, known.item, known.mode) == (&own.text, own.affair, own.item, own.mode)
+        });
         let mut rewords = false;
         let twin = on_pages.map(|motion| motion.id.uuid()).or(same.map(|known| known.key)).or_else(|| {
             // Any motion that only the other phone holds may be this one, however it is worded.

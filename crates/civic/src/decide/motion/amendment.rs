@@ -33,6 +33,12 @@ pub fn prepare_amendment(motion: &Motion, wording: MotionInput) -> Result<Motion
     Ok(MotionInput { matter, item, topic: None, option: None, amends: Some(motion.id), ..wording })
 }
 
+/// Refuses an amendment that would carry another affair into the vote on `motion`. Both are settled.
+pub fn check_amendment_keeps_affair(motion: &Motion, amendment: &Motion) -> Result<(), MotionRefusal> {
+    let is_other_affair = motion.affair.is_some() && motion.affair != amendment.affair;
+    if is_other_affair || motion.item != amendment.item { Err(MotionRefusal::AmendsAffair) } else { Ok(()) }
+}
+
 /// Lists the open amendments to `motion`. `all` holds all motions of its meeting.
 pub fn list_pending_amendments<'m>(motion: &Motion, all: &'m [Motion]) -> Vec<&'m Motion> {
     all.iter().filter(|one| one.amends == Some(motion.id) && one.state == MotionState::Put).collect()

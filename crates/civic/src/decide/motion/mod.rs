@@ -16,7 +16,7 @@ use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, Person
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind, SealHash};
 use crate::refusals;
-use crate::rules::{MotionCategory, RuleRefusal, VoteCountingMode};
+use crate::rules::{DecisionSubject, MotionCategory, RuleRefusal, VoteCountingMode};
 use crate::str_enum;
 use crate::time::Timestamp;
 use crate::wait::{PendingTask, PendingTaskKind, PendingTaskParent, Waits};
@@ -67,6 +67,8 @@ pub struct Motion {
     pub topic: Option<TopicId>,
     /// The option that the motion proposes, if any.
     pub option: Option<OptionId>,
+    /// What the motion decides. `None` if nobody was asked, as before schema 0494.
+    pub affair: Option<DecisionSubject>,
     /// The kind of decision, which selects the required majority.
     pub item: MotionCategory,
     pub ballot_mode: BallotMode,
@@ -148,6 +150,8 @@ refusals! {
         AmendsAmendment => Invalid("refusal-motion-amends-amendment").field("text"),
         /// The amendment's wording equals the motion's.
         Unchanged => Invalid("refusal-motion-unchanged").field("text"),
+        /// The amendment decides something else than its motion, whose majority would then apply to it.
+        AmendsAffair => Invalid("refusal-motion-amends-affair").field("affair"),
         /// An amendment to the motion is still awaiting its vote.
         AmendmentFirst => Conflict("refusal-motion-amendment-first"),
         /// A recount needs a reason.
@@ -167,6 +171,8 @@ pub struct MotionInput {
     pub matter: MatterId,
     pub topic: Option<TopicId>,
     pub option: Option<OptionId>,
+    /// The answer to "What is to be decided?", if the form asked it.
+    pub affair: Option<DecisionSubject>,
     /// The kind of decision, which selects the required majority.
     pub item: MotionCategory,
     pub ballot_mode: BallotMode,
@@ -195,13 +201,14 @@ pub fn create_motion(
     if wording.ballot_mode == BallotMode::HouseholdSigned && mode != VoteCountingMode::Household {
         return Err(MotionRefusal::BallotMode);
     }
-    let MotionInput { matter, topic, option, item, ballot_mode, text, mover, seconder, amends } = wording;
+    let MotionInput { matter, topic, option, affair, item, ballot_mode, text, mover, seconder, amends } = wording;
     Ok(Motion {
         id,
         meeting: meeting.id,
         matter,
         topic,
         option,
+        affair,
         item,
         ballot_mode,
         text,
@@ -279,7 +286,10 @@ impl Auditable for Motion {
         sheet.write_text_digest("text", &self.text);
         sheet.write_optional_text_digest("mover", self.mover.as_deref());
         sheet.write_optional_text_digest("seconder", self.seconder.as_deref());
-        // `amends` is written to the audit log only if present, so that the entries of older motions stay unchanged.
+        // These are written to the audit log only if present, so that the entries of older motions stay unchanged.
+        if let Some(affair) = self.affair {
+            sheet.write_enum("affair", affair);
+        }
         if let Some(amends) = self.amends {
             sheet.write_id("amends", amends);
         }

@@ -29,6 +29,7 @@ fn wording(ballot_mode: BallotMode) -> MotionInput {
         matter: test_id(20),
         topic: None,
         option: None,
+        affair: None,
         item: MotionCategory::General,
         ballot_mode,
         text: "修西巷水泥路180米".into(),

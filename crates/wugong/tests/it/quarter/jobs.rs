@@ -36,7 +36,8 @@ pub fn agree_in_the_yard(village: &Village, job: Job) {
 /// Returns the address of the meeting.
 pub fn call_formal_meeting(village: &Village, job: Job, day: &str) -> String {
     let clerk = village.employ(Clerk, Jobs);
-    let call = clerk.follow(&record_yard_meeting(&clerk, job), "/meetings/new").form("/meetings/new");
+    let question = clerk.follow(&record_yard_meeting(&clerk, job), "/meetings/new").form_ending("/body");
+    let call = clerk.send(question.set("affair", "construction")).form("/meetings/new");
     let call = call.set("mode", "group_meeting.household").set("held_on", day).set("venue", "葛家院子");
 
     clerk.send(call.pressed("freeze", "1")).path.split('?').next().unwrap().to_owned()
@@ -49,7 +50,13 @@ pub fn hold_formal_meeting(village: &Village, meeting: &str) {
     let room = clerk.send(roll.form_ending("/open").set("chair", "孟春霞"));
     clerk.send(clerk.follow(&room, "/signed-page").form_ending("/signed-page").set("signatures", "12"));
 
-    let vote = clerk.send(clerk.follow(&room, "/motions").form_ending("/motions").set("ballot_mode", "hands"));
+    let vote = clerk.send(
+        clerk
+            .follow(&room, "/motions")
+            .form_ending("/motions")
+            .set("affair", "construction")
+            .set("ballot_mode", "hands"),
+    );
     let hands = vote.form_ending("/count").set("in_favour", "11").set("against", "1").set("abstained", "0");
     clerk.send(hands.set("teller", "葛长山").set("scrutineer", "葛长林"));
     let closed = clerk.send(clerk.open(&room.path).form_ending("/close"));

@@ -163,7 +163,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ProgrammeClose => by(&["/programmes/{id}/close"]),
         K::ReportPublish => by(&["/annual-reports/{id}"]),
         K::MatterTalk => by(&["/talks/call"]),
-        K::MatterDecide => by(&["/meetings/new"]),
+        K::MatterDecide => by(&["/meetings/new", "/m/{number}/body"]),
         K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"])
             .or_says(&["gate-missing-note"])
             .or_follows(&[K::PromiseKeep]),
@@ -176,9 +176,8 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::MatterShare => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/case"]).or_says(&["gate-missing-note"]),
         K::ProposalReview => by(&["/ideas/{id}/review"]),
         K::ProposalTakeUp => by(&["/ideas/{id}/option"]),
-        K::PetitionConvene => {
-            by(&["/ideas/{id}/option", "/meetings/new"]).or_follows(&[K::MeetingCall, K::MeetingKeep])
-        }
+        K::PetitionConvene => by(&["/ideas/{id}/option", "/meetings/new", "/m/{number}/body"])
+            .or_follows(&[K::MeetingCall, K::MeetingKeep]),
         K::PetitionCheck => by(&["/ideas/{id}/signatures"]),
         K::StatementConfirm => by(&["/conversations/{id}/refusals"; 5]),
         K::FindingAnswer => by(&["/m/{number}/findings/{id}", "/panels/{id}/advice/{point}"]),
