@@ -27,12 +27,19 @@ refusals! {
     pub enum DutyPhoneRefusal {
         /// Not a mobile number, so it cannot receive SMS.
         Phone => Invalid("refusal-duty-phone").field("phone"),
+        NotNamed => Invalid("refusal-duty-phone-not-named").field("phone"),
     }
 }
 
 /// Parses a duty phone number. An empty field gives `None`, which removes the number.
 pub fn parse_duty_phone(typed: &str) -> Result<Option<String>, DutyPhoneRefusal> {
     if typed.trim().is_empty() { Ok(None) } else { text::parse_phone(typed).map(Some).ok_or(DutyPhoneRefusal::Phone) }
+}
+
+/// A new committee types its number, even an unchanged one, so that none stays by oversight.
+pub fn parse_new_committees_phone(typed: &str, former: Option<&str>) -> Result<Option<String>, DutyPhoneRefusal> {
+    let phone = parse_duty_phone(typed)?;
+    if phone.is_none() && former.is_some() { Err(DutyPhoneRefusal::NotNamed) } else { Ok(phone) }
 }
 
 never_waits!(DutyPhone);

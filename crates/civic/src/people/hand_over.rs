@@ -145,6 +145,11 @@ impl HandOver {
         self.awaited_post().filter(|_| self.papers.day <= today)
     }
 
+    /// Until the new committee has named its duty phone, an older number may be that of somebody who left.
+    pub fn puts_phone_in_doubt(&self, phone_since: Day, today: Day) -> bool {
+        self.find_signer(today) == Some(StaffRole::Committee) && phone_since <= self.papers.day
+    }
+
     /// The new committee confirms `list`, and then the township signs that it supervised.
     pub fn sign(&self, post: StaffRole, list: String, remark: &str, today: Day) -> Result<Self, HandOverRefusal> {
         if self.find_signer(today) != Some(post) {

@@ -48,6 +48,12 @@ pub fn validate_new_representative(
     Ok(membership)
 }
 
+/// Ends a seat that came with a post on the committee (art. 29). `None` if it is elected, or ends by then anyway.
+pub fn end_seat_with_post(seat: &Membership, last_day: Day) -> Option<Membership> {
+    // A seat may have been entered with a later day than the post's end.
+    seat.end(last_day.max(seat.from)).ok().filter(|_| seat.basis == MembershipBasis::Office)
+}
+
 /// Returns the last day of a term. Five years from 1 January 2026 end on 31 December 2030.
 pub fn last_day_of_term(from: Day, years: u16) -> Day {
     from.plus_years(i16::try_from(years).unwrap_or(i16::MAX)).plus_days(-1)

@@ -6,13 +6,15 @@ use app::people::hand_over::place::{list_what_is_open, pass_up_needs_naming};
 use app::{Error, Lang, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::id::HandOverId;
+use civic::id::{HandOverId, PlaceId};
 use civic::intake::complaint::GovernmentLevel;
+use civic::intake::duty_phone::parse_new_committees_phone;
 use civic::people::hand_over::{HandOver, HandOverKind, HandOverPapers, HandOverProgress};
 use civic::people::place::{Place, PlaceCode};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use store::UnitOfWork;
+use store::intake::duty_phone;
 use store::people::{hand_over as rows, place, standing};
 use web::parts::place::{EntityWithPlace, requested_or_own_place_code};
 use web::{FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, WayBack, idempotent_write};
@@ -53,6 +55,8 @@ struct SheetPage {
     back: String,
     may_sign: bool,
     seen: String,
+    /// Says where alerts go now, to the committee that must name its duty phone.
+    phone_hint: String,
 }
 
 fn format_href(id: HandOverId) -> String {
@@ -116,22 +120,48 @@ fn holds_post(ctx: &RequestContext, loaded: &EntityWithPlace<HandOver>, post: St
     ctx.principal().standings.iter().any(|one| one.role == post && loaded.place_path().contains(&one.place))
 }
 
-fn build_sheet(ctx: &RequestContext, loaded: EntityWithPlace<HandOver>, form: FormState) -> Page<SheetPage> {
+async fn build_sheet(
+    ctx: &RequestContext,
+    loaded: EntityWithPlace<HandOver>,
+    form: FormState,
+) -> Result<Page<SheetPage>> {
     let may_sign = loaded.noun.find_signer(ctx.today).is_some_and(|post| holds_post(ctx, &loaded, post));
-    Page(SheetPage {
+
+    let mut former_phone = None;
+    if may_sign && loaded.noun.progress == HandOverProgress::Listed {
+        let village = loaded.noun.place.uuid();
+        let former = ctx.read_transaction(move |tx| Ok(duty_phone::find_by_organisation_or_place(tx, village)?));
+        former_phone = former.await?.and_then(|former| former.phone);
+    }
+
+    let w = ctx.locale();
+    Ok(Page(SheetPage {
+        phone_hint: former_phone
+            .map_or_else(|| w.t("duty-phone-none"), |phone| w.t1("duty-phone-former", "phone", phone)),
         layout: loaded.page_layout(ctx),
         form,
         back: format!("/hand-overs?at={}", loaded.place_code()),
         may_sign,
         seen: digest_list(ctx, &loaded.noun.list),
         one: loaded.noun,
-    })
+    }))
+}
+
+fn save_new_committees_phone(uow: &mut UnitOfWork<'_, '_>, village: PlaceId, typed: &str) -> Result<()> {
+    let former = duty_phone::find_by_organisation_or_place(uow.tx, village.uuid())?.and_then(|former| former.phone);
+    let phone = parse_new_committees_phone(typed, former.as_deref()).refuse()?;
+
+    // Nobody has agreed to publish a new number.
+    if phone != former {
+        duty_phone::upsert(uow, village.uuid(), phone, false)?;
+    }
+    Ok(())
 }
 
 async fn show_hand_overs(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     if !asked.value("id").is_empty() {
-        return build_sheet(&ctx, load(&ctx, &asked).await?, FormState::empty(&ctx.app)).render_ok();
+        return build_sheet(&ctx, load(&ctx, &asked).await?, FormState::empty(&ctx.app)).await?.render_ok();
     }
 
     let code =
@@ -171,11 +201,17 @@ async fn sign_list(ctx: RequestContext, mut form: FormState) -> Result<Response>
         }
 
         let signed = uow.get(id)?.sign(post, list.clone(), typed.value("remark"), uow.today).refuse()?;
+        if signed.progress == HandOverProgress::Confirmed {
+            save_new_committees_phone(uow, signed.place, typed.value("phone"))?;
+        }
+
         uow.update(&signed, AuditVerb::Confirm)?;
         Ok(format_href(id))
     })
     .await;
 
-    form.catch_refusal_as_field_error(written, "remark", &ctx)?
-        .map_or_else(|| build_sheet(&ctx, loaded, form).render_unprocessable(), Ok)
+    match form.catch_refusal_as_field_error(written, "remark", &ctx)? {
+        Some(done) => Ok(done),
+        None => build_sheet(&ctx, loaded, form).await?.render_unprocessable(),
+    }
 }

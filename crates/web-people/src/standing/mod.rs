@@ -6,6 +6,7 @@ mod import;
 mod links;
 mod list;
 mod namesake;
+mod seats;
 
 use app::error::RefusalMessage;
 use app::{Error, Lang, Locale, OrRefuse, Result};
@@ -211,7 +212,7 @@ async fn create_appointment(ctx: RequestContext, mut fields: FormState) -> Resul
     let w = ctx.locale();
     let role = fields.parse_enum::<StaffRole>("post", &w);
     let name = fields.parse_single_line_text("name", NAME_CHARS_MAX, &w);
-    let login = fields.parse_optional_single_line_text("login", LOGIN_CHARS_MAX, &w);
+    let login = fields.parse_optional_reference("login", LOGIN_CHARS_MAX, &w);
     let from = fields.parse_day("from", &w);
     let until = fields.parse_optional_day("last", &w);
     let document = fields.parse_single_line_text("document", DOCUMENT_NAME_CHARS_MAX, &w);
@@ -284,6 +285,12 @@ async fn end_appointment(ctx: RequestContext, Path(id): Path<String>, mut fields
         let before = uow.get(id)?;
         let after = before.end(until, (account, giver)).refuse()?;
         uow.update(&after, AuditVerb::End)?;
+
+        if after.role == StaffRole::Committee
+            && let Some(name) = uow.get(after.account)?.name
+        {
+            seats::end_seats_without_post(uow, after.place, until, Some(&name))?;
+        }
         Ok(format!("/standings?at={code}&done=1"))
     })
     .await;
@@ -383,6 +390,7 @@ async fn replace_committee(ctx: RequestContext, mut fields: FormState) -> Result
         }
 
         if what.role == StaffRole::Committee {
+            seats::end_seats_without_post(uow, what.place.id, last, None)?;
             crate::hand_over::open_for_committee(
                 uow,
                 &zh,

@@ -306,3 +306,76 @@ fn an_open_need_names_no_member_who_has_left_office() {
         crate::need_work::page_of(&committee(town), &raised).ok().hides("柳旧任");
     });
 }
+
+fn open_change_of_committee(town: &Town) -> Form {
+    let forms = town.staff(Township, town.township).get("/standings?at=429990101201").forms();
+    let is_change = |form: &Form| form.action == "/standings/change" && form.value("post") == Some("committee");
+
+    forms.into_iter().find(is_change).unwrap().set("from", "2026-04-20").set("document", "选举结果公告")
+}
+
+#[test]
+fn a_seat_that_came_with_a_post_ends_with_it() {
+    on_both(|town| {
+        for name in ["何春", "陈建国", "周桂兰", "刘强"] {
+            town.villager(town.hamlet, town.household(town.hamlet, name), name);
+        }
+
+        // 陈建国 sits on the committee without an account.
+        open_change_of_committee(town).set("from", "2026-04-12").set("people", "何春\n周桂兰").send().is(303);
+        let clerk = committee(town);
+        for (basis, people) in [("office", "何春\n陈建国\n周桂兰"), ("elected", "刘强")] {
+            let form = clerk.get("/roll/members?village=429990101201&as=representative").ok().form("/roll/members");
+            form.set("basis", basis).set("people", people).set("from", "2026-04-12").send().is(303);
+        }
+
+        let village = town.village;
+        let list_seated = |day: &str| {
+            let seats = town.read(move |tx| {
+                store::people::membership::list_by_kind(tx, village, MembershipKind::Representative, 9)
+            });
+            let day = civic::time::Day::parse(day).unwrap();
+            let seated = seats.into_iter().filter(|seat| seat.membership.is_valid_on(day));
+            seated.filter_map(|seat| seat.name).collect::<std::collections::BTreeSet<_>>()
+        };
+        let posts = town.read(move |tx| {
+            store::people::standing::list_with_holders(tx, village, civic::time::Day::parse("2026-04-12").unwrap(), 9)
+        });
+        let stayer = posts.iter().find(|post| post.name.as_deref() == Some("周桂兰")).unwrap().standing.id;
+
+        open_change_of_committee(town).tick("stays", &stayer.to_string()).set("people", "孙梅").send().is(303);
+        assert_eq!(list_seated("2026-04-19").len(), 4);
+        assert_eq!(list_seated("2026-04-20"), ["周桂兰", "刘强"].map(String::from).into());
+
+        let page = town.staff(Township, town.township).get("/standings?at=429990101201");
+        page.form(&format!("/standings/{stayer}/end")).set("until", "2026-05-31").send().is(303);
+        assert_eq!(list_seated("2026-06-01"), ["刘强".to_owned()].into());
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_new_committee_names_its_duty_phone_and_until_then_the_township_is_alerted_too() {
+    use crate::danger::{TOWNSHIP, VILLAGE, alerted, desks, wire};
+    const NEW_CLERK: &str = "13900000009";
+
+    on_both(|town| {
+        let report_danger = || {
+            wire(town, &town.visitor());
+            alerted(town)
+        };
+        desks(town);
+        open_change_of_committee(town).set("people", "孙梅").send().is(303);
+
+        town.at("2026-04-20 9:00");
+        assert_eq!(report_danger(), [VILLAGE, TOWNSHIP]);
+
+        let sheet = take_task(&committee(town), "hand_over_sign").says(VILLAGE).form("/hand-overs");
+        sheet.send().is(422).shows("refusal-duty-phone-not-named");
+        sheet.clone().set("phone", "0715-6300000").send().is(422).shows("refusal-duty-phone");
+        sheet.set("phone", NEW_CLERK).send().is(303);
+
+        assert_eq!(report_danger(), [NEW_CLERK]);
+        assert_eq!(town.verify().problems, []);
+    });
+}
