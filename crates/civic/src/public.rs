@@ -2,6 +2,7 @@
 //! the API's lists are derived from it.
 
 use crate::id::{Id, PlaceId};
+use crate::record::public_parts::PublicPartKind;
 use crate::stage::Stage;
 use crate::time::Day;
 use crate::{decide, moderation, people, record, rules, share, str_enum};
@@ -77,6 +78,11 @@ pub trait Public {
     /// Returns the public listing, or `None` for a draft and for anything private. Never include a field that may name
     /// a person, even if a page shows it.
     fn public(&self) -> Option<SearchListing>;
+
+    /// What its public page shows besides the listing. A restore that brings one of these back tells the keeper.
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        Vec::new()
+    }
 
     /// Returns the listing to store in the search index, if any.
     fn searched(&self) -> Option<SearchListing> {
@@ -254,7 +260,6 @@ unlisted! {
     crate::intake::remit::RoutingRule,
     crate::map::layer::Layer,
     people::factor_rule::SecondFactorPolicy,
-    people::place::Place,
     people::should_build::AssociationNeededJudgement,
     rules::ActivationRecord,
     rules::overlay::LocalPackVersion,

@@ -1,9 +1,12 @@
 //! Judges a messaging service by counting its failures, because no list of its error codes is ever complete.
 
 use crate::str_enum;
+use crate::time::Timestamp;
 
 /// So many different recipients must fail in a row.
 const RECIPIENTS_FOR_FAULT: usize = 3;
+/// The messages of one batch leave within this time, and the time of a delivery is kept no closer.
+const BATCH_MS: i64 = 15 * 60_000;
 
 str_enum! {
     /// What one failed message says about the service.
@@ -22,6 +25,25 @@ pub struct RecipientFailure {
     /// See `tag_recipient`.
     pub recipient: i64,
     pub evidence: FailureEvidence,
+}
+
+impl RecipientFailure {
+    /// One silent phone is switched off, however urgent its message was.
+    #[must_use]
+    pub fn weigh_as_silence(self) -> Self {
+        let is_alarm = self.evidence == FailureEvidence::Alarm;
+        Self { evidence: if is_alarm { FailureEvidence::OnFile } else { self.evidence }, ..self }
+    }
+}
+
+pub fn round_sending_time(sent: Timestamp) -> Timestamp {
+    sent.floor_to_multiple(BATCH_MS)
+}
+
+/// Whether a message that left with the failed one, or later, has arrived. The cause then lies with the phone.
+/// Reports on unreachable phones come last, so the order of endings would blame the service.
+pub fn is_cleared_by_delivery(failed_sent: Timestamp, delivered_sent: Option<Timestamp>) -> bool {
+    delivered_sent.is_some_and(|delivered| delivered >= round_sending_time(failed_sent.plus_millis(-BATCH_MS)))
 }
 
 /// Tells most recipients apart, and identifies none: one number in 251 has the same tag.
@@ -69,6 +91,16 @@ mod tests {
     use crate::token::StrEnum;
     use proptest::prelude::*;
     use std::collections::BTreeSet;
+
+    #[test]
+    fn a_delivery_clears_its_batch_and_what_left_before() {
+        let minute = |n: i64| Timestamp::from_millis(n * 60_000);
+        let delivered = Some(round_sending_time(minute(614)));
+
+        assert!([0, 614, 629].into_iter().all(|sent| is_cleared_by_delivery(minute(sent), delivered)));
+        assert!(!is_cleared_by_delivery(minute(630), delivered));
+        assert!(!is_cleared_by_delivery(minute(0), None));
+    }
 
     proptest! {
         #[test]

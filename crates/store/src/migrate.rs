@@ -187,6 +187,8 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     491 "0491_books_on_paper"
     492 "0492_steps"
     493 "0493_agency_source"
+    494 "0494_motion_affair"
+    495 "0495_restore_and_carrier"
 };
 
 /// The result of all migrations. PostgreSQL has the same tables, columns and keys.

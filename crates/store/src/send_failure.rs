@@ -3,7 +3,8 @@
 use crate::operating::{clear_fault, record_fault};
 use crate::{FromRow, Result, RowReader, Tx, args, sql};
 use civic::operating::{OperatedPart, OperatingFault};
-use civic::send_failure::{ConsecutiveFailures, RecipientFailure};
+use civic::send_failure::{ConsecutiveFailures, RecipientFailure, round_sending_time};
+use civic::time::Timestamp;
 use civic::token::StrEnum;
 
 impl FromRow for RecipientFailure {
@@ -53,4 +54,26 @@ pub fn reset_failures(tx: &mut Tx<'_>, part: OperatedPart, template: &str) -> Re
         args![part.as_str(), template],
     )?;
     clear_fault(tx, part, template)
+}
+
+pub fn note_delivery(tx: &mut Tx<'_>, template: &str, sent: Timestamp) -> Result<()> {
+    tx.execute(
+        sql!(
+            "INSERT INTO last_delivery (county_id, template, sent_at) VALUES ($1, $2, $3)
+             ON CONFLICT (county_id, template) DO UPDATE SET sent_at = excluded.sent_at
+             WHERE last_delivery.sent_at < excluded.sent_at"
+        ),
+        args![template, round_sending_time(sent)],
+    )
+    .map(drop)
+}
+
+/// When the newest message that arrived was sent: of any template, and of this one.
+pub fn find_last_deliveries(tx: &mut Tx<'_>, template: &str) -> Result<(Option<Timestamp>, Option<Timestamp>)> {
+    tx.fetch_one(
+        sql!(
+            "SELECT MAX(sent_at), MAX(CASE WHEN template = $2 THEN sent_at END) FROM last_delivery WHERE county_id = $1"
+        ),
+        args![template],
+    )
 }

@@ -14,6 +14,7 @@ use crate::themes::Theme;
 pub use civic::evaluate::survey::{RatingCounts, SamplingFrame, SurveyState};
 use civic::id::{AccountId, MatterId, OrganisationId, PlaceId, SurveyId};
 use civic::people::standing::StaffRole;
+use civic::record::extension::{LostDays, RestoreExtension};
 use civic::refusal::TextFieldError;
 use civic::small_counts::{self, PublishedCountKind};
 use civic::time::{Day, Timestamp};
@@ -146,6 +147,8 @@ pub struct SurveyDetails {
     pub townships: Vec<PlaceId>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub collectors: Vec<Collector>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub extension: Option<RestoreExtension>,
 }
 
 /// In whose name a survey runs.
@@ -328,11 +331,28 @@ impl Survey {
         Ok(Self { state: SurveyState::Open, ..self })
     }
 
+    /// `None` if the restore lost none of its days. An appraisal is held at a meeting, whose paper can be typed again.
+    pub fn extend_after_restore(&self, lost: LostDays) -> Option<Self> {
+        if self.state != SurveyState::Open || self.template == SurveyTemplate::Appraisal {
+            return None;
+        }
+
+        let (until, extension) = lost.extend(self.first_judging_day(), self.until, self.details.extension)?;
+        Some(Self {
+            until,
+            delete_on: self.delete_on.plus_days(self.until.days_until(until)),
+            details: SurveyDetails { extension: Some(extension), ..self.details.clone() },
+            ..self.clone()
+        })
+    }
+
     /// Everything that opening fixes. Its SHA-256 is the plan's digest.
     pub fn write_plan_file(&self) -> String {
         let details = &self.details;
+        let until = details.extension.map_or(self.until, |extension| extension.planned_until);
+
         to_file(&serde_json::json!({
-            "schema": "wugong.survey-plan/1", "id": self.id, "title": self.title, "from": self.from, "until": self.until,
+            "schema": "wugong.survey-plan/1", "id": self.id, "title": self.title, "from": self.from, "until": until,
             "asked": self.invited, "lot": details.lot_method, "questionnaire": self.questionnaire(),
             "sampling": details.sampling.as_ref().map(Sampling::describe_plan), "jury": details.jury.as_ref().map(Jury::describe_plan),
         }))

@@ -33,6 +33,8 @@ const REFUSED_ATTEMPTS_MAX: i64 = 12;
 pub enum FailureKind {
     /// Nothing has failed yet: the report is still to come.
     ReportAwaited,
+    /// The network has held an alert for minutes. Its report is still awaited, while the next level is alerted.
+    Held,
     /// The service may have the message. It is asked before the message is sent again.
     NotKnown,
     /// The service was not reached, or did not take the request.

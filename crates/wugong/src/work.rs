@@ -254,9 +254,9 @@ impl Worker {
         let alert_state = match kind {
             None if well && port.reaches_phones() => AlertState::Sent,
             None if well => AlertState::NoGateway,
-            Some(FailureKind::ReportAwaited | FailureKind::NotKnown | FailureKind::NeverReported) => {
-                AlertState::NotKnown
-            }
+            Some(
+                FailureKind::ReportAwaited | FailureKind::Held | FailureKind::NotKnown | FailureKind::NeverReported,
+            ) => AlertState::NotKnown,
             _ => AlertState::Failed,
         };
         // A line in a file tells nobody, so a person must bring the answer or the note.
@@ -267,11 +267,13 @@ impl Worker {
             let is_alert = message.as_ref().is_some_and(TextMessage::is_danger_alert);
             if is_alert && is_over {
                 alert::record_send_result(tx, job.id, alert_state, ended)?;
+            } else if kind == Some(FailureKind::Held) {
+                alert::record_held_message(tx, job.id, ended)?;
             } else if is_alert && kind != Some(FailureKind::ReportAwaited) {
                 alert::climb_past_delayed_message(tx, job.id, ended)?;
             }
             if let Some(message) = message.as_ref().filter(|_| is_text) {
-                crate::messages::faults::count_attempt(tx, &app, message, failure.as_ref(), today)?;
+                crate::messages::faults::count_attempt(tx, &app, job.id, message, failure.as_ref(), today)?;
             }
             match &outcome {
                 Ok(()) => store::jobs::mark_done(tx, job.id)?,

@@ -27,6 +27,14 @@ impl Carrier {
         }
     }
 
+    /// How many notices one number gets in a day, unless the customer has that changed.
+    pub const fn default_daily_limit(self) -> i64 {
+        match self {
+            Self::Aliyun => 50,
+            Self::Tencent => 2,
+        }
+    }
+
     pub fn origin(self) -> String {
         format!("https://{}", self.host())
     }
@@ -62,9 +70,16 @@ pub struct CarrierAccount {
     pub signature: String,
     /// The carrier's id for each of our templates.
     pub templates: BTreeMap<String, String>,
+    /// Whether the county says that the carrier has lifted its limit for the duty phones.
+    #[serde(default)]
+    pub exempts_duty_phones: bool,
 }
 
 impl CarrierAccount {
+    pub fn find_daily_limit(&self) -> Option<i64> {
+        (!self.exempts_duty_phones).then(|| self.carrier.default_daily_limit())
+    }
+
     /// The template or its stand-in, with the carrier's id.
     pub fn find_registered<'a>(&'a self, wanted: &'a CarrierTemplate) -> Option<(&'a CarrierTemplate, &'a str)> {
         [wanted]

@@ -7,6 +7,8 @@ use store::messages::TextMessage;
 
 pub const WECHAT_ORIGIN: &str = "https://api.weixin.qq.com";
 const THING_CHARS_MAX: usize = 20;
+/// The reader is unknown, follows the account no more, is on its blacklist, or has refused its messages.
+const READER_CODES: [&str; 4] = ["40003", "43004", "43019", "43101"];
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct WechatAccount {
@@ -32,6 +34,11 @@ pub fn find_title_key(message: &TextMessage) -> Option<&'static str> {
 
         _ => return None,
     })
+}
+
+/// Such a refusal says nothing about the county's account. Any other code may.
+pub fn is_refusal_of_reader(error: &ServiceError) -> bool {
+    matches!(error, ServiceError::Refused(code) if READER_CODES.contains(&code.as_str()))
 }
 
 /// `None` if WeChat would refuse a keyword's value. It also takes a pasted template.

@@ -24,6 +24,9 @@ services-keywords = The template's keywords
 services-keywords-hint = Give them with the template: thing1=事项 (title) thing2=地点 (place) time3 const4=有新进展. A time gets the day of sending. const, phrase and character_string need a fixed value.
 services-signature = Sender's name
 services-signature-hint = The approved name of the institution, of 2 to 12 characters.
+services-daily-limit = By default this carrier sends one number only { $n } notices a day, and refuses further alerts. Please lift that limit for all duty phones in its console.
+services-exempt = The daily limit is lifted for all duty phones
+services-exempt-note = Otherwise failed alerts are repeated less, so that half of the limit stays for new dangers. Lift it for each new duty phone too
 services-templates = Register each text with the carrier as it stands, and enter its id. The first is required.
 services-template-n = Id of template { $n }
 services-token-wrong = Copy it from the console: letters, digits and signs, without spaces.

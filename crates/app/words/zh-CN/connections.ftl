@@ -24,6 +24,9 @@ services-keywords = 模板里的关键词
 services-keywords-hint = 和模板ID一起写，比如：thing1=事项 thing2=地点 time3 const4=有新进展。time 填发送日期；const、phrase、character_string 后面写固定的内容。
 services-signature = 短信签名
 services-signature-hint = 审核通过的单位名称，2到12个字。
+services-daily-limit = 这家服务商默认每天只给一个号码发{ $n }条通知，再多的险情短信就发不出去。请在它的后台给各级值班手机解除这个限制。
+services-exempt = 值班手机都已解除每天的条数限制
+services-exempt-note = 不勾的，没送到的险情短信少重发，留一半条数给新的险情。换了值班手机，也要去解除
 services-templates = 把下面每段话照原样报给短信服务商，再填上它给的编号。第1个必须填。其余没有写“可以不报”的，不填就发不出那类短信，包括危险和故障提醒。
 services-template-n = 第{ $n }个模板的编号
 services-token-wrong = 请照后台显示的抄：只有字母、数字和符号，没有空格。

@@ -9,6 +9,7 @@ use crate::lifecycle::matter::Matter;
 use crate::people::standing::StaffRole;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::extension::{LostDays, RestoreExtension};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{self, PublishedCountKind};
@@ -107,6 +108,7 @@ pub struct Conversation {
     pub title: String,
     /// Last day to answer.
     pub until: Day,
+    pub extension: Option<RestoreExtension>,
     pub state: ConversationState,
     pub outcome: Option<ConversationOutcome>,
     pub created_at: Timestamp,
@@ -212,6 +214,7 @@ pub fn create_conversation(
             place: matter.place,
             title: title?,
             until,
+            extension: None,
             state: ConversationState::Open,
             outcome: None,
             created_at: now,
@@ -223,6 +226,12 @@ pub fn create_conversation(
 }
 
 impl Conversation {
+    /// `None` if the restore lost none of its days.
+    pub fn extend_after_restore(&self, lost: LostDays) -> Option<Self> {
+        let (until, extension) = lost.extend(self.id.creation_day(), self.until, self.extension)?;
+        (self.state == ConversationState::Open).then(|| Self { until, extension: Some(extension), ..self.clone() })
+    }
+
     /// Merges new answers into a resident's earlier ones, replacing those for the same statement. `asked` says whether
     /// the resident is eligible; `shown` lists the positions that can be answered.
     pub fn merge_answers(
@@ -406,6 +415,9 @@ impl Auditable for Conversation {
         sheet.write_id("place", self.place);
         sheet.write_text_digest("title", &self.title);
         sheet.write_day("until", self.until);
+        if let Some(extension) = self.extension {
+            extension.write_facts(sheet);
+        }
         sheet.write_enum("state", self.state);
         if let Some(outcome) = &self.outcome {
             sheet.write_int("people", outcome.people);

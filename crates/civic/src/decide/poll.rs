@@ -13,6 +13,7 @@ use crate::lifecycle::matter::Matter;
 use crate::money::Fen;
 use crate::persons::{ErasurePolicy, HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::extension::{LostDays, RestoreExtension};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::small_counts::{PublishedCountKind, is_large_enough_to_publish};
@@ -123,6 +124,7 @@ pub struct Poll {
     pub from: Day,
     /// Last day to vote.
     pub until: Day,
+    pub extension: Option<RestoreExtension>,
     /// The options, in ballot order.
     pub options: Vec<PollOption>,
     /// The number of paper ballots counted; set only if the result is public.
@@ -346,6 +348,7 @@ pub fn create_poll(
             decided_by: decided_by?,
             from: form.from,
             until: form.until,
+            extension: None,
             options,
             sheets: 0,
             state: PollState::Open,
@@ -358,6 +361,12 @@ pub fn create_poll(
 }
 
 impl Poll {
+    /// `None` if the restore lost none of its days.
+    pub fn extend_after_restore(&self, lost: LostDays) -> Option<Self> {
+        let (until, extension) = lost.extend(self.from, self.until, self.extension)?;
+        (self.state == PollState::Open).then(|| Self { until, extension: Some(extension), ..self.clone() })
+    }
+
     /// Sorts and deduplicates the picks; `None` if there are none or one is not on the ballot.
     fn normalise_selected_options(&self, mut picks: Vec<usize>) -> Option<Vec<usize>> {
         picks.sort_unstable();
@@ -553,6 +562,9 @@ impl Auditable for Poll {
         sheet.write_text_digest("decided_by", &self.decided_by);
         sheet.write_day("from", self.from);
         sheet.write_day("until", self.until);
+        if let Some(extension) = self.extension {
+            extension.write_facts(sheet);
+        }
         let line =
             |one: &PollOption| format!("{}, {}, {}", one.name, one.cost, one.note.as_deref().unwrap_or_default());
         sheet.write_text_digest("options", &self.options.iter().map(line).collect::<Vec<_>>().join("\n"));

@@ -288,6 +288,30 @@ impl RecentAlertCounts {
     }
 }
 
+/// The alert messages of the last 24 hours, as they bear on a phone's next one.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct AlertTraffic {
+    pub all: RecentAlertCounts,
+    /// Without the messages that only repeated an alert.
+    pub first_alerts: RecentAlertCounts,
+    /// How many to this phone a carrier has taken.
+    pub accepted: i64,
+}
+
+impl AlertTraffic {
+    /// When the phone's next message may leave; `None` means at once. Repeats never delay a first alert, and leave it
+    /// half of the carrier's `daily_limit` for one number.
+    pub fn held_until(self, has_first_alert: bool, daily_limit: Option<i64>, now: Timestamp) -> Option<Timestamp> {
+        if has_first_alert {
+            self.first_alerts.throttled_until(now)
+        } else if daily_limit.is_some_and(|limit| self.accepted >= limit / 2) {
+            Some(now.plus_seconds(REPEAT_PAUSE_SECONDS_MAX))
+        } else {
+            self.all.throttled_until(now)
+        }
+    }
+}
+
 // A danger has no pending task of its own; that belongs to the need or fault. Pending tasks are counted in days, so
 // the worker polls `climbs` (the next escalation time) directly.
 never_waits!(Danger);
@@ -335,6 +359,18 @@ mod tests {
             }
         }
         assert_eq!(traffic.to_phone, 105);
+    }
+
+    #[test]
+    fn repeats_neither_delay_a_new_danger_nor_use_up_the_carriers_limit() {
+        let all = RecentAlertCounts { to_phone: 30, in_county: 30, last: Some(minute(0)) };
+        let first_alerts = RecentAlertCounts { to_phone: 1, in_county: 1, ..all };
+        let traffic = AlertTraffic { all, first_alerts, accepted: 25 };
+
+        assert_eq!(traffic.held_until(true, Some(50), minute(1)), None);
+        assert_eq!(traffic.held_until(false, None, minute(1)), Some(minute(15)));
+        assert_eq!(traffic.held_until(false, Some(50), minute(20)), Some(minute(35)));
+        assert_eq!(AlertTraffic { accepted: 24, ..traffic }.held_until(false, Some(50), minute(20)), None);
     }
 
     #[test]

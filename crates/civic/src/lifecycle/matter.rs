@@ -9,6 +9,7 @@ use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::picture::Picture;
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::{MatterKind, MatterProgress, Stage, StageCondition, StageState, StageStates};
@@ -517,6 +518,13 @@ impl Public for Matter {
                 .into_root_listing()
                 .with_searchable_texts(self.beneficiaries.iter().chain(&self.result_name)),
         )
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        let point = self.point.map(|point| (PublicPartKind::Point, point.to_string()));
+        let pictures = self.before.iter().chain(&self.after);
+
+        pictures.map(|picture| (PublicPartKind::Photo, picture.file.to_string())).chain(point).collect()
     }
 }
 

@@ -6,6 +6,7 @@ use super::facility::{Facility, FacilityRefusal, FacilityState};
 use crate::id::{BookableId, FacilityId, MatterId, PlaceId};
 use crate::persons::{HasPersonalData, PersonalDataColumns, PersonalDataKind, RetentionPeriod};
 use crate::public::{Public, SearchListing};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::wait::never_waits;
@@ -177,5 +178,9 @@ impl Auditable for BookableResource {
 impl Public for BookableResource {
     fn public(&self) -> Option<SearchListing> {
         Some(SearchListing::new_part_of_parent(self.facility).with_searchable_texts([&self.offer.name]))
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        vec![(PublicPartKind::Contact, self.offer.contact.clone())]
     }
 }

@@ -12,6 +12,7 @@ use crate::money::Fen;
 use crate::people::place::{Place, PlaceKind};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::stage::{MatterKind, Stage, StageRefusal};
@@ -437,6 +438,16 @@ impl Public for Facility {
                 .with_searchable_texts([&self.sheet.spot, &self.sheet.standard])
                 .with_searchable_texts(&self.state_reason),
         )
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        let sheet = &self.sheet;
+        let mut parts = vec![(PublicPartKind::Contact, sheet.contact.clone())];
+
+        parts.extend([&sheet.owner, &sheet.user, &sheet.manager].map(|name| (PublicPartKind::Words, name.clone())));
+        parts.extend(sheet.at.map(|point| (PublicPartKind::Point, point.to_string())));
+        parts.extend(self.photos.iter().map(|photo| (PublicPartKind::Photo, photo.to_string())));
+        parts
     }
 }
 

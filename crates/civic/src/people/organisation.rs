@@ -3,6 +3,7 @@
 
 use crate::id::{MatterId, OrganisationId, PlaceId};
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
@@ -331,6 +332,10 @@ impl Public for Organisation {
                 .with_place(self.place)
                 .into_root_listing(),
         )
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        self.contact.iter().map(|contact| (PublicPartKind::Contact, contact.clone())).collect()
     }
 }
 

@@ -2,6 +2,8 @@
 
 use crate::id::{MatterId, PlaceId};
 use crate::people::standing::StaffRole;
+use crate::public::{Public, SearchListing};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::TextFieldError;
 use crate::refusals;
@@ -501,6 +503,19 @@ impl Waits for Place {
                 .map(|task| PendingTask { urgent: true, ..task }),
         ];
         tasks.into_iter().flatten().collect()
+    }
+}
+
+impl Public for Place {
+    /// Places have their own directory pages.
+    const LISTED: bool = false;
+
+    fn public(&self) -> Option<SearchListing> {
+        None
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        self.phone.iter().map(|phone| (PublicPartKind::Contact, phone.clone())).collect()
     }
 }
 

@@ -8,6 +8,7 @@ use crate::people::standing::{StaffRole, role_representing_place_level};
 use crate::programme::attachment::Attachments;
 use crate::programme::evidence::join_ids_with_commas;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
+use crate::record::public_parts::PublicPartKind;
 use crate::record::{AuditFieldWriter, Auditable, EntityKind};
 use crate::refusal::{TextFieldError, ValidationErrors};
 use crate::refusals;
@@ -442,6 +443,11 @@ impl Public for Announcement {
                 .with_searchable_texts(&self.original)
                 .with_searchable_texts(&self.document),
         )
+    }
+
+    fn list_unindexed_parts(&self) -> Vec<(PublicPartKind, String)> {
+        let is_in_force = self.state == AnnouncementState::Standing;
+        is_in_force.then(|| (PublicPartKind::Whole, "in force".to_owned())).into_iter().collect()
     }
 }
 

@@ -7,9 +7,11 @@
 pub mod anchor;
 pub mod dossier;
 mod entry;
+pub mod extension;
 mod facts;
 pub mod given;
 mod in_name_of;
+pub mod public_parts;
 mod seal;
 pub mod taken_back;
 

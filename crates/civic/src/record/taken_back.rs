@@ -13,6 +13,8 @@ pub const TAKEN_BACK_RETENTION_DAYS: i32 = 90;
 /// The parts of a desk's list, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TakenBackSection {
+    /// What had been withdrawn or corrected, and everybody sees again. It also tops the desk.
+    PublicAgain,
     Money,
     Public,
     /// Links to persons, for the posts that read the roll by name.
@@ -22,11 +24,12 @@ pub enum TakenBackSection {
 }
 
 impl TakenBackSection {
-    pub const ALL: [Self; 4] = [Self::Money, Self::Public, Self::Roll, Self::Withheld];
+    pub const ALL: [Self; 5] = [Self::PublicAgain, Self::Money, Self::Public, Self::Roll, Self::Withheld];
 
     /// The stored number, which sorts the list.
     pub const fn rank(self) -> i64 {
         match self {
+            Self::PublicAgain => -1,
             Self::Money => 0,
             Self::Public => 1,
             Self::Roll => 2,
@@ -70,21 +73,38 @@ pub struct ChangedThing {
     /// The office of its place.
     pub office: StaffRole,
     pub noun: EntityKind,
+    pub is_public_again: bool,
 }
 
 impl ChangedThing {
-    /// A withheld thing that no post ever kept is a resident's own, and stands on no list.
     pub fn list_desks(&self) -> Vec<(StaffRole, TakenBackSection)> {
-        // An organisation has no desk.
-        let mut keepers = self.keepers.clone();
-        keepers.remove(&StaffRole::Organisation);
+        let mut desks = self.list_desks_for_lost_steps();
 
+        // Everybody sees it, so it is named even if its entries are withheld.
+        if self.is_public_again {
+            let organisation = self.keepers.get(&StaffRole::Organisation).copied();
+            let posts = self.list_staff_or_office().into_iter().chain(organisation);
+
+            desks.retain(|(_, section)| *section != TakenBackSection::Public);
+            desks.extend(posts.map(|post| (post, TakenBackSection::PublicAgain)));
+        }
+        desks
+    }
+
+    fn list_staff(&self) -> Vec<StaffRole> {
+        self.keepers.iter().copied().filter(|post| *post != StaffRole::Organisation).collect()
+    }
+
+    fn list_staff_or_office(&self) -> Vec<StaffRole> {
+        let staff = self.list_staff();
+        if staff.is_empty() { vec![self.office] } else { staff }
+    }
+
+    /// A withheld thing that no post ever kept is a resident's own, and stands on no list.
+    fn list_desks_for_lost_steps(&self) -> Vec<(StaffRole, TakenBackSection)> {
         if let Some(facts) = self.open_facts {
             let section = if facts.is_money { TakenBackSection::Money } else { TakenBackSection::Public };
-            if keepers.is_empty() {
-                keepers.insert(self.office);
-            }
-            return keepers.into_iter().map(|post| (post, section)).collect();
+            return self.list_staff_or_office().into_iter().map(|post| (post, section)).collect();
         }
 
         // A helper in the village may have typed the complaint, and must not hear of its later steps.
@@ -100,7 +120,7 @@ impl ChangedThing {
                 TakenBackSection::Withheld
             }
         };
-        keepers.into_iter().map(|post| (post, choose_section(post))).collect()
+        self.list_staff().into_iter().map(|post| (post, choose_section(post))).collect()
     }
 }
 

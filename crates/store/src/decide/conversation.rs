@@ -9,6 +9,7 @@ use civic::decide::conversation::{
 };
 use civic::id::{ConversationId, DifferenceId, MatterId, PlaceId, ResidentId};
 use civic::record::AuditVerb;
+use civic::record::extension::RestoreExtension;
 use civic::time::Day;
 use civic::token::StrEnum;
 use std::collections::BTreeMap;
@@ -19,7 +20,11 @@ entity_table! {
         matter: fixed "matter_id",
         place: fixed "place_id",
         title: fixed,
-        until: fixed "until_on",
+        until: mutable "until_on",
+        extension: {
+            planned_until: mutable -> Option<Day> = one.extension.map(|extension| extension.planned_until),
+            lost_since: mutable -> Option<Day> = one.extension.map(|extension| extension.lost_since),
+        } => planned_until.zip(lost_since).map(|(planned_until, lost_since)| RestoreExtension { planned_until, lost_since }),
         state: mutable as token,
         created_at: fixed,
         version: fixed,

@@ -10,6 +10,7 @@ use civic::decide::poll::{
 use civic::decide::poll_paper::PaperBallotCounts;
 use civic::id::{MatterId, PlaceId, PollId};
 use civic::money::Fen;
+use civic::record::extension::RestoreExtension;
 use civic::small_counts::{PublishedCountKind, is_large_enough_to_publish};
 use civic::time::{Day, Timestamp};
 use uuid::Uuid;
@@ -25,7 +26,11 @@ entity_table! {
         invited: fixed,
         decided_by: fixed,
         from: fixed "from_on",
-        until: fixed "until_on",
+        until: mutable "until_on",
+        extension: {
+            planned_until: mutable -> Option<Day> = one.extension.map(|extension| extension.planned_until),
+            lost_since: mutable -> Option<Day> = one.extension.map(|extension| extension.lost_since),
+        } => planned_until.zip(lost_since).map(|(planned_until, lost_since)| RestoreExtension { planned_until, lost_since }),
         // Options are in their own table and loaded afterwards.
         options: {} => Vec::new(),
         sheets: mutable,

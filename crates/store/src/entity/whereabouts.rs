@@ -47,6 +47,16 @@ impl EntityTable {
 
 static TABLES: LazyLock<Vec<EntityTable>> = LazyLock::new(|| nouns::every!(EntityTable::for_entity).into());
 
+/// The id that the entity's row holds of this table, such as its `project`.
+pub(crate) fn find_reference(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid, wanted: &str) -> Result<Option<Uuid>> {
+    for table in TABLES.iter().filter(|table| table.noun == noun) {
+        if let Some(references) = table.list_references(tx, id)? {
+            return Ok(references.into_iter().find(|(table, _)| *table == wanted).map(|(_, id)| id));
+        }
+    }
+    Ok(None)
+}
+
 /// `None` if no entity has this kind and id. An entity that names no place belongs to the county.
 pub(crate) fn find_place(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Option<PlaceId>> {
     let mut queue = VecDeque::new();

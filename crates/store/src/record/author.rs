@@ -30,6 +30,19 @@ pub fn find_last_writing_organisation(tx: &mut Tx<'_>, noun: EntityKind, id: Uui
     facts.and_then(|FactsRow(facts)| parse_author_organisation(&facts)).map(|id| Ok(tx.get(id)?.name)).transpose()
 }
 
+/// The last organisation that wrote the entity, whoever wrote it since.
+pub(crate) fn find_keeping_organisation(tx: &mut Tx<'_>, noun: EntityKind, id: Uuid) -> Result<Option<OrganisationId>> {
+    let facts: Option<FactsRow> = tx.fetch_optional(
+        sql!(
+            "SELECT facts, NULL, turn FROM entry WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post = 'organisation'
+             UNION ALL SELECT facts, packed_facts, turn FROM attic_entry
+             WHERE county_id = $1 AND noun = $2 AND noun_id = $3 AND post = 'organisation' ORDER BY turn DESC LIMIT 1"
+        ),
+        args![noun.as_str(), id],
+    )?;
+    Ok(facts.and_then(|FactsRow(facts)| parse_author_organisation(&facts)))
+}
+
 /// A write by staff: the role, the salted hash of the account, and its salt.
 pub(crate) type StaffWrite = (String, Vec<u8>, [u8; 16]);
 

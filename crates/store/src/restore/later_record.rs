@@ -1,16 +1,17 @@
 //! Compares a restored county with a later state of it: the live county, or a newer night.
 
-use super::held_access;
 use super::taken_back::{self, TakenBackRow};
+use super::{held_access, public_parts};
 use crate::entity::whereabouts;
 use crate::people::{number_series, place};
 use crate::record::entry::LiveOrArchivedRow;
-use crate::record::export;
+use crate::record::{author, export};
 use crate::{Db, Error, FromRow, Result, RowReader, Tx, UnauditedWriteReason, args, sql};
-use civic::id::{CountyId, EntryId, MatterId, MembershipId, PlaceId};
+use civic::id::{CountyId, EntryId, MatterId, MembershipId, OrganisationId, PlaceId};
 use civic::intake::complaint::GovernmentLevel;
 use civic::people::place::Place;
 use civic::people::standing::{StaffRole, role_representing_place_level};
+use civic::record::public_parts::PublicParts;
 use civic::record::taken_back::{ChangedThing, OpenFacts, TakenBackSection, counting_level};
 use civic::record::{AuditVerb, EntityKind};
 use civic::time::{CountyTimeZone, Day};
@@ -39,10 +40,20 @@ pub fn compare_with_later_record(
     let lost = list_lost_things(later, restored, county, zone)?;
     let mut rows = Vec::new();
     for batch in lost.chunks(THINGS_PER_TRANSACTION) {
-        let batch = batch.to_vec();
-        let describe =
-            move |tx: &mut Tx<'_>| -> Result<Vec<_>> { batch.iter().map(|thing| thing.list_rows(tx, today)).collect() };
-        rows.extend(later.read_blocking(county, describe)?.into_iter().flatten());
+        let mut batch = batch.to_vec();
+        let shown_later = read_each(later, county, &batch, LostThing::load_public_parts)?;
+        let shown_now = read_each(restored, county, &batch, LostThing::load_public_parts)?;
+        for ((thing, now), later) in batch.iter_mut().zip(shown_now).zip(shown_later) {
+            thing.public_again = now.without(&later);
+        }
+
+        let list_rows = move |thing: &LostThing, tx: &mut Tx<'_>| thing.list_rows(tx, today);
+        let found = read_each(later, county, &batch, list_rows)?;
+
+        // A step that was taken back left no row in the later county.
+        let is_only_restored = |(thing, rows): &(LostThing, &Vec<_>)| rows.is_empty() && !thing.public_again.is_empty();
+        let undone: Vec<_> = batch.into_iter().zip(&found).filter(is_only_restored).map(|(thing, _)| thing).collect();
+        rows.extend(found.into_iter().chain(read_each(restored, county, &undone, list_rows)?).flatten());
     }
 
     // The later record lacks what an earlier restore took back.
@@ -64,6 +75,16 @@ pub fn compare_with_later_record(
     })?;
 
     Ok(Comparison { listed_things, held_persons: held_access::hold_ended_access(later, restored, county, today)? })
+}
+
+fn read_each<T: Send + 'static>(
+    db: &Db,
+    county: CountyId,
+    things: &[LostThing],
+    read: impl Fn(&LostThing, &mut Tx<'_>) -> Result<T> + Send + 'static,
+) -> Result<Vec<T>> {
+    let things = things.to_vec();
+    db.read_blocking(county, move |tx| things.iter().map(|thing| read(thing, tx)).collect())
 }
 
 fn has_recent_entry(tx: &mut Tx<'_>, id: EntryId) -> Result<bool> {
@@ -107,6 +128,7 @@ struct LostThing {
     is_gone: bool,
     /// From its newest lost entry that is not withheld.
     shown: Option<(OpenFacts, Day)>,
+    public_again: PublicParts,
 }
 
 /// Walks back through the later record, until it meets an entry that both have sealed under the same number.
@@ -140,6 +162,7 @@ fn list_lost_things(later: &Db, restored: &Db, county: CountyId, zone: &CountyTi
                 newest_seq: stored.seq.unwrap_or_default(),
                 is_gone,
                 shown: None,
+                public_again: PublicParts::default(),
             });
             thing.shown =
                 thing.shown.or_else(|| OpenFacts::from_entry(&entry).map(|facts| (facts, zone.local_day_of(entry.at))));
@@ -182,14 +205,23 @@ impl PlacedRow {
 }
 
 impl LostThing {
-    /// Reads the later county. An entry without a row of its own, such as an earlier restore, gives none.
+    fn load_public_parts(&self, tx: &mut Tx<'_>) -> Result<PublicParts> {
+        public_parts::load(tx, self.noun, self.id)
+    }
+
+    /// An entry without a row of its own, such as an earlier restore, gives none.
     fn list_rows(&self, tx: &mut Tx<'_>, today: Day) -> Result<Vec<PlacedRow>> {
         let Some(own_place) = whereabouts::find_place(tx, self.noun, self.id)? else { return Ok(Vec::new()) };
         let ancestors = place::ancestors(tx, own_place)?;
+        let organisation = self.find_keeping_organisation(tx)?;
+        let mut keepers = self.list_keepers(tx)?;
+        keepers.extend(organisation.map(|_| StaffRole::Organisation));
+
         let thing = ChangedThing {
             noun: self.noun,
+            is_public_again: !self.public_again.is_empty(),
             open_facts: self.shown.map(|(facts, _)| facts),
-            keepers: self.list_keepers(tx)?,
+            keepers,
             complaint_desk: self.find_complaint_desk(tx)?,
             office: ancestors
                 .iter()
@@ -211,8 +243,17 @@ impl LostThing {
                 number: None,
                 amount: None,
                 listed_on: today,
+                page: None,
+                keeper: organisation.filter(|_| post == StaffRole::Organisation),
+                public_parts: PublicParts::default(),
             };
 
+            if section == TakenBackSection::PublicAgain {
+                row.public_parts = self.public_again.clone();
+            }
+            if section == TakenBackSection::PublicAgain || self.shown.is_some() {
+                row.page = public_parts::find_page(tx, self.noun, self.id)?;
+            }
             if let Some((facts, day)) = self.shown {
                 row.changed_on = Some(day);
                 row.amount = facts.amount;
@@ -226,6 +267,18 @@ impl LostThing {
             rows.push(PlacedRow { row, path: list_shown_places(&ancestors, post, section) });
         }
         Ok(rows)
+    }
+
+    fn find_keeping_organisation(&self, tx: &mut Tx<'_>) -> Result<Option<OrganisationId>> {
+        if self.public_again.is_empty() {
+            return Ok(None);
+        }
+        if self.noun == EntityKind::Organisation {
+            return Ok(Some(self.id.into()));
+        }
+
+        let owner = whereabouts::find_reference(tx, self.noun, self.id, "organisation")?.map(OrganisationId::from);
+        Ok(author::find_keeping_organisation(tx, self.noun, self.id)?.or(owner))
     }
 
     fn list_keepers(&self, tx: &mut Tx<'_>) -> Result<BTreeSet<StaffRole>> {

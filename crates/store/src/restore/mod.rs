@@ -3,6 +3,8 @@
 pub mod bank_check;
 pub mod held_access;
 mod later_record;
+pub mod open_votes;
+pub mod public_parts;
 pub mod taken_back;
 
 pub use later_record::{Comparison, compare_with_later_record};

@@ -2,10 +2,11 @@
 
 use super::read_all_pages;
 use crate::{Db, FromRow, Result, RowReader, Tx, args, sql};
-use civic::id::{CountyId, EntryId, PlaceId};
+use civic::id::{CountyId, EntryId, OrganisationId, PlaceId};
 use civic::money::Fen;
 use civic::people::standing::{Appointment, StaffRole};
 use civic::record::EntityKind;
+use civic::record::public_parts::PublicParts;
 use civic::record::taken_back::{TAKEN_BACK_RETENTION_DAYS, TakenBackSection};
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -26,6 +27,12 @@ pub struct TakenBackRow {
     pub number: Option<String>,
     pub amount: Option<Fen>,
     pub listed_on: Day,
+    /// The thing whose public page shows it.
+    pub page: Option<Uuid>,
+    /// Whose desk it is, if the post is an organisation's.
+    pub keeper: Option<OrganisationId>,
+    /// What the restore has made public again.
+    pub public_parts: PublicParts,
 }
 
 impl FromRow for TakenBackRow {
@@ -44,16 +51,25 @@ impl FromRow for TakenBackRow {
             number: row.get()?,
             amount: row.get::<Option<i64>>()?.map(Fen::new),
             listed_on: row.get()?,
+            page: row.get()?,
+            keeper: row.get()?,
+            public_parts: PublicParts::parse_column(&row.get::<String>()?).ok_or_else(|| row.corrupt_error())?,
         })
     }
 }
 
 /// The position of a row in a desk's list. The default lies before all rows.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TakenBackCursor {
     pub rank: i64,
     pub noun_id: Uuid,
     pub noun: &'static str,
+}
+
+impl Default for TakenBackCursor {
+    fn default() -> Self {
+        Self { rank: TakenBackSection::PublicAgain.rank(), noun_id: Uuid::nil(), noun: "" }
+    }
 }
 
 impl TakenBackRow {
@@ -67,7 +83,8 @@ pub(super) fn insert(tx: &mut Tx<'_>, row: &TakenBackRow) -> Result<()> {
     tx.execute(
         sql!(
             "INSERT INTO taken_back (county_id, post, section, noun_id, noun, entry_id, place_id, is_gone, changed_on, number,
-                 amount_fen, listed_on) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) ON CONFLICT DO NOTHING"
+                 amount_fen, listed_on, page_id, keeper_id, public_parts)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15) ON CONFLICT DO NOTHING"
         ),
         args![
             row.post.as_str(),
@@ -80,7 +97,10 @@ pub(super) fn insert(tx: &mut Tx<'_>, row: &TakenBackRow) -> Result<()> {
             row.changed_on,
             row.number.as_deref(),
             row.amount.map(Fen::as_i64),
-            row.listed_on
+            row.listed_on,
+            row.page,
+            row.keeper,
+            row.public_parts.to_column()
         ],
     )
     .map(drop)
@@ -97,7 +117,8 @@ pub fn list_all(db: &Db, county: CountyId) -> Result<Vec<TakenBackRow>> {
 
         tx.fetch_all(
             sql!(
-                "SELECT post, section, noun_id, noun, entry_id, place_id, is_gone, changed_on, number, amount_fen, listed_on
+                "SELECT post, section, noun_id, noun, entry_id, place_id, is_gone, changed_on, number, amount_fen, listed_on,
+                     page_id, keeper_id, public_parts
                  FROM taken_back WHERE county_id = $1 AND (post, section, noun_id, noun) > ($2, $3, $4, $5)
                  ORDER BY post, section, noun_id, noun LIMIT 5000"
             ),
@@ -116,7 +137,7 @@ pub fn list_shown(
     tx.fetch_all(
         sql!(
             "SELECT t.post, t.section, t.noun_id, t.noun, t.entry_id, t.place_id, t.is_gone, t.changed_on, t.number, t.amount_fen,
-                 t.listed_on
+                 t.listed_on, t.page_id, t.keeper_id, t.public_parts
              FROM taken_back t JOIN place p ON p.county_id = t.county_id AND p.id = t.place_id
              WHERE t.county_id = $1 AND t.post = $2 AND $3 IN (p.id, p.village_id, p.township_id, p.root_id)
                  AND (t.section, t.noun_id, t.noun) > ($4, $5, $6) AND t.section < $7
@@ -131,6 +152,19 @@ pub fn list_shown(
             TakenBackSection::Withheld.rank(),
             rows_max
         ],
+    )
+}
+
+/// An organisation hears only of what is public again.
+pub fn list_by_organisation(tx: &mut Tx<'_>, keeper: OrganisationId, rows_max: u32) -> Result<Vec<TakenBackRow>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT post, section, noun_id, noun, entry_id, place_id, is_gone, changed_on, number, amount_fen, listed_on,
+                 page_id, keeper_id, public_parts
+             FROM taken_back WHERE county_id = $1 AND post = 'organisation' AND keeper_id = $2
+             ORDER BY section, noun_id, noun LIMIT $3"
+        ),
+        args![keeper, rows_max],
     )
 }
 

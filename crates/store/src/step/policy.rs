@@ -47,6 +47,7 @@ pub fn find_table_policy(table: &str) -> TablePolicy {
         "form_key" | "rate_limit" | "session" | "upload_choice" | "step" | "step_name" | "backup" | "diagnosis" => {
             Aside
         }
+        "last_delivery" => Aside,
         "operating_fault" | "send_failure" | "county_version" | "schema_version" | "key_check" => Aside,
 
         // Each tells what one resident asked for, or who was visited.

@@ -13,6 +13,7 @@ use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
 use civic::steps::Steps;
 use store::decide::conversation;
+use web::parts::restore_notice::describe_extension_on_page;
 use web::{FormState, Page, PageLayout, RequestContext, download_response};
 
 /// Maximum number of statements that describe one group.
@@ -40,6 +41,7 @@ struct ConversationPage {
     place: String,
     title: String,
     said: String,
+    extension: Option<String>,
     parts: Vec<StatementSectionView>,
     /// Statements that too few people answered.
     few: Vec<String>,
@@ -138,6 +140,7 @@ pub(super) async fn show_conversation(
         place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         said: describe_conversation_state(one, &w, today),
+        extension: one.extension.map(|extension| describe_extension_on_page(&ctx, extension, one.until)),
         parts: build_sections(&w, &loaded.statements, answer.as_ref()),
         few: shown()
             .filter(|said| one.public_outcome().is_some() && said.sums.is_none())

@@ -14,6 +14,7 @@ use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
 use civic::steps::Steps;
 use store::decide::poll;
+use web::parts::restore_notice::describe_extension_on_page;
 use web::{FormState, Page, PageLayout, RequestContext};
 
 /// The width of the longest bar, in chart units.
@@ -91,6 +92,7 @@ struct PollPage {
     place: String,
     title: String,
     said: String,
+    extension: Option<String>,
     lead: String,
     decided: String,
     options: Vec<PollOptionView>,
@@ -265,6 +267,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
         place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         said: describe_poll_state(one, &w, today),
+        extension: one.extension.map(|extension| describe_extension_on_page(&ctx, extension, one.until)),
         lead: w.t1("poll-money", "money", w.format_money(&one.budget)),
         decided: w.t1("poll-decided", "who", &one.decided_by),
         options: build_option_views(one, &w),

@@ -112,6 +112,8 @@ struct OrganisationTaskListPage {
     saved: bool,
     /// Rendered HTML of the list of unresolved danger reports.
     dangers: String,
+    /// The HTML of what a restore has made public again.
+    public_again: String,
     id: String,
     lines: Vec<TaskView>,
     first: Option<String>,
@@ -146,6 +148,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     actions.retain(|(href, _)| ctx.is_link_target_active(href));
     let page = OrganisationTaskListPage {
         dangers: web::parts::danger::list::render_danger_rows(&ctx, &[], None, TASKS_PER_PAGE).await?,
+        public_again: web::parts::public_again::render_for_desk(&ctx).await?,
         saved: asked.has_value("saved", "1"),
         id: id.to_string(),
         first: after.map(|_| WORK_LIST_PATH.to_owned()),

@@ -37,6 +37,11 @@ struct TemplateView {
 }
 
 impl ServicesPage {
+    fn describe_daily_limit(&self) -> String {
+        let limit = Carrier::parse(self.part).map(Carrier::default_daily_limit);
+        limit.map(|limit| self.layout.w.t1("services-daily-limit", "n", limit)).unwrap_or_default()
+    }
+
     fn list_template_options(&self) -> Vec<(String, String)> {
         self.templates
             .iter()
@@ -83,7 +88,8 @@ fn list_stored(all: CountyServices, part: &str) -> Option<Vec<(String, String)>>
         "speech" => all.speech.map(|own| vec![("origin", own.origin), ("model", own.model)]),
         _ => all.carrier.filter(|own| own.carrier.as_str() == part).map(|own| {
             templates.extend(own.templates.into_iter().map(|(name, id)| (format!("template-{name}"), id)));
-            vec![("key_id", own.key_id), ("app_id", own.app_id), ("signature", own.signature)]
+            let exempt = if own.exempts_duty_phones { "1" } else { "" }.to_owned();
+            vec![("key_id", own.key_id), ("app_id", own.app_id), ("signature", own.signature), ("exempt", exempt)]
         }),
     };
     Some(own?.into_iter().map(|(name, value)| (name.to_owned(), value)).chain(templates).collect())
@@ -164,6 +170,7 @@ fn parse_carrier(form: &mut FormState, carrier: Carrier, old: Option<&CarrierAcc
         ),
         app_id: parse_token(form, "app_id", (carrier == Carrier::Aliyun).then_some(""), w),
         templates: ids.into_iter().filter(|(_, id)| !id.is_empty()).collect(),
+        exempts_duty_phones: form.has_value("exempt", "1"),
         carrier,
         key_id,
         signature,

@@ -13,11 +13,10 @@ use civic::token::StrEnum;
 use store::Tx;
 use store::restore::taken_back::{self, TakenBackCursor, TakenBackRow, WithheldCount};
 use uuid::Uuid;
-use web::parts::search_hit::build_document_href;
+use web::parts::public_again::{describe_public_parts, find_link};
 use web::{FormState, MenuEntry, Page, PageLayout, RequestContext, Route};
 
 const ROWS_PER_PAGE: u32 = 50;
-const OPENING_CHARS_MAX: usize = 30;
 
 pub(super) fn routes() -> Vec<Route> {
     vec![Route::get("/taken-back", Action::ReadWork, MenuEntry::Record, show_taken_back)]
@@ -58,7 +57,6 @@ fn describe_loss(is_gone: bool, w: &Locale) -> String {
     w.t(if is_gone { "taken-back-gone" } else { "taken-back-older" })
 }
 
-/// Titles come from what is public now, so the list keeps no word that was taken down.
 fn load_row_view(tx: &mut Tx<'_>, row: &TakenBackRow, w: &Locale, today: Day) -> Result<RowView> {
     let place = tx.get(row.place)?;
 
@@ -71,24 +69,20 @@ fn load_row_view(tx: &mut Tx<'_>, row: &TakenBackRow, w: &Locale, today: Day) ->
         });
     }
 
-    let document = store::search::find_document(tx, row.noun_id)?;
-    let href = match row.section {
-        _ if row.is_gone => None,
-        _ if row.noun_id == place.id.uuid() => Some(format!("/p/{}", place.code)),
-        _ => document.as_ref().map(build_document_href),
-    };
-
-    // A thing without a title of its own, such as an activity, is told from its siblings by its first words.
-    let untitled = document.as_ref().filter(|document| document.id == row.noun_id && document.name.trim().is_empty());
-    let opening = untitled.and_then(|document| document.text.lines().next()).unwrap_or_default();
-    let title = document.as_ref().map(|document| document.title.as_str()).unwrap_or_default();
-    let title = w.join_list(&[title, &civic::text::truncate(opening, OPENING_CHARS_MAX)]);
+    let (title, href) = find_link(tx, row, &place, w)?.map(|link| (link.title, link.href)).unzip();
+    let title = title.unwrap_or_default();
     let amount = row.amount.map(|amount| w.format_money(&amount)).unwrap_or_default();
     let day = row.changed_on.map(|day| w.format_day(&day, &today)).unwrap_or_default();
 
     // It became public only after the backup, so its number opens nothing now.
-    let has_lost_number = !row.is_gone && row.number.is_some() && document.is_none();
-    let loss = if has_lost_number { w.t("taken-back-unpublished") } else { describe_loss(row.is_gone, w) };
+    let has_lost_number = !row.is_gone && row.number.is_some() && href.is_none();
+    let loss = if row.section == TakenBackSection::PublicAgain {
+        describe_public_parts(tx, row, w)?.unwrap_or_else(|| w.t("public-again-mended"))
+    } else if has_lost_number {
+        w.t("taken-back-unpublished")
+    } else {
+        describe_loss(row.is_gone, w)
+    };
 
     Ok(RowView {
         name: w.join_list(&[&w.enum_label(row.noun), &title, row.number.as_deref().unwrap_or_default(), &amount]),
@@ -133,6 +127,7 @@ fn load_sections(
         }
 
         let heading = w.t(match section {
+            TakenBackSection::PublicAgain => "public-again-title",
             TakenBackSection::Money => "taken-back-money",
             TakenBackSection::Public => "taken-back-public",
             TakenBackSection::Roll => "taken-back-roll",

@@ -1,10 +1,26 @@
 //! Tells residents and staff of a restore, on the pages where their own things stand.
 
 use crate::{Mark, RequestContext};
-
+use app::Locale;
+use civic::record::extension::RestoreExtension;
+use civic::time::Day;
 use store::record::restore::RestoreKind;
 
-const ANSWER_ROUTE_STARTS: [&str; 3] = ["/polls/", "/surveys/", "/conversations/"];
+/// What a vote, survey or conversation says for good, beside its result.
+pub fn describe_extension(extension: RestoreExtension, until: Day, w: &Locale) -> String {
+    let [since, planned, until] =
+        [extension.lost_since, extension.planned_until, until].map(|day| w.format_full_day(&day));
+
+    w.t3("restore-extended", "since", since, "planned", planned, "until", until)
+}
+
+/// The same for its page, which also asks for the lost answers while it takes any.
+pub fn describe_extension_on_page(ctx: &RequestContext, extension: RestoreExtension, until: Day) -> String {
+    let w = ctx.locale();
+    let text = describe_extension(extension, until, &w);
+
+    if ctx.today <= until { format!("{text} {}", w.t("restore-answer-again")) } else { text }
+}
 
 fn describe_held_answers(ctx: &RequestContext) -> Option<String> {
     let w = ctx.locale();
@@ -13,10 +29,6 @@ fn describe_held_answers(ctx: &RequestContext) -> Option<String> {
 }
 
 pub(crate) fn describe_restore(ctx: &RequestContext) -> Option<String> {
-    if ANSWER_ROUTE_STARTS.iter().any(|start| ctx.route.starts_with(start)) {
-        return describe_held_answers(ctx);
-    }
-
     let is_own_page =
         ctx.signed.is_some() && (ctx.is_marked(Mark::OwnThings) || ctx.menu_entry == crate::MenuEntry::Work);
     let is_slip = ctx.is_marked(Mark::Slip);

@@ -8,14 +8,18 @@ use app::connections::carrier::{CarrierAccount, CarrierCall, DeliveryReport};
 use civic::id::{CountyId, JobId};
 use std::time::Duration;
 use store::UnauditedWriteReason;
+use store::intake::danger::alert;
 use store::messages::{Handover, TextMessage};
 
 /// A carrier's list can lag behind what it accepted.
 const LISTING_SECONDS: i64 = 120;
-/// Without a report for this long, an alert is repeated, and goes to the next number.
+/// Without a report for this long, an alert goes to the next number.
 const ALERT_REPORT_SECONDS: i64 = 180;
-/// Any other message then goes to a person. The job itself ends after a day.
+/// The pause between two questions about a held alert grows up to this, so that its attempts last `REPORT_SECONDS`.
+const HELD_PAUSE_SECONDS_MAX: u64 = 15 * 60;
+/// After this long an alert is repeated, and any other message goes to a person. The job itself ends after a day.
 const REPORT_SECONDS: i64 = 8 * 3600;
+const NO_REPORT: &str = "no delivery report came";
 
 pub(super) struct CarrierTransport {
     pub app: App,
@@ -29,10 +33,20 @@ fn await_report(message: &TextMessage) -> SendFailure {
         .with_pause(Some(Duration::from_secs(if message.at_once { 5 } else { 30 })))
 }
 
+fn await_held_alert(waited_seconds: i64) -> SendFailure {
+    let pause = (waited_seconds.unsigned_abs() / 4).min(HELD_PAUSE_SECONDS_MAX);
+    SendFailure::new(FailureKind::Held, NO_REPORT.to_owned()).with_pause(Some(Duration::from_secs(pause)))
+}
+
 impl CarrierTransport {
     fn save_handover(&self, id: JobId, message: &TextMessage, handover: Option<Handover>) -> Result<(), SendFailure> {
+        let is_accepted = handover.as_ref().is_some_and(|handover| handover.serial.is_some());
         let message = TextMessage { handover, ..message.clone() };
+
         let saved = self.app.db().write_blocking(self.county, move |tx| {
+            if is_accepted && message.is_danger_alert() {
+                alert::mark_accepted(tx, id)?;
+            }
             store::messages::update(tx, id, &message).map(|()| tx.commit_unaudited(UnauditedWriteReason::Job, ()))
         });
         saved.map_err(|error| error.to_string().into())
@@ -47,7 +61,7 @@ impl MessageTransport for CarrierTransport {
         let (call, now) =
             (CarrierCall { client: &*self.app.setup().services, account, id: id.to_string(), message }, self.app.now());
         if let Some(sent) = &message.handover {
-            let patience = if message.is_danger_alert() { ALERT_REPORT_SECONDS } else { REPORT_SECONDS };
+            let waited_seconds = (now.millis() - sent.at.millis()) / 1000;
             return match call.fetch_report(sent, now, &mut self.app.entropy()) {
                 Ok(DeliveryReport::Delivered) => Ok(()),
                 Ok(DeliveryReport::Failed(why)) => {
@@ -56,8 +70,11 @@ impl MessageTransport for CarrierTransport {
                 Ok(DeliveryReport::Unknown) if now >= sent.at.plus_seconds(LISTING_SECONDS) => {
                     self.save_handover(id, message, None).and(Err("the carrier did not get it".to_owned().into()))
                 }
-                _ if now >= sent.at.plus_seconds(patience) => {
-                    Err(SendFailure::new(FailureKind::NeverReported, "no delivery report came".to_owned()))
+                _ if waited_seconds >= REPORT_SECONDS => {
+                    Err(SendFailure::new(FailureKind::NeverReported, NO_REPORT.to_owned()))
+                }
+                _ if message.is_danger_alert() && waited_seconds >= ALERT_REPORT_SECONDS => {
+                    Err(await_held_alert(waited_seconds))
                 }
                 Ok(_) => Err(await_report(message)),
                 Err(error) => Err(SendFailure::new(FailureKind::ReportAwaited, format!("delivery report: {error}"))),

@@ -4,11 +4,16 @@ use super::{FailureKind, SendFailure};
 use app::connections::templates::CarrierTemplate;
 use app::message::OPERATING_FAULT_NOTICE;
 use app::{App, Lang};
+use civic::id::JobId;
 use civic::operating::{OperatedPart, OperatingFault};
+use civic::send_failure::is_cleared_by_delivery;
 use civic::time::Day;
 use store::Tx;
+use store::intake::danger::alert;
 use store::messages::{self, TextMessage};
-use store::send_failure::{count_failure, reset_failures};
+use store::send_failure::{
+    count_failure, find_last_deliveries, load_consecutive_failures, note_delivery, reset_failures,
+};
 
 /// A visitor can cause a probe, so the county gets one a day at most.
 const PROBE_WINDOW_MS: i64 = 86_400_000;
@@ -17,28 +22,47 @@ const PROBE_WINDOW_MS: i64 = 86_400_000;
 pub(crate) fn count_attempt(
     tx: &mut Tx<'_>,
     app: &App,
+    job: JobId,
     message: &TextMessage,
     failure: Option<&SendFailure>,
     today: Day,
 ) -> store::Result<()> {
     let part = OperatedPart::Messages;
     let template = CarrierTemplate::find_for_message(message).map_or("", |template| template.name);
-    let problem = match failure {
-        None => return reset_failures(tx, part, template),
-        Some(failure) if failure.kind == FailureKind::ReportAwaited => return Ok(()),
-        Some(failure) => failure.problem.clone(),
+    let sent = message.handover.as_ref().map(|handover| handover.at);
+    let Some(failure) = failure else {
+        sent.map_or(Ok(()), |sent| note_delivery(tx, template, sent))?;
+        return reset_failures(tx, part, template);
     };
 
-    let of_account = OperatingFault { part, template: String::new(), problem, since: today };
-    let account = count_failure(tx, &of_account, message.weigh_failure())?;
+    let is_silent = matches!(failure.kind, FailureKind::Held | FailureKind::NeverReported);
+    let (is_account_cleared, is_template_cleared) = match sent {
+        _ if failure.kind == FailureKind::ReportAwaited => return Ok(()),
+        Some(sent) if is_silent || failure.kind == FailureKind::Undelivered => {
+            // A repeat goes to a phone that has failed before, so it is judged with its danger's first alerts.
+            let sent = alert::find_danger_begin(tx, job)?.unwrap_or(sent);
+            let (of_account, of_template) = find_last_deliveries(tx, template)?;
+            (is_cleared_by_delivery(sent, of_account), is_cleared_by_delivery(sent, of_template))
+        }
+        _ => (false, false),
+    };
+
+    let weighed = if is_silent { message.weigh_failure().weigh_as_silence() } else { message.weigh_failure() };
+    let of_account = OperatingFault { part, template: String::new(), problem: failure.problem.clone(), since: today };
+    let mut is_fault = !is_account_cleared && count_failure(tx, &of_account, weighed)?.is_fault();
+
     // Only another notice of a fault could end the fault of that template, and none comes once all is well.
     if message.is_alarm() && !message.is_danger_alert() {
         return Ok(());
     }
 
-    let of_template = OperatingFault { template: template.to_owned(), ..of_account };
-    let template = count_failure(tx, &of_template, message.weigh_failure())?;
-    if (account.is_fault() || template.is_fault()) && !account.is_confirmed_fault() {
+    // A network reports a template that it blocks, so silence says nothing about the template.
+    if !is_silent && !is_template_cleared {
+        let of_template = OperatingFault { template: template.to_owned(), ..of_account };
+        is_fault |= count_failure(tx, &of_template, weighed)?.is_fault();
+    }
+
+    if is_fault && !load_consecutive_failures(tx, part, "")?.is_confirmed_fault() {
         queue_probe(tx, app, today)?;
         // The hourly alarm stays out of it, or a visitor could wake the duty phone all night.
         store::operating::mark_faults_of_part_as_told(tx, part)?;

@@ -1,7 +1,7 @@
 //! Sends a message inside WeChat, if its phone's account is linked there.
 
 use super::{FailureKind, SendFailure};
-use app::connections::wechat::find_title_key;
+use app::connections::wechat::{find_title_key, is_refusal_of_reader};
 use app::connections::{CountyServices, ServiceError};
 use app::{App, Lang};
 use civic::operating::{OperatedPart, OperatingFault};
@@ -18,6 +18,10 @@ use store::people::wechat_link;
 const ATTEMPTS_MAX: i64 = 2;
 
 fn count_attempt(app: &App, county: &County, message: &TextMessage, error: Option<&ServiceError>, since: Day) {
+    if error.is_some_and(is_refusal_of_reader) {
+        return;
+    }
+
     let part = OperatedPart::Wechat;
     let failure = message.weigh_failure();
     let fault = error.map(|error| OperatingFault { part, template: String::new(), problem: error.to_string(), since });

@@ -1,6 +1,6 @@
 //! Whatever trouble a carrier has, an alert arrives once it ends, and the county learns of it by counts.
 
-use crate::carrier::set_up;
+use crate::carrier::{service_form, set_up};
 use crate::danger::{COUNTY, TOWNSHIP, VILLAGE, desks, wire};
 use crate::need::{code_of, filled};
 use crate::page::Page;
@@ -42,6 +42,12 @@ struct MockState {
     chance: Seeded,
     tried: Vec<String>,
     accepted: Vec<Accepted>,
+    /// How many messages Tencent takes for one number.
+    limit: Option<usize>,
+    /// Messages to these phones wait in the network.
+    switched_off: Vec<&'static str>,
+    /// Messages to these are reported as failed.
+    unreachable: Vec<&'static str>,
 }
 
 type Answer = Result<(u16, Vec<u8>), ServiceError>;
@@ -51,6 +57,27 @@ fn answer_json(json: &Value) -> Answer {
 }
 
 impl MockState {
+    fn new(now: Timestamp, chance: Seeded) -> Self {
+        Self {
+            now,
+            weather: Weather::Fine,
+            chance,
+            tried: vec![],
+            accepted: vec![],
+            limit: None,
+            switched_off: vec![],
+            unreachable: vec![],
+        }
+    }
+
+    fn count_accepted(&self, phone: &str) -> usize {
+        self.accepted.iter().filter(|sent| sent.phone == phone).count()
+    }
+
+    fn is_reported(&self, sent: &Accepted) -> bool {
+        sent.reported_at <= self.now && !self.switched_off.contains(&sent.phone.as_str())
+    }
+
     /// The answer that a call gets instead of its own.
     fn draw_trouble(&mut self, is_tencent: bool) -> Option<Answer> {
         let refuse = |code: String| {
@@ -83,7 +110,7 @@ impl MockState {
         self.accepted.push(Accepted {
             key: key.to_owned(),
             phone: phone.to_owned(),
-            arrives: self.weather == Weather::Fine,
+            arrives: self.weather == Weather::Fine && !self.unreachable.contains(&phone),
             reported_at: self.now.plus_seconds(delay),
         });
     }
@@ -101,7 +128,7 @@ impl MockState {
         }
         let rows =
             self.accepted.iter().filter(|sent| get("BizId").is_some_and(|serial| serial == sent.key)).map(|sent| {
-                let status = if self.now < sent.reported_at { 1 } else { 2 + i64::from(sent.arrives) };
+                let status = if self.is_reported(sent) { 2 + i64::from(sent.arrives) } else { 1 };
                 json!({"SendStatus": status, "ErrCode": "PORT_NOT_REGISTERED"})
             });
         answer_json(&json!({"Code": "OK", "SmsSendDetailDTOs": {"SmsSendDetailDTO": rows.collect::<Vec<_>>()}}))
@@ -115,10 +142,15 @@ impl MockState {
         }
 
         if let Some((phone, key)) = phone.zip(body["SessionContext"].as_str()) {
+            if self.limit.is_some_and(|limit| self.count_accepted(phone) >= limit) {
+                let refusal = json!({"Code": "LimitExceeded.PhoneNumberDailyLimit"});
+                return answer_json(&json!({"Response": {"SendStatusSet": [refusal]}}));
+            }
+
             self.accept(phone, key);
             return answer_json(&json!({"Response": {"SendStatusSet": [{"Code": "Ok", "SerialNo": key}]}}));
         }
-        let rows = self.accepted.iter().filter(|sent| sent.reported_at <= self.now).map(|sent| {
+        let rows = self.accepted.iter().filter(|sent| self.is_reported(sent)).map(|sent| {
             json!({"SerialNo": sent.key, "ReportStatus": if sent.arrives { "SUCCESS" } else { "FAIL" }, "Description": "MK:0012"})
         });
         answer_json(&json!({"Response": {"PullSmsSendStatusSet": rows.collect::<Vec<_>>()}}))
@@ -185,14 +217,19 @@ struct Story {
 }
 
 impl Story {
+    /// The county has had the carrier's limit for its duty phones lifted.
     fn new(town: Town, carrier: &str) -> Self {
-        let state = MockState {
-            now: town.now(),
-            weather: Weather::Fine,
-            chance: Seeded::new(0),
-            tried: vec![],
-            accepted: vec![],
-        };
+        let story = Self::with_default_limit(town, carrier);
+        if carrier != "gateway" {
+            service_form(&story.town, carrier).tick("exempt", "1").send().is(303);
+        }
+
+        story.state().limit = None;
+        story
+    }
+
+    fn with_default_limit(town: Town, carrier: &str) -> Self {
+        let state = MockState { limit: Some(2), ..MockState::new(town.now(), Seeded::new(0)) };
         let mock = Arc::new(MockCarrier(Mutex::new(state)));
         let town = town.with_services(mock.clone());
         town.at("2026-04-13 9:00");
@@ -246,6 +283,20 @@ impl Story {
         self.town.staff(StaffRole::County, self.town.root).get("/work").ok()
     }
 
+    fn answer_by_text(&self, phone: &str) {
+        let form = filled(&self.town.visitor(), &format!("{}号路灯不亮", &phone[9..]), "村口");
+        let need = crate::need::row(&self.town, code_of(&form.set("reply", "sms").set("phone", phone).send()));
+
+        let committee = self.town.staff(StaffRole::Committee, self.town.village);
+        crate::need_work::sort(&committee, &need, "路灯不亮", "路灯不亮").is(303);
+        crate::need_work::answer(&committee, &need, "明天换。").is(303);
+    }
+
+    fn assert_no_fault(&self) {
+        assert_eq!(self.town.read(store::operating::list_faults), []);
+        self.town.visitor().get("/sign-in").hides("有故障");
+    }
+
     fn ask_for_code(&self, phone: &str) -> Page {
         self.town.visitor().get("/sign-in").form("/sign-in/phone").set("phone", phone).send().ok()
     }
@@ -260,16 +311,15 @@ fn check_that_alerts_arrive(carrier: &str) {
         let pause = [1, 7, 45, 200][usize::try_from(chance.below(4)).unwrap()];
         let is_private = seed % 4 == 3;
         let case = format!("{carrier}, seed {seed}: {rounds} rounds of {pause} s");
-        *story.state() =
-            MockState { now: story.town.now(), weather: Weather::Random, chance, tried: vec![], accepted: vec![] };
+        *story.state() = MockState::new(story.town.now(), chance);
 
         let slip = if is_private { story.report_private_danger() } else { story.report_wire() };
         let first = if is_private { TOWNSHIP } else { VILLAGE };
         story.work(Weather::Random, rounds, pause);
 
-        // The longest wait is three minutes for a report, and then one pause between two messages.
-        let has_arrived = (0..20).any(|_| {
-            story.work(Weather::Fine, 1, 60);
+        // The longest wait is eight hours for a report, and then one pause between two messages.
+        let has_arrived = (0..40).any(|round| {
+            story.work(Weather::Fine, 1, if round < 20 { 60 } else { 1800 });
             story.has_reached(first)
         });
         assert!(has_arrived, "{case}");
@@ -390,4 +440,96 @@ fn typed_numbers_make_a_task_and_only_the_countys_own_number_makes_the_warning()
         story.desk().omits("work-kind-operating_mend");
         story.town.visitor().get("/sign-in").hides("有故障");
     }
+}
+
+#[test]
+fn an_alert_that_the_network_holds_climbs_and_leaves_the_days_second_message_to_the_next_danger() {
+    for town in towns() {
+        let story = Story::with_default_limit(town, "tencent");
+        story.town.staff(StaffRole::County, story.town.root).get("/operator/services?part=tencent").says("发2条通知");
+        story.state().switched_off = vec![VILLAGE];
+        let slip = story.report_wire();
+
+        story.work(Weather::Fine, 8, 60);
+        assert!(story.has_reached(TOWNSHIP) && story.state().count_accepted(VILLAGE) == 1);
+        story.town.visitor().get(&slip).says("不知道村委会收到");
+        story.assert_no_fault();
+
+        story.state().switched_off.clear();
+        story.report_wire();
+        story.work(Weather::Fine, 4, 60);
+        assert!(story.state().count_accepted(VILLAGE) == 2 && !story.list_tried().contains(COUNTY));
+        story.town.visitor().get(&slip).hides("不知道村委会收到");
+        story.assert_no_fault();
+    }
+}
+
+#[test]
+fn a_failed_alert_is_not_repeated_at_the_cost_of_the_next_danger_on_sqlite() {
+    let story = Story::with_default_limit(Town::on_sqlite(), "tencent");
+    story.state().unreachable = vec![VILLAGE];
+    story.report_wire();
+
+    story.work(Weather::Fine, 6, 240);
+    assert!(story.has_reached(TOWNSHIP) && story.state().count_accepted(VILLAGE) == 1);
+
+    story.state().unreachable.clear();
+    story.report_wire();
+    story.work(Weather::Fine, 2, 60);
+    assert!(story.has_reached(VILLAGE));
+    story.assert_no_fault();
+}
+
+#[test]
+fn repeats_to_one_dead_phone_make_no_fault_and_delay_no_new_danger_on_sqlite() {
+    let story = Story::new(Town::on_sqlite(), "aliyun");
+    story.state().unreachable = vec![VILLAGE];
+    story.report_wire();
+
+    let is_throttled = (0..60).any(|_| {
+        story.work(Weather::Fine, 1, 100);
+        story.state().count_accepted(VILLAGE) == 11
+    });
+    assert!(is_throttled);
+    story.work(Weather::Fine, 1, 0);
+    story.assert_no_fault();
+
+    story.report_wire();
+    story.work(Weather::Fine, 1, 0);
+    assert_eq!(story.state().count_accepted(VILLAGE), 12);
+}
+
+const ANSWERED_PHONES: [&str; 5] = ["13700000001", "13700000002", "13700000003", "13700000004", "13700000005"];
+
+#[test]
+fn phones_that_are_switched_off_make_no_fault_however_their_reports_end() {
+    for town in towns() {
+        let story = Story::new(town, "aliyun");
+
+        for ends_as_failure in [false, true] {
+            story.state().switched_off = ANSWERED_PHONES[2..].to_vec();
+            story.state().unreachable = ANSWERED_PHONES[2..].to_vec();
+            ANSWERED_PHONES.into_iter().for_each(|phone| story.answer_by_text(phone));
+            story.work(Weather::Fine, 2, 60);
+
+            if ends_as_failure {
+                story.state().switched_off.clear();
+            }
+            story.work(Weather::Fine, 4, 6 * 3600);
+            story.assert_no_fault();
+        }
+
+        assert_eq!(story.town.read(|tx| store::messages::list_failed(tx, 10)).len(), 6);
+        assert!(!story.list_tried().contains(COUNTY));
+    }
+}
+
+#[test]
+fn a_carrier_that_reports_on_nothing_is_still_a_fault_on_sqlite() {
+    let story = Story::new(Town::on_sqlite(), "aliyun");
+    story.state().switched_off = vec![VILLAGE, TOWNSHIP, COUNTY];
+    story.report_wire();
+
+    story.work(Weather::Fine, 16, 60);
+    story.desk().shows("work-kind-operating_mend");
 }

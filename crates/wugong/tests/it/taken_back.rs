@@ -162,7 +162,9 @@ fn after_a_countys_restore_the_desks_hear_what_it_took_back_and_the_dead_stay_ou
             {
                 assert!(text.contains(&format!("href=\"{href}\"")), "{href}: {text}");
             }
-            assert!(text.find(&bill) < text.find(&notice), "money comes first");
+            let is_in_order = text.find(&notice) < text.find(&bill) && text.find(&bill) < text.find(&lost_number);
+            assert!(is_in_order, "what is public again comes first, and then money");
+            town.signed_in(clerk).get("/work").shows("public-again-title").says("周三停水").says("帮着量水沟");
             show_list(town, neighbour).says("没有列出的事");
             show_list(town, officer).says("反映：1件").hides("周三停水");
 
@@ -288,6 +290,7 @@ fn no_kind_of_entry_shows_more_than_its_export_or_leaves_a_complaints_desk() {
             keepers: BTreeSet::new(),
             complaint_desk: None,
             office: StaffRole::Committee,
+            is_public_again: false,
             noun,
         };
 

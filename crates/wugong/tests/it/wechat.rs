@@ -5,6 +5,7 @@ use crate::harm_quiet_hours::answered_at;
 use crate::page::{Page, Visitor};
 use crate::town::on_both;
 use serde_json::{Value, json};
+use store::messages::TextMessage;
 
 fn open_inside(who: &Visitor, path: &str) -> Page {
     who.ask(
@@ -70,6 +71,38 @@ fn a_resident_agrees_signs_in_gets_messages_with_a_fallback_and_unlinks() {
         own.get("/mine/wechat").form("/mine/wechat").send().is(303);
         phone.get("/mine/data").is(303);
         sign_in(&phone, person()).is(403);
+    });
+}
+
+#[test]
+fn readers_who_refuse_messages_are_no_fault_of_the_account() {
+    with_script(|town, script| {
+        let form = service_form(town, "wechat").set("app_id", "wx1").set("template", "T1");
+        form.set("keywords", "thing1").send().is(303);
+        town.at("2026-04-13 9:00");
+
+        let phones = ["13900001231", "13900001232", "13900001233"];
+        for phone in phones {
+            let resident = town.villager(town.hamlet, town.household(town.hamlet, &phone[8..]), "葛长山");
+            let reader = town.session(town.phone(phone, &[resident]), Some(resident));
+            let left = open_inside(&reader, "/mine/wechat").open("/sign-in/wechat");
+            come_back(script, &left, json!({"openid": phone})).is(303);
+        }
+
+        for (code, is_fault) in [(43101, false), (43004, false), (48001, true)] {
+            for phone in phones {
+                let parameters = [("to".to_owned(), "https://wugong.test/mine".to_owned())].into();
+                let news =
+                    TextMessage { to: phone.into(), kind: "matter".into(), parameters, ..TextMessage::default() };
+                let (now, chance) = (town.now(), town.chance());
+                town.write(move |tx| {
+                    store::messages::enqueue(tx, &news, now, &mut chance.clone())?;
+                    Ok(tx.commit_unaudited(store::UnauditedWriteReason::Job, ()))
+                });
+                script.work(town, 0, &[json!({"access_token": "A"}), json!({"errcode": code})]);
+            }
+            assert_eq!(town.read(store::operating::list_faults).len(), usize::from(is_fault), "{code}");
+        }
     });
 }
 

@@ -1,5 +1,6 @@
 //! Background job for danger reports: escalates overdue ones and turns alerts into SMS messages.
 
+use crate::connections::CountyServices;
 use crate::message::{DANGER_ALERT, DANGER_OVERDUE_ALERT, MULTIPLE_DANGERS_ALERT};
 use crate::{App, Lang, Result};
 use civic::id::DutyPhoneId;
@@ -50,9 +51,15 @@ fn build_alert_sms(
 fn queue_alerts(uow: &mut UnitOfWork<'_, '_>, app: &App, zone: &CountyTimeZone, id: DutyPhoneId) -> Result<()> {
     let Some((n, one)) = alert::summarise_unqueued_alerts(uow.tx, id)? else { return Ok(()) };
     let Some(phone) = uow.get(id)?.phone else { return Ok(alert::mark_alerts_queued(uow.tx, id, None, uow.now)?) };
-    if let Some(until) = alert::count_recent_messages(uow.tx, id, uow.now)?.throttled_until(uow.now) {
+
+    let key = app.code_hashing_secret(uow.tx.county());
+    let daily_limit = CountyServices::load(uow.tx, &key)?.and_then(|services| services.carrier?.find_daily_limit());
+    let has_first_alert = alert::has_unqueued_first_alert(uow.tx, id)?;
+    let traffic = alert::count_recent_messages(uow.tx, id, uow.now)?;
+    if let Some(until) = traffic.held_until(has_first_alert, daily_limit, uow.now) {
         return Ok(alert::postpone_unqueued_alerts(uow.tx, id, until)?);
     }
+
     let one = uow.get(one)?;
     let message = TextMessage { at_once: true, ..build_alert_sms(uow, app, zone, &phone, n, &one)? };
     let job = messages::enqueue(uow.tx, &message, uow.now, uow.chance)?;

@@ -4,14 +4,16 @@ use super::{DAYS_FILE_NAME, LogState, PublicLog, compute_new_days, days_file, fi
 use crate::{App, Error, Result};
 use civic::id::Entropy;
 use civic::lifecycle::code::PublicNumber;
+use civic::record::Actor;
+use civic::record::extension::LostDays;
 use civic::time::{Day, Timestamp};
 use std::path::Path;
-use store::Db;
 use store::people::county::County;
 use store::people::number_series;
 use store::record::log::LogDay;
 use store::record::restore::RestoreKind;
 use store::record::restore::{self, RestoreEntry};
+use store::{Db, UnitOfWork};
 use transparency::day::{Leaf, parse_leaves};
 
 #[derive(Clone, Copy, Debug)]
@@ -23,7 +25,7 @@ pub struct RestoreTimes {
 }
 
 /// Writes the public entry of a restore or a move. After a restore, the next leaves declare it too, public numbers
-/// skip ahead, and all that is unpaid waits for a look at the bank.
+/// skip ahead, open votes get their lost days back, and all that is unpaid waits for a look at the bank.
 pub fn record_restore<E: Entropy>(
     db: &Db,
     county: &County,
@@ -41,6 +43,11 @@ pub fn record_restore<E: Entropy>(
             let backup_age_seconds = now.millis().saturating_sub(backup_at.millis()) / 1000;
             number_series::skip_ahead(tx, on.year(), PublicNumber::count_skipped_serials(backup_age_seconds))?;
             store::restore::bank_check::require_for_all_unpaid(tx)?;
+
+            let lost = LostDays { since: answers_on.unwrap_or(backup_on), restored_on: on };
+            let mut chance = entropy();
+            let mut uow = UnitOfWork::new(tx, Actor::ANONYMOUS_OR_SYSTEM, now, on, &mut chance);
+            store::restore::open_votes::extend_all(&mut uow, lost)?;
         }
 
         restore::insert(

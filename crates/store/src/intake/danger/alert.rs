@@ -6,12 +6,13 @@
 use super::read_party;
 use crate::intake::duty_phone;
 use crate::jobs::Job;
-use crate::people::place;
+use crate::people::{hand_over, place};
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql};
 use civic::id::{DangerId, DutyPhoneId, JobId};
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::danger::{AlertState, Danger, RecentAlertCounts, schedule_alert_repeat};
+use civic::intake::danger::{AlertState, AlertTraffic, Danger, RecentAlertCounts, schedule_alert_repeat};
 use civic::intake::referral::HandlingParty;
+use civic::people::hand_over::HandOverKind;
 use civic::people::place::PlaceLevel;
 use civic::time::Timestamp;
 use civic::token::StrEnum;
@@ -58,26 +59,33 @@ fn insert_alert((tx, now): (&mut Tx<'_>, Timestamp), danger: DangerId, to: Handl
     let phone =
         duty_phone::find_by_organisation_or_place(tx, body)?.filter(|one| one.phone.is_some()).map(|one| one.id);
 
-    insert_row(tx, danger, to, phone.map(|phone| (phone, now)), now)?;
+    insert_row(tx, danger, to, phone.map(|phone| AlertMessage { phone, due: now, is_repeat: false }), now)?;
     Ok(phone.is_some())
 }
 
-/// `message` is the duty phone and the time from which its message may be queued.
+#[derive(Clone, Copy)]
+struct AlertMessage {
+    phone: DutyPhoneId,
+    /// The time from which it may be queued.
+    due: Timestamp,
+    is_repeat: bool,
+}
+
 fn insert_row(
     tx: &mut Tx<'_>,
     danger: DangerId,
     to: HandlingParty,
-    message: Option<(DutyPhoneId, Timestamp)>,
+    message: Option<AlertMessage>,
     now: Timestamp,
 ) -> Result<()> {
-    let (phone, due) = message.unzip();
+    let (phone, due) = message.map(|message| (message.phone, message.due)).unzip();
     let state = if phone.is_some() { AlertState::Waiting } else { AlertState::NoPhone };
     let nth =
         tx.fetch_number(sql!("SELECT COUNT(*) FROM alert WHERE county_id = $1 AND danger_id = $2"), args![danger])?;
     tx.execute_one(
         sql!(
-            "INSERT INTO alert (county_id, danger_id, nth, desk, organisation_id, duty_phone_id, state, changed_at, due_at)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)"
+            "INSERT INTO alert (county_id, danger_id, nth, desk, organisation_id, duty_phone_id, state, changed_at, due_at, is_repeat)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"
         ),
         args![
             danger,
@@ -87,7 +95,8 @@ fn insert_row(
             phone,
             state.as_str(),
             now,
-            due
+            due,
+            message.is_some_and(|message| message.is_repeat)
         ],
     )
 }
@@ -100,12 +109,25 @@ pub(super) fn alert_levels_until_one_has_phone(
     from: GovernmentLevel,
     reached: bool,
 ) -> Result<()> {
-    for (desk, seat) in list_alertable_desks(uow.tx, danger)? {
-        if desk >= from && (insert_alert((uow.tx, uow.now), danger.id, HandlingParty::Desk(desk), seat)? || reached) {
+    for (desk, seat) in list_alertable_desks(uow.tx, danger)?.into_iter().filter(|(desk, _)| *desk >= from) {
+        let has_phone = insert_alert((uow.tx, uow.now), danger.id, HandlingParty::Desk(desk), seat)?;
+        let is_in_doubt = has_phone && desk == GovernmentLevel::Village && is_phone_of_former_committee(uow, seat)?;
+
+        if reached || (has_phone && !is_in_doubt) {
             break;
         }
     }
     Ok(())
+}
+
+fn is_phone_of_former_committee(uow: &mut UnitOfWork<'_, '_>, village: Uuid) -> Result<bool> {
+    let hand_overs = hand_over::list_by_place(uow.tx, village.into())?;
+    let Some(newest) = hand_overs.iter().find(|hand_over| hand_over.kind == HandOverKind::Committee) else {
+        return Ok(false);
+    };
+
+    let phone = duty_phone::find_by_organisation_or_place(uow.tx, village)?;
+    Ok(phone.is_some_and(|phone| newest.puts_phone_in_doubt(phone.since, uow.today)))
 }
 
 /// Alerts the responsible office, and returns whether there is one with a duty phone.
@@ -174,17 +196,53 @@ pub fn summarise_unqueued_alerts(tx: &mut Tx<'_>, phone: DutyPhoneId) -> Result<
     Ok(one.map(|(id,)| (n, id)))
 }
 
-/// Counts the alert messages for a duty phone in the last 24 hours.
-pub fn count_recent_messages(tx: &mut Tx<'_>, phone: DutyPhoneId, now: Timestamp) -> Result<RecentAlertCounts> {
-    let (to_phone, in_county, last) = tx.fetch_one(
+/// Whether a phone's next message tells of anything that is no repeat.
+pub fn has_unqueued_first_alert(tx: &mut Tx<'_>, phone: DutyPhoneId) -> Result<bool> {
+    let found = tx.fetch_number(
         sql!(
-            "SELECT COUNT(DISTINCT CASE WHEN duty_phone_id = $2 THEN message_id END), COUNT(DISTINCT message_id),
-                 MAX(CASE WHEN duty_phone_id = $2 THEN queued_at END)
-             FROM alert WHERE county_id = $1 AND queued_at > $3"
+            "SELECT COUNT(*) FROM alert
+             WHERE county_id = $1 AND state = 'waiting' AND duty_phone_id = $2 AND due_at IS NOT NULL AND NOT is_repeat"
         ),
-        args![phone, now.plus_seconds(-86_400)],
+        args![phone],
     )?;
-    Ok(RecentAlertCounts { to_phone, in_county, last })
+    Ok(found > 0)
+}
+
+/// Counts the alert messages for a duty phone in the last 24 hours.
+pub fn count_recent_messages(tx: &mut Tx<'_>, phone: DutyPhoneId, now: Timestamp) -> Result<AlertTraffic> {
+    let mut count = |with_repeats: bool| -> Result<(RecentAlertCounts, i64)> {
+        let (to_phone, in_county, last, accepted) = tx.fetch_one(
+            sql!(
+                "SELECT COUNT(DISTINCT CASE WHEN duty_phone_id = $2 THEN message_id END), COUNT(DISTINCT message_id),
+                     MAX(CASE WHEN duty_phone_id = $2 THEN queued_at END),
+                     COUNT(DISTINCT CASE WHEN duty_phone_id = $2 AND is_accepted THEN message_id END)
+                 FROM alert WHERE county_id = $1 AND queued_at > $3 AND (NOT is_repeat OR is_repeat = $4)"
+            ),
+            args![phone, now.plus_seconds(-86_400), with_repeats],
+        )?;
+        Ok((RecentAlertCounts { to_phone, in_county, last }, accepted))
+    };
+
+    let (all, accepted) = count(true)?;
+    Ok(AlertTraffic { all, first_alerts: count(false)?.0, accepted })
+}
+
+/// Notes that a carrier has taken the message.
+pub fn mark_accepted(tx: &mut Tx<'_>, message: JobId) -> Result<()> {
+    tx.execute(sql!("UPDATE alert SET is_accepted = TRUE WHERE county_id = $1 AND message_id = $2"), args![message])
+        .map(drop)
+}
+
+/// When the earliest of a message's dangers was reported.
+pub fn find_danger_begin(tx: &mut Tx<'_>, message: JobId) -> Result<Option<Timestamp>> {
+    let (begun,) = tx.fetch_one(
+        sql!(
+            "SELECT MIN(d.begun_at) FROM alert a CROSS JOIN danger d
+             WHERE a.county_id = $1 AND a.message_id = $2 AND d.county_id = $1 AND d.id = a.danger_id"
+        ),
+        args![message],
+    )?;
+    Ok(begun)
 }
 
 /// Delays a phone's unqueued alerts until its throttling ends.
@@ -260,7 +318,7 @@ fn list_owed_alerts(tx: &mut Tx<'_>, message: JobId, now: Timestamp) -> Result<V
     let carried: Vec<CarriedAlert> = tx.fetch_all(
         sql!(
             "SELECT DISTINCT danger_id, desk, organisation_id, duty_phone_id FROM alert
-             WHERE county_id = $1 AND state = 'waiting' AND message_id = $2 LIMIT 1000"
+             WHERE county_id = $1 AND message_id = $2 AND state IN ('waiting', 'not_known') LIMIT 1000"
         ),
         args![message],
     )?;
@@ -323,7 +381,17 @@ fn repeat_alert(tx: &mut Tx<'_>, alert: &CarriedAlert, now: Timestamp) -> Result
         args![alert.danger, alert.phone],
     )?;
 
-    insert_row(tx, alert.danger, alert.to, Some((alert.phone, schedule_alert_repeat(earlier_failures + 1, now))), now)
+    let due = schedule_alert_repeat(earlier_failures + 1, now);
+    insert_row(tx, alert.danger, alert.to, Some(AlertMessage { phone: alert.phone, due, is_repeat: true }), now)
+}
+
+/// The network holds the message for a phone without signal. A repeat would only wait behind it, so the alert climbs.
+pub fn record_held_message(tx: &mut Tx<'_>, message: JobId, now: Timestamp) -> Result<()> {
+    let newly_held = tx.execute(
+        sql!("UPDATE alert SET state = 'not_known', changed_at = $3 WHERE county_id = $1 AND message_id = $2 AND state = 'waiting'"),
+        args![message, now],
+    )?;
+    if newly_held > 0 { climb_past_delayed_message(tx, message, now) } else { Ok(()) }
 }
 
 /// Ends a message. If it may not have arrived, each alert that is still owed is repeated, and climbs.
@@ -336,7 +404,7 @@ pub fn record_send_result(tx: &mut Tx<'_>, message: JobId, state: AlertState, no
     }
 
     tx.execute(
-        sql!("UPDATE alert SET state = $3, changed_at = $4 WHERE county_id = $1 AND state = 'waiting' AND message_id = $2"),
+        sql!("UPDATE alert SET state = $3, changed_at = $4 WHERE county_id = $1 AND message_id = $2 AND state IN ('waiting', 'not_known')"),
         args![message, state.as_str(), now],
     )
     .map(drop)

@@ -41,6 +41,8 @@ struct DeskPage {
     shortcuts: Vec<(String, String)>,
     /// The HTML of the open dangers.
     dangers: String,
+    /// The HTML of what a restore has made public again.
+    public_again: String,
     faults: Vec<Finding>,
     lacks_clocks: bool,
     lacks_thresholds: bool,
@@ -297,6 +299,7 @@ pub(super) async fn show_desk(ctx: &RequestContext, query: &FormState) -> Result
         late_places,
         faults,
         dangers: dangers.render_html(&w)?,
+        public_again: web::parts::public_again::render_for_desk(ctx).await?,
         lacks_clocks: crate::record::needs_deadline_setup(ctx).await?,
         lacks_thresholds: ctx.is_allowed(civic::people::standing::Action::ActivateRules, &[place.id])
             && ctx

@@ -16,6 +16,7 @@ use civic::record::EntityKind;
 use civic::steps::Steps;
 use civic::time::Day;
 use surveys::survey::{Survey, SurveyState, SurveyStep, SurveyTemplate};
+use web::parts::restore_notice::{describe_extension, describe_extension_on_page};
 use web::pattern::{Record, RecordSubject, TagKind};
 use web::{ExportFormat, FormState, Page, PageLayout, RequestContext, redirect_see_other};
 
@@ -63,6 +64,9 @@ pub(super) fn list_facts(data: &SurveyData, w: &Locale) -> Vec<(String, String)>
         "survey-days",
         w.t2("survey-span", "from", w.format_full_day(&one.from), "until", w.format_full_day(&one.until)),
     );
+    if let Some(extension) = details.extension {
+        add("restore-extended-label", describe_extension(extension, one.until, w));
+    }
     if one.template.has_questionnaire() {
         add("survey-who", w.t2("survey-who-is", "n", one.invited, "frame", w.enum_label(one.frame)));
         add("survey-deleted", w.format_full_day(&one.delete_on));
@@ -151,6 +155,7 @@ pub(super) async fn build_survey_page(
         (find_own_household(ctx, data).await?, one.template.has_questionnaire(), one.state == SurveyState::Open);
     let is_left_out = is_open && own.is_some_and(|found| found.is_none_or(|it| !it.is_asked));
     let mut status = vec![describe_status(one, &w, ctx.today)];
+    status.extend(one.details.extension.map(|extension| describe_extension_on_page(ctx, extension, one.until)));
     if let Some(home) = own.flatten().filter(|_| one.is_sample()) {
         status.push(w.t2(
             "survey-own-number",
