@@ -139,7 +139,7 @@ fn without_a_carrier_no_page_offers_a_code() {
         assert!(!refused.html().contains("by=phone"));
         assert!(!filled(&anybody, "沟堵了", "").values("reply").contains(&"sms"));
 
-        let slip = format!("/s/{}", code_of(&filled(&anybody, "沟堵了", "村口").send()));
+        let slip = format!("/s/{}", code_of(&filled(&anybody, "沟堵了", "村口").send()).to_digit_string());
         anybody.get(&slip).ok().omits("follow-up-offer-text");
         town.visitor().get(&slip).ok().shows("follow-up-offer-text");
     });

@@ -260,6 +260,7 @@ fn after_a_meeting_only_the_township_puts_somebody_on_the_roll_of_an_earlier_day
             members.into_iter().find(|member| member.resident.name == name).unwrap().membership.from.to_string()
         };
 
+        town.staff(StaffRole::Township, town.township);
         add("桑立春").omits("roll-done-asked");
         assert_eq!(first_day("桑立春"), "2025-01-05");
 

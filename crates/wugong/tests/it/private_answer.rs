@@ -314,7 +314,7 @@ fn counts_by_subject_include_private_answers_from_five_on() {
 fn a_mediated_dispute_is_counted_and_contested_without_showing_its_words() {
     on_both(|town| {
         let need = raise(town, "谁租了塘，租金在哪里");
-        let hand_over = page_of(&committee(town), &need).ok().form_ending("/hand");
+        let hand_over = page_of(&committee(town), &need).ok().form_ending("/hand-over");
         hand_over.set("sorting", "mediation").set("referred_to", "调解委员会").send().is(303);
         let reply =
             || page_of(&committee(town), &need).ok().form_ending("/answer").set("reply", "已经调解。").send().is(303);
@@ -406,7 +406,7 @@ fn a_wrong_answer_is_taken_back_whether_its_text_message_waits_or_has_arrived() 
 
             let clerk = committee(town);
             let step = crate::step::find_latest(&clerk);
-            clerk.get(&step).ok().form(&step).set("reason", "答错了人").send().ok();
+            clerk.get(&step).ok().form(&step).set("reason", "答错了人").send().is(303);
             assert_eq!(send(), [""; 0]);
             slip(town, &need).hides("别家");
             assert_eq!(row(town, need.code).phone.is_none(), has_arrived);
