@@ -81,8 +81,13 @@ pub fn book_voucher(
             project: line.project.or_else(|| earmarks.iter().find_map(|one| one.project())),
             facility: line.facility.or_else(|| earmarks.iter().find_map(|one| one.facility())),
             matter: None,
-            words: validate_text(line.words.as_deref(), DESCRIPTION_CHARS_MAX, "words")?,
-            reference: validate_text(line.reference.as_deref(), REFERENCE_CHARS_MAX, "reference")?,
+            words: text::parse_optional_line(line.words.as_deref().unwrap_or_default(), DESCRIPTION_CHARS_MAX)
+                .map_err(TextFieldError::for_field("words"))?,
+            reference: text::parse_optional_reference(
+                line.reference.as_deref().unwrap_or_default(),
+                REFERENCE_CHARS_MAX,
+            )
+            .map_err(TextFieldError::for_field("reference"))?,
             corrects: line.corrects,
             reverses: line.reverses,
             entered_by: by,
@@ -92,10 +97,6 @@ pub fn book_voucher(
         movements.push(movement);
     }
     Ok(BookedVoucher { movements, hold, balances })
-}
-
-fn validate_text(raw: Option<&str>, max: usize, field: &'static str) -> Result<Option<String>, CashRefusal> {
-    Ok(text::parse_optional_line(raw.unwrap_or_default(), max).map_err(TextFieldError::for_field(field))?)
 }
 
 /// Closes a reservation (hold) with the amount that the voucher takes out of its fund (purse).

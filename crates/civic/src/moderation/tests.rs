@@ -101,6 +101,18 @@ fn no_suggestion_raises_an_alarm() {
 }
 
 #[test]
+fn a_word_of_hardship_makes_a_person_of_a_name_that_is_not_on_the_roll() {
+    let list = "hardship 给低保户王大毛修的坡道
+hardship 给五保户王大毛修的屋顶
+hardship 给留守儿童柳小豆做的书桌
+hardship 独居老人周桂花家的水管换好了。
+- 低保户周六到村部领米。
+- 留守儿童周末课堂开课了。";
+
+    assert_eq!(wrong(list), (vec![], vec![]));
+}
+
+#[test]
 fn a_title_speaks_of_hardship_without_a_name() {
     for title in
         ["给低保户修的坡道", "五保老人的屋顶", "给留守娃娃做的书桌", "大毛家的残疾人坡道", "帮瘫痪的大毛装扶手"]

@@ -236,7 +236,6 @@ fn find_unused_label(tx: &mut Tx<'_>, old: &Household, name: &str) -> Result<Str
 
 /// Erases the reporting resident's personal data from one need, at the request of whoever holds its receipt code.
 pub fn erase_need(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
-    delete_messages_about_slips(uow.tx, std::slice::from_ref(need), &[])?;
     crate::intake::need::erase_personal_data(uow, need)?;
     let payload =
         serde_json::json!({ "accounts": [], "at": uow.now.millis(), "need": need.id.to_string(), "resident": null });

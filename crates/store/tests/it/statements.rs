@@ -231,7 +231,7 @@ const WALKS: &[(&str, &str)] = &[
         "SELECT id FROM idea WHERE county_id = $1 AND place_id IS NOT NULL",
         "once a night, over rows that live for 180 days",
     ),
-    ("SELECT reference FROM movement ", "only for a page that shows what may be an identity number"),
+    ("SELECT reference FROM movement ", "only for a page that shows a number that is to be masked"),
     ("WITH came AS ", "it scans its own list for one matter"),
     ("WITH people AS ", "it scans its own list for one village"),
     ("WITH covered AS ", "once for an export, which reads the whole record"),

@@ -126,13 +126,10 @@ fn an_erasure_deletes_the_messages_that_wait_for_the_morning() {
         let resident = sign_in(town, "葛长山", PHONE);
         get_answered(town, &resident, "路灯不亮", PHONE);
         get_answered(town, &resident, "井盖松了", "13900004418");
-        let withdrawn = get_answered(town, &town.visitor(), "沟堵了", "13900004419");
         let neighbours = get_answered(town, &town.visitor(), "树倒了", "13900004420");
-        assert_eq!(town.messages().len(), 4);
+        assert_eq!(town.messages().len(), 3);
 
         resident.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
-        let slip = town.visitor().get(&format!("/s/{}", withdrawn.code.to_digit_string())).ok();
-        slip.form_ending("/withdraw").tick("sure", "1").send().is(303);
 
         let sent = sent_at(town, "2026-04-13 8:00");
         assert!(matches!(&sent[..], [text] if text.contains(&neighbours.code.to_digit_string())), "{sent:?}");

@@ -201,10 +201,11 @@ fn a_doc_file_is_refused_with_its_cause_or_loses_its_authors_on_sqlite() {
         (Doc { text: "\u{13}何川", ..CLEAN }, "有一部分读不了"),
         (Doc { other_content: b"\xA0\x46\x1D\xF0 a JPEG record", ..CLEAN }, "文件里有图片"),
         (Doc { other_content: b"\x10\x6E\x1E\xF0 a PNG record with two ids", ..CLEAN }, "文件里有图片"),
-        (Doc { text: "请打13912345678", ..CLEAN }, "这几句话不能这样公开"),
     ] {
         announce(&author, &doc.write()).is(422).says(cause).says("材料见附件");
     }
+
+    announce(&author, &Doc { text: "请打13912345678", ..CLEAN }.write()).is(422).shows("harm-phone");
 
     let file = CLEAN.write();
     let page = announce(&author, &file).is(303).follow().open("/announcements/{id}/files");

@@ -174,3 +174,12 @@ fn a_picture_in_a_word_file_keeps_only_its_pixels_or_is_refused_on_sqlite() {
     announce(&author, &cropped).is(422).shows("upload-cropped-picture");
     announce(&author, &add_bytes(&[("word/media/a.tiff", b"II*\0")])).is(422).shows("upload-foreign-picture");
 }
+
+#[test]
+fn a_file_of_another_program_keeps_its_text() {
+    let file = include_bytes!("../../../table/tests/files/python-docx.docx");
+    let cleaned = clean_word_file(file, &civic::text::mask_identity_numbers).unwrap();
+
+    assert!(cleaned.text.contains(civic::text::is_chinese_char) && !holds(&cleaned.bytes, "thumbnail"));
+    assert_eq!(read_part(&cleaned.bytes, "word/document.xml"), read_part(file, "word/document.xml"));
+}
