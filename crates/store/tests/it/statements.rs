@@ -351,6 +351,7 @@ const WALKS: &[(&str, &str)] = &[
     ("INSERT INTO bank_check ", "once, in a restore"),
     ("DELETE FROM held_access WHERE county_id = $1", "the same"),
     ("DELETE FROM taken_back WHERE county_id = $1", "the same"),
+    ("SELECT MAX(sent_at), ", "one row for each template"),
     ("INSERT INTO roll_row ", "the rows are in the statement"),
     ("SELECT COUNT(*) FROM (SELECT w.rowid FROM search_word ", "the index of words is asked, and each hit is one row"),
     ("SELECT t.kind, t.row_id, t.seat, ", "the same"),

@@ -109,7 +109,9 @@ fn what_a_restore_made_public_again_tops_its_keepers_desk_until_it_is_withdrawn(
         let [wrong, located] =
             ["巷口的灯不亮", "塘边缺护栏"].map(|title| format!("/m/{}", town.public_matter(town.hamlet, title)));
         let giver = town.villager(town.hamlet, town.household(town.hamlet, "东巷3号"), "陈秀英");
-        let pledge = town.resident(giver).get(&format!("{project}/pledge?kind=cash")).ok().form_ending("/pledge");
+        let account = town.phone("13977000001", &[giver]);
+        let sign_in_giver = || town.session(account, Some(giver));
+        let pledge = sign_in_giver().get(&format!("{project}/pledge?kind=cash")).ok().form_ending("/pledge");
         pledge.set("amount", "300").send().is(303);
         let [power, water] = ["供电所", "水管站"].map(|name| town.office(name, town.township).0);
 
@@ -129,7 +131,7 @@ fn what_a_restore_made_public_again_tops_its_keepers_desk_until_it_is_withdrawn(
         set_point(&town.signed_in(clerk), &located, "113.935, 29.9825");
         set_village_phone(&town.signed_in(clerk), "0715-6311111");
         set_contact(&town.signed_in(electrician), "供电所营业厅");
-        town.resident(giver).get("/mine/gifts").ok().form_ending("/take-back").send().is(303);
+        sign_in_giver().get("/mine/gifts").ok().form_ending("/take-back").send().is(303);
         restore_county(town, &archive, &place.file("first.zip"));
 
         // The matter that only lost its point shows nothing that was withdrawn.

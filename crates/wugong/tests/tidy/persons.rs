@@ -15,7 +15,7 @@ const ROLES: &str = "resident household account author helper staff taker unit v
 const THINGS: &str = "statement.difference_id \
     township_id village_id root_id became_id parent_id within_id print_place_id audio_id scan_id same_as_id count_id \
                       photo_id before_photo_id before_need_id objection_need_id message_id invitation_id caster.subject_id bill.subject_id form_key.form \
-                      search_text.row_id wait.origin_id";
+                      search_text.row_id wait.origin_id taken_back.page_id taken_back.keeper_id";
 
 /// An id counts as a person's until the schema, [`THINGS`] or the document's table "without personal data" says otherwise.
 fn unlisted(tables: &[Table], listed: &BTreeSet<String>, markdown: &str) -> Vec<String> {

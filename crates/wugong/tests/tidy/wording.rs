@@ -133,7 +133,8 @@ fn every_text_field_is_declared_public_or_private() {
 /// `*on` stands for every column whose name ends in that word.
 const NOT_REMOVED: &[(&str, &str)] = &[
     ("a removal deletes all steps; an address is an id or a number", "step struck.address"),
-    ("the program writes it for the operator", "taken_back.noun taken_back.public_parts last_delivery revocation.note diagnosis.report security_event.login security_event.address"),
+    ("the program writes it for the operator",
+     "taken_back.noun taken_back.public_parts last_delivery revocation.note diagnosis.report security_event.login security_event.address"),
     ("only those who keep or check the book read it", "bill.payees holding.holder holding.ground holding.end_ground"),
     ("the program writes it from ids, amounts and names of places", "month_end.pairs distribution.lines upkeep_award.scheme benefit.places"),
     ("the program writes it; its typed texts are rows of annual_report_quote", "annual_report.told annual_report_wording"),
