@@ -5,7 +5,7 @@ use app::App;
 use installation::settings::Settings;
 use std::io::Write;
 use std::os::unix::fs::MetadataExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use store::WriteOutcome;
 
@@ -15,8 +15,8 @@ const PROBE_BYTES: usize = 256 * 1024;
 pub(crate) struct WriteProbe {
     settings: Settings,
     app: App,
-    /// The device and inode of the SQLite file that the server has opened.
-    opened_file: Option<(u64, u64)>,
+    /// The SQLite files that the server has opened, each with its device and inode.
+    opened_files: Vec<(PathBuf, (u64, u64))>,
     turn: AtomicUsize,
 }
 
@@ -32,22 +32,28 @@ impl From<store::Error> for ProbeEnd {
     }
 }
 
-fn identify_database_file(settings: &Settings) -> Option<(u64, u64)> {
-    let file = installation::sqlite_path(settings)?.metadata().ok()?;
-    Some((file.dev(), file.ino()))
+fn identify_file(path: &Path) -> Option<(u64, u64)> {
+    path.metadata().ok().map(|file| (file.dev(), file.ino()))
 }
 
 impl WriteProbe {
     pub(crate) fn new(settings: Settings, app: App) -> Self {
-        Self { opened_file: identify_database_file(&settings), settings, app, turn: AtomicUsize::new(0) }
+        let database = installation::sqlite_path(&settings);
+        let log = database.as_ref().map(|path| PathBuf::from(format!("{}-wal", path.display())));
+        let opened_files =
+            database.into_iter().chain(log).filter_map(|path| Some((path.clone(), identify_file(&path)?)));
+
+        Self { opened_files: opened_files.collect(), settings, app, turn: AtomicUsize::new(0) }
     }
 
     pub(crate) fn run(&self) -> Result<()> {
         self.write_files()?;
 
         // SQLite goes on writing into a file that was deleted or replaced, and the next start finds none of it.
-        ensure!(identify_database_file(&self.settings) == self.opened_file, "the database's file is gone or replaced");
-        if self.opened_file.is_none() {
+        for (path, opened) in &self.opened_files {
+            ensure!(identify_file(path) == Some(*opened), "{} is gone or replaced", path.display());
+        }
+        if installation::sqlite_path(&self.settings).is_none() {
             store::about::probe_postgres_write(&self.settings.database)?;
         }
 

@@ -234,8 +234,10 @@ impl Tx<'_> {
 fn delete_naming(tx: &mut Tx<'_>, erased: Uuid) -> Result<()> {
     let spared = tx.spared_step.map_or_else(Uuid::nil, StepId::uuid);
     tx.execute_deferred(
-        sql!("DELETE FROM step WHERE county_id = $1 AND id IN
-              (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2 AND step_id <> $3 LIMIT 1000000)"),
+        sql!(
+            "DELETE FROM step WHERE county_id = $1 AND id IN
+              (SELECT step_id FROM step_name WHERE county_id = $1 AND named_id = $2 AND step_id <> $3 LIMIT 1000000)"
+        ),
         args![erased, spared],
     )?;
     tx.execute_deferred(

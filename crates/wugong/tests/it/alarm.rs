@@ -114,6 +114,9 @@ fn a_server_that_cannot_save_tells_the_duty_phone_whatever_the_cause() {
         scope.spawn(|| expect_alarm("locked", |program| run_sql(program, "BEGIN IMMEDIATE")));
         scope.spawn(|| expect_alarm("deleted", |program| std::fs::remove_file(&program.database).unwrap()));
         scope.spawn(|| {
+            expect_alarm("log", |program| std::fs::remove_file(format!("{}-wal", program.database)).unwrap())
+        });
+        scope.spawn(|| {
             expect_alarm("files", |program| {
                 let files = program.data.join("files");
                 std::fs::remove_dir_all(&files).and_then(|()| std::fs::write(&files, "")).unwrap();
