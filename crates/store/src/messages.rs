@@ -200,6 +200,7 @@ pub fn delete_failed(tx: &mut Tx<'_>, before: Timestamp, rows_max: u32) -> Resul
 }
 
 /// Deletes the waiting messages that `fits` chooses. An alarm stays, because it goes to a duty phone and not to a person.
+/// So does the news of what somebody did in her name, which may be this very erasure.
 pub(crate) fn delete_waiting(tx: &mut Tx<'_>, fits: impl Fn(&TextMessage) -> bool) -> Result<()> {
     // The numbers are encrypted, so no statement can choose.
     let waiting: Vec<jobs::Job> = tx.fetch_all(
@@ -210,8 +211,9 @@ pub(crate) fn delete_waiting(tx: &mut Tx<'_>, fits: impl Fn(&TextMessage) -> boo
         args![SEND_JOB_KIND],
     )?;
 
+    let stays = |message: &TextMessage| message.is_alarm() || message.kind == "notification";
     for job in waiting {
-        if TextMessage::parse(&job.payload).is_some_and(|message| !message.is_alarm() && fits(&message)) {
+        if TextMessage::parse(&job.payload).is_some_and(|message| !stays(&message) && fits(&message)) {
             tx.execute(sql!("DELETE FROM job WHERE county_id = $1 AND id = $2"), args![job.id])?;
         }
     }

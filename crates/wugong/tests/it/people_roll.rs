@@ -53,7 +53,7 @@ fn a_household_is_noted_with_its_people_and_ends_with_dates() {
         visitor.get(&person.path).ok().says("葛长川").says("2025年12月1日成年");
 
         home.visitor.get(&home.path).says("该户还有1人");
-        person.form_ending("/leave").set("why", "died").set("until", "2025-12-31").send().is(422).says("不能早于");
+        person.form_ending("/leave").set("why", "died").set("until", "2026-12-31").send().is(422).says("今天以后");
         person.form_ending("/leave").set("why", "died").set("until", "2026-04-11").send().is(303);
         visitor.get(&person.path).ok().says("到2026年4月11日").omits("roll-move-go");
         home.visitor.get(&home.path).form_ending("/end").set("until", "2026-04-10").send().is(422).says("该户还有1人");
