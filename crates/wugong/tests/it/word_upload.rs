@@ -176,10 +176,9 @@ fn a_picture_in_a_word_file_keeps_only_its_pixels_or_is_refused_on_sqlite() {
 }
 
 #[test]
-fn a_file_of_another_program_keeps_its_text() {
+fn a_file_of_another_program_is_read_and_refused_only_for_what_it_hides() {
     let file = include_bytes!("../../../table/tests/files/python-docx.docx");
-    let cleaned = clean_word_file(file, &civic::text::mask_identity_numbers).unwrap();
 
-    assert!(cleaned.text.contains(civic::text::is_chinese_char) && !holds(&cleaned.bytes, "thumbnail"));
-    assert_eq!(read_part(&cleaned.bytes, "word/document.xml"), read_part(file, "word/document.xml"));
+    assert_eq!(clean_word_file(file, &str::to_owned), Err(WordRefusal::Unseen([HiddenText, TrackedChanges].into())));
+    assert!(paper::word::read_word_text(file).unwrap().lines().any(|line| line == "同心行动工作方案"));
 }
