@@ -149,8 +149,8 @@ fn add_formal_meeting_data(
     let motions = motion::list_by_meeting(tx, held.id)?;
     let motions = motions.iter().filter(|one| one.state == MotionState::Put).map(|one| {
         json!({
-            "id": one.id.to_string(), "matter": one.matter.to_string(), "item": one.item.as_str(),
-            "affair": one.affair.map(StrEnum::as_str), "mode": one.ballot_mode.as_str(), "text": one.current_wording(), "amends": one.amends.map(|id| id.to_string()),
+            "id": one.id.to_string(), "matter": one.matter.to_string(), "item": one.item.as_str(), "affair": one.affair.map(StrEnum::as_str),
+            "mode": one.ballot_mode.as_str(), "text": one.current_wording(), "amends": one.amends.map(|id| id.to_string()),
         })
     });
     let came =

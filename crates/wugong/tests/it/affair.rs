@@ -191,7 +191,7 @@ fn a_kit_asks_its_motions_and_one_from_an_earlier_release_still_enters() {
         };
         phone.notes(json!({ "what": "open", "chair": "葛家老大", "recorder": "柳会计" })).marks(0..4);
         phone.notes(motion(1, "修沟的活承包给老葛", None)).notes(motion(2, LEASE, Some("hamlet_property")));
-        phone.ends("close").sends();
+        phone.counts(3, 1).ends("close").sends();
 
         let refusal = crate::kit::join(&committee, &meeting).form_ending("/join").send().says("要一人一票");
         let form = refusal.hides("这里提到").form_ending("/join");

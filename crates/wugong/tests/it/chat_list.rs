@@ -150,7 +150,7 @@ fn members_of_a_collective_take_part_online_and_their_hands_go_to_the_tellers() 
         confirm(&paste(&keeper, &meeting, &entries(1..=2, "")).set("use", "there").send().ok()).is(303);
         let online = paste(&keeper, &meeting, &format!("{}6. 葛长6家", entries(3..=5, ""))).set("use", "online");
         confirm(&online.send().ok().says("新记到会3人").says("待确认（1条）")).is(303);
-        room::motion(&keeper, &meeting);
+        crate::bodies::put(&keeper, &meeting);
         let count = || keeper.get(&format!("{meeting}/motions")).ok().form_ending("/count");
         let list = format!("{}5. 葛长5 反对\n6. 葛长6 同意", entries(2..=4, "同意"));
         let review = paste(&keeper, &count().action.replace("/count", ""), &list).set("use", "voting").send().ok();

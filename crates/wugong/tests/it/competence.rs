@@ -324,7 +324,7 @@ fn owners_decide_their_common_parts_and_residents_everything_else() {
         let who = town.staff(StaffRole::Committee, at.village);
         let number = topic(town, &who, at.village, "门口的广场");
         refused(called(&who, &number, OWNERS), &["业主大会不能定", "要由居民会议定", "城市居民委员会组织法"]);
-        answer(&who, &number, "rules", "").is(303);
+        answer(&who, &number, "rules", "要订的是公约").is(303);
         called(&who, &number, "residents_assembly.person").is(303);
         answer(&who, &number, "common_parts", "广场在小区里面").is(303);
         crate::bodies::people(town, at.village, civic::people::membership::MembershipKind::Owner, 1);

@@ -59,7 +59,7 @@ impl<'t> Phone<'t> {
         key
     }
 
-    fn counts(&mut self, in_favour: i64, against: i64) -> &mut Self {
+    pub fn counts(&mut self, in_favour: i64, against: i64) -> &mut Self {
         let known = self.noted.iter().find(|one| one["what"] == "motion").map(|one| one["motion"].clone());
         let key = known.unwrap_or_else(|| {
             let (key, matter) = (json!(self.town.id::<()>().to_string()), &self.pack["matters"][0]["id"]);

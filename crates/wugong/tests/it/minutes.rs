@@ -209,7 +209,6 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
     on_both(|town| {
         let (keeper, meeting, number) = opened(town, 6);
         come(&keeper, &meeting, 6);
-        let page = format!("{meeting}/motions");
         let form = motion_form(&keeper, &meeting, "construction").set("text", "每户出一半").set("ballot_mode", "hands");
         let main = put(form.send());
         let count = |id: &str, yes, no| {
@@ -237,13 +236,8 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
         count(&nothing, "1", "5").send().is(303);
         count(&main, "6", "0").send().is(303);
         // Withdrawing a motion takes its amendment off the table too.
-        let other = put(keeper
-            .get(&page)
-            .ok()
-            .form_ending("/motions")
-            .set("text", "明天动工")
-            .set("ballot_mode", "hands")
-            .send());
+        let form = motion_form(&keeper, &meeting, "construction").set("text", "明天动工");
+        let other = put(form.set("ballot_mode", "hands").send());
         put(form_of(&keeper, &meeting, &other, "amend").set("affair", "construction").set("text", "后天动工").send());
         form_of(&keeper, &meeting, &other, "withdraw").send().is(303);
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);

@@ -156,7 +156,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       danger alert meeting.caller point.became
       cashbook cash_cell hold movement.item movement.cause movement.month till.digits
       month_end.month month_end.verdict month_end.agency_source month_end_till
-      competence.affair authorisation.affairs
+      competence.affair motion.affair authorisation.affairs
       project_source.things final_account_income.things rectification.cause log_day log_state schema_version statement.fault survey.steps
       revision.noun revision.field survey.root survey.template survey.host survey.details
       survey_subject.evidence survey_subject.letters survey_theme.category task.evidence waiver.condition"),

@@ -174,7 +174,7 @@ fn a_village_lives_its_first_quarter_on_sqlite() {
     let here = live_quarter(SigningWay::Here);
     assert_eq!(count_forms(&here, SetUp), [4, 1, 1, 1, 6, 0]);
     assert_eq!(count_forms(&here, Needs), [35, 0, 0, 0, 0, 17]);
-    assert_eq!(count_forms(&here, Jobs), [16, 0, 4, 0, 0, 0]);
+    assert_eq!(count_forms(&here, Jobs), [17, 0, 4, 0, 0, 0]);
     assert_eq!(count_forms(&here, Money), [46, 20, 23, 3, 0, 0]);
     assert_eq!(count_forms(&here, Disclosures), [4, 0, 0, 0, 0, 0]);
     assert_eq!([Needs, Jobs, Money].map(|subject| here.sign_ins(Clerk, subject)), [1, 6, 7]);
