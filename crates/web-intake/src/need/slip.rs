@@ -295,6 +295,7 @@ struct NeedReceiptPage {
     /// Names the office that a danger report alerts. `None` if this need cannot become a danger.
     danger_hint: Option<String>,
     offers_danger_form: bool,
+    marks_danger_again: bool,
     promises: Vec<PromiseView>,
     href: String,
     desks: Vec<HandlingLevelOptionView>,
@@ -409,8 +410,12 @@ async fn render_need_receipt_page(
         None
     };
 
-    let danger =
+    let mut danger =
         web::parts::danger::clock::DangerDeadlineCountdown::load_for_receipt_page(ctx, TicketId::Need(id)).await?;
+
+    // A new report could be lowered by the same body again.
+    let marks_danger_again = open && need.is_open() && !is_proposal && danger.take_offer_to_report_again();
+
     let comeback = ComebackView::new(&need, &w, today).filter(|_| need.needs_own_answer());
     let text = if is_done {
         w.t("need-slip-done")
@@ -449,14 +454,17 @@ async fn render_need_receipt_page(
         // The countdown would promise an answer from a desk where nobody sits.
         danger: if open && !is_unread { danger.render_html(ctx)? } else { String::new() },
         shows_emergency_calls: need.state != NeedState::Withdrawn,
-        danger_hint: (open && need.is_open() && !is_proposal && !danger.is_danger_open()).then(|| {
-            if need.is_confidential() {
-                w.t1("need-raise-danger-private", "office", format_office_name(need.desk, &ancestors, &w))
-            } else {
-                w.t("danger-mark-hint")
-            }
-        }),
-        offers_danger_form: !need.is_confidential() && !danger.is_danger_open(),
+        danger_hint: (open && need.is_open() && !is_proposal && !danger.is_danger_open() && !marks_danger_again).then(
+            || {
+                if need.is_confidential() {
+                    w.t1("need-raise-danger-private", "office", format_office_name(need.desk, &ancestors, &w))
+                } else {
+                    w.t("danger-mark-hint")
+                }
+            },
+        ),
+        offers_danger_form: !need.is_confidential() && !danger.is_danger_open() && !marks_danger_again,
+        marks_danger_again,
         idea: crate::idea::render_idea_links_for_need(ctx, &need, crate::idea::IdeaReader::SlipHolder).await?,
         sent: fields.has_value("sent", "1"),
         note,
@@ -619,8 +627,10 @@ pub(super) async fn raise_danger(ctx: RequestContext, Path(code): Path<String>, 
     idempotent_write(&ctx.to_anonymous(), None, &fields, move |uow| {
         let need = load_need_for_change(uow.tx, &ctx, code)?;
         app::intake::proposal::check_need_may_move(uow.tx, &need)?;
-        store::intake::danger::mark_as_danger(uow, TicketId::Need(need.id), HazardKind::Other, &rules, &ctx.zone)?
-            .refuse()?;
+
+        let earlier = store::intake::danger::find_by_need_or_fault(uow.tx, need.id.uuid())?;
+        let hazard = earlier.map_or(HazardKind::Other, |danger| danger.hazard);
+        store::intake::danger::mark_as_danger(uow, TicketId::Need(need.id), hazard, &rules, &ctx.zone)?.refuse()?;
         Ok(format!("/s/{}", code.to_digit_string()))
     })
     .await

@@ -298,7 +298,9 @@ fn a_danger_that_its_raiser_marks_again_is_lowered_only_by_the_level_above() {
         for level in &levels {
             let left_open = open(level, &need).form_ending("/danger");
             open(level, &need).form_ending("/danger").send().is(303);
-            slip(town, &need).says("认为没有危险").form_ending("/danger").send().is(303).follow().hides("认为没有危险");
+            let lowered = slip(town, &need).says("认为没有危险").shows("danger-still-there");
+            assert!(!lowered.html().contains("/danger?at="));
+            lowered.form_ending("/danger").send().is(303).follow().hides("认为没有危险").shows("hazard-wire");
 
             open(level, &need).shows("refusal-danger-marked-again").offers_no("/danger");
             left_open.send().shows("refusal-danger-marked-again");

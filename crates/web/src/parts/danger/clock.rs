@@ -110,6 +110,11 @@ impl DangerDeadlineCountdown {
         self.danger.as_ref().is_some_and(Danger::is_open)
     }
 
+    /// For a page that offers its own button in place of the link to a new report. Returns whether there was such a link.
+    pub const fn take_offer_to_report_again(&mut self) -> bool {
+        self.report_again_at.take().is_some()
+    }
+
     pub fn is_lowered_only_above(&self, party: HandlingParty) -> bool {
         self.danger
             .as_ref()
