@@ -145,7 +145,7 @@ fn what_a_restore_made_public_again_tops_its_keepers_desk_until_it_is_withdrawn(
         assert_eq!(list_public_again(&town.signed_in(plumber), "/work/organisation"), [""; 0]);
 
         let list = desk.get("/taken-back").ok().hides("陈秀英");
-        assert_eq!(list.links("300"), [project.as_str()]);
+        assert_eq!(list.links("300元"), [project.as_str()]);
 
         // Another change leaves the point on the desk.
         set_village_phone(&desk, "0715-6311111");
