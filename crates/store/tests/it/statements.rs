@@ -503,6 +503,11 @@ const HOT_ONLY: &[(&str, &str, &str)] = &[
     ("record/entry.rs", "SELECT at FROM entry WHERE county_id = $1 AND seq = $2", "the last sealed entry stays"),
     ("metrics.rs", "e.seq = h.seq", "the same"),
     ("serial.rs", "ORDER BY id DESC LIMIT 1", "it asks for the newest entry"),
+    (
+        "record/entry.rs",
+        "actor, facts FROM entry WHERE county_id = $1 AND id = $2",
+        "the probe of a write wants no row",
+    ),
     ("record/entry.rs", "SELECT matter_id FROM entry_matter", "`Stored` knows where its entry lies"),
     ("record/salts.rs", "SELECT field, salt FROM entry_salt", "the same"),
     ("restore/later_record.rs", "SELECT COUNT(*) FROM entry", "a list ends long before its entries move"),
