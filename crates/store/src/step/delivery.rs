@@ -1,7 +1,7 @@
 //! Keeps an answer's step open while the worker notes what became of its text message.
 
 use super::rows::{compute_digest, load_written_rows};
-use super::table::get_table;
+use super::table::{get_table, to_cell};
 use super::take_back::get_copies;
 use super::{encrypt_json, list_by_thing};
 use crate::{Result, UnitOfWork, args, sql};
@@ -30,7 +30,7 @@ impl UnitOfWork<'_, '_> {
         self.tx.named_ids = named_before;
 
         if self.get(answer.need)?.phone.is_none() {
-            let (phone_at, need) = (get_table("need")?.find_position("phone"), Some(answer.need.to_string()));
+            let (phone_at, need) = (get_table("need")?.find_position("phone"), to_cell(&answer.need.uuid().into()));
             let rows = copies.changes.iter_mut().filter(|change| change.table == "need" && change.key.contains(&need));
             for cell in rows.filter_map(|change| change.before.as_mut()?.get_mut(phone_at?)) {
                 *cell = None;
