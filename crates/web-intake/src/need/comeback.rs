@@ -160,7 +160,11 @@ async fn build_page(
         name: need.text_excerpt().unwrap_or_else(|| raised(need)),
         text: w.join_list(&[
             &ComebackView::new(need, &w, today).map(|view| view.said).unwrap_or_default(),
-            &need.outcome().map_or_else(|| w.t("needs-tab-open"), |outcome| w.enum_label(outcome)),
+            &match need.outcome() {
+                Some(outcome) => w.enum_label(outcome),
+                None if need.is_open() => w.t("needs-tab-open"),
+                None => w.enum_label(need.state),
+            },
         ]),
     };
     let build_found =

@@ -395,7 +395,7 @@ fn build_need_page(
     let private = need.is_confidential();
     let stays_private = need.is_household_affair() && !need.must_become_public() && need.door != NeedEntryPoint::Danger;
     let outcomes = need.list_outcomes(living);
-    let comeback = ComebackView::new(need, &w, today).filter(|_| need.needs_own_answer());
+    let comeback = ComebackView::new(need, &w, today).filter(|_| need.awaits_answer_to_comeback());
     let matter = living.number.as_ref().map(|number| NeedMatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),

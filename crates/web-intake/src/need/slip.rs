@@ -416,7 +416,7 @@ async fn render_need_receipt_page(
     // A new report could be lowered by the same body again.
     let marks_danger_again = open && need.is_open() && !is_proposal && danger.take_offer_to_report_again();
 
-    let comeback = ComebackView::new(&need, &w, today).filter(|_| need.needs_own_answer());
+    let comeback = ComebackView::new(&need, &w, today).filter(|_| need.awaits_answer_to_comeback());
     let text = if is_done {
         w.t("need-slip-done")
     } else if let Some(text) =

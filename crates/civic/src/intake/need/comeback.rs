@@ -71,6 +71,10 @@ impl Need {
         self.open_comeback().is_some()
     }
 
+    pub fn awaits_answer_to_comeback(&self) -> bool {
+        self.needs_own_answer() || (self.comeback.is_some() && self.is_in_mediation() && self.is_open())
+    }
+
     /// The lowest level whose answer ends the need.
     pub fn lowest_desk(&self) -> GovernmentLevel {
         let is_repeated = |said: Comeback| said.times >= TOWNSHIP_FROM_TIMES && !said.concerns_neighbours;
