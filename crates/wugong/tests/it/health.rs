@@ -44,6 +44,7 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         let sent = count_alarms(&town.data);
         town.staff(StaffRole::County, town.root).get("/work").ok().says("处理系统故障").shows("health-no-mirror");
         assert_eq!(sent, 0, "a missing second place wakes nobody");
+        town.seal();
 
         town.wait_minutes(3 * 1440);
         let duties = list_duties(town, Occasion::Doctor);
