@@ -94,7 +94,6 @@ const UNSEEN = {
   "/meetings/{id}/point/{point}/voice": "the demo records no speaker",
   "/meetings/{id}/point/{point}/photo": "as above",
   "/meetings/{id}/call": "after a meeting was put off; the story of meetings does that",
-  "/postings/{id}/take-down": "a released address; a posting ends by its date",
   "/record/proof": "a file behind a button; the story of the witness saves it",
   "/ideas/{id}/review": "while a proposal waits; the story of the county sends one",
   "/panels/{id}/advice": "after a draw; that story writes the advice",

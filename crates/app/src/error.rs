@@ -199,17 +199,10 @@ impl From<askama::Error> for Error {
 pub trait OrRefuse<T> {
     /// Returns the value, or converts the refusal into an [`Error`].
     fn refuse(self) -> Result<T>;
-
-    /// Like `refuse`, for a route that was released with status 422 whatever the kind.
-    fn refuse_as_unprocessable(self) -> Result<T>;
 }
 impl<T, R: Refuse> OrRefuse<T> for std::result::Result<T, R> {
     fn refuse(self) -> Result<T> {
         self.map_err(|refusal| Error::refused(&refusal))
-    }
-
-    fn refuse_as_unprocessable(self) -> Result<T> {
-        self.map_err(|refusal| Error::from_refusals(&[refusal]))
     }
 }
 

@@ -33,6 +33,7 @@ pub mod nightly_counts;
 pub mod opaque_arc;
 pub mod pending_task;
 pub mod people;
+pub mod percent;
 pub mod pile;
 pub mod programme;
 pub mod record;

@@ -6,7 +6,6 @@
 mod archive;
 mod attributes;
 mod draw;
-mod encoding;
 mod geojson;
 mod geometry;
 mod kml;

@@ -3,7 +3,7 @@
 use crate::archive::ZipArchiveReader;
 use crate::geometry::Shape;
 use crate::reference::{ChineseMapOffset, CoordinateSystem, project_degrees};
-use crate::{encoding, geojson, kml, shp};
+use crate::{geojson, kml, shp};
 
 /// Maximum number of features in one file.
 pub const FILE_FEATURES_MAX: usize = 50_000;
@@ -21,6 +21,8 @@ pub enum Error {
     BareShapefile,
     #[error("the file is damaged or encrypted")]
     Broken,
+    #[error("line {0} has bytes that are no text")]
+    Malformed(usize),
     #[error("the file has too many bytes, features or vertices")]
     TooLarge,
     #[error("the file has no geometry")]
@@ -33,6 +35,12 @@ pub enum Error {
     Projection(String),
     #[error("feature {0} lies outside 73-136°E, 3-54°N")]
     Outside(usize),
+}
+
+impl From<table::Error> for Error {
+    fn from(error: table::Error) -> Self {
+        Self::Malformed(error.place().0)
+    }
 }
 
 /// One map feature. Only these attributes are extracted from the file.
@@ -98,13 +106,13 @@ impl ParsedMapFile {
     }
 
     fn read_geojson_or_kml(&mut self, bytes: &[u8], shift: ChineseMapOffset) -> Result<(), Error> {
-        let (text, encoding) = encoding::decode_text(bytes);
+        let text = table::decode(bytes)?;
         let reference = match text.trim_start().chars().next() {
             Some('{') => geojson::read_features(&text, self)?,
             Some('<') => kml::read_features(&text, self).map(|()| CoordinateSystem::Degrees)?,
             _ => return Err(Error::Format),
         };
-        self.record_detected_file_property(encoding);
+        self.record_detected_file_property(table::guess_encoding(bytes).name());
         self.convert_coordinates(reference, shift)
     }
 }

@@ -4,13 +4,14 @@ use crate::archive::ZipArchiveReader;
 use crate::attributes::FeatureAttributes;
 use crate::geometry::{MapPoint, Shape};
 use crate::reference::CoordinateSystem;
-use crate::{Error, FILE_FEATURES_MAX, ParsedMapFile, encoding};
+use crate::{Error, FILE_FEATURES_MAX, ParsedMapFile};
 use shapefile::ShapeReader;
 use std::io::Cursor;
 use std::ops::Range;
 
 /// The size of a table's header, and of each column's description in it.
 const DBF_BLOCK_BYTES: usize = 32;
+const DBF_NAME_BYTES: usize = 10;
 
 /// A shapefile's attribute table. The `dbase` crate is not used, because it needs the encoding in advance and fails on
 /// a bad cell in any column.
@@ -39,6 +40,18 @@ impl<'b> AttributeTable<'b> {
             from = to;
         }
         (from <= width).then(|| Self { columns, rows: body.chunks_exact(width).take(FILE_FEATURES_MAX + 1).collect() })
+    }
+
+    /// Names and cells as one text. One that fills its field may be cut inside a character, so it can only stand last.
+    fn join_texts(&self) -> Vec<u8> {
+        let names = self.columns.iter().map(|(name, _)| (*name, DBF_NAME_BYTES));
+        let cells =
+            self.rows.iter().flat_map(|row| self.columns.iter().map(|(_, range)| (read_cell(row, range), range.len())));
+        let (whole, full): (Vec<_>, Vec<_>) =
+            names.chain(cells).filter(|(text, _)| !text.is_ascii()).partition(|(text, width)| text.len() < *width);
+
+        let longest_full = full.iter().max_by_key(|(text, _)| text.len());
+        whole.iter().chain(longest_full).map(|(text, _)| *text).collect::<Vec<_>>().join(&b'\n')
     }
 }
 
@@ -81,18 +94,22 @@ pub(crate) fn read_shapefile(
 ) -> Result<CoordinateSystem, Error> {
     let mut part = |ending: &str| archive.read_entry(stem, ending);
     let reference = match part(".prj")?.filter(|prj| !prj.trim_ascii().is_empty()) {
-        Some(prj) => CoordinateSystem::from_wkt(&encoding::decode_text(&prj).0)?,
+        Some(prj) => CoordinateSystem::from_wkt(&table::decode(&prj)?)?,
         None => CoordinateSystem::Degrees,
     };
-    let (dbf, cpg) = (part(".dbf")?, part(".cpg")?.unwrap_or_default());
+    let dbf = part(".dbf")?;
     let table =
         dbf.as_deref().map(|dbf| AttributeTable::parse(dbf).ok_or(Error::Broken)).transpose()?.unwrap_or_default();
-    let cells = table.rows.iter().flat_map(|row| table.columns.iter().map(|(_, range)| read_cell(row, range)));
-    let code = encoding::detect_table_encoding(&cpg, table.columns.iter().map(|(name, _)| *name).chain(cells));
-    let named = table.columns.iter().map(|(name, range)| (encoding::decode_cell(code, name), range));
-    let columns: Vec<_> = named.take(255).collect();
+
+    // A `.cpg` file is not asked, because it often claims UTF-8 or a Western code page wrongly.
+    let encoding = table::guess_encoding(&table.join_texts());
+    let decode = |cell: &[u8]| {
+        let (text, _) = encoding.decode_without_bom_handling(cell);
+        text.trim_end_matches(char::REPLACEMENT_CHARACTER).to_owned()
+    };
+    let columns: Vec<_> = table.columns.iter().map(|(name, range)| (decode(name), range)).take(255).collect();
     reading.record_detected_file_property("Shapefile");
-    reading.record_detected_file_property(encoding::encoding_name(code));
+    reading.record_detected_file_property(encoding.name());
 
     let shp = Cursor::new(part(".shp")?.unwrap_or_default());
     let reader = match part(".shx")? {
@@ -107,7 +124,7 @@ pub(crate) fn read_shapefile(
             shape = Shape::default();
         }
         for (name, range) in &columns {
-            attributes.add_attribute(&mut reading.columns, name, &encoding::decode_cell(code, read_cell(row, range)));
+            attributes.add_attribute(&mut reading.columns, name, &decode(read_cell(row, range)));
         }
         reading.add_feature(attributes.to_feature(shape))?;
     }

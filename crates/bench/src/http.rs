@@ -139,28 +139,13 @@ pub fn add_session_cookie(mut request: Vec<u8>, session: Option<&str>) -> Vec<u8
 
 /// Builds a form POST as a browser sends it. `client` is the IP address that a reverse proxy would forward.
 pub fn build_form_post_request(path: &str, host: &str, client: &str, fields: &[(&str, &str)]) -> Vec<u8> {
-    let body: Vec<String> =
-        fields.iter().map(|(name, value)| format!("{}={}", percent_encode(name), percent_encode(value))).collect();
-    let body = body.join("&");
+    let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
     format!(
         "POST {path} HTTP/1.1\r\nhost: {host}\r\nx-forwarded-for: {client}\r\ncontent-type: application/x-www-form-urlencoded\r\n\
          content-length: {}\r\n\r\n{body}",
         body.len()
     )
     .into_bytes()
-}
-
-fn percent_encode(text: &str) -> String {
-    use std::fmt::Write;
-    text.bytes().fold(String::with_capacity(text.len()), |mut out, byte| {
-        match byte {
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' => out.push(char::from(byte)),
-            other => {
-                let _ = write!(out, "%{other:02X}");
-            }
-        }
-        out
-    })
 }
 
 #[cfg(test)]
@@ -218,7 +203,7 @@ mod tests {
             &[("text", "水 & 路"), ("form", "1-2")],
         ))
         .unwrap();
-        assert!(request.ends_with("\r\n\r\ntext=%E6%B0%B4%20%26%20%E8%B7%AF&form=1-2"), "{request}");
+        assert!(request.ends_with("\r\n\r\ntext=%E6%B0%B4+%26+%E8%B7%AF&form=1-2"), "{request}");
         assert!(request.contains("content-length: 41\r\n"), "{request}");
     }
 }

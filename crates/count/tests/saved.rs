@@ -56,7 +56,7 @@ fn forms(text: &str) -> Vec<Vec<u8>> {
     ];
     let mut book = rust_xlsxwriter::Workbook::new();
     book.add_worksheet().write_row_matrix(1, 0, text.lines().map(|line| line.split(';'))).unwrap();
-    let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let others = [utf16, encoding_rs::GB18030.encode(text).0.into_owned(), book.save_to_buffer().unwrap()];
     texts.into_iter().map(String::into_bytes).chain(others).collect()
 }

@@ -166,9 +166,9 @@ fn join_identifiers(names: impl Iterator<Item = impl AsRef<str>>) -> String {
 type RawTableDefinition = (String, Vec<(String, String)>, Vec<String>);
 
 /// A table with its primary key.
-struct TableWithPrimaryKey {
-    table: TableSchema,
-    key: Vec<String>,
+pub struct TableWithPrimaryKey {
+    pub table: TableSchema,
+    pub key: Vec<String>,
 }
 
 impl TableWithPrimaryKey {
@@ -406,6 +406,11 @@ fn read_postgres_value(row: &postgres::Row, at: usize, kind: ColumnType) -> Copy
 /// Lists the migrations applied to the database at `url`, as (number, name). Empty for an unused database.
 pub fn list_applied_migrations(url: &str) -> CopyResult<Vec<(i64, String)>> {
     connect(url)?.applied_migrations()
+}
+
+/// Every table, as the database's own catalogue describes it.
+pub fn list_tables(url: &str, skipped: SkippedTables<'_>) -> CopyResult<Vec<TableWithPrimaryKey>> {
+    connect(url)?.list_tables_except(skipped)
 }
 
 /// Returns the name of a table that already has rows; `None` if the database is empty.

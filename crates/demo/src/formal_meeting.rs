@@ -912,9 +912,6 @@ impl MatterSimulation<'_> {
         self.matter =
             posting::mark_matter_disclosed(&self.matter, made, hung, objections, today).allowed("disclosure")?;
         book.queue_update(&mut self.matter, AuditVerb::Change, Actor::ANONYMOUS_OR_SYSTEM, at);
-        let (at, today) = self.advance_clock_to(posting.until.plus_days(1), 8, 20);
-        *posting = posting::take_down_public_notice(posting, today, today).allowed("taking a sheet down")?;
-        book.queue_update(posting, AuditVerb::End, self.committee_actor(), at);
         Ok(())
     }
 

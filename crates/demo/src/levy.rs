@@ -292,10 +292,8 @@ impl LevyContext<'_> {
         operations::start_collection(uow, (&self.rules, &self.words), id, works.id)?;
 
         self.act_as_staff_role(uow, StaffRole::Committee, 5)?;
-        let down =
-            uow.update(&posting::take_down_public_notice(&sheet, uow.today, uow.today).refuse()?, AuditVerb::End)?;
         let disclosed =
-            posting::mark_matter_disclosed(&uow.get(matter)?, &[cause], &[down], &[], uow.today).refuse()?;
+            posting::mark_matter_disclosed(&uow.get(matter)?, &[cause], &[sheet], &[], uow.today).refuse()?;
         uow.update(&disclosed, AuditVerb::Change)?;
 
         let (rate, book) =

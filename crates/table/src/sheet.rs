@@ -222,7 +222,8 @@ impl Book {
             return workbook::read_workbook(bytes, limits);
         }
         let text = decode(bytes)?;
-        if text.trim_start().starts_with("%PDF-") {
+        let starts_as_binary = text.trim_end_matches('\0').lines().take(3).any(|line| line.contains('\0'));
+        if starts_as_binary || text.trim_start().starts_with("%PDF-") {
             return Err(Error::Broken);
         }
         let rows = match parse_rows(&text, separator(&text), limits) {

@@ -154,12 +154,7 @@ async fn start_helping(ctx: RequestContext, Path(id): Path<String>, mut fields: 
     let person = load_resident_to_help(&ctx, id).await?;
     let role = ctx.authorise(&person.home, Visibility::Draft)?;
     let w = ctx.locale();
-    // A form of an earlier release does not ask for the task.
-    let errand = if fields.value("errand").is_empty() && !fields.has_value("asks", "errand") {
-        Some(DelegatedTask::Speak)
-    } else {
-        fields.parse_enum("errand", &w)
-    };
+    let errand = fields.parse_enum::<DelegatedTask>("errand", &w);
     if person.standing.iter().any(|(named, _)| Some(*named) == errand) {
         switch_without_new_consent(&ctx, Some(id)).await?;
         return Ok(redirect_see_other("/"));

@@ -398,14 +398,7 @@ pub(super) async fn find_stored_redirect(ctx: &RequestContext, path: &str, key: 
 
 /// An address can hold Chinese, such as the words of a search, and a header only ASCII.
 pub(crate) fn format_location(to: &str) -> HeaderValue {
-    let mut encoded = String::with_capacity(to.len());
-    for c in to.chars() {
-        if c.is_ascii() {
-            encoded.push(c);
-        } else {
-            encoded.extend(form_urlencoded::byte_serialize(c.encode_utf8(&mut [0; 4]).as_bytes()));
-        }
-    }
+    let encoded = percent_encoding::utf8_percent_encode(to, &percent_encoding::AsciiSet::EMPTY).to_string();
     HeaderValue::try_from(encoded).unwrap_or_else(|_| HeaderValue::from_static("/"))
 }
 

@@ -15,8 +15,6 @@ struct ManualFiles;
 /// The page for one task.
 pub struct ManualPage {
     pub slug: String,
-    /// The slugs under which a release served it.
-    former_slugs: Vec<String>,
     pub title: String,
     /// The task begins at the first entry.
     pub entries: Vec<MenuEntry>,
@@ -50,7 +48,6 @@ impl ManualPage {
         };
         Some(Self {
             slug: name.strip_suffix(".md")?.to_owned(),
-            former_slugs: values("formerly:"),
             title: markdown.lines().find_map(|line| line.strip_prefix("# "))?.to_owned(),
             entries: values("entries:").iter().filter_map(|word| MenuEntry::parse(word)).collect(),
             routes: values("routes:"),
@@ -107,10 +104,8 @@ pub fn list_pages() -> &'static [ManualPage] {
     &PAGES
 }
 
-/// Finds a page by its slug, or else by a former one.
 pub fn find_page(slug: &str) -> Option<&'static ManualPage> {
-    let was_named = |page: &&ManualPage| page.former_slugs.iter().any(|former| former == slug);
-    PAGES.iter().find(|page| page.slug == slug).or_else(|| PAGES.iter().find(was_named))
+    PAGES.iter().find(|page| page.slug == slug)
 }
 
 pub fn find_picture(name: &str) -> Option<Cow<'static, [u8]>> {

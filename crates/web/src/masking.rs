@@ -30,7 +30,7 @@ const REFERENCE_FIELDS: &[&str] = &[
     "attribute[fixmystreet_id]",
 ];
 /// A table's reader needs the birth dates, and masks or drops each cell by its column.
-const TABLE_FIELDS: &[&str] = &["table", "sheet_text"];
+const TABLE_FIELDS: &[&str] = &["table"];
 
 /// The query parameter with which the next page says that a number was masked.
 const NOTICE_PARAM: (&str, &str) = ("masked", "1");

@@ -4,6 +4,7 @@ use super::form_state::FormState;
 use super::request_context::RequestContext;
 use app::Locale;
 use app::blocking::run_blocking;
+use app::percent::percent_encode;
 use app::{Error, Result};
 use axum::body::Bytes;
 use axum::http::{HeaderValue, header};
@@ -181,8 +182,8 @@ fn describe_word_refusal(refusal: WordRefusal, w: &Locale) -> String {
 fn format_disposition(title: &str, ending: &str) -> String {
     let is_allowed = |character: &char| !character.is_control() && !r#"\/:*?"<>|"#.contains(*character);
     let name: String = title.chars().filter(is_allowed).take(DOWNLOAD_NAME_CHARS_MAX).collect();
-    let encoded: String = form_urlencoded::byte_serialize(name.trim_matches(['.', ' ']).as_bytes()).collect();
-    let encoded = if encoded.is_empty() { "attachment".to_owned() } else { encoded.replace('+', "%20") };
+    let name = name.trim_matches(['.', ' ']);
+    let encoded = percent_encode(if name.is_empty() { "attachment" } else { name });
 
     format!("attachment; filename=\"attachment.{ending}\"; filename*=UTF-8''{encoded}.{ending}")
 }

@@ -8,6 +8,7 @@ use civic::people::responsibility::ResponsibilityRole;
 use civic::record::EntityKind;
 use civic::retirement::RetirableFeature;
 use std::collections::HashMap;
+use std::fmt::Debug;
 
 /// A page and the form that is sent to its address share their properties, so either of them declares one.
 #[derive(Clone, Debug, Default)]
@@ -26,22 +27,30 @@ impl RouteProperties {
         self.marks.contains(&mark)
     }
 
-    fn merge(&mut self, other: &Self) {
-        self.texts = self.texts.or(other.texts);
-        self.retires_with = self.retires_with.or(other.retires_with);
-        self.access_log = self.access_log.or(other.access_log);
-        self.roles = self.roles.or(other.roles);
-        self.errand = self.errand.or(other.errand);
-        self.way_back = self.way_back.or(other.way_back);
+    fn merge(&mut self, other: &Self, path: &str) {
+        declare(&mut self.texts, other.texts, path);
+        declare(&mut self.retires_with, other.retires_with, path);
+        declare(&mut self.access_log, other.access_log, path);
+        declare(&mut self.roles, other.roles, path);
+        declare(&mut self.errand, other.errand, path);
+        declare(&mut self.way_back, other.way_back, path);
         self.marks.extend(&other.marks);
     }
+}
+
+/// Stops the program at its start if the route says two things, because one of two guards would be lost in silence.
+pub(crate) fn declare<T: Copy + Debug + PartialEq>(property: &mut Option<T>, value: Option<T>, path: &str) {
+    if let (Some(first), Some(second)) = (*property, value) {
+        assert!(first == second, "the route {path} is declared with both {first:?} and {second:?}");
+    }
+    *property = property.or(value);
 }
 
 /// The properties of each path pattern.
 pub fn collect_properties(routes: &[Route]) -> HashMap<&'static str, RouteProperties> {
     let mut table = HashMap::<_, RouteProperties>::new();
     for route in routes {
-        table.entry(route.path).or_default().merge(&route.properties);
+        table.entry(route.path).or_default().merge(&route.properties, route.path);
     }
     table
 }
@@ -187,42 +196,42 @@ impl Route {
     /// For a route that begins something new. Every other route stays open after a retirement.
     #[must_use]
     pub fn retires_with(mut self, feature: RetirableFeature) -> Self {
-        self.properties.retires_with = Some(feature);
+        declare(&mut self.properties.retires_with, Some(feature), self.path);
         self
     }
 
     /// The page names somebody, although its action does not concern persons.
     #[must_use]
     pub fn always_logged(mut self, kind: AccessedDataKind) -> Self {
-        self.properties.access_log = Some(AccessLog::Always(kind));
+        declare(&mut self.properties.access_log, Some(AccessLog::Always(kind)), self.path);
         self
     }
 
     /// Says which data the page shows, when the action that was checked concerns persons.
     #[must_use]
     pub fn logged_as(mut self, kind: AccessedDataKind) -> Self {
-        self.properties.access_log = Some(AccessLog::As(kind));
+        declare(&mut self.properties.access_log, Some(AccessLog::As(kind)), self.path);
         self
     }
 
     /// The action concerns persons, but the page is a form or a sheet without names.
     #[must_use]
     pub fn never_logged(mut self) -> Self {
-        self.properties.access_log = Some(AccessLog::Never);
+        declare(&mut self.properties.access_log, Some(AccessLog::Never), self.path);
         self
     }
 
     /// Lets `authorise_by_responsibility_role` admit an organisation with one of these roles. The page must show no resident's data.
     #[must_use]
     pub fn open_to_roles(mut self, roles: &'static [ResponsibilityRole]) -> Self {
-        self.properties.roles = Some(roles);
+        declare(&mut self.properties.roles, Some(roles), self.path);
         self
     }
 
     /// For a public page with buttons that a helper may press for a resident.
     #[must_use]
     pub fn serves_errand(mut self, errand: DelegatedTask) -> Self {
-        self.properties.errand = Some(errand);
+        declare(&mut self.properties.errand, Some(errand), self.path);
         self
     }
 

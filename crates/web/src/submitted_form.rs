@@ -68,7 +68,6 @@ impl SubmittedForm {
         let mut files = fields.files().iter().any(|upload| !upload.bytes.is_empty());
         // A pasted table may hold columns that must never be displayed, so drop it. Like a file, it must be submitted
         // again.
-        pairs.retain(|(name, _)| !["sheet_name", "sheet_text", "sheet_note"].contains(&name.as_str()));
         for (_, text) in
             pairs.iter_mut().filter(|(name, text)| name == "table" || (name == "people" && text.contains('\t')))
         {

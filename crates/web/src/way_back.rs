@@ -38,7 +38,7 @@ impl WayBack {
 
 impl UndeclaredTexts {
     pub fn way_back(mut self, exception: WayBack) -> Self {
-        self.0.properties.way_back = Some(exception);
+        crate::route_properties::declare(&mut self.0.properties.way_back, Some(exception), self.0.path);
         self
     }
 }

@@ -53,7 +53,7 @@ pub fn begin(uow: &mut UnitOfWork<'_, '_>, book: &Cashbook, matter: MatterId, ye
 
 fn check_money_is_there(tx: &mut Tx<'_>, one: &Distribution) -> Result<()> {
     if tx.get(one.cashbook)?.unchecked.is_some() {
-        return Err(SharingRefusal::BookUnchecked).refuse_as_unprocessable();
+        return Err(SharingRefusal::BookUnchecked).refuse();
     }
     let balances = balance::load_current_balances(tx, one.cashbook)?;
     let free =
@@ -189,7 +189,7 @@ pub fn check_allocation_is_paid(tx: &mut Tx<'_>, id: ResolutionId) -> Result<()>
                 || distribution::sum_paid_on_resolution(tx, id)? > Fen::default()
         }
     };
-    if is_paid { Ok(()) } else { Err(SharingRefusal::NotPaid).refuse_as_unprocessable() }
+    if is_paid { Ok(()) } else { Err(SharingRefusal::NotPaid).refuse() }
 }
 
 /// Whether the register was corrected for the key day after an undecided plan was computed.

@@ -8,6 +8,7 @@ pub mod templates;
 mod tencent;
 pub mod wechat;
 
+use crate::percent::percent_encode;
 use crate::{Error, Result};
 use civic::operating::OperatedPart;
 use civic::people::sign_in::CodeHashingKey;
@@ -71,12 +72,8 @@ fn get_text<'j>(json: &'j Json, pointer: &str) -> &'j str {
 
 /// Percent-encodes as RFC 3986 does, which Aliyun signs.
 fn encode_query(pairs: &[(&str, &str)]) -> String {
-    form_urlencoded::Serializer::new(String::new())
-        .extend_pairs(pairs)
-        .finish()
-        .replace('+', "%20")
-        .replace('*', "%2A")
-        .replace("%7E", "~")
+    let fields = pairs.iter().map(|(name, value)| format!("{}={}", percent_encode(name), percent_encode(value)));
+    fields.collect::<Vec<_>>().join("&")
 }
 
 /// Stored as one encrypted value, because most of it is secret.

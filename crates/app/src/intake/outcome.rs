@@ -136,10 +136,24 @@ pub fn file_need(uow: &mut UnitOfWork<'_, '_>, need: &Need, sorting: TriageDecis
 }
 
 /// A need that is filed as a danger stays listed.
-fn check_danger_words(need: &Need, form: &OutcomeForm) -> Result<()> {
+fn check_danger_words(need: &Need, due: Option<Day>, is_safe: bool) -> Result<()> {
     let has_words = need.door != NeedEntryPoint::Danger && need.what.as_deref().and_then(find_danger_words).is_some();
 
-    civic::intake::need::check_danger_is_settled(has_words, form.due, form.is_safe).refuse()
+    civic::intake::need::check_danger_is_settled(has_words, due, is_safe).refuse()
+}
+
+/// A case in mediation or in the legal channel has no outcome in the village, only a reply. The caller authorises it.
+pub fn answer_confidential_case(
+    uow: &mut UnitOfWork<'_, '_>,
+    app: &App,
+    id: NeedId,
+    reply: &str,
+    is_safe: bool,
+) -> Result<()> {
+    check_danger_words(&uow.get(id)?, None, is_safe)?;
+
+    let answer = AnswerForm { reply, adoption: None, reason: "" };
+    answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &answer).map(drop)
 }
 
 /// The committee's choice for an open need. The caller authorises it.
@@ -154,7 +168,7 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
     }
 
     let sorting = choose(form.is_own_affair.unwrap_or_default()).refuse()?;
-    check_danger_words(&need, form)?;
+    check_danger_words(&need, form.due, form.is_safe)?;
 
     let reply = text::parse_optional_multiline_text(&form.reply, REPLY_CHARS_MAX)
         .map_err(|error| NeedRefusal::Text(TextFieldError::for_field("reply")(error)))

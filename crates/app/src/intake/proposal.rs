@@ -50,7 +50,7 @@ pub fn find_live_proposal(tx: &mut Tx<'_>, need: &Need) -> Result<Option<Proposa
 }
 
 pub fn check_need_may_move(tx: &mut Tx<'_>, need: &Need) -> Result<()> {
-    find_live_proposal(tx, need)?.map_or(Ok(()), |_| Err(ProposalRefusal::Stays).refuse_as_unprocessable())
+    find_live_proposal(tx, need)?.map_or(Ok(()), |_| Err(ProposalRefusal::Stays).refuse())
 }
 
 fn is_own_text(one: &Proposal, text: &String) -> bool {
@@ -64,11 +64,7 @@ pub fn check_text_is_no_proposal(tx: &mut Tx<'_>, matter: MatterId, text: &Strin
     for need in store::intake::need::list_created_with_matter(tx, matter)? {
         all.extend(find_live_proposal(tx, &need)?);
     }
-    if all.iter().any(|one| is_own_text(one, text)) {
-        Err(ProposalRefusal::NotCorrectable).refuse_as_unprocessable()
-    } else {
-        Ok(())
-    }
+    if all.iter().any(|one| is_own_text(one, text)) { Err(ProposalRefusal::NotCorrectable).refuse() } else { Ok(()) }
 }
 
 /// Refuses a triage that hides a proposal, rewords it or moves it away from its supporters, unless the proposal was declined.

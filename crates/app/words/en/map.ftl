@@ -83,6 +83,7 @@ layer-send = Preview
 layer-no-file = Choose a file.
 layer-format = This file is not recognised. Upload GeoJSON, KML, KMZ or a zipped shapefile.
 layer-bare = A .shp file alone is not enough. Zip it with its .shx, .dbf and .prj files.
+layer-malformed = Line { $line } has characters that cannot be read. Export the file again in UTF-8.
 layer-broken = The file is damaged or encrypted. Export it again.
 layer-too-large = The file is too large. The limits are 64 MB unpacked, 50,000 shapes, 2 million vertices and 100,000 pieces. Simplify or split it.
 layer-empty = The file holds no shape.

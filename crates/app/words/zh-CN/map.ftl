@@ -83,6 +83,7 @@ layer-send = 预览地图
 layer-no-file = 请选一个文件。
 layer-format = 无法识别这个文件。请上传GeoJSON、KML、KMZ，或者打成zip包的Shapefile。
 layer-bare = 单个.shp文件不够。请把同名的.shp、.shx、.dbf、.prj打成一个zip包。
+layer-malformed = 第{ $line }行有无法识别的字符，请按UTF-8重新导出。
 layer-broken = 文件已损坏或已加密，请重新导出。
 layer-too-large = 文件太大：解压后最多64MB、5万个图形、200万个点、10万段。请简化，或者分成几个。
 layer-empty = 文件里没有图形。

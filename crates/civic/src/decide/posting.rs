@@ -96,8 +96,6 @@ refusals! {
         DayToCome => Invalid("refusal-posting-day-to-come").field("posted_on"),
         /// The posting period is not over. A posting can be corrected but not withdrawn.
         NotOver { until: Day } => Conflict("refusal-posting-not-over").values(until),
-        /// The posting was already taken down.
-        TakenDown => Conflict("refusal-posting-taken-down"),
         /// The corrected text equals the current text.
         SameText => Invalid("refusal-posting-same-text").field("text"),
         /// The text says something other than what was voted on.
@@ -220,25 +218,6 @@ pub fn correct_public_notice(
         recorded_at: now,
     };
     Ok((next, correction))
-}
-
-/// Records that the paper was taken down, which is allowed only after the posting period (Villagers' Committees Law
-/// art. 35, Residents' Committees Law art. 34). This is the only way to end a posting, and its web page stays.
-pub fn take_down_public_notice(
-    posting: &PublicNotice,
-    on: Day,
-    today: Day,
-) -> Result<PublicNotice, PublicNoticeRefusal> {
-    if posting.state == PublicNoticeState::TakenDown {
-        return Err(PublicNoticeRefusal::TakenDown);
-    }
-    if on <= posting.until {
-        return Err(PublicNoticeRefusal::NotOver { until: posting.until });
-    }
-    if on > today {
-        return Err(PublicNoticeRefusal::DayToCome);
-    }
-    Ok(PublicNotice { state: PublicNoticeState::TakenDown, taken_down_on: Some(on), ..posting.clone() })
 }
 
 /// Moves the matter to the posted state, also after a substantial correction. A matter that is already posted is
@@ -436,7 +415,7 @@ mod tests {
     use super::super::trial::{self, demo_rules_on, fixed_now, national_rules_on, parse_day, test_id};
     use super::*;
     use crate::decide::resolution::ResolutionState;
-    use crate::refusal::{RefusalKind, Refuse};
+
     use crate::states;
     use crate::token::StrEnum;
 
@@ -465,26 +444,7 @@ mod tests {
             let today = parse_day("2026-04-13").plus_days(after);
             assert_eq!(posting.is_display_period_over(today), after > 15, "{today}");
             assert_eq!(posting.accepts_objections_on(today), after <= 15, "{today}");
-            assert_eq!(take_down_public_notice(&posting, today, today).is_ok(), after > 15, "{today}");
         }
-    }
-
-    #[test]
-    fn a_posting_is_never_withdrawn() {
-        let posting = posted("2026-04-13");
-        let refusal = take_down_public_notice(&posting, parse_day("2026-04-28"), parse_day("2026-04-28")).unwrap_err();
-        assert_eq!(refusal, PublicNoticeRefusal::NotOver { until: parse_day("2026-04-28") });
-        assert_eq!(refusal.kind(), RefusalKind::Conflict);
-        let down = take_down_public_notice(&posting, parse_day("2026-04-29"), parse_day("2026-05-02")).unwrap();
-        assert_eq!((down.state, &down.text), (PublicNoticeState::TakenDown, &posting.text));
-        assert_eq!(
-            take_down_public_notice(&down, parse_day("2026-04-30"), parse_day("2026-05-02")),
-            Err(PublicNoticeRefusal::TakenDown)
-        );
-        assert_eq!(
-            take_down_public_notice(&posting, parse_day("2026-05-03"), parse_day("2026-05-02")),
-            Err(PublicNoticeRefusal::DayToCome)
-        );
     }
 
     #[test]
@@ -547,7 +507,11 @@ mod tests {
         let next = fix("2026-04-20");
         assert_eq!((next.until, next.objections_until), (parse_day("2026-05-05"), parse_day("2026-05-05")));
         assert_eq!(fix("2026-04-13").until, parse_day("2026-04-28"));
-        let down = take_down_public_notice(&posting, parse_day("2026-04-29"), parse_day("2026-04-29")).unwrap();
+        let down = PublicNotice {
+            state: PublicNoticeState::TakenDown,
+            taken_down_on: Some(parse_day("2026-04-29")),
+            ..posting.clone()
+        };
         let rules = demo_rules_on("2026-05-01");
         let (again, _) = correct_public_notice(
             &down,
@@ -720,13 +684,9 @@ mod tests {
             correct_public_notice(&at(state), "改".into(), "错".into(), substance, on, &rules, test_id(95), fixed_now())
                 .map(|(one, _)| one.state)
         };
-        let steps = states::collect_transitions(
-            PublicNoticeState::ALL,
-            &[&|s| correct(s, false), &|s| correct(s, true), &|s| {
-                take_down_public_notice(&at(s), on, on).map(|one| one.state)
-            }],
-        );
+        let steps =
+            states::collect_transitions(PublicNoticeState::ALL, &[&|s| correct(s, false), &|s| correct(s, true)]);
         let page = include_str!("../../../../docs/reference/postings.md");
-        states::assert_matches_diagram(page, "posting", PublicNoticeState::ALL, &[first.state], steps);
+        states::assert_matches_diagram(page, "posting", PublicNoticeState::ALL, PublicNoticeState::ALL, steps);
     }
 }

@@ -30,8 +30,6 @@ str_enum! {
     }
 }
 
-/// Maximum length of a resolution's text, in characters.
-pub const RESOLUTION_TEXT_CHARS_MAX: usize = 2_000;
 /// Maximum length of the responsible party's name, in characters.
 pub const RESPONSIBLE_NAME_CHARS_MAX: usize = 80;
 /// Catches a mistyped year.
@@ -46,7 +44,7 @@ pub struct Resolution {
     pub meeting: MeetingId,
     pub motion: MotionId,
     pub count: CountId,
-    /// The text of the decision, at most [`RESOLUTION_TEXT_CHARS_MAX`] characters.
+    /// The text of the decision.
     /// Pages print it through [`crate::title::Titled`], which adds the ground.
     pub bare_text: String,
     /// The body or role that must act, at most [`RESPONSIBLE_NAME_CHARS_MAX`] characters.
@@ -93,8 +91,6 @@ refusals! {
         /// A step required before the decision is missing.
         StepMissing { body: PreliminaryStepBody, missing: i64, rule: RuleRef } => Conflict("refusal-resolution-step-missing").values(body, missing)
             .rule(rule),
-        /// The words differ from those of the motion.
-        OtherWords => Invalid("refusal-resolution-other-words").field("motion"),
         /// The motion does not name this sum.
         OtherSum => Invalid("refusal-resolution-other-sum").field("sum"),
         /// The deadline is before the meeting.

@@ -83,17 +83,6 @@ impl TableReview {
         options: impl Fn() -> Vec<(String, &'static str, String)>,
     ) -> Option<String> {
         let row = about.row;
-        // A released preview asked about single rows. Its empty answer left the row out, and any other took it.
-        if let Some(released) = self.answers.get(&format!("row-{row}")) {
-            let meant = if released.is_empty() { "skip" } else { "keep" };
-            let offered = options();
-            if let Some(answer) =
-                [released.as_str(), meant].into_iter().find(|answer| offered.iter().any(|(value, ..)| value == answer))
-            {
-                return Some(answer.to_owned());
-            }
-        }
-
         let field = name_field((prefix, subject), about.key);
         let answer = self.answers.get(&field);
         let question = self.questions.entry(field.clone()).or_insert_with(|| TableQuestion {
@@ -137,8 +126,8 @@ impl TableReview {
         }
     }
 
-    /// The answer to a question that released versions asked. It now counts as a mark.
-    pub fn find_released_answer(&self, subject: (&str, &str), key: &str) -> Option<&str> {
+    /// The given or remembered answer to a question, without asking it.
+    pub fn find_answer(&self, subject: (&str, &str), key: &str) -> Option<&str> {
         self.answers.get(&name_field(subject, key)).map(String::as_str)
     }
 

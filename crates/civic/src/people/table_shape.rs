@@ -145,7 +145,7 @@ pub fn names_state(heading: &str, cells: &[&str], wanted: &[Column<'_>], review:
     let heading = header_name(heading);
     let moves_money = wanted.iter().any(|column| column.once);
     let was_answered = |cell: &&str| {
-        review.find_released_answer((WORD_PREFIX, &format!("{heading}：{cell}")), "table-ask-state") == Some("skip")
+        review.find_answer((WORD_PREFIX, &format!("{heading}：{cell}")), "table-ask-state") == Some("skip")
     };
 
     let has_answers = review.answers.keys().any(|field| field.starts_with(WORD_PREFIX));

@@ -3,6 +3,7 @@
 use super::session::DriverResult;
 use super::{commit, limits};
 use crate::{Error, Result};
+use percent_encoding::percent_decode_str;
 use postgres::config::{Host, SslMode, TargetSessionAttrs};
 use std::path::Path;
 use std::sync::Arc;
@@ -37,7 +38,7 @@ impl PostgresAddress {
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             match pair.split_once('=') {
                 Some(("sslmode", value)) => mode = value,
-                Some(("sslrootcert", value)) => root = Some(percent_decode(value)),
+                Some(("sslrootcert", value)) => root = Some(percent_decode_str(value).decode_utf8_lossy().into_owned()),
                 _ => rest.push(pair),
             }
         }
@@ -218,20 +219,4 @@ fn build_tls_connector(root: Option<&str>) -> Result<MakeRustlsConnect> {
 
 fn address_error(message: &str) -> Error {
     Error::Engine { code: "address".to_owned(), message: format!("the database's address: {message}") }
-}
-
-/// Decodes percent escapes such as `%20` in a file name.
-fn percent_decode(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        let hex = (*first == b'%')
-            .then(|| after.get(..2))
-            .flatten()
-            .and_then(|two| std::str::from_utf8(two).ok())
-            .and_then(|two| u8::from_str_radix(two, 16).ok());
-        bytes.push(hex.unwrap_or(*first));
-        rest = if hex.is_some() { after.get(2..).unwrap_or_default() } else { after };
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -11,7 +11,6 @@ use super::grouping::is_word_for_head;
 use super::reading::find_hamlet;
 use civic::people::roll_import::CurrentResidentRegister;
 use civic::people::table_privacy::is_private;
-use civic::people::table_review::TableReview;
 use civic::people::table_shape::{is_lone_warning, split_names};
 use civic::people::table_values::holds_further_names;
 use civic::text::is_chinese_char;
@@ -200,12 +199,8 @@ impl<'a> Guesser<'a> {
         is_part && !is_private(heading) && self.rows.iter().any(differs)
     }
 
-    fn guess_addresses(&mut self, review: &TableReview) {
-        let parts = |guesser: &Self, at| {
-            let heading = header_name(guesser.header.get(at));
-            let is_one_home = review.find_released_answer(("ask-row-", &heading), "table-ask-address") == Some("keep");
-            !is_one_home && guesser.parts_households(at)
-        };
+    fn guess_addresses(&mut self) {
+        let parts = Self::parts_households;
 
         if !self.lacks(&[FLAT_COLUMN, HOUSEHOLD_LABEL_COLUMN]) {
             [BUILDING_COLUMN, UNIT_COLUMN, ESTATE_COLUMN].into_iter().for_each(|wanted| self.fill_gap(wanted, parts));
@@ -216,12 +211,7 @@ impl<'a> Guesser<'a> {
 }
 
 /// Returns the meanings of the columns. It only adds to what the headings say.
-pub fn guess_by_values(
-    guess: &ColumnGuess,
-    review: &TableReview,
-    roll: &CurrentResidentRegister<'_>,
-    today: Day,
-) -> Vec<Option<usize>> {
+pub fn guess_by_values(guess: &ColumnGuess, roll: &CurrentResidentRegister<'_>, today: Day) -> Vec<Option<usize>> {
     let rows = guess.list_records().filter(|row| row.filled().count() > 1).collect();
     let mut guesser = Guesser { header: &guess.header, rows, meanings: guess.meanings.clone() };
     let is_hamlet = |cell: &str| {
@@ -241,6 +231,6 @@ pub fn guess_by_values(
     if guesser.lacks(&[ESTATE_COLUMN]) {
         guesser.fill_gap(HAMLET_COLUMN, Guesser::heads_stretches);
     }
-    guesser.guess_addresses(review);
+    guesser.guess_addresses();
     guesser.meanings
 }

@@ -96,11 +96,6 @@ impl<'t> Household<'t> {
         let head = self.head?;
         let is_free = |row: &&Row| row.number > head.number && !review.marks.contains_key(&row.number);
 
-        let released = review.find_released_answer(("ask-row-", &next.number.to_string()), "table-ask-namesake");
-        if let Some(first) = released.and_then(|first| first.parse::<usize>().ok()) {
-            return self.rows.iter().position(|row| row.number == first && is_free(row));
-        }
-
         let is_kept_spouse = |row: &Row| is_spouse(table, row) && !review.skipped_rows.contains(&row.number);
         let (at, spouse) = self.rows.iter().enumerate().filter(|(_, row)| is_kept_spouse(row)).nth(1)?;
         let are_namesakes = !table.text(next, HOUSEHOLD_HEAD_COLUMN).is_empty() && fits_head(table, next, head);
@@ -262,11 +257,6 @@ impl HouseholdMarker<'_> {
 
         let first = household.rows.iter().find(|row| !review.skipped_rows.contains(&row.number))?.number;
         let subject = match household.above {
-            Above::Hamlet(_)
-                if review.find_released_answer(("ask-row-", ""), "table-ask-no-hamlet") == Some("village") =>
-            {
-                return village;
-            }
             Above::Hamlet(hamlet) => {
                 review.notes.push(RowError::new(first, 0, "row-note-hamlet-above", ""));
                 return Some(hamlet.to_owned());

@@ -426,6 +426,7 @@ pub fn apply_consent_withdrawal(uow: &mut UnitOfWork<'_, '_>, consent: &Consent)
     let old = uow.get(id)?;
     if consent.kind == ConsentKind::KeepPhone {
         super::follow_up::erase_contact(uow, TicketId::Need(id))?;
+        crate::people::erasure::delete_messages_about_slips(uow.tx, std::slice::from_ref(&old), &[])?;
     }
     if consent.kind == ConsentKind::PublishMedia {
         return crate::lifecycle::picture::erase_picture_and_point_from_need(uow, &old);

@@ -38,7 +38,7 @@ pub fn erase_resident(uow: &mut UnitOfWork<'_, '_>, id: ResidentId) -> Result<()
 }
 
 /// An answer or a follow-up question can go to a number that no account has, and that its row has forgotten already.
-fn delete_messages_about_slips(tx: &mut Tx<'_>, needs: &[Need], faults: &[Inspection]) -> Result<()> {
+pub(crate) fn delete_messages_about_slips(tx: &mut Tx<'_>, needs: &[Need], faults: &[Inspection]) -> Result<()> {
     let codes = needs.iter().map(|need| need.code).chain(faults.iter().map(|fault| fault.code));
     let codes: Vec<String> = codes.map(|code| code.to_digit_string()).collect();
     if codes.is_empty() {

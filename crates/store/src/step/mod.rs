@@ -14,8 +14,9 @@ mod take_back;
 
 pub(crate) use journal::Journal;
 pub use journal::StepLine;
-pub use policy::{TablePolicy, find_table_policy};
+pub use policy::{TablePolicy, find_stated_policy, find_table_policy};
 pub use statement::is_readable_write;
+pub use table::find_copied_shape;
 pub use take_back::{TakenBack, find_obstacle, take_back};
 
 use crate::encrypted::Binding;

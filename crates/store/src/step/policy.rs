@@ -1,7 +1,8 @@
-//! What a write to each table means for a step. By default its rows are copied, and can be put back.
+//! What a write to each table means for a step.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TablePolicy {
+    /// Its rows are copied, and can be put back.
     Copied,
     /// A new row can be struck. A step that changes an older row is final.
     OnlyNew,
@@ -25,10 +26,15 @@ impl TablePolicy {
     }
 }
 
+/// A test holds that each table of the schema states its policy. Only a migration's passing table has none.
 pub fn find_table_policy(table: &str) -> TablePolicy {
+    find_stated_policy(table).unwrap_or(TablePolicy::Final)
+}
+
+pub fn find_stated_policy(table: &str) -> Option<TablePolicy> {
     use TablePolicy::{Aside, Copied, Counter, Final, Hidden, OnlyNew, OnlyOld, Roll};
 
-    match table {
+    let policy = match table {
         "heard_count" | "matter_count" | "need_count" => Counter,
 
         // The record only grows. `entry_matter` is how a matter learns of a later entry.
@@ -47,7 +53,7 @@ pub fn find_table_policy(table: &str) -> TablePolicy {
         "form_key" | "rate_limit" | "session" | "upload_choice" | "step" | "step_name" | "backup" | "diagnosis" => {
             Aside
         }
-        "last_delivery" => Aside,
+        "last_delivery" | "backup_stamp" => Aside,
         "operating_fault" | "send_failure" | "county_version" | "schema_version" | "key_check" => Aside,
 
         // Each tells what one resident asked for, or who was visited.
@@ -95,6 +101,35 @@ pub fn find_table_policy(table: &str) -> TablePolicy {
         // The uploaded map is large, and the next upload replaces it.
         "layer" | "layer_piece" => Final,
 
-        _ => Copied,
-    }
+        // Needs, matters and promises.
+        "answer" | "follow_up" | "referral" | "matter" | "matter_case" | "matter_reach" | "promise" => Copied,
+        "doorstep" | "benefit" | "announcement" => Copied,
+        // Preparing a decision, and what staff enter of a meeting. Its counts are final.
+        "topic" | "topic_option" | "option_note" | "sounding" | "competence" | "prior_step" | "convocation" => Copied,
+        "meeting" | "meeting_matter" | "talk_host" | "point" | "point_keeper" | "attendance" | "motion" => Copied,
+        "motion_recusal" | "annex" | "resolution" | "resolution_scan" | "convention" => Copied,
+        // What surrounds a vote or a survey. A step that closes one or adds a ballot is final by the tables above.
+        "poll_option" | "poll_teller" | "poll_file" | "panel_file" | "conversation_file" | "survey" => Copied,
+        "survey_subject" | "survey_tally" | "survey_theme" | "appraisal" => Copied,
+        // Works.
+        "project" | "project_line" | "project_source" | "milestone" | "change_order" | "tender" => Copied,
+        "tender_offer" | "works" | "works_photo" | "acceptance" | "acceptance_line" | "acceptance_paper" => Copied,
+        "defect" | "rectification" | "resource" | "resource_pledge" => Copied,
+        // Papers about money. A step that also books it is final by `movement`.
+        "purse" | "till" | "hold" | "bill" | "bill_note" | "bill_paper" | "payment" | "contribution" | "levy" => Copied,
+        "waiver" | "distribution" | "claim" | "settlement" | "upkeep_award" | "final_account" => Copied,
+        "final_account_income" | "final_account_line" | "month_end" | "month_end_difference" => Copied,
+        "month_end_till" => Copied,
+        // Upkeep.
+        "facility" | "facility_photo" | "inspection" | "inspection_plan" | "work_order" | "roster" => Copied,
+        "roster_slot" | "bookable" => Copied,
+        // The county's programme and its organisations.
+        "programme" | "local_brand" | "task" | "task_organisation" | "organisation" | "should_build" => Copied,
+        "activity" | "practice_base" | "practice_base_organisation" | "annual_report" | "annual_report_quote" => Copied,
+        "annual_report_row" | "annual_report_wording" => Copied,
+
+        _ => return None,
+    };
+
+    Some(policy)
 }

@@ -36,6 +36,15 @@ pub(super) fn get_table(name: &str) -> Result<&'static Table> {
     TABLES.get(name).ok_or(Error::Missing)
 }
 
+/// The columns that a step copies, and the primary key, as the schema's text gave them. Both leave out the county.
+#[doc(hidden)]
+pub fn find_copied_shape(name: &str) -> Option<(Vec<(String, ColumnType)>, Vec<String>)> {
+    let table = TABLES.get(name)?;
+    let columns = table.columns.iter().map(|column| (column.name.clone(), column.kind)).collect();
+
+    Some((columns, table.list_key_columns().map(|column| column.name.clone()).collect()))
+}
+
 pub(super) fn to_cell(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,

@@ -31,4 +31,5 @@ mod session;
 mod shared_read;
 mod source;
 mod statements;
+mod step_tables;
 mod units;

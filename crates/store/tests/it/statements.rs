@@ -162,6 +162,16 @@ fn a_step_can_tell_the_rows_of_every_write_that_does_not_make_it_final() {
     assert!(writes.len() > 200 && unread.iter().all(|place| place.starts_with("programme/")), "{unread:#?}");
 }
 
+/// Behind a `WITH`, a write would not end the way back of the steps that it builds on.
+#[test]
+fn every_write_begins_with_its_table() {
+    let is_verb = |word: &str| matches!(word, "INSERT" | "UPDATE" | "DELETE");
+    let hides_write = |text: &str| text.starts_with("WITH") && text.split([' ', '(', '\n']).any(is_verb);
+
+    let hidden: Vec<_> = all().into_iter().filter(|found| hides_write(&found.text)).map(|found| found.place).collect();
+    assert!(hidden.is_empty(), "{hidden:#?}");
+}
+
 #[test]
 fn every_statement_stands_in_the_macro_that_marks_it() {
     let found = source::outside(&source::literals());

@@ -44,7 +44,7 @@ fn dressed(
 }
 
 fn encoded(text: &str, encoding: usize) -> Vec<u8> {
-    let text = if encoding < 4 { text.to_owned() } else { format!("\u{feff}{text}") };
+    let text = if encoding < 2 { text.to_owned() } else { format!("\u{feff}{text}") };
     match encoding % 4 {
         0 => text.into_bytes(),
         1 => encoding_rs::GB18030.encode(&text).0.into_owned(),

@@ -3,6 +3,7 @@
 
 mod cells;
 mod damage;
+mod encodings;
 mod exports;
 mod forms;
 mod structure;

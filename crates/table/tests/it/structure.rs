@@ -23,15 +23,6 @@ fn each_broken_table_has_its_own_cause() {
 }
 
 #[test]
-fn other_code_pages_and_damaged_utf8_are_not_taken_for_chinese() {
-    assert_eq!(table::decode(b"name\nM\xfcller"), Err(Error::Encoding { line: 2 }));
-    assert_eq!(
-        table::decode(&["姓名,金额\n葛春,柳兰\n".as_bytes(), b"\xe8\x91"].concat()),
-        Err(Error::Encoding { line: 3 })
-    );
-}
-
-#[test]
 fn headers_are_found_as_offices_write_them() {
     assert_eq!(rows(&read("户主姓名，户号，姓名，金额\n葛山，7，葛春，3")), [(2, ["葛春", "7", "3"])]);
     assert_eq!(rows(&read("户主,成员,金额\n姓名,姓名,\n葛山,葛春,3")), [(3, ["葛春", "葛山", "3"])]);

@@ -80,7 +80,7 @@ pub(crate) fn refuse_project_outside_books(tx: &mut Tx<'_>, book: &Cashbook, id:
         return Ok(());
     }
     let can_come_in = list_older_projects(tx, book)?.iter().any(|older| older.id == id);
-    Err(CashRefusal::ProjectOutside { can_come_in }).refuse_as_unprocessable()
+    Err(CashRefusal::ProjectOutside { can_come_in }).refuse()
 }
 
 pub(super) async fn add_project_to_cashbook(
@@ -90,21 +90,18 @@ pub(super) async fn add_project_to_cashbook(
 ) -> Result<Response> {
     apply_settings_change(ctx, &id, form, "project", |uow, book, form| {
         let id = ProjectId::parse(form.value("project")).ok_or(CashRefusal::Choose { field: "project" }).refuse()?;
-        // The released form neither asks about the opening balance nor corrects.
-        let asks = form.has_value("asks", "apart");
-        let listed =
-            list_older_projects(uow.tx, book)?.into_iter().find(|one| one.id == id && (asks || !one.is_in_book));
+        let listed = list_older_projects(uow.tx, book)?.into_iter().find(|older| older.id == id);
         let (is_in_book, one) = (listed.ok_or(CashRefusal::TakenIn).refuse()?.is_in_book, uow.get(id)?);
         let had_begun = book.opened_after_works_began(&one);
         let typed = if !had_begun && form.value("amount").trim().is_empty() { "0" } else { form.value("amount") };
         let spent = Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("amount")))?;
         let accounted = store::cash::rest::find_unbooked_rest(uow.tx, &one)?.map(|rest| rest.spent);
         book.check_spent_before_opening(&one, spent, accounted).refuse()?;
-        if asks && !matches!(form.value("apart"), "0" | "1") {
+        if !matches!(form.value("apart"), "0" | "1") {
             return Err(Error::refused(&CashRefusal::Choose { field: "apart" }));
         }
         let advanced = match form.value("advanced").trim() {
-            "" => (!asks).then(Fen::default),
+            "" => None,
             typed => {
                 Some(Fen::parse_yuan(typed).ok_or_else(|| Error::invalid("cash-open-amount-wrong", Some("advanced")))?)
             }

@@ -218,7 +218,7 @@ pub(super) async fn show_lines(ctx: RequestContext, Path(id): Path<String>, aske
         .await;
     }
     data.one.check_may_pay(data.verdict).refuse()?;
-    require_signed(data.bill.clone()).refuse_as_unprocessable()?;
+    require_signed(data.bill.clone()).refuse()?;
     if data.awaits_bank {
         return Err(Error::refused(&civic::cash::bill::BillRefusal::BankUnchecked));
     }

@@ -219,12 +219,10 @@ pub(super) async fn save_deciding_body_answers(
 
     let w = ctx.locale();
     let mut affair = form.parse_enum::<DecisionSubject>("affair", &w);
-    // A form of an earlier release does not ask for the owner, and means the village's collective.
     if affair == Some(DecisionSubject::CollectiveProperty) && case.can_concern_single_hamlet() {
         match form.value("owner") {
             HAMLET_SCOPE_FORM_VALUE => affair = Some(DecisionSubject::HamletProperty),
             VILLAGE_SCOPE_FORM_VALUE => {}
-            "" if !form.has_value("asks", "owner") => {}
             _ => form.add_error("owner", w.t("competence-owner-needed")),
         }
     }

@@ -567,7 +567,6 @@ pub(super) async fn new(
     let title = form.parse_single_line_text("title", MEETING_TITLE_CHARS_MAX, &w);
     let on_paper = form.value("on_paper") == "1";
     let short = form.value("short") == "1";
-    let freezes = form.has_value("freeze", "1");
     let call = parse_call_meeting_form(&mut form, &w);
     if let (Some(choice), Some(title), Some(call)) = (choice, title, call) {
         let path: Vec<PlaceId> = heard.ancestors.iter().skip_while(|p| p.id != choice.at.id).map(|p| p.id).collect();
@@ -602,7 +601,7 @@ pub(super) async fn new(
             uow.insert(&called, choose_audit_verb(&called))?;
             uow.insert(&made, AuditVerb::Convene)?;
             invitation::queue_meeting_messages(uow, &sender, &called)?;
-            continue_with_roll(uow, &called, freezes)
+            continue_with_roll(uow, &called)
         })
         .await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "mode", &ctx)? {
@@ -618,10 +617,9 @@ fn choose_audit_verb(called: &Meeting) -> AuditVerb {
     if called.state == MeetingState::Convened { AuditVerb::Convene } else { AuditVerb::Close }
 }
 
-/// Returns the next page. A released client does not ask to freeze, and sends that form itself.
-fn continue_with_roll(uow: &mut UnitOfWork<'_, '_>, called: &Meeting, freezes: bool) -> Result<String> {
-    let is_ready =
-        called.state != MeetingState::Convened || (freezes && super::roll_freeze::freeze_if_complete(uow, called.id)?);
+/// Freezes the roll if it is complete, and returns the next page.
+fn continue_with_roll(uow: &mut UnitOfWork<'_, '_>, called: &Meeting) -> Result<String> {
+    let is_ready = called.state != MeetingState::Convened || super::roll_freeze::freeze_if_complete(uow, called.id)?;
     Ok(format!("/meetings/{}{}", called.id, if is_ready { "" } else { "/freeze" }))
 }
 
@@ -732,7 +730,6 @@ pub(super) async fn call_meeting_again(
     let (loaded, role) = load_authorised_meeting(&ctx, &id).await?;
     let w = ctx.locale();
     let short = form.value("short") == "1";
-    let freezes = form.has_value("freeze", "1");
     if let Some(call) = parse_call_meeting_form(&mut form, &w) {
         let rules: Arc<Rules> = ctx.app.rules(ctx.county.id).await?;
         let (id, path, sender) = (loaded.meeting.id, loaded.place_path(), ctx.clone());
@@ -750,7 +747,7 @@ pub(super) async fn call_meeting_again(
                 uow.touch_matter_last_activity(*matter)?;
             }
             invitation::queue_meeting_messages(uow, &sender, &called)?;
-            continue_with_roll(uow, &called, freezes)
+            continue_with_roll(uow, &called)
         })
         .await;
         if let Some(done) = form.catch_refusal_as_field_error(written, "held_on", &ctx)? {

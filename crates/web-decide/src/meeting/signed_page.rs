@@ -129,14 +129,11 @@ pub(super) async fn record_sign_in_sheet_page(
         return Ok(web::redirect_see_other(&next));
     }
 
-    // Released forms have no such field.
-    if form.all_values("signatures").next().is_some() {
-        let counted = civic::text::parse_count(form.value("signatures"), u32::MAX);
-        if counted != u32::try_from(rows.iter().filter(|row| row.on).count()).ok() {
-            let key = if counted.is_some() { "signed-page-differs" } else { "signed-page-uncounted" };
-            form.add_error("signatures", ctx.locale().t(key));
-            return build_sign_in_entry_page(&ctx, &loaded, (rows, n, pages), form)?.render_unprocessable();
-        }
+    let counted = civic::text::parse_count(form.value("signatures"), u32::MAX);
+    if counted != u32::try_from(rows.iter().filter(|row| row.on).count()).ok() {
+        let key = if counted.is_some() { "signed-page-differs" } else { "signed-page-uncounted" };
+        form.add_error("signatures", ctx.locale().t(key));
+        return build_sign_in_entry_page(&ctx, &loaded, (rows, n, pages), form)?.render_unprocessable();
     }
 
     let rules = ctx.app.rules(ctx.county.id).await?;

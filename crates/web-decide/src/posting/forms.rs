@@ -1,4 +1,4 @@
-//! Forms to post a resolution publicly, correct the posted notice, and record that its paper copy was taken down.
+//! Forms to post a resolution publicly, and to correct the posted notice.
 
 use super::pages::{load_posting, parse_posting_id};
 use app::{Error, OrRefuse, Result};
@@ -6,7 +6,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::posting::{
-    self as law, DISPLAY_LOCATIONS_CHARS_MAX, NOTICE_TEXT_CHARS_MAX, PublicNotice, PublicNoticeInput, PublicNoticeState,
+    self as law, DISPLAY_LOCATIONS_CHARS_MAX, NOTICE_TEXT_CHARS_MAX, PublicNotice, PublicNoticeInput,
 };
 use civic::id::ResolutionId;
 use civic::people::standing::StaffRole;
@@ -286,65 +286,4 @@ pub(super) async fn submit_correction(
         }
     }
     build_correction_page(&ctx, &hung, &loaded, form).await?.render_unprocessable()
-}
-
-#[derive(Template)]
-#[template(path = "decide/posting/take-down.html")]
-struct PostingTakeDownPage {
-    layout: PageLayout,
-    about: String,
-    form: FormState,
-    action: String,
-    back: String,
-    until: String,
-    over: bool,
-}
-
-fn build_take_down_page(
-    ctx: &RequestContext,
-    hung: &PublicNotice,
-    loaded: &ResolutionData,
-    form: FormState,
-) -> Page<PostingTakeDownPage> {
-    Page(PostingTakeDownPage {
-        about: loaded.matter_caption(&ctx.locale()),
-        action: format!("/postings/{}/take-down", hung.id),
-        back: format!("/postings/{}", hung.id),
-        until: ctx.locale().format_day(&hung.until, &ctx.today),
-        over: hung.is_display_period_over(ctx.today) && hung.state == PublicNoticeState::Up,
-        form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
-    })
-}
-
-/// Shows the form for recording that the paper notice was taken down. While the posting period is running, shows only
-/// its last day.
-pub(super) async fn show_take_down_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
-    let (hung, loaded, _) = load_authorised_posting(&ctx, &id).await?;
-    let form = FormState::empty(&ctx.app).with_value("on", ctx.today.to_string());
-    build_take_down_page(&ctx, &hung, &loaded, form).render_ok()
-}
-
-/// Records the day on which the paper notice was taken down. The notice stays on the website.
-pub(super) async fn record_posting_take_down_day(
-    ctx: RequestContext,
-    Path(id): Path<String>,
-    mut form: FormState,
-) -> Result<Response> {
-    let (hung, loaded, role) = load_authorised_posting(&ctx, &id).await?;
-    let w = ctx.locale();
-    if let Some(on) = form.parse_day("on", &w) {
-        let id = hung.id;
-        let written = idempotent_write(&ctx, role, &form, move |uow| {
-            let hung = uow.get(id)?;
-            let down = law::take_down_public_notice(&hung, on, uow.today).refuse()?;
-            uow.update(&down, AuditVerb::End)?;
-            Ok(format!("/postings/{id}"))
-        })
-        .await;
-        if let Some(done) = form.catch_refusal_as_field_error(written, "on", &ctx)? {
-            return Ok(done);
-        }
-    }
-    build_take_down_page(&ctx, &hung, &loaded, form).render_unprocessable()
 }

@@ -22,8 +22,5 @@ pub fn routes() -> Vec<Route> {
         Route::get("/postings/{id}/correct", Action::Post, MenuEntry::Postings, forms::show_correction_form),
         Route::post("/postings/{id}/correct", Action::Post, forms::submit_correction)
             .texts(crate::resolution::RESOLUTION_TEXTS),
-        // No page links here, because a posting ends by its date. The addresses are released.
-        Route::get("/postings/{id}/take-down", Action::Post, MenuEntry::Postings, forms::show_take_down_form),
-        Route::post("/postings/{id}/take-down", Action::Post, forms::record_posting_take_down_day).no_public_text(),
     ]
 }

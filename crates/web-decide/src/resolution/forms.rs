@@ -12,11 +12,10 @@ use civic::decide::meeting::Meeting;
 use civic::decide::motion::Motion;
 use civic::decide::prior_step::MissingPriorStep;
 use civic::decide::resolution::ResolutionRefusal;
-use civic::decide::resolution::{self as law, RESOLUTION_TEXT_CHARS_MAX, RESPONSIBLE_NAME_CHARS_MAX, ResolutionInput};
+use civic::decide::resolution::{self as law, RESPONSIBLE_NAME_CHARS_MAX, ResolutionInput};
 use civic::id::{FileId, MotionId, PlaceId, ResolutionId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Matter;
-use civic::moderation::normalise_letters;
 use civic::money::Fen;
 use civic::people::place::Place;
 use civic::people::standing::Visibility;
@@ -175,16 +174,9 @@ pub(super) async fn show_new_resolution_form(
     Page(build_new_resolution_page(&ctx, &passed, form)).render_ok()
 }
 
-/// Returns the resolution's sum, and refuses words or a sum that nobody voted on. A motion names its sum in its own
+/// Returns the resolution's sum, and refuses a sum that nobody voted on. A motion names its sum in its own
 /// words, so leaving the field empty does not lift it.
-fn match_sum_to_vote(
-    voted: &str,
-    text: Option<&str>,
-    sum: Option<Fen>,
-) -> std::result::Result<Option<Fen>, ResolutionRefusal> {
-    if text.is_some_and(|text| normalise_letters(text) != normalise_letters(voted)) {
-        return Err(ResolutionRefusal::OtherWords);
-    }
+fn match_sum_to_vote(voted: &str, sum: Option<Fen>) -> std::result::Result<Option<Fen>, ResolutionRefusal> {
     match (sum, cues::list_total_costs(voted).as_slice()) {
         (Some(sum), _) if !cues::list_possible_sums(voted).contains(&sum) => Err(ResolutionRefusal::OtherSum),
         (Some(_), _) | (None, []) => Ok(sum),
@@ -193,10 +185,9 @@ fn match_sum_to_vote(
     }
 }
 
-/// What staff add to a passed motion. Only older clients send `text`.
+/// What staff add to a passed motion.
 #[derive(Clone, Default)]
 pub(super) struct ResolutionTerms {
-    pub(super) text: Option<String>,
     pub(super) who_acts: String,
     pub(super) sum: Option<Fen>,
     pub(super) deadline: Option<Day>,
@@ -226,7 +217,7 @@ pub(super) fn save_resolution(
     put: &Motion,
     terms: ResolutionTerms,
 ) -> Result<ResolutionId> {
-    let ResolutionTerms { text, who_acts, sum, deadline, effective_on } = terms;
+    let ResolutionTerms { who_acts, sum, deadline, effective_on } = terms;
     let living = uow.get(put.matter)?.merge_target_or_own_id();
     let matter = uow.get(living)?;
     let held = uow.get(put.meeting)?;
@@ -235,7 +226,7 @@ pub(super) fn save_resolution(
     check_body_could_decide(uow.tx, rules, &matter, (&held, put), last.counted_on)?;
     let gaps = list_missing_prior_steps(uow.tx, rules, &matter, &held, last.counted_on)?;
     let voted = put.current_wording().to_owned();
-    let sum = match_sum_to_vote(&voted, text.as_deref(), sum).refuse()?;
+    let sum = match_sum_to_vote(&voted, sum).refuse()?;
     let resolved = ResolutionInput { text: voted, who_acts, sum, deadline, effective_on };
     let id = uow.new_id();
     let made = law::create_resolution_from_motion(&held, put, &last, &gaps, resolved, id, uow.now).refuse()?;
@@ -266,8 +257,6 @@ pub(super) async fn create_resolution(
     let path: Vec<PlaceId> = passed.ancestors.iter().map(|place| place.id).collect();
     let role = ctx.authorise(&path, Visibility::Public)?;
     let w = ctx.locale();
-    // Older clients send the words. They must be the voted ones.
-    let text = form.parse_optional_multiline_text("text", RESOLUTION_TEXT_CHARS_MAX, &w);
     let who_acts = parse_who_acts(&mut form, "who_acts", &w);
     let sum = parse_sum(&mut form, "sum", &w);
     let deadline = form.parse_optional_day("deadline", &w);
@@ -276,8 +265,8 @@ pub(super) async fn create_resolution(
     if motion.is_none() {
         form.add_error("motion", w.t("field-choose"));
     }
-    if let (Some(text), Some(who_acts), Some(deadline), Some(effective_on), Some(motion), true) =
-        (text, who_acts, deadline, effective_on, motion, form.is_valid())
+    if let (Some(who_acts), Some(deadline), Some(effective_on), Some(motion), true) =
+        (who_acts, deadline, effective_on, motion, form.is_valid())
     {
         let rules = ctx.app.rules(ctx.county.id).await?;
         let living = passed.matter.id;
@@ -287,7 +276,7 @@ pub(super) async fn create_resolution(
             if of.merge_target_or_own_id() != living {
                 return Err(Error::NotFound);
             }
-            let terms = ResolutionTerms { text: text.clone(), who_acts: who_acts.clone(), sum, deadline, effective_on };
+            let terms = ResolutionTerms { who_acts: who_acts.clone(), sum, deadline, effective_on };
             let id = save_resolution(uow, &rules, &put, terms)?;
             Ok(format!("/r/{id}?made=1"))
         })

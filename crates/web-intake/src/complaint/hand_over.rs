@@ -32,7 +32,7 @@ pub(crate) fn describe_hand_over(need: &Need, w: &Locale, today: Day) -> Option<
 }
 
 /// Parses the hand-over date; defaults to today if the field is empty.
-pub(crate) fn parse_hand_over_day(ctx: &RequestContext, need: &Need, fields: &FormState) -> Result<Day> {
+fn parse_hand_over_day(ctx: &RequestContext, need: &Need, fields: &FormState) -> Result<Day> {
     let typed = fields.clone().parse_optional_day("handed", &ctx.locale());
     let wrong = NeedRefusal::HandedDay { from: need.raised, until: ctx.today };
     Ok(typed.ok_or_else(|| Error::refused(&wrong))?.unwrap_or(ctx.today))

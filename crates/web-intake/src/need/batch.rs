@@ -46,9 +46,6 @@ struct BatchPage {
 /// The ways that the form offers, each with the outcome that names it.
 const OFFERED_WAYS: [(TriageDecision, NeedOutcome); 2] =
     [(TriageDecision::AtOnce, NeedOutcome::WillDo), (TriageDecision::SelfGovernance, NeedOutcome::Discuss)];
-/// A released form also offered a project.
-const ACCEPTED_WAYS: [TriageDecision; 3] =
-    [TriageDecision::AtOnce, TriageDecision::SelfGovernance, TriageDecision::Project];
 
 /// Loads the untriaged needs of the village on whose committee the user sits.
 async fn load_rows(ctx: &RequestContext) -> Result<(Vec<Place>, Vec<BatchRow>)> {
@@ -134,7 +131,8 @@ pub(super) async fn triage_needs(ctx: RequestContext, mut form: FormState) -> Re
     let ((ancestors, rows), w, owner) = (load_rows(&ctx).await?, ctx.locale(), ctx.account()?);
     let mut chosen = Vec::new();
     for row in &rows {
-        let Some(sorting) = ACCEPTED_WAYS.into_iter().find(|one| form.has_value(&row.sorting_field, one.as_str()))
+        let Some((sorting, _)) =
+            OFFERED_WAYS.into_iter().find(|(way, _)| form.has_value(&row.sorting_field, way.as_str()))
         else {
             continue;
         };

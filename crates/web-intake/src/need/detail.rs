@@ -507,7 +507,7 @@ pub(super) async fn show_need(ctx: RequestContext, Path(id): Path<String>, field
     if let Err(refused) = authorise_need(&ctx, &loaded) {
         return referral::redirect_office_user_to_referral(&ctx, &id, refused).await;
     }
-    let done = ["sorted", "merged", "answered", "arrived", "handed", "option", "asked"]
+    let done = ["merged", "answered", "arrived", "handed", "option", "asked"]
         .into_iter()
         .find(|word| *word == fields.value("done"));
     let note = done.map(|word| ctx.locale().t(&format!("needs-done-{word}")));

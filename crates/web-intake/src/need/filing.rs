@@ -1,13 +1,10 @@
-//! The place and the kind that the committee chooses for a matter while it triages the need.
+//! The place that the committee chooses for a matter while it triages the need.
 
 use app::Result;
 use civic::id::PlaceId;
-use civic::intake::need::TriageDecision;
 use civic::people::place::{Place, find_village};
 use civic::people::standing::Action;
-use civic::stage::MatterKind;
 use civic::time::Day;
-use civic::token::StrEnum;
 use store::Tx;
 use store::people::place;
 use web::{FormState, RequestContext};
@@ -44,26 +41,20 @@ pub(super) fn build_place_options(
     filter_permitted_places(ctx, places, ancestors).iter().map(|one| (one.code.to_string(), name(one))).collect()
 }
 
-/// Parses `place` and `kind`, which default to the need's place and to construction works. Adds a field error and
-/// returns `None` if either is invalid.
-pub(super) fn parse_place_and_kind(
+/// Parses `place`, which defaults to the need's place. Adds a field error and returns `None` if it was not offered.
+pub(super) fn parse_place(
     ctx: &RequestContext,
     form: &mut FormState,
     places: &[Place],
     ancestors: &[Place],
-) -> Option<(PlaceId, MatterKind)> {
-    let w = ctx.locale();
-    let code = form.value("place").to_owned();
-    let at = filter_permitted_places(ctx, places, ancestors)
+) -> Option<PlaceId> {
+    let code = form.value("place");
+    let chosen = filter_permitted_places(ctx, places, ancestors)
         .iter()
-        .find(|one| code.is_empty() || one.code.to_string() == code);
-    if at.is_none() {
-        form.add_error("place", w.t("field-choose"));
-    }
+        .find(|place| code.is_empty() || place.code.to_string() == code);
 
-    // The kind decides the stages only of what the residents take up themselves. A project is works by its name.
-    let is_asked = form.has_value("asks", "kind") && form.has_value("sorting", TriageDecision::SelfGovernance.as_str());
-    let kind =
-        if form.value("kind").is_empty() && !is_asked { Some(MatterKind::Works) } else { form.parse_enum("kind", &w) };
-    Some((at?.id, kind?))
+    if chosen.is_none() {
+        form.add_error("place", ctx.locale().t("field-choose"));
+    }
+    chosen.map(|place| place.id)
 }

@@ -6,31 +6,24 @@ use super::detail::{
 };
 use super::filing;
 use super::look_alikes::find_matter_following_merge;
-use super::outcome::{parse_checkboxes, parse_outcome};
+use super::outcome::parse_outcome;
 use crate::complaint::hand_over;
 use crate::complaint::pass;
-use app::intake::need::{allocate_public_number, check_handler_is_not_named, refusals_to_error};
-use app::intake::outcome::{OutcomeForm, decide_need, repeat_answer};
-use app::intake::proposal::check_triage_keeps_proposal;
-use app::intake::referral::commitment::{Commitment, promise_what_was_adopted};
+use app::intake::need::check_handler_is_not_named;
+use app::intake::outcome::{OutcomeForm, answer_confidential_case, decide_need, repeat_answer};
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
-use civic::id::{AccountId, MatterId, NeedId};
+use civic::id::{AccountId, MatterId};
 use civic::intake::answer::AnswerDelivery;
-use civic::intake::need::{
-    AdoptionDecision, AnswerForm, Need, NeedRefusal, NeedState, PriorityReason, TriageDecision, TriageForm,
-    check_danger_is_settled, triage_need as sorted,
-};
-use civic::intake::referral::HandlingParty;
+use civic::intake::need::{Need, NeedRefusal, NeedState};
 use civic::lifecycle::code::PublicNumber;
-use civic::lifecycle::matter::{Category, Matter, MatterRefusal, has_ended, merge_matters as merged};
+use civic::lifecycle::matter::{Matter, MatterRefusal, has_ended, merge_matters as merged};
 use civic::people::standing::{Action, StaffRole, Visibility};
 use civic::record::AuditVerb;
 use civic::time::Day;
-use civic::token::StrEnum;
-use store::intake::referral::{TicketId, forward_ticket, load_ticket, merge_and_transfer_referral};
+use store::intake::referral::merge_and_transfer_referral;
 use store::intake::{answer, need};
 use store::lifecycle::matter;
 use store::people::place;
@@ -64,7 +57,7 @@ async fn submit_outcome(
     let place = if loaded.places.is_empty() {
         None
     } else {
-        filing::parse_place_and_kind(ctx, &mut form, &loaded.places, &loaded.ancestors).map(|(place, _)| place)
+        filing::parse_place(ctx, &mut form, &loaded.places, &loaded.ancestors)
     };
 
     let Some(chosen) = parse_outcome(&mut form, place, &ctx.locale()).filter(|_| form.is_valid()) else {
@@ -99,98 +92,11 @@ fn check_danger_stays_listed(uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Resul
     Ok(())
 }
 
-/// Saves an outcome. A released form sends `sorting` instead: it triages the need, and answers it if it holds an answer.
 pub(super) async fn submit_triage(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
-    let id = parse_need_id(&id)?;
-    let loaded = load_need(&ctx, id).await?;
+    let loaded = load_need(&ctx, parse_need_id(&id)?).await?;
     let role = authorise_need(&ctx, &loaded)?;
-    let is_released_way = |way: TriageDecision| !matches!(way, TriageDecision::Household | TriageDecision::Explained);
-    if !TriageDecision::parse(fields.value("sorting")).is_some_and(is_released_way) {
-        return submit_outcome(&ctx, &loaded, role, fields).await;
-    }
 
-    let w = ctx.locale();
-    let mut f = fields.clone();
-    let chosen = filing::parse_place_and_kind(&ctx, &mut f, &loaded.places, &loaded.ancestors);
-    // A typed name refers to a body that is not among the registered organisations, and overrides the preselected
-    // office.
-    let registered =
-        f.value("sorting") == TriageDecision::Government.as_str() && f.value("referred_to").trim().is_empty();
-    let picks = registered && !f.value("office").is_empty();
-    let picked = if picks { web::parts::remit::parse_office_field(&mut f, &loaded.offices, &w).cloned() } else { None };
-    let (due, app) = (f.parse_optional_day("due", &w).flatten(), ctx.app.clone());
-    let chosen = chosen.filter(|_| f.is_valid());
-    let (Some(sorting), Some((at, kind))) = (f.parse_enum::<TriageDecision>("sorting", &w), chosen) else {
-        return match loaded.need.state {
-            NeedState::Raised => {
-                render_need_page(&ctx, &loaded, Some((NeedFormKind::Sort, f)), None, StatusCode::UNPROCESSABLE_ENTITY)
-                    .await
-            }
-            at => Err(Error::refused(&NeedRefusal::State { at })),
-        };
-    };
-    let owner = ctx.account()?;
-    let (typed, handed) = (fields.clone(), hand_over::parse_hand_over_day(&ctx, &loaded.need, &fields));
-    let done = idempotent_write(&ctx, role, &fields, move |uow| {
-        let need = need::get_excluding_complaints(uow.tx, id)?;
-        check_handler_is_not_named(uow, &need)?;
-        if sorting.is_confidential() {
-            check_danger_stays_listed(uow, &need)?;
-        }
-        let own = uow.get(need.matter)?;
-        let at = place::get_answering(uow.tx, at)?;
-        let own = if sorting.is_public() { own.with_place_and_kind(at, kind) } else { own };
-        let ancestors = place::ancestors(uow.tx, own.place)?;
-        let number = if sorting.is_public() { allocate_public_number(uow.tx, &ancestors, uow.today)? } else { None };
-        let (categories, pressing) =
-            (parse_checkboxes::<Category>(&typed, "category"), parse_checkboxes::<PriorityReason>(&typed, "pressing"));
-        let mut office = picked.clone();
-        for category in categories.iter().take(civic::lifecycle::matter::MATTER_CATEGORIES_MAX) {
-            // Released forms left the choice to the routing table.
-            if registered && office.is_none() && !typed.has_value("asks", "office") {
-                office = store::intake::remit::find_responsible_office(uow.tx, *category, own.place)?;
-            }
-        }
-        let form = TriageForm {
-            sorting,
-            title: typed.value("title"),
-            public_text: typed.value(if typed.value("public_text").trim().is_empty() {
-                "title"
-            } else {
-                "public_text"
-            }),
-            categories: &categories,
-            pressing: &pressing,
-            owner,
-            referred_to: office.as_ref().map_or(typed.value("referred_to"), |office| office.name.as_str()),
-            handed: Some(handed.clone()?),
-        };
-        let (need, own) = sorted(&need, &own, &form, number, uow.today).map_err(|faults| refusals_to_error(&faults))?;
-        check_triage_keeps_proposal(uow.tx, &need, &own)?;
-        uow.update(&own, AuditVerb::Sort)?;
-        uow.update(&need, AuditVerb::Sort)?;
-        store::decide::point::fill_text_from_need(uow, &need)?;
-        if let Some(office) = &office
-            && load_ticket(uow.tx, TicketId::Need(id))?.organisation() != Some(office.id)
-        {
-            forward_ticket(uow, TicketId::Need(id), HandlingParty::COMMITTEE, Some(office.id), "")?.refuse()?;
-        }
-        if ["reply", "reason", "due", "doer", "is_done"].iter().all(|name| typed.value(name).trim().is_empty()) {
-            return Ok(format!("/needs/{id}?done=sorted"));
-        }
-        if office.is_some() {
-            return Err(NeedRefusal::AnswersReferred).refuse();
-        }
-        save_answer(uow, &app, id, &typed, due)?;
-        Ok(format!("/needs/{id}?done=answered"))
-    })
-    .await;
-    match done {
-        Err(error @ (Error::Refused(_) | Error::Faults(_))) => {
-            show_form_errors(&ctx, id, NeedFormKind::Sort, &fields, error).await
-        }
-        done => done,
-    }
+    submit_outcome(&ctx, &loaded, role, fields).await
 }
 
 /// Escalates a need to the township or county. The responsible office is checked inside the transaction, so that a
@@ -210,7 +116,7 @@ pub(super) async fn escalate_to_higher_office(
         if is_restricted(&need) && !may_read_private_parts(&own, &need, &path) {
             return Err(Error::NotFound);
         }
-        need.check_can_be_passed_up_by(role).refuse_as_unprocessable()?;
+        need.check_can_be_passed_up_by(role).refuse()?;
 
         pass::save_escalation(uow, &rules, &need, pass::parse_handling_level(&typed)?)?;
         Ok("/needs?done=passed".to_owned())
@@ -370,7 +276,7 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
             return Err(Error::Forbidden);
         }
 
-        need.check_can_be_merged().refuse_as_unprocessable()?;
+        need.check_can_be_merged().refuse()?;
 
         // A need that was passed on in private can turn out to be a public matter's.
         let before = uow.get(need.matter)?;
@@ -394,49 +300,18 @@ pub(super) async fn merge_need(ctx: RequestContext, Path(id): Path<String>, fiel
     }
 }
 
-/// Saves the form's answer, and a promise if it says yes.
-fn save_answer(
-    uow: &mut UnitOfWork<'_, '_>,
-    app: &app::App,
-    id: NeedId,
-    typed: &FormState,
-    due: Option<Day>,
-) -> Result<()> {
-    check_danger_is_settled(typed.has_value("asks_safe", "1"), due, typed.has_value("safe", "1")).refuse()?;
-
-    let form = AnswerForm {
-        reply: typed.value("reply"),
-        adoption: AdoptionDecision::parse(typed.value("adoption")),
-        reason: typed.value("reason"),
-    };
-    let office = store::intake::referral::load_ticket(uow.tx, TicketId::Need(id))?.organisation();
-    let matter = app::intake::referral::answer::answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &form)?;
-
-    let chosen = store::people::responsibility::find_doer(uow.tx, matter.place, typed.value("doer"))?.map(|one| one.id);
-    let doer = if typed.value("doer").is_empty() { office } else { chosen };
-    let commitment =
-        Commitment { doer, due, is_done: typed.has_value("is_done", "1"), result_name: typed.value("result_name") };
-    promise_what_was_adopted(uow, app, id, &matter, &commitment)
-}
-
 /// Answers a need and all other unanswered needs of the same matter, each on its chosen channel.
 pub(super) async fn submit_answer(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let id = parse_need_id(&id)?;
     let loaded = load_need(&ctx, id).await?;
     let role = authorise_need(&ctx, &loaded)?;
-    // A released form sends `adoption`.
-    if !loaded.need.is_confidential() && fields.value("adoption").is_empty() {
+    if !loaded.need.is_confidential() {
         return submit_outcome(&ctx, &loaded, role, fields).await;
     }
 
-    let app = ctx.app.clone();
-    let mut typed = fields.clone();
-    let Some(due) = typed.parse_optional_day("due", &ctx.locale()) else {
-        let part = if loaded.need.is_confidential() { NeedFormKind::Reply } else { NeedFormKind::Sort };
-        return render_need_page(&ctx, &loaded, Some((part, typed)), None, StatusCode::UNPROCESSABLE_ENTITY).await;
-    };
+    let (app, reply, is_safe) = (ctx.app.clone(), fields.value("reply").to_owned(), fields.has_value("safe", "1"));
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
-        save_answer(uow, &app, id, &typed, due)?;
+        answer_confidential_case(uow, &app, id, &reply, is_safe)?;
         Ok(format!("/needs/{id}?done=answered"))
     })
     .await;

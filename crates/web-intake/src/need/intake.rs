@@ -344,9 +344,8 @@ fn parse_need_draft(
         None if extract_surname(&typed) == typed => (Some(NameDisclosure::Surname), typed),
         None => (Some(NameDisclosure::Named), typed),
     };
-    // A form from an older version sends neither `asks` nor `desk`. That form told the author that the village reads the need.
-    let asked =
-        form.error_for("concern").is_none() && (form.has_value("asks", "desk") || !form.value("desk").is_empty());
+    // A form that has waited on a phone may name no desk. It told its author that the village reads the need.
+    let asked = form.error_for("concern").is_none() && !form.value("desk").is_empty();
     let desk =
         if asked { form.parse_enum::<GovernmentLevel>("desk", w) } else { None }.unwrap_or(GovernmentLevel::Village);
     // An unnamed need cannot show under "my things", so its answer goes to the slip.

@@ -65,7 +65,7 @@ impl OutcomeFields {
     }
 }
 
-pub(super) fn parse_checkboxes<T: StrEnum>(form: &FormState, name: &str) -> Vec<T> {
+fn parse_checkboxes<T: StrEnum>(form: &FormState, name: &str) -> Vec<T> {
     form.all_values(name).filter_map(T::parse).collect()
 }
 

@@ -1,7 +1,6 @@
 //! Turns the author's choice into a desk and a deadline.
 //!
-//! A released form has no such choice. Words about staff or danger stop it once, and a sender who cannot be asked gets the
-//! safest answer.
+//! A form that has waited on a phone may lack that choice. Nobody can be asked then, so it gets the safest answer.
 
 use app::intake::need::find_danger_words;
 use civic::intake::answer::ReplyChannel;
@@ -42,12 +41,12 @@ pub(super) fn route_by_concern(
             }
             form.with_replaced_value("desk", desk.unwrap_or(lowest).as_str())
         }
-        None if can_ask && form.has_value("asks", "concern") && form.value("desk").is_empty() => {
+        None if can_ask && form.value("forward").is_empty() => {
             form.add_error("concern", w.t("field-choose"));
             form
         }
         None => {
-            let form = ask_about_staff_and_danger(ctx, form, staff, can_ask);
+            let form = fill_safest_answers(ctx, form, staff);
             let above = GovernmentLevel::parse(form.value("desk")).filter(|desk| *desk != GovernmentLevel::Village);
             match above.and_then(|desk| presence.find_complaint_desk(desk)) {
                 Some(desk) => form.with_replaced_value("desk", desk.as_str()),
@@ -57,46 +56,22 @@ pub(super) fn route_by_concern(
     }
 }
 
-/// Adds the open questions to the form as errors, or fills in the safest answers.
-fn ask_about_staff_and_danger(
-    ctx: &RequestContext,
-    mut form: FormState,
-    staff: &StaffNames,
-    can_ask: bool,
-) -> FormState {
-    let w = ctx.locale();
-    let text = format!("{}\n{}", form.value("what"), form.value("where"));
-
+fn fill_safest_answers(ctx: &RequestContext, form: FormState, staff: &StaffNames) -> FormState {
     let desk = GovernmentLevel::parse(form.value("desk")).unwrap_or(GovernmentLevel::Village);
-    let is_too_low = |safe: GovernmentLevel| desk != safe && desk != GovernmentLevel::County;
+    let is_too_low = |safe: &GovernmentLevel| desk != *safe && desk != GovernmentLevel::County;
     let named = if form.has_value("asked", "staff") { None } else { staff.find_named_post(form.value("what")) };
-    if let Some((post, safe)) = named.filter(|(_, safe)| is_too_low(*safe)) {
-        if !can_ask {
-            return form
-                .with_replaced_value("desk", safe.as_str())
-                .with_replaced_value("who", NameDisclosure::Anonymous.as_str())
-                .with_replaced_value("name", "")
-                .with_replaced_value("reply", ReplyChannel::Slip.as_str());
-        }
-        form = form.with_replaced_value("desk", "");
-        form.push_value("asked", "staff");
-        form.add_error(
-            "concern",
-            w.t1(
-                if safe == GovernmentLevel::County { "need-names-township-post" } else { "need-names-post" },
-                "post",
-                post,
-            ),
-        );
+    if let Some(safe) = named.map(|(_, safe)| safe).filter(is_too_low) {
+        return form
+            .with_replaced_value("desk", safe.as_str())
+            .with_replaced_value("who", NameDisclosure::Anonymous.as_str())
+            .with_replaced_value("name", "")
+            .with_replaced_value("reply", ReplyChannel::Slip.as_str());
     }
 
-    let danger =
-        find_danger_words(&text).filter(|_| desk == GovernmentLevel::Village && form.value("danger").is_empty());
-    if danger.is_some() && ctx.is_sent_by_outbox() {
+    let text = format!("{}\n{}", form.value("what"), form.value("where"));
+    let is_undecided = desk == GovernmentLevel::Village && form.value("danger").is_empty();
+    if is_undecided && ctx.is_sent_by_outbox() && find_danger_words(&text).is_some() {
         return form.with_replaced_value("danger", "yes");
-    }
-    if let Some(words) = danger.filter(|_| can_ask) {
-        form.add_error("concern", w.t1("need-names-danger", "words", words));
     }
     form
 }

@@ -128,7 +128,7 @@ pub(super) async fn save_settled_need(ctx: RequestContext, mut form: FormState) 
     let spot = load_authorised_spot(&ctx, &form).await?;
     let w = ctx.locale();
 
-    let place = filing::parse_place_and_kind(&ctx, &mut form, &spot.places, &spot.ancestors).map(|(place, _)| place);
+    let place = filing::parse_place(&ctx, &mut form, &spot.places, &spot.ancestors);
     let chosen = parse_outcome(&mut form, None, &w);
     let Some((place, mut chosen)) = place.zip(chosen).filter(|_| form.is_valid()) else {
         return build_page(&ctx, &spot, form, None).render_unprocessable();

@@ -57,7 +57,7 @@ async fn load_target(ctx: &RequestContext, form: &FormState) -> Result<ProposalT
             .cloned()
             .collect();
         if places.is_empty() {
-            return Err(ProposalRefusal::NotOwnPlace).refuse_as_unprocessable();
+            return Err(ProposalRefusal::NotOwnPlace).refuse();
         }
         Ok(ProposalTarget { kind, matter, varies, about, ancestors, places })
     })

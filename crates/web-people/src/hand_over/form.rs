@@ -146,19 +146,8 @@ pub(super) async fn show_for_place(ctx: RequestContext, Path(id): Path<String>) 
     build_place_page(&ctx, &loaded, role, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-fn end_empty_place(uow: &mut UnitOfWork<'_, '_>, one: &Place, became: &str) -> Result<()> {
-    let became = match became {
-        "" | NOBODY => None,
-        id => Some(
-            uow.tx
-                .find(PlaceId::parse(id).ok_or(Error::Malformed)?)?
-                .filter(|to| to.parent == one.parent)
-                .ok_or(Error::Malformed)?
-                .id,
-        ),
-    };
-
-    let ended = one.end(uow.today, became, count_dependants(uow.tx, one.id, uow.today)?).refuse()?;
+fn end_empty_place(uow: &mut UnitOfWork<'_, '_>, one: &Place) -> Result<()> {
+    let ended = one.end(uow.today, None, count_dependants(uow.tx, one.id, uow.today)?).refuse()?;
     Ok(uow.update(&ended, AuditVerb::End).map(drop)?)
 }
 
@@ -169,8 +158,7 @@ pub(super) async fn submit_for_place(
 ) -> Result<Response> {
     let (loaded, role) = load_place(&ctx, &id).await?;
 
-    // The released form has no papers, and ends only an empty place.
-    let has_papers = form.all_values("document").next().is_some() && !form.has_value("became", NOBODY);
+    let has_papers = !form.has_value("became", NOBODY);
     let papers = if has_papers {
         parse_papers(&mut form, loaded.noun.kind.level() == PlaceLevel::Village, &ctx.locale())
     } else {
@@ -187,7 +175,7 @@ pub(super) async fn submit_for_place(
 
     let written = idempotent_write(&ctx, Some(role), &form, move |uow| {
         let one = uow.get(id)?;
-        let Some(papers) = papers.clone() else { return end_empty_place(uow, &one, &became).map(|()| back.clone()) };
+        let Some(papers) = papers.clone() else { return end_empty_place(uow, &one).map(|()| back.clone()) };
         let to = uow.get(PlaceId::parse(&became).ok_or(HandOverRefusal::Successor).refuse()?)?;
         papers.check_day(one.valid_from, uow.today).refuse()?;
         find_obstacle(uow.tx, id, role, uow.today)?.map_or(Ok(()), Err).refuse()?;

@@ -237,9 +237,7 @@ pub(super) async fn update_organisation(
 ) -> Result<Response> {
     let (loaded, role) = load_kept_organisation(&ctx, &id).await?;
     let id = loaded.noun.id;
-    // Older clients do not send the document.
-    let document =
-        form.all_values("document").next().or(loaded.noun.document.as_deref()).unwrap_or_default().to_owned();
+    let document = form.value("document").to_owned();
     let (name, contact) = (form.value("name").to_owned(), form.value("contact").to_owned());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let old = uow.get(id)?;

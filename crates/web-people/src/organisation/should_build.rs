@@ -73,9 +73,7 @@ pub(super) async fn show_judgement_form(ctx: RequestContext, asked: FormState) -
 }
 
 pub(super) async fn record_judgements(ctx: RequestContext, mut form: FormState) -> Result<Response> {
-    // A released form names one place, and no `within`.
-    let within = if form.value("within").is_empty() { form.value("at") } else { form.value("within") };
-    let choices = load_place_choices(&ctx, within).await?;
+    let choices = load_place_choices(&ctx, form.value("within")).await?;
     let path: Vec<_> = choices.ancestors.iter().map(|place| place.id).collect();
     let role = ctx.authorise(&path, Visibility::Public)?;
 

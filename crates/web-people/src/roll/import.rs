@@ -84,8 +84,7 @@ async fn read_register_upload(
     let held = ctx.read_transaction(move |tx| Ok(rows::load_snapshot(tx, id, today)?)).await?;
     let held = Arc::new(held);
     let known = Arc::clone(&held);
-    let guess =
-        Box::new(move |guess: &_, review: &_| guess_by_values(guess, review, &known.as_current_register(), today));
+    let guess = Box::new(move |guess: &_| guess_by_values(guess, &known.as_current_register(), today));
     let text =
         read_guessed_table_upload(ctx, form, RESIDENT_REGISTER_COLUMNS, id.uuid(), guess, move |table, review| {
             review_register(table, review, &held.as_current_register(), only_adds, today, list_name_sounds);

@@ -305,9 +305,7 @@ pub(super) async fn record_departure(
     mut fields: FormState,
 ) -> Result<Response> {
     let (person, role) = load_authorised_person(&ctx, &id).await?;
-    // A released form does not ask why, and must not cost anybody their share.
-    let is_asked = fields.has_value("asks", "why") || !fields.value("why").is_empty();
-    let reason = if is_asked { fields.parse_enum("why", &ctx.locale()) } else { Some(DepartureReason::Moved) };
+    let reason = fields.parse_enum::<DepartureReason>("why", &ctx.locale());
     let Some((until, reason)) = fields.parse_day("until", &ctx.locale()).zip(reason) else {
         return render_person_page_with_errors(&ctx, &person, fields);
     };

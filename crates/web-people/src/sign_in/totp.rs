@@ -1,6 +1,7 @@
 //! Time-based one-time passwords (RFC 6238) with the parameters that all apps support: HMAC-SHA-1, six digits, thirty
 //! seconds.
 
+use app::percent::percent_encode;
 use civic::people::sign_in::{CodeHashingKey, hmac_length_prefixed_parts};
 use civic::time::Timestamp;
 use data_encoding::BASE32_NOPAD;
@@ -50,18 +51,13 @@ impl TotpKey {
     }
 }
 
-/// Percent-encodes as many whole characters as fit into `bytes_max`. Form encoding is not used, because apps would show
-/// its `+` for a space literally.
+/// Percent-encodes as many whole characters as fit into `bytes_max`.
 fn percent_encode_truncated(text: &str, bytes_max: usize) -> String {
-    let mut out = String::new();
-    for c in text.chars().filter(|c| *c != ':') {
-        let one = form_urlencoded::byte_serialize(c.to_string().as_bytes()).collect::<String>().replace('+', "%20");
-        if out.len() + one.len() > bytes_max {
-            break;
-        }
-        out.push_str(&one);
+    let mut text = text.replace(':', "");
+    while percent_encode(&text).len() > bytes_max {
+        text.pop();
     }
-    out
+    percent_encode(&text)
 }
 
 #[cfg(test)]

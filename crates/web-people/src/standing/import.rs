@@ -124,7 +124,7 @@ pub(super) async fn import_staff(ctx: RequestContext, mut form: FormState) -> Re
     let own = scope.clone();
     let words = ctx.locale();
     let guessed_places = places.clone();
-    let guess = Box::new(move |guess: &_, _: &_| guess_staff_columns(guess, &guessed_places));
+    let guess = Box::new(move |guess: &_| guess_staff_columns(guess, &guessed_places));
     let source =
         read_guessed_table_upload(&ctx, &mut form, STAFF_COLUMNS, scope.id.uuid(), guess, move |table, review| {
             review_staff(table, review, (&known, &own), giver, |role| words.enum_label(role));

@@ -117,18 +117,10 @@ fn build_list(
     let code = seat.own.code;
     let query = ListQuery::parse(asked);
 
-    // The released file, whose address names no view, has all appointments.
     let view = if asked.has_value("view", "past") { "past" } else { "now" };
-    let has_all = query.is_export() && asked.value("view").is_empty();
     let (past, current): (Vec<_>, Vec<_>) = seat.held.iter().cloned().partition(|held| is_over(held, today));
     let counts = vec![RowCount::of_length(current.len()), RowCount::of_length(past.len())];
-    let rows = if has_all {
-        seat.held.clone()
-    } else if view == "past" {
-        past
-    } else {
-        current
-    };
+    let rows = if view == "past" { past } else { current };
     let total = RowCount::of_length(rows.len());
     let found = query.select(rows, &|held| held.name.clone().unwrap_or_default()).with_counts(total, counts);
 

@@ -34,6 +34,7 @@ fn describe_read_error(error: &atlas::Error, w: &Locale) -> String {
         atlas::Error::Format => w.t("layer-format"),
         atlas::Error::BareShapefile => w.t("layer-bare"),
         atlas::Error::Broken => w.t("layer-broken"),
+        atlas::Error::Malformed(line) => w.t1("layer-malformed", "line", *line),
         atlas::Error::TooLarge => w.t("layer-too-large"),
         atlas::Error::Empty => w.t("layer-empty"),
         atlas::Error::NoReference => w.t("layer-no-reference"),

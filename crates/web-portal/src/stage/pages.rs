@@ -28,7 +28,6 @@ use store::decide::resolution;
 use store::effect::load_matter_progress;
 use store::lifecycle::matter;
 use store::lifecycle::matter_parts::{find_parts, load_if};
-use store::lifecycle::stages::check_gate;
 use store::people::place;
 use store::{Tx, stage as waivers};
 use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
@@ -39,7 +38,6 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/m/{number}/stages/{stage}", Action::ReadPublic, MenuEntry::Matters, show_stage_entry_conditions)
             .marked(Mark::Showcase),
-        Route::post("/m/{number}/stages/{stage}/open", Action::OpenStage, open_stage).no_public_text(),
         Route::post("/m/{number}/stages/{stage}/waive", Action::Waive, waive_condition)
             .texts(Texts::public("reason").signed("name").in_templates("stage/gate")),
         Route::post("/m/{number}/stages/{stage}/kind", Action::ChangeKind, change_matter_kind).no_public_text(),
@@ -259,35 +257,6 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
-}
-
-/// No page offers this: a stage opens with its first fact. Released clients still send it, also after that fact.
-async fn open_stage(
-    ctx: RequestContext,
-    Path((number, stage)): Path<(String, String)>,
-    mut fields: FormState,
-) -> Result<Response> {
-    let (loaded, at, role) = load_authorised_stage_entry(&ctx, &number, require_gate(&stage)?).await?;
-    let id = loaded.matter.id;
-    let to = format!("/m/{number}#{}", at.as_str());
-    let done = idempotent_write(&ctx, role, &fields, move |uow| {
-        let own = uow.get(id)?;
-        let opened = check_gate(uow.tx, &own, at, uow.today)?.refuse()?;
-        uow.update(&opened, AuditVerb::Open)?;
-        // When the stage opens for the first time, check whether it can be completed at once, because its work may
-        // already be done.
-        let may_be_done =
-            own.stages.get(at) == StageState::Ahead || (at == Stage::Build && own.kind != MatterKind::Works);
-        if let Some([end, ..]) = own.kind.ending_conditions(at).filter(|_| may_be_done) {
-            uow.complete_stages_awaiting_condition(id, *end)?;
-        }
-        Ok(to.clone())
-    })
-    .await;
-    match fields.catch_refusal_as_field_error(done, "condition", &ctx)? {
-        Some(done) => Ok(done),
-        None => render_stage_entry_page(&ctx, &number, &stage, fields).await,
-    }
 }
 
 async fn waive_condition(

@@ -45,8 +45,6 @@ impl PageLayout {
 /// Refuses a name that `field::doer` did not offer.
 pub fn check_doer_is_offered(ctx: &RequestContext, form: &mut FormState, field: &str) {
     let chosen = form.value(field);
-    // A community's form offered the village's name in earlier releases.
-    let chosen = if chosen == OFFICE_NAME { &name_office(&ctx.locale()) } else { chosen };
 
     if !chosen.is_empty() && !ctx.register_names.iter().flatten().any(|name| name == chosen) {
         form.add_error(field, ctx.locale().t("field-choose"));

@@ -32,5 +32,5 @@ pub fn check_sign_in_predates_draw(tx: &mut Tx<'_>, ctx: &RequestContext, one: &
         ctx.signed.as_ref().ok_or(Error::SignIn)?,
         ctx.require_acting_resident_id()?,
     )?;
-    one.check_sign_in_day(age.day).refuse_as_unprocessable()
+    one.check_sign_in_day(age.day).refuse()
 }

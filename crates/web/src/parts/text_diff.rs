@@ -1,5 +1,7 @@
 //! A text diff that shows what a correction removed and added.
 
+use similar::{Algorithm, capture_diff_slices};
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiffSegment {
     /// In both texts.
@@ -9,9 +11,6 @@ pub enum DiffSegment {
     /// Only in the new text.
     Come(String),
 }
-
-/// Maximum size of the comparison table. Above it, the whole middle part counts as changed.
-const LCS_TABLE_CELLS_MAX: usize = 4_000_000;
 
 /// Splits text into diff tokens. Numbers and Latin words stay whole, so that changing 35 to 34 shows both numbers in
 /// full. Every other character is its own token.
@@ -28,69 +27,22 @@ fn split_tokens(text: &str) -> Vec<&str> {
     tokens
 }
 
-/// Appends a token to the last segment if it is of the same kind, or else starts a new one.
-fn push_token(pieces: &mut Vec<DiffSegment>, make: fn(String) -> DiffSegment, token: &str) {
-    let fresh = make(token.to_owned());
-    match (pieces.last_mut(), &fresh) {
-        (Some(DiffSegment::Same(text)), DiffSegment::Same(_))
-        | (Some(DiffSegment::Gone(text)), DiffSegment::Gone(_))
-        | (Some(DiffSegment::Come(text)), DiffSegment::Come(_)) => text.push_str(token),
-        _ => pieces.push(fresh),
-    }
-}
-
 pub fn diff_texts(before: &str, after: &str) -> Vec<DiffSegment> {
     let (old, new) = (split_tokens(before), split_tokens(after));
-    let head = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
-    let (old_rest, new_rest) = (old.get(head..).unwrap_or_default(), new.get(head..).unwrap_or_default());
-    let tail = old_rest.iter().rev().zip(new_rest.iter().rev()).take_while(|(a, b)| a == b).count();
-    let old_middle = old_rest.get(..old_rest.len() - tail).unwrap_or_default();
-    let new_middle = new_rest.get(..new_rest.len() - tail).unwrap_or_default();
-    let mut out = Vec::new();
-    old.iter().take(head).for_each(|token| push_token(&mut out, DiffSegment::Same, token));
-    diff_by_longest_common_subsequence(&mut out, old_middle, new_middle);
-    old_rest.iter().skip(old_middle.len()).for_each(|token| push_token(&mut out, DiffSegment::Same, token));
-    out
-}
+    let mut segments = Vec::new();
 
-/// Diffs the part between the common prefix and suffix by its longest common subsequence.
-fn diff_by_longest_common_subsequence(out: &mut Vec<DiffSegment>, old: &[&str], new: &[&str]) {
-    let width = new.len() + 1;
-    if old.len().saturating_mul(width) > LCS_TABLE_CELLS_MAX {
-        old.iter().for_each(|token| push_token(out, DiffSegment::Gone, token));
-        new.iter().for_each(|token| push_token(out, DiffSegment::Come, token));
-        return;
-    }
-    // common[i * width + j]: how many tokens old[i..] and new[j..] have in common, in order.
-    let mut common = vec![0_u16; (old.len() + 1) * width];
-    let at = |common: &[u16], i: usize, j: usize| common.get(i * width + j).copied().unwrap_or(0);
-    for (i, a) in old.iter().enumerate().rev() {
-        for (j, b) in new.iter().enumerate().rev() {
-            let best = if a == b {
-                at(&common, i + 1, j + 1).saturating_add(1)
-            } else {
-                at(&common, i + 1, j).max(at(&common, i, j + 1))
-            };
-            if let Some(cell) = common.get_mut(i * width + j) {
-                *cell = best;
-            }
+    for operation in capture_diff_slices(Algorithm::Myers, &old, &new) {
+        let old_text = old.get(operation.old_range()).unwrap_or_default().concat();
+        let new_text = new.get(operation.new_range()).unwrap_or_default().concat();
+
+        if old_text == new_text {
+            segments.push(DiffSegment::Same(old_text));
+            continue;
         }
+        segments.extend((!old_text.is_empty()).then_some(DiffSegment::Gone(old_text)));
+        segments.extend((!new_text.is_empty()).then_some(DiffSegment::Come(new_text)));
     }
-    let (mut i, mut j) = (0, 0);
-    while let (Some(a), Some(b)) = (old.get(i), new.get(j)) {
-        if a == b {
-            push_token(out, DiffSegment::Same, a);
-            (i, j) = (i + 1, j + 1);
-        } else if at(&common, i + 1, j) >= at(&common, i, j + 1) {
-            push_token(out, DiffSegment::Gone, a);
-            i += 1;
-        } else {
-            push_token(out, DiffSegment::Come, b);
-            j += 1;
-        }
-    }
-    old.iter().skip(i).for_each(|token| push_token(out, DiffSegment::Gone, token));
-    new.iter().skip(j).for_each(|token| push_token(out, DiffSegment::Come, token));
+    segments
 }
 
 #[cfg(test)]

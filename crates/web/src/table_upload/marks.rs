@@ -10,8 +10,6 @@ use table::{Column, Row};
 
 const MARK_PREFIX: &str = "ask-";
 pub(super) const KEPT_FIELD: &str = "marks_kept";
-/// Released previews answered for single rows.
-const RELEASED_ROW_PREFIX: &str = "row-";
 pub(super) const COLUMN_PREFIX: &str = "ask-column-";
 pub(super) const ROW_PREFIX: &str = "ask-mark-";
 pub(super) const VALUE_PREFIX: &str = "ask-all-";
@@ -76,8 +74,6 @@ impl Marks {
         }
 
         let has_changed = marks != kept;
-        let released = form.pairs().iter().filter(|(name, _)| name.starts_with(RELEASED_ROW_PREFIX));
-        marks.0.extend(released.cloned());
         (marks, has_changed)
     }
 

@@ -90,9 +90,6 @@ pub async fn read_table_upload(
 /// Returns the new file, or the held upload, or the pasted text, and whether it is to be read as a file.
 async fn take_source(ctx: &RequestContext, form: &mut FormState) -> Result<(Vec<u8>, bool)> {
     let (pasted, shown) = (form.remove_field("table").concat(), form.remove_field(SHOWN_FIELD).concat());
-    // Released forms sent the text of every sheet back with the choice.
-    let sheets = form.remove_field("sheet_text");
-    let pasted = form.value("sheet").parse().ok().and_then(|at| sheets.into_iter().nth(at)).unwrap_or(pasted);
     let file = form.uploads("file").next().map(|upload| upload.bytes.to_vec());
     if file.is_none()
         && shown == hash_shown_text(&pasted)
@@ -126,7 +123,7 @@ pub async fn read_reviewed_table_upload(
     owner: Uuid,
     review: impl FnOnce(&mut Table, &mut TableReview) + Send + 'static,
 ) -> Result<Option<String>> {
-    let by_headings: GuessColumns = Box::new(|guess, _| guess.meanings.clone());
+    let by_headings: GuessColumns = Box::new(|guess| guess.meanings.clone());
     read_guessed_table_upload(ctx, fields, columns, owner, by_headings, review).await
 }
 
@@ -152,8 +149,7 @@ pub async fn read_guessed_table_upload(
     let village = find_village(&ancestors.unwrap_or_default()).map(|village| village.name.clone());
 
     let form = std::mem::take(fields);
-    let mut reader =
-        TableReader { village, w: ctx.locale(), today: ctx.today, columns, form, marks, was_drawn, is_file };
+    let mut reader = TableReader { village, w: ctx.locale(), today: ctx.today, columns, form, marks, is_file };
     let (sheet, mut reader) = run_blocking(move || Ok::<_, Error>((reader.open_sheet(&bytes), reader))).await?;
 
     let mut text = None;

@@ -23,15 +23,13 @@ pub(super) struct TableReader {
     pub columns: &'static [Column<'static>],
     pub form: FormState,
     pub marks: Marks,
-    /// Whether the marks come from a page with the grid.
-    pub was_drawn: bool,
     pub is_file: bool,
     /// The name of the village that uploads the table, if one does.
     pub village: Option<String>,
 }
 
 /// Presets the meanings of the columns better than their headings can.
-pub type GuessColumns = Box<dyn FnOnce(&ColumnGuess, &TableReview) -> Vec<Option<usize>> + Send>;
+pub type GuessColumns = Box<dyn FnOnce(&ColumnGuess) -> Vec<Option<usize>> + Send>;
 pub(super) type ReviewTable = Box<dyn FnOnce(&mut Table, &mut TableReview) + Send>;
 
 /// A table that nothing is left to ask about.
@@ -96,15 +94,13 @@ impl TableReader {
             *meaning =
                 meaning.filter(|wanted| self.columns.get(*wanted).is_some_and(|column| privacy.may_mean(column)));
 
-            // Released forms know no such meaning, and send every column that they do not read as unused.
-            let is_open = marked.is_none() || !self.was_drawn;
             let names_state = || {
                 let cells: Vec<&str> = sheet.guess.list_records().map(|row| row.get(at)).collect();
                 names_state(sheet.guess.header.get(at), &cells, self.columns, review)
             };
             let is_state = meaning.is_none()
                 && !privacy.is_locked
-                && (marked == Some(STATE_MEANING) || (is_open && names_state()));
+                && (marked == Some(STATE_MEANING) || (marked.is_none() && names_state()));
 
             let name = meaning.and_then(|wanted| self.columns.get(wanted)).map_or("", name_meaning);
             self.marks.0.insert(format!("{COLUMN_PREFIX}{at}"), if is_state { STATE_MEANING } else { name }.to_owned());
@@ -184,7 +180,7 @@ impl TableReader {
             unjoined_sheet: sheet.unjoined_sheet.clone(),
             ..TableReview::default()
         };
-        let guessed = guess_columns(&sheet.guess, &review);
+        let guessed = guess_columns(&sheet.guess);
         let marks = self.mark_columns(sheet, &guessed, &mut review);
         review.repeated_columns = marks.list_repeated();
         review.has_equal_blocks = marks.has_equal_blocks(self.columns, &sheet.guess.header);

@@ -75,6 +75,12 @@ pub fn finished(town: &Town) -> (Visitor, Visitor, String, String) {
     (who, town.staff(StaffRole::Supervision, town.village), passed.number, project)
 }
 
+/// Accepts the works on condition. The rows for defects come with the answer to that verdict.
+pub fn with_a_defect(form: Form) -> Form {
+    let asked = form.set("verdict", "conditional").send().is(422).form_ending("/acceptance/new");
+    asked.set("defect-1-what", "盖板缺两块").set("defect-1-due", "2026-07-10").set("defect-1-owner", "施工队")
+}
+
 #[test]
 fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect() {
     on_both(|town| {
@@ -83,11 +89,7 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         let anybody = town.visitor();
         let manage = || anybody.get(&format!("/m/{number}/stages/manage")).ok();
         manage().shows("condition-missing");
-        let sent = said(form(&who, &project)).set("verdict", "conditional");
-        let sent = sent
-            .forge("defect-1-what", "盖板缺两块")
-            .forge("defect-1-due", "2026-07-10")
-            .forge("defect-1-owner", "施工队");
+        let sent = with_a_defect(said(form(&who, &project)));
         let first = sent.send().is(303);
         assert_eq!(sent.send().is(303).location(), first.location(), "the same form once more has no second effect");
         said(form(&who, &project)).set("verdict", "pass").send().is(422).shows("refusal-acceptance-waiting");
@@ -121,7 +123,6 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         // The stage is done, and the next ones may be opened.
         anybody.get(&format!("/m/{number}/stages/build")).ok().says("已完成");
         anybody.get(&format!("/m/{number}")).ok().shows("acceptance-say-passed").open("/projects/{id}/acceptance").ok();
-        crate::stage::open(town, &who, &format!("/m/{number}/stages/manage"));
         assert!(town.verify().problems.is_empty());
     });
 }

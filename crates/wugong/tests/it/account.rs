@@ -92,7 +92,6 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         // Three ledgers, the signatures and the posting's days: two sheets at most.
         assert!(crate::papers::pages(crate::papers::file_of(&sheet)) <= 2);
         anybody.get(&format!("/m/{number}")).ok().says("决算公示").choose("final-account-read").ok();
-        crate::stage::open(town, &who, &format!("/m/{number}/stages/share"));
 
         // A later one takes its place, and the old one stays readable.
         town.at("2026-08-01 9:00");

@@ -176,7 +176,6 @@ fn a_kit_asks_its_motions_and_one_from_an_earlier_release_still_enters() {
         let (committee, number) = begin(town, 6, "西巷的沟");
         let called = call(&committee, &number, BY_HOUSEHOLD, "2026-04-12", "2026-04-16").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
 
         town.at("2026-04-16 19:30");
         let mut phone = Phone::takes(town, &committee, &meeting, 0);

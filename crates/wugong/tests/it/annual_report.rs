@@ -77,12 +77,11 @@ fn problems_cannot_be_left_out_and_households_are_a_lower_bound() {
         let county = town.staff(StaffRole::County, town.root);
         report_form(&county).forge("subject", &town.village.to_string()).send().is(422);
         crate::topic::hold_talk(&staff, &number);
-        let tap = |who: &Visitor, back: &str| {
-            who.get(&format!("/m/{number}")).form_ending("/we-too").forge("back", back).send().is(303)
-        };
-        for (back, day) in [("", "2026-04-30 9:00"), ("1", "2026-05-31 9:00")] {
+        let tap = |who: &Visitor| who.get(&format!("/m/{number}")).form_ending("/we-too").send().is(303);
+        // The second tap takes the first back.
+        for day in ["2026-04-30 9:00", "2026-05-31 9:00"] {
             for who in &people {
-                tap(who, back);
+                tap(who);
             }
             town.at(day);
             crate::proposal::pass_night(town);
@@ -104,7 +103,8 @@ fn states_count_as_of_the_periods_end_and_long_waits_are_problems() {
 
         town.at("2027-01-20 9:00");
         let county = town.staff(StaffRole::County, town.root);
-        for (id, state) in branches.iter().zip(["running", "dormant", "dissolved"]) {
+        crate::organisation::start_running(town, &format!("/organisations/{}", branches[0]));
+        for (id, state) in branches[1..].iter().zip(["dormant", "dissolved"]) {
             crate::organisation::move_on(&county, &format!("/organisations/{id}"), state, "2027-01-10").is(303);
         }
         let late = crate::organisation::enter(&county, "429990000000", "chamber", "县商会");

@@ -27,7 +27,8 @@ fn finish(town: &Town, thing: &str, note: &str) -> (ReceiptCode, String) {
     let page = promise::newest(town);
     let form =
         promise::done(&committee(town), &page).set("note", note).upload("photo", "a.jpg", "image/jpeg", &photo(9));
-    form.forge("result_name", thing).forge("beneficiaries", "西巷12户").send().is(303);
+    let form = if form.asks().contains(&"result_name") { form.set("result_name", thing) } else { form };
+    form.set("beneficiaries", "西巷12户").send().is(303);
     (code, page)
 }
 
@@ -103,8 +104,8 @@ fn a_tick_gives_a_paragraph_and_no_tick_removes_a_problem() {
         let neighbour = town.staff(StaffRole::Committee, town.village_2);
         let own = report_form(&neighbour).send().is(303).follow().path.replace("/annual-reports/", "");
         report_form(&neighbour)
-            .forge("ticks_of", &own)
-            .forge("told", form.boxes()[0].1)
+            .smuggle("ticks_of", &own)
+            .smuggle("told", form.boxes()[0].1)
             .send()
             .is(303)
             .follow()
@@ -182,7 +183,7 @@ fn a_branch_tells_the_promises_that_it_kept() {
         let branch = town.signed_in(town.term_account(branches[0]));
 
         let talk = branch.get("/talks/new?at=429990101201-H01").ok().form("/talks/new").set("talk_form", "yard");
-        talk.set("point_0", "借一台抽水机").forge("taken_by_0", &name).set("due_on_0", "2026-04-20").send().is(303);
+        talk.set("point_0", "借一台抽水机").pick_like("taken_by_0", &name).set("due_on_0", "2026-04-20").send().is(303);
         promise::done(&branch, &promise::newest(town)).send().is(303);
 
         publish(&report_form(&branch)).says("兑现了在柳塆作出的“借一台抽水机”的承诺");

@@ -2,7 +2,6 @@
 
 use crate::backup::settings;
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, sort};
 use crate::program::Place;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -42,8 +41,8 @@ fn a_closed_matter_reads_the_same_from_the_attic_and_from_a_backup_of_it() {
     on_both(|town| {
         let code = code_of(&filled(&town.visitor(), "塘边的护栏断了", "塘边").send());
         let chair = committee(town);
-        sort(&chair, &row(town, code), "塘边护栏断裂", "护栏断了一截。").is(303);
-        answer(&chair, &row(town, code), "已经焊好。").is(303);
+        let form = crate::need_work::taking_up(&chair, &row(town, code), "塘边护栏断裂", "护栏断了一截。");
+        form.set("outcome", "do").set("reply", "已经焊好。").tick("is_done", "1").send().is(303);
         let id = row(town, code).matter;
         let open = town.read(move |tx| tx.get(id));
         let number = open.number.as_ref().unwrap().to_string();
@@ -131,7 +130,7 @@ fn a_matter_in_the_attic_is_no_look_alike_until_it_is_taken_up_again() {
         let [rail, lamp] = ["塘边护栏断裂", "三组路灯维修"].map(|title| town.public_matter(town.hamlet, title));
         change(town, by_number(town, &rail).close(0).unwrap(), AuditVerb::Close);
         let typing =
-            |what: &str| town.visitor().post("/needs/alike", &[("at", "429990101201-H01"), ("what", what)]).ok();
+            |what: &str| town.visitor().call("/needs/alike", &[("at", "429990101201-H01"), ("what", what)]).ok();
         town.at("2027-05-01 9:00");
         round(town);
         typing("栏杆断了一截").says(&rail);

@@ -2,7 +2,7 @@
 //! broken page, never a lost text. What belongs to one noun alone stands with that noun.
 
 use crate::need::{code_of, filled, row, sound};
-use crate::need_work::{answer, sort};
+use crate::need_work::answer;
 use crate::page::{Form, Page, Visitor};
 use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
@@ -20,9 +20,9 @@ fn pages(town: &Town) -> Vec<(Visitor, String)> {
         town,
         code_of(&filled(&anybody, "路灯不亮", "村口").set("name", "葛婆婆").set("reply", "printed_list").send()),
     );
-    sort(&committee, &answered, "村口路灯", "村口路灯不亮。").is(303);
+    crate::need_work::sort(&committee, &answered, "村口路灯").is(303);
     let sorted = row(town, code_of(&filled(&anybody, "井水发黄", "塘边").send()));
-    sort(&committee, &sorted, "井水", "井水发黄。").is(303);
+    crate::need_work::sort(&committee, &sorted, "井水").is(303);
     answer(&committee, &row(town, answered.code), "明天换灯泡。").is(303);
     let township = town.staff(StaffRole::Township, town.township);
     let resident = town.resident(who);
@@ -93,7 +93,7 @@ fn what_cannot_be_read_is_said_beside_its_field_and_stays_typed() {
             helper.get(&format!("/helper?q={odd}")).ok();
         }
         for odd in ["积\u{0}水\u{0}", "\u{202e}水积", long.as_str()] {
-            town.visitor().post("/needs/alike", &[("at", VILLAGE), ("what", odd)]).ok();
+            town.visitor().call("/needs/alike", &[("at", VILLAGE), ("what", odd)]).ok();
         }
         assert_eq!(town.verify().problems, []);
     });
@@ -148,10 +148,7 @@ fn a_key_that_comes_again_with_other_content_shows_both_and_changes_nothing() {
         let code = code_of(&filled(&town.visitor(), "沟堵了", "西巷口").send());
         let need = row(town, code);
         let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
-        let form = form.forge("sorting", "project").set("title", "西巷沟堵").set("public_text", "沟堵了。");
-        form.tick("category", "drainage").send().is(303);
-        let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/answer");
-        let form = form.forge("adoption", "adopted").set("reply", "本周清沟。");
+        let form = form.set("outcome", "do").set("title", "西巷沟堵").set("reply", "本周清沟。");
         form.send().is(303);
         form.send().is(303);
         form.set("reply", "下周再清。").send().is(409).says("下周再清。");
@@ -175,7 +172,7 @@ fn emoji_rare_characters_and_other_scripts_are_kept_as_they_were_typed() {
         // Normal form C: what looks the same is the same.
         assert_eq!(need.what.as_deref(), Some("沟堵了👨‍👩‍👧 ئۇيغۇرچە é"));
         committee.get(&format!("/needs/{}", need.id)).ok().says("👨‍👩‍👧").says("ئۇيغۇرچە").says(name);
-        sort(&committee, &need, "沟堵👨‍👩‍👧", "沟堵了 ئۇيغۇرچە").is(303);
+        crate::need_work::take_up(&committee, &need, "沟堵👨‍👩‍👧", "沟堵了 ئۇيغۇرچە").is(303);
         let matter = need.matter;
         let number = town.read(move |tx| tx.get(matter)).number.unwrap();
         town.visitor().get(&format!("/m/{number}")).ok().says("👨‍👩‍👧").says("ئۇيغۇرچە").hides(name);

@@ -342,13 +342,11 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         // A group passed the only resolution, so the page offers none.
         assert!(committee.get(&large).forms().iter().all(|form| form.values("resolution").is_empty()));
         let resolution = crate::survey::ids(town, "SELECT id FROM resolution WHERE county_id = $1")[0].to_string();
-        let key = town.id::<()>().to_string();
-        committee
-            .post(
-                &format!("{large}/resolution"),
-                &[("csrf", &committee.csrf()), ("form", &key), ("resolution", &resolution)],
-            )
-            .is(303);
+        let (id, resolution) = (id_of(&large), civic::id::ResolutionId::parse(&resolution).unwrap());
+        town.deed(move |uow| {
+            let linked = uow.get(id)?.link_resolution(resolution).unwrap();
+            uow.update(&linked, civic::record::AuditVerb::Change)
+        });
         step(&committee, &large, "approve").send().is(422).shows("refusal-bill-other-body");
         step(&committee, &large, "withdraw").set("reason", "不买了").send().is(303);
 

@@ -176,8 +176,7 @@ fn called(town: &Town, who: &Visitor, case: &Thresholds, at: At) -> (String, Str
     let form = if case.body == DecisionBody::OwnersAssembly { form.tick("also_told", "1") } else { form };
     let sent = form.send().is(303);
     let meeting = address(&sent);
-    let freeze = sent.follow().ok();
-    freeze.form_ending("/freeze").send().is(303);
+
     town.at(&format!("{held} 19:30"));
     (number, meeting)
 }
@@ -222,7 +221,7 @@ pub fn steps(who: &Visitor, number: &str, bodies: &[&str], on: Day) {
 /// A passed motion becomes a resolution, with the photo of its sheet, and is posted.
 fn resolved(town: &Town, who: &Visitor, number: &str) {
     let form = who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve");
-    let made = form.forge("who_acts", "村委会").set("deadline", "2026-12-30").send().is(303);
+    let made = form.pick_like("who_acts", "委会").set("deadline", "2026-12-30").send().is(303);
     let resolution = made.location().split('?').next().unwrap().to_owned();
     let sheet = who.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(9)).send().is(303);
@@ -326,11 +325,11 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         // Without a list nobody can be counted, and the page leads to where the list is kept.
         let number = town.public_matter(town.village, "祠堂漏雨");
         crate::topic::make_topic(&who, &number);
-        let form = open_call(&who, &number).form("/meetings/new");
-        let form = form.forge("mode", "villagers_rep_meeting.person").set("convener", "villagers_committee");
-        let form = form.set("held_on", "2026-04-16").set("minute", "19:30").set("venue", "村部");
         who.get(&format!("/m/{number}/prepare")).ok().says("如由代表会议决定，须先完成：村民会议授权代表会议");
         authorise(&who, &["construction"], "2026-01-10", "2026-12-31").is(303);
+        let form = open_call(&who, &number).form("/meetings/new");
+        let form = form.set("mode", "villagers_rep_meeting.person").set("convener", "villagers_committee");
+        let form = form.set("held_on", "2026-04-16").set("minute", "19:30").set("venue", "村部");
         let empty = form.send().is(303).follow().ok().shows("refusal-roll-empty");
         let list = empty.open("/roll/members").ok();
         let lines: Vec<String> = (1..=8).map(|n| format!("葛长{n}，西巷{n}号，西巷{n}号")).collect();

@@ -42,13 +42,7 @@ fn an_acceptance_is_not_offered_to_its_author_and_its_defects_wait_for_its_confi
         let (clerk, supervision, _, project) = finished(town);
         let officer = town.staff(StaffRole::Township, town.township);
         let enter = || {
-            let form = acceptance::said(acceptance::form(&officer, &project)).set("verdict", "conditional");
-            form.forge("defect-1-what", "盖板缺两块")
-                .forge("defect-1-due", "2026-07-10")
-                .forge("defect-1-owner", "施工队")
-                .send()
-                .is(303)
-                .follow()
+            acceptance::with_a_defect(acceptance::said(acceptance::form(&officer, &project))).send().is(303).follow()
         };
 
         let page = enter().shows("refusal-acceptance-entered-by-you").hides("/acceptance/new");

@@ -288,8 +288,7 @@ impl Story {
         let need = crate::need::row(&self.town, code_of(&form.set("reply", "sms").set("phone", phone).send()));
 
         let committee = self.town.staff(StaffRole::Committee, self.town.village);
-        crate::need_work::sort(&committee, &need, "路灯不亮", "路灯不亮").is(303);
-        crate::need_work::answer(&committee, &need, "明天换。").is(303);
+        crate::need_work::promise_work(&committee, &need, "路灯不亮", "路灯不亮", "明天换。").is(303);
     }
 
     fn assert_no_fault(&self) {

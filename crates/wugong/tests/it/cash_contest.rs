@@ -522,7 +522,7 @@ fn a_crowd_of_64_changes_no_closed_month_and_exceeds_no_limit_on_money() {
                 for sent in course {
                     let (who, key) = (&visitors[sent.by as usize], town.id::<()>().to_string());
                     let csrf = who.csrf();
-                    let mut pages = (0..100).map(|_| who.post(&sent.path, &sent.fields(&key, &csrf)));
+                    let mut pages = (0..100).map(|_| who.call(&sent.path, &sent.fields(&key, &csrf)));
                     let page = pages.find(|page| page.status.as_u16() != 503).unwrap();
                     contest.note(sent, page.status.as_u16(), &page.html());
                 }

@@ -145,8 +145,7 @@ fn no_random_route_of_spending_passes_its_resolution_threshold_or_signers() {
                 });
             }
             let sign = |by: &Visitor, step| {
-                let fields = [("edition", "0"), ("csrf", &by.csrf()), ("form", &town.id::<()>().to_string())];
-                by.post(&format!("{path}/{step}"), &fields).status.is_redirection()
+                by.insist(town, &path, &format!("{path}/{step}"), &[("edition", "0")]).status.is_redirection()
             };
             let is_checked = (n < 5 || draw(6) > 0) && sign(&supervisor, "check");
             let is_approved = sign(approver, "approve");

@@ -275,7 +275,7 @@ fn sixty_four_people_on_ten_bills_hold_pay_and_take_back_each_yuan_once() {
             let (path, own) = step.form(id, cash.bank, &day);
             let mut fields = vec![("form", key), ("csrf", csrf.as_str())];
             fields.extend(own.iter().map(|(name, value)| (*name, value.as_str())));
-            let status = (0..100).map(|_| who.post(&path, &fields).status.as_u16()).find(|status| *status != 503);
+            let status = (0..100).map(|_| who.call(&path, &fields).status.as_u16()).find(|status| *status != 503);
             assert!(matches!(status, Some(303 | 422)), "{path}: {status:?}");
             (status == Some(303)).then_some((id, step))
         };

@@ -141,7 +141,6 @@ fn members_of_a_collective_take_part_online_and_their_hands_go_to_the_tellers() 
         let call = call.set("notice_on", "2026-04-12").set("held_on", "2026-04-24").set("minute", "19:30");
         let called = call.set("venue", "村部").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-24 19:30");
         let keeper = town.staff(StaffRole::Committee, town.village);
         let room = keeper.get(&format!("{meeting}/roll")).ok();

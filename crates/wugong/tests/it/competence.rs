@@ -188,7 +188,6 @@ pub fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
     let day = call.value("held_on").unwrap().to_owned();
     let sent = call.send().is(303);
     let meeting = address(&sent);
-    sent.follow().ok().form_ending("/freeze").send().is(303);
 
     town.at(&format!("{day} 19:30"));
     open(who, &meeting);
@@ -197,7 +196,7 @@ pub fn hold(town: &Town, who: &Visitor, call: Form, present: usize) -> String {
 }
 
 pub fn resolve(who: &Visitor, number: &str) -> Page {
-    who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").forge("who_acts", "组长").send()
+    who.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").pick_like("who_acts", "委会").send()
 }
 
 #[test]
@@ -358,7 +357,6 @@ fn a_correction_stops_the_new_call_the_motion_and_the_resolution_of_the_wrong_bo
         reach("hamlet");
         let sent = again.send().is(303);
         let meeting = address(&sent);
-        sent.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-16 19:30");
         open(&who, &meeting);
         come(&who, &meeting, 6);
@@ -446,10 +444,8 @@ fn one_authorisation_covers_every_matter_within_its_scope_and_days_until_it_is_w
         refused(call(&who, &road, REPS, "2026-04-12", "2026-05-01").send(), &["5月1日没有村民会议", ART_28]);
         refused(called(&who, &levy, REPS), &["对“筹资筹劳”的授权"]);
         let later = called(&who, &lamps, REPS).is(303);
-        later.clone().follow().ok().form_ending("/freeze").send().is(303);
         let sent = call(&who, &road, REPS, "2026-04-12", "2026-04-16").send().is(303);
         let meeting = address(&sent);
-        sent.follow().ok().form_ending("/freeze").send().is(303);
         steps(&who, &road, &LOCAL_STEPS, town.today());
         town.at("2026-04-16 19:30");
         open(&who, &meeting);

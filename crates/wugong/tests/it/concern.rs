@@ -50,7 +50,7 @@ fn a_danger_does_not_wait_for_a_wrong_phone_number_or_name() {
         let form = filled(&town.visitor(), "有人落水了", "")
             .set("reply", "phone")
             .set("phone", "139")
-            .forge("name", &"柳".repeat(50));
+            .set("name", &"柳".repeat(50));
 
         form.clone().set("concern", "ordinary").send().is(422);
         form.set("concern", "danger").send().is(303);

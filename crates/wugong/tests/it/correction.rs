@@ -149,16 +149,7 @@ fn triage_and_answers_are_taken_back_with_their_deadline() {
 
         leaves_no_trace(
             town,
-            || {
-                drop(
-                    form("/sort")
-                        .forge("sorting", "mediation")
-                        .forge("referred_to", "调委会")
-                        .set("reply", "转去调解了")
-                        .send()
-                        .is(303),
-                )
-            },
+            || drop(form("/hand-over").set("sorting", "mediation").set("referred_to", "调委会").send().is(303)),
             || undo("调解"),
         );
         leaves_no_trace(town, || drop(form("/merge").set("number", &other).send().is(303)), || undo("并错了"));
@@ -166,7 +157,7 @@ fn triage_and_answers_are_taken_back_with_their_deadline() {
             reader.get(&format!("/history/need/{}", one.id)).is(404);
         }
 
-        need_work::sort(&who, &one, "清沟", "沟堵了。").is(303);
+        crate::need_work::sort(&who, &one, "清沟").is(303);
         let no = form("/answer").set("outcome", "refused").set("reply", "没有钱");
         leaves_no_trace(town, || drop(no.send().is(303)), || undo("结论"));
         need_work::answer(&who, &one, "下周去清。").is(303);
@@ -188,7 +179,7 @@ fn a_report_is_taken_back_until_a_resident_has_confirmed_it() {
         let (code, page) = promise::asking(town, &town.visitor());
         let undo = || drop(slip(&who, &page, "报告完成").send().is(303));
         let give_up =
-            || drop(crate::stage::by_hand(town, &who, &format!("{page}/give-up"), &[("reason", "没有钱")]).is(303));
+            || drop(who.get(&format!("{page}/done")).form_ending("/give-up").set("reason", "没有钱").send().is(303));
         let report = || drop(promise::done(&who, &page).set("note", "铺好了").send().is(303));
 
         undo();

@@ -106,9 +106,17 @@ fn one_form_says_where_which_associations_are_needed() {
         form.send().is(303).follow().says(&format!("{}个里有0个", 2 * places.len()));
         open().shows("coverage-judge-now");
 
-        let released =
-            open().form("/coverage/judge").forge("within", "").forge("at", "429990101201").forge("kind", "worthies");
-        released.set("should", "yes").set("reason", "在外的人多").send().is(303).follow().says("1个里有0个");
+        county
+            .get("/coverage/judge?at=429990101000")
+            .form("/coverage/judge")
+            .tick("at", "429990101201")
+            .tick("kind", "worthies")
+            .set("should", "yes")
+            .set("reason", "在外的人多")
+            .send()
+            .is(303)
+            .follow()
+            .says("3个里有0个");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -120,7 +128,7 @@ fn collect_remarks(town: &Town, village: PlaceId, remarks: &[&str]) {
     let sums = json!({"sheets": 11, "counters": {"q3": {"valid": 11, "boxes": [8, 3]}}, "not_asked": {}, "invalid": {}, "remarks": remarks});
 
     let form = blank.boxes().iter().fold(blank.clone(), |form, (name, id)| form.tick(name, id));
-    form.forge("batch", &json!({"fieldwork": {}, "sums": sums}).to_string()).send().is(303);
+    form.add_by_script("batch", &json!({"fieldwork": {}, "sums": sums}).to_string()).send().is(303);
 }
 
 fn settle_two_villages(town: &Town) {
@@ -245,7 +253,7 @@ fn a_talk_that_agreed_before_the_matter_existed_counts_once_its_point_is_merged(
             sort.set("outcome", "discuss").set("title", "塘边要修").set("reply", "大家商量").send().is(303);
             let job = || {
                 let form = clerk.get("/m/ZX-2026-001/job").form_ending("/job");
-                form.set("doer", "村委会").set("due", "2026-04-30").forge("is_agreed", "1")
+                form.set("doer", "村委会").set("due", "2026-04-30").insist("is_agreed", "1")
             };
             job().set("title", "修台阶").set("estimate", "2500").send().is(422).shows("refusal-job-needs-talk");
 

@@ -59,7 +59,7 @@ fn visit_all(page: &Page, remark: &str) -> Form {
         .boxes()
         .iter()
         .fold(blank.clone(), |form, (name, id)| form.tick(name, id))
-        .forge("batch", &json!({"fieldwork": {}, "sums": sums}).to_string())
+        .add_by_script("batch", &json!({"fieldwork": {}, "sums": sums}).to_string())
 }
 
 fn take_in_the_citys_plan(town: &Town, association: OrganisationId, group: OrganisationId) {

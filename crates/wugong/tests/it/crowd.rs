@@ -217,7 +217,7 @@ impl<'t> Crowd<'t> {
         let (anybody, committee) = (&self.people[0].visitor, &self.people[3].visitor);
         let numbers = ["西巷一下雨就淹", "塘边护栏不够", "村口路灯不亮"].map(|what| {
             let need = row(self.town, code_of(&filled(anybody, what, "西巷口").send().is(303)));
-            crate::need_work::sort(committee, &need, what, what).is(303);
+            crate::need_work::sort(committee, &need, what).is(303);
             let number = self.town.read(move |tx| tx.get(need.matter)).number.unwrap().to_string();
             crate::topic::make_topic(committee, &number);
             number
@@ -225,7 +225,6 @@ impl<'t> Crowd<'t> {
         let called = |number: &str| {
             let (today, held_on) = (self.town.today(), self.town.today().plus_days(4));
             let called = call_form(committee, number, &today.to_string(), &held_on.to_string()).send().is(303);
-            called.follow().ok().form_ending("/freeze").send().is(303);
             address(&called)
         };
         let meetings = [&numbers[0], &numbers[1]].map(|number| called(number));
@@ -333,7 +332,6 @@ impl<'t> Crowd<'t> {
             0..35 => lot.pick(&waiting).map(|o| format!("/objections/{}", o.0)),
             35..70 => lot.pick(&there.resolutions).map(|r| format!("/r/{}/post", r.0)),
             70..80 => lot.pick(&there.resolutions).map(|r| format!("/r/{}/certify", r.0)),
-            80..90 => lot.pick(&there.postings).map(|p| format!("/postings/{}/take-down", p.0)),
             _ => lot.pick(&there.postings).map(|p| format!("/postings/{}/correct", p.0)),
         }
     }
@@ -491,7 +489,7 @@ impl<'t> Crowd<'t> {
             }
         }
         for (id,) in &there.postings {
-            paths.extend(["correct", "take-down"].map(|end| format!("/postings/{id}/{end}")));
+            paths.push(format!("/postings/{id}/correct"));
         }
         let Some(path) = lot.pick(&paths) else { return Ok(()) };
         let (key, csrf) = (self.town.id::<()>().to_string(), who.visitor.csrf());
@@ -509,7 +507,7 @@ impl<'t> Crowd<'t> {
             ("chair", "不该有的"),
             ("recorder", "不该有的"),
         ];
-        let status = who.visitor.post(path, &fields).status.as_u16();
+        let status = who.visitor.call(path, &fields).status.as_u16();
         self.tell(format!("{:?} tries {path}: {status}", who.part));
         if matches!(status, 401 | 403 | 404) {
             Ok(())
@@ -820,8 +818,7 @@ fn fill(mut form: Form, lot: &mut Lot, there: &There, today: &str, day: &dyn Fn(
         form = form.set(&name, wrong[lot.below(wrong.len())]);
     }
     let buttons = own(form.buttons().into_iter().map(|(n, _)| n).collect());
-    // The crowd freezes a roll by its own form, whose effects it counts.
-    if !buttons.is_empty() && buttons != ["freeze"] {
+    if !buttons.is_empty() {
         let all: Vec<(String, String)> =
             form.buttons().into_iter().map(|(n, v)| (n.to_owned(), v.to_owned())).collect();
         let (name, value) = all[lot.below(all.len())].clone();

@@ -70,8 +70,7 @@ fn whoever_asks_gets_one_count_a_day_while_a_new_need_waits() {
         expect_counts(&receive(town, "2026-04-17"), "新反映2件，其他新任务0件，超期0件");
 
         for need in &needs {
-            need_work::sort(&clerk, need, "村口的事", "村口的事").is(303);
-            need_work::answer(&clerk, need, "下周修。").is(303);
+            crate::need_work::promise_work(&clerk, need, "村口的事", "村口的事", "下周修。").is(303);
         }
         assert_eq!(receive(town, "2026-04-18"), [""; 0]);
 

@@ -1,7 +1,7 @@
 //! A danger reaches a duty phone at once, stands on top of every list, and climbs by the hour.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, page_of};
+use crate::need_work::page_of;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -179,7 +179,7 @@ fn a_danger_stands_on_top_of_every_list_and_climbs_when_its_hours_run_out() {
         assert_eq!(alerted(town), [COUNTY]);
         town.wait_minutes(240);
         assert_eq!(alerted(town), [""; 0]);
-        answer(&committee(town), &need, "围起来了。").is(303);
+        crate::need_work::promise_work(&committee(town), &need, "电线掉落", "", "围起来了。").is(303);
         committee(town).get("/work").ok().shows("danger-not-removed");
         page_of(&committee(town), &need)
             .ok()
@@ -319,8 +319,7 @@ fn an_answered_need_is_not_offered_as_a_danger() {
         open(&who, &need).form_ending("/danger").send().is(303);
         let left_open = open(&who, &need).form_ending("/danger").set("hazard", "wire");
 
-        crate::need_work::sort(&who, &need, "电线松了", "电线松了").is(303);
-        answer(&who, &need, "接好了。").is(303);
+        crate::need_work::promise_work(&who, &need, "电线松了", "电线松了", "接好了。").is(303);
 
         let township = town.staff(StaffRole::Township, town.township);
         for reader in [&who, &township] {
@@ -346,7 +345,7 @@ fn a_withdrawn_danger_alerts_nobody() {
 fn a_danger_that_is_not_mended_alerts_again() {
     on_both(|town| {
         let need = wire(town, &town.visitor());
-        answer(&committee(town), &need, "接好了。").is(303);
+        crate::follow_up::done(town, need.code);
         town.at("2026-04-27 9:00");
         duty(&committee(town), VILLAGE).send().is(303);
         Worker::new(town.app.clone()).send_follow_up_questions().unwrap();
@@ -434,7 +433,7 @@ fn a_danger_follows_a_second_merge_to_the_survivors_office() {
         duty(&second, COUNTY).send().is(303);
         let public = |title: &str| {
             let need = row(town, code_of(&filled(&town.visitor(), "线的事", "").send()));
-            crate::need_work::sort(&committee(town), &need, title, "线垂下来了。").is(303);
+            crate::need_work::sort(&committee(town), &need, title).is(303);
             let matter = need.matter;
             (need, town.read(move |tx| tx.get(matter)).number.unwrap().to_string())
         };

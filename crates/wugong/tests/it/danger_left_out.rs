@@ -26,7 +26,7 @@ fn a_bad_photo_recording_point_or_text_is_left_out_and_the_alert_goes() {
         for (form, text) in list_forms(town, &facility) {
             let form = form
                 .set(text, &format!("葛家屋后\u{202e}\0{}", "火".repeat(3000)))
-                .forge("map_point", "nowhere")
+                .set_by_script("map_point", "nowhere")
                 .upload("photo", "a.heic", "image/heic", HEIC)
                 .upload("say", "a.webm", "audio/webm", b"no sound");
 
@@ -77,13 +77,13 @@ fn nonsense_in_any_field_that_the_forms_ask_for_refuses_no_danger_on_sqlite() {
         assert!(names.len() > 1, "{names:?}");
 
         for name in names.into_iter().filter(|name| !required.contains(name)) {
-            let form = list_forms(&town, &facility)[nth].0.clone().forge(name, &"\u{7}乱".repeat(900));
+            let form = list_forms(&town, &facility)[nth].0.clone().smuggle(name, &"\u{7}乱".repeat(900));
             assert!(form.send().is(303).follow().text().contains("险情："), "{name}");
         }
     }
 
     let by_text =
-        filled(&town.visitor(), "沟边塌了", "").set("concern", "danger").forge("reply", "sms").forge("phone", "139");
+        filled(&town.visitor(), "沟边塌了", "").set("concern", "danger").set("reply", "sms").set("phone", "139");
     by_text.send().is(303).follow().shows("danger-left-out-phone");
 }
 

@@ -37,7 +37,7 @@ fn join_village(county: &Visitor, programme: &str) {
 /// Holds a talk at which the organisation promises something, and keeps the promise.
 fn talk_and_keep(account: &Visitor, name: &str, what: &str) {
     let form = account.get("/talks/new?at=429990101201-H01").ok().form("/talks/new").set("talk_form", "yard");
-    form.set("point_0", what).forge("taken_by_0", name).set("due_on_0", "2026-04-20").send().is(303);
+    form.set("point_0", what).pick_like("taken_by_0", name).set("due_on_0", "2026-04-20").send().is(303);
 
     account.get("/work/organisation").click(what).form_ending("/done").set("note", "办好了").send().is(303);
 }

@@ -30,7 +30,7 @@ pub fn agree(who: &Visitor, talk: &str) {
 
 pub fn opening(who: &Visitor, talk: &str, title: &str, estimate: &str) -> Form {
     let form = who.get(&format!("{talk}/doorstep")).ok().form_ending("/doorstep");
-    form.set("title", title).set("spot", "塘边").forge("doer", "理事会").set("estimate", estimate)
+    form.set("title", title).set("spot", "塘边").set("doer", "村委会").set("estimate", estimate)
 }
 
 fn report(who: &Visitor, job: &str) -> Form {

@@ -254,7 +254,7 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
         assert_eq!(town.read(move |tx| tx.fetch_number(opened, &[])), 1, "the village sees that names were opened");
         let auditor = town.staff(StaffRole::Auditor, town.root);
         let own = auditor.get(&format!("/m/{number}/dossier")).ok().hides("签字单子也放进去").omits("dossier-save");
-        own.form_ending("/dossier").forge("papers", "yes").send().is(303);
+        own.form_ending("/dossier").smuggle("papers", "yes").send().is(303);
         let path = auditor.get(&format!("/m/{number}/dossier")).ok().open("/dossiers/{id}").ok().bytes;
         let path = keep(town, &path);
         assert_eq!(check(&path).report.faults, []);

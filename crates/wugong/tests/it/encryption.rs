@@ -53,7 +53,7 @@ fn a_dump_holds_no_private_number_no_slip_code_and_no_complaint() {
         crate::persons::used_everything(town);
         let (complaint, sorted) =
             (crate::harm_complaint::at_township(town), crate::harm_complaint::at_village(town, "legal_channel"));
-        town.visitor().post("/sign-in/phone", &[("phone", "13900007777")]);
+        town.visitor().get("/sign-in").form("/sign-in/phone").set("phone", "13900007777").send();
         crate::need::filled(&town.visitor(), "他侄子占了路", "村口").send().is(303);
         let code = complaint.code.to_digit_string();
         assert_eq!(find_in_dump(&town.url, &format!("{PRIVATE}|侄子|{code}")), [""; 0]);

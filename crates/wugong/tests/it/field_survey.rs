@@ -114,8 +114,8 @@ fn only_drawn_households_answer_and_each_once() {
                 "not_asked": {}, "invalid": {}, "remarks": []}})
             .to_string()
         };
-        visit().forge("batch", &batch(2)).send().is(422).says("对不上");
-        let at_door = visit().forge("batch", &batch(1));
+        visit().add_by_script("batch", &batch(2)).send().is(422).says("对不上");
+        let at_door = visit().add_by_script("batch", &batch(1));
         at_door.send().is(303);
         at_door.send().is(303);
 

@@ -76,9 +76,8 @@ fn the_readme_leads_from_a_list_of_places_to_the_first_answer() {
         sent.follow().ok().says("0715-6312345").hides("换灯泡");
         // Before a long holiday, the deadline lies beyond the first tab.
         let need = go(&committee, "待办").click("全部").ok().says("路灯不亮").click("受理").ok();
-        let form = need.form_ending("/sort").forge("sorting", "project").set("title", "桥头路灯");
-        let sorted = form.set("public_text", "桥头路灯不亮。").tick("category", "light").send().is(303).follow().ok();
-        sorted.form_ending("/answer").forge("adoption", "adopted").set("reply", "明天换灯泡。").send().is(303);
+        let form = need.form_ending("/sort").set("outcome", "do").set("title", "桥头路灯");
+        form.set("reply", "明天换灯泡。").send().is(303);
         sent.follow().ok().says("明天换灯泡");
 
         let checked = place.run(&["verify", "--database", url]);

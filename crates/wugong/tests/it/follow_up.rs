@@ -29,13 +29,12 @@ fn slip(town: &Town, code: ReceiptCode) -> Page {
 
 fn sorted(town: &Town, form: Form) -> ReceiptCode {
     let code = code_of(&form.send().is(303));
-    let sort = page_of(&committee(town), &row(town, code)).ok().form_ending("/sort").forge("sorting", "at_once");
-    sort.set("title", "村口的路灯").set("public_text", "灯坏了。").tick("category", "drainage").send().is(303);
+    crate::need_work::sort(&committee(town), &row(town, code), "村口的路灯").is(303);
     code
 }
 
 /// Answers as a partner's system does: the work is done, so there is no promise.
-fn done(town: &Town, code: ReceiptCode) -> ReceiptCode {
+pub fn done(town: &Town, code: ReceiptCode) -> ReceiptCode {
     let app = town.app.clone();
     let id = row(town, code).id;
     let form = AnswerForm { reply: "灯泡换了。", adoption: Some(AdoptionDecision::Adopted), reason: "" };
@@ -165,7 +164,9 @@ fn the_committee_carries_or_calls_and_its_yes_does_not_silence_the_raiser() {
 #[test]
 fn a_promise_is_followed_up_from_the_day_it_is_kept_and_a_mere_plan_is_not() {
     on_both(|town| {
-        let [promised, planned] = [0, 1].map(|_| promise::raised(town, &town.visitor()));
+        let promised = promise::raised(town, &town.visitor());
+        let planned = code_of(&lamp(town).send().is(303));
+        crate::need_work::sort_as(&committee(town), &row(town, planned), "村口的路灯", "self_governance").is(303);
         for code in [promised, planned] {
             slip(town, code).form_ending("/ask-me").set("phone", "139").send().is(422).says("11位");
             slip(town, code).form_ending("/ask-me").set("phone", PHONE).send().is(303);
@@ -231,7 +232,7 @@ fn an_office_owes_its_yes_until_it_is_done() {
         officer
             .get(&format!("/referrals/{id}"))
             .form_ending("/answer")
-            .forge("adoption", "adopted")
+            .set("adoption", "adopted")
             .set("reply", "来换灯泡")
             .send()
             .is(303);

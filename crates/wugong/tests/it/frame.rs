@@ -269,6 +269,15 @@ fn form_of(visitor: &Visitor, origin: &str, body: &str) -> u16 {
 }
 
 #[test]
+#[should_panic(expected = "the route /twice is declared with both")]
+fn a_page_and_its_form_that_declare_different_things_stop_the_start() {
+    let page = Route::get("/twice", Action::ReadPublic, MenuEntry::Help, async |_: RequestContext| Ok("page"));
+    let form = Route::post("/twice", Action::EnterSite, async |_: RequestContext| Ok("form")).no_public_text();
+
+    web::collect_properties(&[page.never_logged(), form.logged_as(civic::people::opening::AccessedDataKind::Roll)]);
+}
+
+#[test]
 fn a_page_that_answers_without_asking_whether_it_may_is_closed() {
     on_both(|town| {
         let visitor = with_routes(town);

@@ -162,7 +162,7 @@ fn no_hand_over_brings_a_complaint_to_whom_it_names() {
         let officer = named(town, "钱得贵", Township, other);
         let raise = |form: Form| need::row(town, need::code_of(&form.send().is(303))).id;
         let first = raise(need::filled(&town.visitor(), "万有财把沙石拉回了自己家", ""));
-        let second = raise(need::filled(&town.visitor(), "钱得贵收了好处", "").at_desk("township"));
+        let second = raise(need::filled(&town.visitor(), "钱得贵收了好处", "").to_township(town));
 
         form(town, town.village, town.village_2).send().is(303);
         neighbour.get(&format!("/needs/{first}")).is(404);
@@ -293,7 +293,7 @@ fn an_open_need_names_no_member_who_has_left_office() {
     on_both(|town| {
         let old = named(town, "柳旧任", Committee, town.village);
         let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "西巷口积水", "西巷").send()));
-        crate::need_work::sort(&old, &raised, "西巷口积水", "西巷口雨天积水。").is(303);
+        crate::need_work::sort(&old, &raised, "西巷口积水").is(303);
         crate::need_work::page_of(&committee(town), &raised).ok().says("柳旧任");
 
         let forms = town.staff(Township, town.township).get("/standings?at=429990101201").forms();

@@ -24,8 +24,11 @@ fn poll(town: &Town) -> String {
 fn sheets(town: &Town, poll: &str, n: usize) {
     let keeper = committee(town);
     for at in 0..n {
-        let who = person(town, &format!("石秋{at}"));
-        send(town, &keeper, &format!("{poll}/paper"), ("resident", &who.to_string())).is(303);
+        let name = format!("石秋{at}");
+        let who = person(town, &name);
+        let search = keeper.get(&format!("{poll}/keep")).ok().form_ending("/keep").set("q", &name).send().ok();
+        let found = search.forms().into_iter().find(|form| form.value("resident") == Some(&who.to_string())).unwrap();
+        found.send().is(303);
     }
 }
 
@@ -241,7 +244,9 @@ fn the_typists_cannot_subtract_the_paper_and_read_my_ballot() {
                 town.visitor().get(&format!("{poll}/{file}")).is(404);
             }
             if west == 5 {
-                send(town, &committee(town), &format!("{poll}/lot"), ("lot", "417")).is(303);
+                committee(town)
+                    .insist(town, &format!("{poll}/keep"), &format!("{poll}/lot"), &[("lot", "417")])
+                    .is(303);
             }
             let facts: Vec<(String,)> =
                 town.read(|tx| tx.fetch_all("SELECT facts FROM entry WHERE county_id = $1 AND noun = 'poll'", &[]));

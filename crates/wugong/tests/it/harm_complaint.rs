@@ -1,7 +1,7 @@
 //! A resident complains about somebody with power. That person learns nothing, and no page narrows an unnamed author down.
 
 use crate::need::{code_of, filled, row, sound};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::page_of;
 use crate::page::{Form, Visitor};
 use crate::town::{Town, on_both};
 use civic::id::{AccountId, PlaceId};
@@ -37,17 +37,17 @@ fn helper_form(helper: &Visitor) -> Form {
 /// A complaint with a voice note, which the township handed over.
 pub fn at_township(town: &Town) -> Need {
     let form = written(town).upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(6));
-    let need = sent(town, &form.at_desk("township").upload("say", "v.wav", "audio/wav", &sound()));
+    let need = sent(town, &form.to_township(town).upload("say", "v.wav", "audio/wav", &sound()));
     let form = town.staff(StaffRole::Township, town.township).get(&case(&need)).ok().form_ending("/hand-over");
-    form.forge("sorting", "legal_channel").forge("referred_to", "镇纪委").send().is(303);
+    form.set("sorting", "legal_channel").set("referred_to", "镇纪委").send().is(303);
     need
 }
 
 /// A need that came unmarked, which the committee sorted into a private way.
 pub fn at_village(town: &Town, way: &str) -> Need {
     let need = sent(town, &written(town).set("name", "钱多多"));
-    let form = page_of(&town.staff(StaffRole::Committee, town.village), &need).ok().form_ending("/sort");
-    form.forge("sorting", way).forge("referred_to", "镇司法所").send().is(303);
+    let form = page_of(&town.staff(StaffRole::Committee, town.village), &need).ok().form_ending("/hand-over");
+    form.set("sorting", way).set("referred_to", "镇司法所").send().is(303);
     need
 }
 
@@ -78,7 +78,7 @@ fn lists(town: &Town, who: &Visitor) -> Vec<String> {
         /complaints /notifications /openings /mine /p/429990101201 /p/429990101201/matters /p/429990101201/feed.atom /api/v1/matters \
         /search?q=%E9%B1%BC%E5%A1%98";
     let mut pages: Vec<_> = paths.split(' ').map(|path| who.get(path)).collect();
-    pages.push(who.post("/needs/alike", &[("csrf", &who.csrf()), ("at", "429990101201"), ("what", WORDS)]));
+    pages.push(who.call("/needs/alike", &[("csrf", &who.csrf()), ("at", "429990101201"), ("what", WORDS)]));
     pages.iter().map(|page| if page.status.is_success() { page.text() } else { page.status.to_string() }).collect()
 }
 
@@ -140,9 +140,9 @@ fn a_complaint_about_the_chair_changes_nothing_that_the_village_sees() {
         let township = town.signed_in(officer());
         let page = township.get("/work").ok().open("/complaints/{id}").ok().says(WORDS).hides(PHONE);
         township.get(&format!("{}/voice", case(&need))).ok();
-        let form = page.form_ending("/hand-over").forge("sorting", "legal_channel");
+        let form = page.form_ending("/hand-over").set("sorting", "legal_channel");
         form.clone().set("handed", "2026-04-13").send().is(422).says("请填写这一项").shows("refusal-need-handed-day");
-        let page = form.forge("referred_to", "镇纪委").send().is(303).follow().ok();
+        let page = form.set("referred_to", "镇纪委").send().is(303).follow().ok();
         page.open("/complaints/{id}/note").ok().says("镇纪委").says(WORDS).hides(PHONE).hides(&need.code.to_string());
         assert_eq!(seen(), before);
         page.form_ending("/answer").set("reply", "纪委在查。").send().is(303);
@@ -169,8 +169,9 @@ fn a_complaint_about_the_township_goes_to_the_county() {
                 false,
             ),
         ];
+        town.staff_account(StaffRole::County, town.root);
         let before = below.each_ref().map(|who| lists(town, who));
-        let direct = sent(town, &written(town).at_desk("county").set("reply", "sms"));
+        let direct = sent(town, &written(town).set("concern", "township_staff").set("reply", "sms"));
         let (passed, county) = (at_township(town), town.staff(StaffRole::County, town.root));
         county.get(&case(&passed)).is(404);
         below[1].get(&case(&passed)).ok().form_ending("/pass").set("desk", "county").send().is(303);
@@ -195,7 +196,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         let before = lists(town, &helper);
         let need = sent(
             town,
-            &helper_form(&helper).at_desk("township").set("via", "paper").set("raised", &town.today().to_string()),
+            &helper_form(&helper).to_township(town).set("via", "paper").set("raised", &town.today().to_string()),
         );
         assert_eq!(lists(town, &helper), before);
         shut_out(town, &helper, &need);
@@ -215,7 +216,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         helper.get(&ask).ok().form(&ask).set("errand", "speak").set("agreed", "spoken").send().is(303);
         let supervision = town.staff(StaffRole::Supervision, town.village);
         let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().need_form();
-        let need = sent(town, &form.set("who", "named").at_desk("township").set("what", WORDS).set("where", "鱼塘"));
+        let need = sent(town, &form.set("who", "named").to_township(town).set("what", WORDS).set("where", "鱼塘"));
         helper.get("/mine").hides(WORDS);
         supervision.get("/notifications").ok().hides("葛长山");
         helper.get(&slip(&need)).ok().shows("complaint-slip-receipt");
@@ -234,7 +235,7 @@ fn a_card_or_phone_that_the_chair_issues_afterwards_does_not_open_the_complaint(
             visitor
         };
         let own = [town.resident(she), by_card()];
-        let need = sent(town, &filled(&own[0], WORDS, "鱼塘").at_desk("township").set("who", "named"));
+        let need = sent(town, &filled(&own[0], WORDS, "鱼塘").to_township(town).set("who", "named"));
         sent(town, &filled(&own[0], "路灯不亮", "西巷"));
         town.staff(StaffRole::Township, town.township).get(&case(&need)).ok();
         crate::opening::write_down(town);
@@ -262,15 +263,11 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
             (town.staff(StaffRole::Committee, town.village), town.staff(StaffRole::Township, town.township));
         // Any reader passes it up, and a second tap does no harm.
         let need = sent(town, &written(town));
-        let form = page_of(&chair, &need).ok().form_ending("/sort").forge("sorting", "legal_channel");
-        form.forge("handed", "2026-04-11")
-            .send()
-            .is(422)
-            .shows("refusal-need-referred-to-missing")
-            .shows("refusal-need-handed-day");
+        let form = page_of(&chair, &need).ok().form_ending("/hand-over").set("sorting", "legal_channel");
+        form.set("handed", "2026-04-11").send().is(422).says("请填写这一项").shows("refusal-need-handed-day");
         let form = page_of(&town.staff(StaffRole::Supervision, town.village), &need).ok().form_ending("/pass");
         form.send().is(422).shows("refusal-need-desk-missing");
-        let form = form.at_desk("township");
+        let form = form.set("desk", "township");
         form.send().is(303);
         form.send().is(303).follow().ok().shows("needs-done-passed").hides(WORDS);
         shut_out(town, &chair, &need);
@@ -297,8 +294,8 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         let old = Need { referred_to: None, handed: None, ..row(town, need.code) };
         town.deed(move |deed| deed.update(&old, AuditVerb::Change));
         let take = township.get("/complaints").ok().shows("complaint-handed-unknown").form_ending("/take");
-        let form = page_of(&chair, &need).ok().form_ending("/hand-over").forge("sorting", "legal_channel");
-        let page = form.forge("referred_to", "派出所").send().is(303).follow();
+        let form = page_of(&chair, &need).ok().form_ending("/hand-over").set("sorting", "legal_channel");
+        let page = form.set("referred_to", "派出所").send().is(303).follow();
         page.open("/needs/{id}/note").ok().says("派出所").hides("钱多多");
         take.send().is(303);
         shut_out(town, &chair, &need);
@@ -311,7 +308,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
 fn the_register_comes_page_by_page_and_ends_at_the_township() {
     on_both(|town| {
         for _ in 0..22 {
-            written(town).at_desk("township").send().is(303);
+            written(town).to_township(town).send().is(303);
         }
         let first = town.staff(StaffRole::Township, town.township).get("/complaints").ok();
         let (one, two) =
@@ -332,9 +329,7 @@ fn a_telephone_number_shows_only_to_the_caller_while_the_call_is_due() {
             let need = sent(town, &written(town).set("reply", channel));
             let sees = |who: &Visitor| (page_of(who, &need).ok().html() + &lists(town, who).concat()).contains(PHONE);
             assert_eq!(staff.each_ref().map(sees), [false; 3]);
-            sort(&staff[0], &need, "鱼塘发包", "鱼塘怎么发包。").is(303);
-            assert_eq!(staff.each_ref().map(sees), [false; 3]);
-            answer(&staff[0], &need, "下周开会。").is(303);
+            crate::need_work::take_up(&staff[0], &need, "鱼塘发包", "鱼塘怎么发包。").is(303);
             assert_eq!(staff.each_ref().map(sees), [channel == "phone", false, false]);
             staff[0].get("/needs/answers/print").ok().hides(PHONE);
         }
@@ -349,7 +344,7 @@ fn nothing_public_narrows_down_the_author_of_a_need() {
         for (name, shown) in [("", false), ("葛长山", false), ("钱多多", true)] {
             let form = helper_form(&helper).set("affected", "one").set("name", name);
             let need = sent(town, &if shown { form.tick("show_surname", "1") } else { form });
-            let page = sort(&committee, &need, "鱼塘发包", "鱼塘怎么发包。").is(303).follow();
+            let page = crate::need_work::take_up(&committee, &need, "鱼塘发包", "鱼塘怎么发包。").is(303).follow();
             let matter = page.links("鱼塘发包").remove(0);
             let paths = [format!("{matter}/feed.atom"), matter.replace("/m/", "/api/v1/matters/"), matter];
             let public = paths.map(|path| town.visitor().get(&path).ok().html()).concat()

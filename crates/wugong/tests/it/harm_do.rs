@@ -44,13 +44,12 @@ impl Target {
     fn acts(&self, town: &Town) -> Need {
         form_of(self.own.get(&format!("/mine{}", self.levy)), "sign").set("opinion", "disagree").send().is(303);
         filled(&self.own, PLAIN_NEED, "").send().is(303);
-        row(town, code_of(&filled(&self.own, COMPLAINT, "").at_desk("township").send().is(303)))
+        row(town, code_of(&filled(&self.own, COMPLAINT, "").to_township(town).send().is(303)))
     }
 
     fn type_opinion(&self, town: &Town, opinion: &str) -> Page {
         let (who, path) = (committee(town), format!("{}/households", self.levy));
-        let (key, csrf, field) = (town.id::<()>().to_string(), who.csrf(), format!("opinion-{}", self.home));
-        who.post(&path, &[("form", &key), ("csrf", &csrf), ("day", "2026-04-13"), (&field, opinion)])
+        who.insist(town, &path, &path, &[("day", "2026-04-13"), (&format!("opinion-{}", self.home), opinion)])
     }
 
     fn roll_page(&self, town: &Town) -> Page {
@@ -383,7 +382,7 @@ fn a_card_opens_its_own_complaint_and_ends_the_session_of_an_earlier_card() {
         let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
         let earlier = sign_in_by_card(town, &town.card(elder));
         let own = sign_in_by_card(town, &town.card(elder));
-        filled(&own, COMPLAINT, "").at_desk("township").send().is(303);
+        filled(&own, COMPLAINT, "").to_township(town).send().is(303);
         own.get("/mine/data").ok().says(COMPLAINT);
         earlier.get("/mine/data").is(303);
     });
@@ -447,7 +446,7 @@ fn a_new_card_changes_no_pledge_or_turn_and_reads_no_fault_report() {
             card.post(&action, &[("form", &key), ("csrf", &card.csrf()), ("named", "1")])
                 .is(422)
                 .shows("refusal-other-sign-in");
-            own.get(path).ok().form_ending(end).forge("named", "1").send().is(303);
+            own.get(path).ok().form_ending(end).send().is(303);
         }
     });
 }
@@ -502,12 +501,12 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let (chair, _, _, posting) = crate::resolution::resolved_and_posted(town);
         let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "喻红霞"));
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
-        report.set("words", "窗户破了，柳主任不修").tick("named", "1").forge("asked", "staff").send().is(303);
+        report.set("words", "窗户破了，柳主任不修").tick("named", "1").send_to_village().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().open("/faults/{id}").ok().hides("喻红霞");
         let fault = fault.shows("refusal-need-handler-named").hides("派工").offers_no("/mend").offers_no("/dismiss");
         dismiss_unoffered(town, &chair, &fault.path).shows("refusal-need-handler-named");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
-        objection.set("text", "柳主任把活给了弟弟").set("who", "named").forge("asked", "staff").send().is(303);
+        objection.set("text", "柳主任把活给了弟弟").set("who", "named").send_to_village().is(303);
         let page = chair.get(&posting).ok().open("/objections/{id}").ok().hides("喻红霞");
         let answer = page.form(&page.path).set("answer", "再议一次。");
         for outcome in ["stays", "changed"] {
@@ -568,7 +567,7 @@ fn the_committee_neither_answers_a_question_about_its_chair_nor_sees_the_askers_
 fn a_title_in_a_fault_report_bars_the_committee_from_dismissing_it() {
     on_both(|town| {
         let report = town.visitor().get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
-        report.set("words", "窗户破了，村主任不修").forge("asked", "staff").send().is(303);
+        report.set("words", "窗户破了，村主任不修").send_to_village().is(303);
         let page = committee(town).get("/work?kind=fault_mend").ok().open("/faults/{id}").ok();
         let page = page.shows("refusal-need-title-in-fault").offers_no("/answer").offers_no("/dismiss");
         let mend = page.form_ending("/mend");
@@ -609,8 +608,9 @@ fn neither_a_new_card_nor_an_association_reaches_a_residents_support_or_offer() 
                 let page = other.get(path).hides("电工").hides("想请您");
                 assert!(!page.html().contains("name=\"back\" value=\"1\""), "{path}");
             }
+            // Each request is taken or refused, and the story then shows that nothing of hers has changed.
             let post = |path: &str, fields: &[(&str, &str)]| {
-                other.post(
+                other.call(
                     path,
                     &[&[("form", town.id::<()>().to_string().as_str()), ("csrf", &other.csrf())], fields].concat(),
                 )

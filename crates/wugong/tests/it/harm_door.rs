@@ -1,14 +1,12 @@
 //! A resident says something in a hurry. No preset and no slow office turns it against them.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{page_of, sort};
+use crate::need_work::page_of;
 use crate::page::Visitor;
 use crate::resolution::{committee, photo};
 use crate::town::{Town, on_both};
-use axum::body::Body;
-use axum::http::Request;
 use civic::intake::complaint::GovernmentLevel;
-use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint, PriorityReason};
+use civic::intake::need::{NameDisclosure, Need, NeedEntryPoint};
 use civic::people::standing::StaffRole;
 use civic::point::GeoPoint;
 use civic::record::AuditVerb;
@@ -21,18 +19,15 @@ fn resident(town: &Town) -> Visitor {
     town.resident(town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平"))
 }
 
-/// Sends the form as the release before did.
-fn send_old_form(town: &Town, who: &Visitor, what: &str, more: &[(&str, &str)]) -> Need {
-    let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
-    let fields = [
-        ("form", key.as_str()),
-        ("csrf", &csrf),
-        ("at", HAMLET),
-        ("what", what),
-        ("asks", "desk"),
-        ("desk", "village"),
-    ];
-    row(town, code_of(&who.post("/need", &[&fields, more].concat()).is(303)))
+/// Sends a form without the question about its concern, as it waits on a phone since an earlier release.
+fn send_waiting_form(town: &Town, what: &str, more: &[(&str, &str)]) -> Need {
+    let key = town.id::<()>().to_string();
+    let fields = [("form", key.as_str()), ("at", HAMLET), ("what", what), ("asks", "prompts"), ("desk", "village")];
+
+    let outbox = town.visitor().with_header("x-outbox", "1;");
+    outbox.call("/need", &[&fields, more].concat());
+    let sql = "SELECT id FROM need WHERE county_id = $1 ORDER BY id DESC LIMIT 1";
+    town.read(move |tx| tx.fetch_one::<(civic::id::NeedId,)>(sql, &[]).and_then(|(id,)| tx.get(id)))
 }
 
 #[test]
@@ -52,14 +47,10 @@ fn no_form_presets_a_reader_a_name_or_a_consent() {
 }
 
 #[test]
-fn an_accusation_stops_a_released_form_once_and_the_accused_never_handles_it() {
+fn the_accused_never_handles_an_accusation() {
     on_both(|town| {
         let (he, chair) = (resident(town), committee(town));
-        town.staff_account(StaffRole::Township, town.township);
-        let stopped =
-            filled(&he, ACCUSATION, "").at_desk("village").send().is(422).says("您写到了“村主任”").form("/need");
-        assert_eq!(stopped.value("concern"), None);
-        let need = row(town, code_of(&stopped.send().is(422).form("/need").set("concern", "staff").send().is(303)));
+        let need = row(town, code_of(&filled(&he, ACCUSATION, "").to_township(town).send().is(303)));
         page_of(&chair, &need).is(404);
 
         let kept = row(town, code_of(&filled(&he, "村主任说的话不算数", "").send().is(303)));
@@ -73,7 +64,7 @@ fn an_accusation_stops_a_released_form_once_and_the_accused_never_handles_it() {
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/sort")));
         let (key, csrf) = (town.id::<()>().to_string(), chair.csrf());
         let fields = [("form", key.as_str()), ("csrf", &csrf), ("sorting", "mediation"), ("referred_to", "我")];
-        chair.post(&format!("/needs/{}/sort", need.id), &fields).is(403);
+        chair.post(&format!("/needs/{}/hand-over", need.id), &fields).is(403);
         page.form_ending("/pass").set("desk", "township").send().is(303);
     });
 }
@@ -81,51 +72,26 @@ fn an_accusation_stops_a_released_form_once_and_the_accused_never_handles_it() {
 #[test]
 fn a_sender_who_cannot_be_asked_gets_the_safest_answer() {
     on_both(|town| {
-        let need = send_old_form(
-            town,
-            &town.visitor(),
-            ACCUSATION,
-            &[("name", "柳建平"), ("reply", "sms"), ("phone", "13900001234")],
-        );
+        let need =
+            send_waiting_form(town, ACCUSATION, &[("name", "柳建平"), ("reply", "sms"), ("phone", "13900001234")]);
         assert_eq!(
             (need.desk, need.who, need.name, need.phone),
             (GovernmentLevel::Township, NameDisclosure::Anonymous, None, None)
         );
-        assert_eq!(send_old_form(town, &town.visitor(), WIRE, &[("reply", "slip")]).pressing, [PriorityReason::Urgent]);
 
-        let body = format!(
-            "form={}&at={HAMLET}&asks=prompts&desk=village&reply=slip&what=the+accountant+took+it",
-            town.id::<()>()
-        );
-        let request =
-            Request::post("/need").header("content-type", "application/x-www-form-urlencoded").header("x-outbox", "1;");
-        let sent = town.visitor().ask(request, Body::from(body));
-        let sql = "SELECT COUNT(*) FROM need WHERE county_id = $1 AND desk = 'township'";
-        assert_eq!(town.read(move |tx| tx.fetch_number(sql, &[])), 2, "{}", sent.text());
-
-        let body =
-            format!("form={}&at={HAMLET}&asks=prompts&desk=village&reply=slip&what=a+live+wire", town.id::<()>());
-        let request =
-            Request::post("/need").header("content-type", "application/x-www-form-urlencoded").header("x-outbox", "1;");
-        town.visitor().ask(request, Body::from(body));
-        let sql = "SELECT COUNT(*) FROM need WHERE county_id = $1 AND door = 'danger'";
-        assert_eq!(town.read(move |tx| tx.fetch_number(sql, &[])), 1);
+        town.wait_minutes(1);
+        assert_eq!(send_waiting_form(town, "镇长收了钱", &[("reply", "slip")]).desk, GovernmentLevel::County);
+        town.wait_minutes(1);
+        assert_eq!(send_waiting_form(town, WIRE, &[("reply", "slip")]).door, NeedEntryPoint::Danger);
         assert_eq!(town.verify().problems, []);
     });
 }
 
 #[test]
-fn words_of_danger_ask_and_a_yes_starts_the_dangers_clock() {
+fn a_need_that_is_called_a_danger_starts_the_dangers_clock() {
     on_both(|town| {
         committee(town);
-        let asked = filled(&town.visitor(), "", "")
-            .set("what", WIRE)
-            .at_desk("village")
-            .send()
-            .is(422)
-            .shows("danger-fault")
-            .form("/need");
-        let sent = asked.set("concern", "danger").send().is(303);
+        let sent = filled(&town.visitor(), WIRE, "").set("concern", "danger").send().is(303);
         assert_eq!(row(town, code_of(&sent)).door, NeedEntryPoint::Danger);
         sent.follow().ok().says("小时");
         assert_eq!(town.verify().problems, []);
@@ -155,10 +121,10 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
             let one = row(town, code_of(&if allowed { form.tick("show_media", "1") } else { form }.send().is(303)));
             let one = Need { point: GeoPoint::parse("113.912345, 29.970678"), ..one };
             let one = town.deed(move |deed| deed.update(&one, AuditVerb::Change));
-            sort(&who, &one, what, "有味道。").is(303);
-            let (key, csrf) = (town.id::<()>().to_string(), who.csrf());
-            let fields = [("form", key.as_str()), ("csrf", &csrf), ("show_photo", "1"), ("show_point", "1")];
-            let status = who.post(&format!("/needs/{}/publish", one.id), &fields).status.as_u16();
+            crate::need_work::take_up(&who, &one, what, "有味道。").is(303);
+            let publish = format!("/needs/{}/publish", one.id);
+            let status =
+                who.insist(town, &publish, &publish, &[("show_photo", "1"), ("show_point", "1")]).status.as_u16();
             (status, one.matter, town.visitor().get(&format!("/s/{}", one.code.to_digit_string())).ok())
         };
         let shown =
@@ -193,7 +159,7 @@ fn an_unnamed_complaint_moves_no_public_number() {
         town.at("2026-04-14 9:00");
         let seen = || ["/record", "/api/v1/record"].map(|path| town.visitor().get(path).ok().html());
         let before = seen();
-        filled(&town.visitor(), ACCUSATION, "").at_desk("township").send().is(303);
+        filled(&town.visitor(), ACCUSATION, "").to_township(town).send().is(303);
         assert_eq!(seen(), before);
         town.seal();
         assert_eq!(seen(), before);
@@ -203,34 +169,25 @@ fn an_unnamed_complaint_moves_no_public_number() {
 }
 
 #[test]
-fn a_name_as_it_sounds_and_the_townships_staff_stop_the_form_too() {
+fn a_name_as_it_sounds_counts_and_an_officer_never_reads_a_complaint_that_names_him() {
     on_both(|town| {
         committee(town);
-        let send = |what| filled(&town.visitor(), what, "").at_desk("village").send().is(422);
-        send("柳村关占了我家的地").shows("need-names-post");
-        let asked = send("镇长收了钱").shows("need-names-township-post").need_form();
-        assert_eq!(row(town, code_of(&asked.at_desk("county").send().is(303))).desk, GovernmentLevel::County);
-        filled(&town.visitor(), "镇里的干部收了钱", "")
-            .at_desk("township")
-            .send()
-            .is(422)
-            .shows("need-names-township-post");
+        let waited = send_waiting_form(town, "柳村关占了我家的地", &[("reply", "slip")]);
+        assert_eq!(waited.desk, GovernmentLevel::Township);
+
         let officer = town.staff(StaffRole::Township, town.township);
-        let named = row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").at_desk("township").send().is(303)));
+        let named = row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").to_township(town).send().is(303)));
         let page =
             officer.get(&format!("/complaints/{}", named.id)).ok().shows("refusal-need-handler-named").hides("收礼");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));
         page.form_ending("/pass");
-        let by_title = send_old_form(town, &town.visitor(), "柳主任拿了两条烟", &[("reply", "slip")]);
+        town.wait_minutes(1);
+        let by_title = send_waiting_form(town, "柳主任拿了两条烟", &[("reply", "slip")]);
         officer.get(&format!("/complaints/{}", by_title.id)).hides("两条烟");
         let (key, csrf) = (town.id::<()>().to_string(), officer.csrf());
         officer
             .post(&format!("/complaints/{}/answer", named.id), &[("form", &key), ("csrf", &csrf), ("reply", "没有")])
             .is(403);
-        assert_eq!(
-            send_old_form(town, &town.visitor(), "镇长收了钱", &[("reply", "slip")]).desk,
-            GovernmentLevel::County
-        );
     });
 }
 
@@ -255,7 +212,7 @@ fn a_fault_report_an_objection_and_a_question_that_name_staff_stop_once_and_offe
         for (n, (path, field)) in pages.iter().enumerate() {
             let words = format!("柳主任收了{n}条烟");
             let stopped = town.visitor().get(path).ok().form(path).set(field, &words).send().is(422).says("交给乡镇");
-            let mut upward = stopped.form(path).forge("forward", field);
+            let mut upward = stopped.form(path).pressed("forward", field);
             upward.action = "/need".to_owned();
             let complaint = row(town, code_of(&upward.send().is(303)));
             assert_eq!((complaint.is_complaint(), complaint.name, complaint.what), (true, None, Some(words)));
@@ -267,11 +224,10 @@ fn a_fault_report_an_objection_and_a_question_that_name_staff_stop_once_and_offe
 #[test]
 fn an_answer_does_not_end_words_of_danger_unasked() {
     on_both(|town| {
-        let sent = filled(&town.visitor(), "", "").set("what", WIRE).forge("danger", "no").send().is(303);
+        let sent = filled(&town.visitor(), WIRE, "").send().is(303);
         let (staff, need) = (town.staff(StaffRole::Committee, town.village), row(town, code_of(&sent)));
-        crate::need_work::sort(&staff, &need, "电线冒火", "电线冒火").is(303);
-        let form = crate::need_work::page_of(&staff, &need)
-            .form_ending("/answer")
+        let form = crate::need_work::outcome_form(&staff, &need)
+            .set("title", "电线冒火")
             .set("outcome", "do")
             .set("reply", "下个月去修");
         form.send().is(422).shows("needs-danger-unsettled");

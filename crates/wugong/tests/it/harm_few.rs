@@ -1,8 +1,7 @@
 //! A resident answers in confidence among few others. No number and no digest tells what she said.
 
-use crate::page::Visitor;
 use crate::resolution::committee;
-use crate::survey::{answer, begun, households, noted, opened};
+use crate::survey::{answer, begun, households, noted, waive};
 use crate::town::{Town, on_both};
 use crate::{conversation, dossier, poll};
 use civic::id::Entropy;
@@ -16,9 +15,9 @@ use surveys::satisfaction::{SurveyForm, draft_satisfaction_survey};
 use surveys::survey::{SamplingFrame, Survey};
 
 /// A matter of a place that can be judged; its number.
-pub fn judged(town: &Town, who: &Visitor, place: civic::id::PlaceId) -> String {
+pub fn judged(town: &Town, place: civic::id::PlaceId) -> String {
     let number = town.public_matter(place, "西巷水泥路");
-    opened(town, who, &number, "evaluate", &["acceptance"]);
+    waive(town, &number, "evaluate", &["acceptance"]);
     number
 }
 
@@ -91,7 +90,7 @@ fn too_few_answers_leave_the_same_traces_as_no_answer() {
             writer,
         ));
         let (who, people, mut chance) = (committee(town), households(town, 12), town.chance());
-        let number = judged(town, &who, town.hamlet);
+        let number = judged(town, town.hamlet);
         let mut asked = Vec::new();
         for answers in 0..=12 {
             let three = [
@@ -152,7 +151,7 @@ fn too_few_answers_leave_the_same_traces_as_no_answer() {
 fn a_question_that_she_alone_answered_has_no_count() {
     on_both(|town| {
         let (who, people) = (committee(town), households(town, 10));
-        let number = judged(town, &who, town.hamlet);
+        let number = judged(town, town.hamlet);
         let (survey, talk) = (begun(&who, &number), conversation::made(&who, &number));
         answer(&people[0], &survey, [5, 5, 5, 1]).is(303);
         conversation::say(&people[0], &talk, "ad").is(303);
@@ -186,14 +185,14 @@ fn four_of_five_content_is_neither_published_nor_kept() {
         supervision.get(&format!("{project}/acceptance")).ok().form_ending("/confirm").send().is(303);
         town.visitor().get(&format!("{project}/acceptance")).ok().shows("acceptance-opinion-few").hides("4人满意");
 
-        let other = judged(town, &who, town.hamlet);
+        let other = judged(town, town.hamlet);
         let repair = noted(&who, &other);
         who.get(&repair).ok().form_ending("/done").set("evidence", "换了盖板").send().is(303);
         let look = supervision.get(&repair).ok().shows("acceptance-opinion-hint").form_ending("/recheck");
         look.set("finding", "踩上去不动").set("right", "yes").set("asked", "5").set("content", "4").send().is(303);
         town.visitor().get(&repair).ok().says("答的不到10人").hides("4人满意");
 
-        opened(town, &who, &other, "share", &["acceptance", "account"]);
+        waive(town, &other, "share", &["acceptance", "account"]);
         let form = who.get(&format!("/m/{other}/benefit")).ok().form_ending("/benefit");
         let form = form.set("households", "46").set("persons", "171").set("disabled", "3").set("gave_nothing", "45");
         form.set("basis", "按户册数的").send().is(303);
@@ -221,7 +220,7 @@ fn a_small_hamlet_learns_it_before_it_asks_and_can_ask_the_village() {
     on_both(|town| {
         let (who, neighbours) = (committee(town), households(town, 10));
         town.villager(town.hamlet_2, town.household(town.hamlet_2, "石埠1号"), "石大山");
-        let (small, large) = (judged(town, &who, town.hamlet_2), judged(town, &who, town.hamlet));
+        let (small, large) = (judged(town, town.hamlet_2), judged(town, town.hamlet));
         let forms: [(_, _, &[_]); 3] = [
             ("survey", "answer", &[("agreed_by", "塆会"), ("agreed_on", "2026-04-01")]),
             (
@@ -257,7 +256,7 @@ fn no_household_gets_more_surveys_in_a_quarter_than_the_rule_allows() {
         let who = committee(town);
         households(town, 1);
         town.villager(town.hamlet_2, town.household(town.hamlet_2, "石埠1号"), "石大山");
-        let [ours, theirs, village] = [town.hamlet, town.hamlet_2, town.village].map(|place| judged(town, &who, place));
+        let [ours, theirs, village] = [town.hamlet, town.hamlet_2, town.village].map(|place| judged(town, place));
         // Five surveys, three for each household.
         for number in [&ours, &ours, &theirs, &theirs, &village] {
             begun(&who, number);

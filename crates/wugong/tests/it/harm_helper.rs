@@ -32,6 +32,7 @@ pub fn help(helper: &Visitor, who: ResidentId, errand: &str) {
 }
 
 /// Sends a form that no page offered.
+#[track_caller]
 pub fn send(town: &Town, who: &Visitor, path: &str, field: (&str, &str)) -> Page {
     who.post(path, &[("csrf", &who.csrf()), ("form", &town.id::<()>().to_string()), field])
 }
@@ -228,7 +229,14 @@ fn without_a_phone_i_get_a_note_and_nothing_leads_from_my_unnamed_words_to_me() 
         let form = list.form("/notifications");
         let note = form.values("note")[0].to_owned();
         let stranger = town.staff(StaffRole::Supervision, town.village_2);
-        send(town, &stranger, "/notifications", ("note", &note)).follow().ok().hides("陈秀英");
+        stranger
+            .call(
+                "/notifications",
+                &[("csrf", &stranger.csrf()), ("form", &town.id::<()>().to_string()), ("note", &note)],
+            )
+            .follow()
+            .ok()
+            .hides("陈秀英");
         form.send().is(422).says("陈秀英");
         form.tick("note", &note).send().is(303).follow().says("没有要送的");
         town.at(&format!("{} 9:00", town.today().plus_days(181)));
@@ -245,10 +253,12 @@ fn i_am_told_when_the_committee_notes_my_word() {
         crate::survey::settle(town, 12);
         let keeper = committee(town);
         let panel = crate::panel::made(&keeper, &number);
-        send(town, &keeper, &format!("{panel}/volunteer"), ("resident", &me.to_string())).is(303);
+        let name = town.read(move |tx| tx.get(me)).name;
+        let search = keeper.get(&format!("{panel}/keep")).ok().form_ending("/keep").set("q", &name).send().ok();
+        search.form_ending("/volunteer").send().is(303);
         crate::harm_do::approve(
             town,
-            send(town, &keeper, &format!("/roll/person/{me}/erase"), ("wished", "1")),
+            keeper.insist(town, &format!("/roll/person/{me}"), &format!("/roll/person/{me}/erase"), &[("wished", "1")]),
             "/erase",
         )
         .is(303);

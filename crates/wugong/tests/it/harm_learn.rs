@@ -79,7 +79,7 @@ impl World<'_> {
         let code = crate::need::code_of(&self.send(&need.set("reply", "sms").set("phone", PHONE)));
         self.send(&self.form(she, "/look-up", "/look-up").set("code", &code.to_digit_string()));
         let (committee, need) = (crate::resolution::committee(self.town), crate::need::row(self.town, code));
-        crate::need_work::sort(&committee, &need, "后山塌方", "后山有一处塌方").is(303);
+        crate::need_work::take_up(&committee, &need, "后山塌方", "后山有一处塌方").is(303);
         // Work lists show the words of a need until it is sorted.
         self.send(&crate::need::filled(she, NEED, "屋后").set("who", "named").set("reply", "slip"));
         let pledge = she.get(&format!("{}/pledge?kind=cash", self.scene.project)).ok().form_ending("/pledge");
@@ -105,7 +105,7 @@ impl World<'_> {
         self.send(&(1..=4).fold(survey, |form, n| form.set(&format!("pick-{n}"), pick)));
         self.send(
             &crate::need::filled(who, COMPLAINT, "村部")
-                .at_desk("township")
+                .to_township(self.town)
                 .set("who", "anonymous")
                 .set("reply", "slip"),
         );

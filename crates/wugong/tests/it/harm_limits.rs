@@ -159,7 +159,7 @@ fn assert_no_form_presumes_or_demands_a_consent(town: &Town, forms: &[(&str, For
     let mut found = BTreeSet::new();
     for (route, form) in forms.iter().filter(|(_, form)| !form.boxes().is_empty()) {
         let declined = form.boxes().into_iter().fold(form.clone(), |form, (name, value)| form.untick(name, value));
-        let answer = declined.forge("form", &town.id::<()>().to_string()).send().html();
+        let answer = declined.in_second_tab(town).send().html();
         for (name, _) in form.boxes() {
             if form.value(name).is_some() || required(form, name) || answer.contains(&format!("-{name}-e\"")) {
                 found.insert(format!("{route} {name}"));
@@ -184,8 +184,7 @@ fn a_resident_who_withdraws_every_consent_is_answered_and_left_in_peace() {
             withdraw.clone().press("consent", withdraw.values("consent")[0]).is(303);
         }
         let who = committee(town);
-        crate::need_work::sort(&who, &row(&sent), "路灯不亮", "路灯不亮").is(303);
-        crate::need_work::answer(&who, &row(&sent), "明天换。").is(303);
+        crate::need_work::promise_work(&who, &row(&sent), "路灯不亮", "路灯不亮", "明天换。").is(303);
         let slip = sent.follow().ok().says("明天换");
         assert_eq!(town.messages(), []);
         for page in [slip, own.get("/mine").ok(), own.get("/mine/data").ok()] {
@@ -201,7 +200,7 @@ fn a_resident_who_withdraws_every_consent_is_answered_and_left_in_peace() {
 fn a_resident_who_declines_public_thanks_is_not_asked_again() {
     on_both(|town| {
         let number = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35).number;
-        crate::survey::opened(town, &committee(town), &number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, &number, "share", &["acceptance", "account"]);
         let id = town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "柳春生");
         let (own, at) = (town.resident(id), format!("/m/{number}/honour"));
         let ask = || committee(town).get(&at).form(&at).set("name", "柳春生").set("words", "帮着抬石头").send();

@@ -39,8 +39,7 @@ pub fn answered_at(town: &Town, moment: &str) {
     let form = crate::need::filled(&town.visitor(), "路灯不亮", "村口").set("reply", "sms").set("phone", PHONE);
     let need = crate::need::row(town, crate::need::code_of(&form.send()));
     let committee = town.staff(StaffRole::Committee, town.village);
-    crate::need_work::sort(&committee, &need, "路灯不亮", "路灯不亮").is(303);
-    crate::need_work::answer(&committee, &need, "明天换。").is(303);
+    crate::need_work::promise_work(&committee, &need, "路灯不亮", "路灯不亮", "明天换。").is(303);
 }
 
 fn resident(town: &Town) -> Visitor {

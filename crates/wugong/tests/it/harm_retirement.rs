@@ -92,7 +92,7 @@ fn each_retirement_closes_only_its_beginnings_and_every_public_page_stays() {
             for (route, begins) in &*RETIRABLE {
                 let way = ways.iter().find(|way| !way.get && way.route == *route).unwrap();
                 let closed =
-                    way.who.post(&way.path, &[("csrf", &way.who.csrf())]).html().contains("已经停用，不能再开新的");
+                    way.who.call(&way.path, &[("csrf", &way.who.csrf())]).html().contains("已经停用，不能再开新的");
                 assert_eq!(
                     closed,
                     [*begins, RetirableFeature::Installation].contains(function),
@@ -136,8 +136,7 @@ fn after_the_closing_a_resident_still_complains_takes_his_data_and_erases_it() {
         who.get("/announcements/new").is(409);
         let sent = crate::need::filled(&own, "路灯不亮", "村口").send().is(303);
         let need = crate::need::row(town, crate::need::code_of(&sent));
-        crate::need_work::sort(&who, &need, "路灯不亮", "路灯不亮").is(303);
-        crate::need_work::answer(&who, &need, "明天换。").is(303);
+        crate::need_work::promise_work(&who, &need, "路灯不亮", "路灯不亮", "明天换。").is(303);
         own.get("/mine/export?as=text").ok().says("葛长山").says("明天换");
         own.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
         assert_eq!(town.tables_with("葛长山"), [""; 0]);

@@ -80,7 +80,7 @@ fn no_public_id_or_time_tells_when_she_sent_it() {
         crate::announcement::ask(&she, &scene.announcement, "什么时候办");
         town.wait_minutes(90);
         let committee = town.staff(StaffRole::Committee, town.village);
-        crate::need_work::sort(&committee, &need, "塘边护栏", "塘边要装护栏").is(303);
+        crate::need_work::take_up(&committee, &need, "塘边护栏", "塘边要装护栏").is(303);
 
         let seen = crawl::everything(&town.visitor(), &scene.pages(), &["护栏"]);
         assert!(seen.iter().any(|page| page.body.contains(&format!("need-{}", need.id.public_alias()))));

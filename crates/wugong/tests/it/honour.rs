@@ -36,7 +36,7 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
         }
         let early = [("whom", "resident"), ("name", "柳春生"), ("words", "抬石头")];
         crate::stage::by_hand(town, &who, &form_at, &early).is(422).says("还缺2个条件");
-        crate::survey::opened(town, &who, number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, number, "share", &["acceptance", "account"]);
         let kept = form().set("words", "出工排名第一").send().is(422).shows("refusal-honour-ranks");
         assert_eq!(kept.form(&form_at).value("name"), Some("柳春生"), "nothing typed is lost");
         form().set("words", " ").send().is(422);
@@ -73,7 +73,7 @@ fn a_yes_by_word_of_mouth_has_its_day_and_a_year_later_it_goes_by_itself() {
         let who = committee(town);
         let number = passed.number.as_str();
         town.at("2026-04-20 9:00");
-        crate::survey::opened(town, &who, number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, number, "share", &["acceptance", "account"]);
         let at = asked(town, &who, number);
         let yes = |day: &str| {
             who.get(&format!("/m/{number}/honour")).ok().form(&format!("{at}/agreed")).set("day", day).send()
@@ -106,7 +106,7 @@ fn who_is_erased_is_thanked_nowhere() {
     on_both(|town| {
         let passed = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         let who = committee(town);
-        crate::survey::opened(town, &who, &passed.number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, &passed.number, "share", &["acceptance", "account"]);
         let household = town.household(town.hamlet, "南巷9号");
         let id = town.villager(town.hamlet, household, "柳春生");
         let person = town.resident(id);

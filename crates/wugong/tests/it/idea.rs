@@ -2,7 +2,7 @@
 
 use crate::meeting::motion_form;
 use crate::need::{code_of, row};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::{answer, page_of};
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -44,8 +44,8 @@ fn an_idea_is_sorted_answered_and_stands_in_the_pool_in_the_committees_words() {
         let idea = give(town, &door(&town.visitor()).shows("idea-lead"), "我看可以办个图书角");
         slip(town, &idea).shows("idea-slip-raised");
         town.visitor().get(POOL).ok().says("还没有");
-        sort(&committee(town), &idea, "办图书角", "空教室放些书。").is(303);
-        town.visitor().get(POOL).ok().says("空教室放些书").says("待答复").hides("我看");
+        crate::need_work::sort(&committee(town), &idea, "办图书角").is(303);
+        town.visitor().get(POOL).ok().says("办图书角").says("待答复").hides("我看");
         answer(&committee(town), &idea, "好。").is(303);
         town.visitor().get("/p/429990101000").menu(&["事情", "大家的主意"]).ok().says("办图书角").says("采纳");
         town.visitor().get("/ideas?at=429990101202").ok().hides("办图书角");
@@ -62,7 +62,7 @@ fn an_idea_for_a_topic_becomes_an_option_and_its_author_sees_whether_it_was_chos
         let form = |who: &Visitor| who.get(&matter).open("/need?door").ok().shows("idea-given-for");
         let (first, second) =
             (give(town, &form(&author), "我看挖条明沟"), give(town, &form(&town.visitor()), "垫高路面"));
-        sort(&keeper, &first, "挖明沟", "沿墙挖一条明沟。").is(303);
+        crate::need_work::sort(&keeper, &first, "挖明沟").is(303);
         town.visitor().get(&matter).ok().says("挖明沟").hides("垫高").hides("我看");
 
         option(town, &first, "").send().is(422).says("各家门前");

@@ -14,7 +14,7 @@ fn browse_from(town: &Town, access: &StaffAccess, address: &'static str) -> Visi
 }
 
 fn sign_in(browser: &Visitor, login: &str, password: &str) -> crate::page::Page {
-    browser.post("/sign-in/staff", &[("login", login), ("password", password)])
+    browser.get("/sign-in?by=staff").form("/sign-in/staff").set("login", login).set("password", password).send()
 }
 
 fn read_log(town: &Town) -> Vec<String> {

@@ -74,7 +74,7 @@ fn sheet(judge: &Visitor, survey: &str, subject: &str) -> Form {
 }
 
 pub fn marked(town: &Town, form: Form, mark: &str) -> Form {
-    let form = form.forge("interest", "no").set("mark-1", mark).set("mark-2", mark);
+    let form = form.insist("interest", "no").set("mark-1", mark).set("mark-2", mark);
     if form.asks().contains(&"visit") {
         form.set("visited_on", &town.today().to_string()).set("visit", "走了一遍")
     } else {
@@ -127,9 +127,9 @@ fn a_selection_names_only_the_chosen_and_no_score() {
         town.at("2026-04-15 9:00");
         let own_place = sheet(&town.signed_in(local), &survey, "屋场夜话");
         own_place
-            .forge("interest", "no")
-            .forge("mark-1", "10")
-            .forge("mark-2", "10")
+            .smuggle("interest", "no")
+            .smuggle("mark-1", "10")
+            .smuggle("mark-2", "10")
             .send()
             .is(303)
             .follow()
@@ -272,7 +272,6 @@ fn a_second_incompetent_in_a_row_gives_the_township_a_duty_and_ends_no_office() 
                 .set("mode", "villagers_assembly.household")
                 .send()
                 .is(303);
-            call.follow().form_ending("/freeze").send().is(303);
             let (meeting, form) = (
                 crate::meeting::address(&call),
                 host.get("/surveys/new").open("/surveys/new?template=appraisal").form("/surveys/new"),

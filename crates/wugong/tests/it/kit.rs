@@ -30,7 +30,7 @@ fn json_of(page: &Page) -> Value {
 impl<'t> Phone<'t> {
     pub fn takes(town: &'t Town, keeper: &Visitor, at: &str, ahead: i64) -> Self {
         let now = (town.now().millis() + ahead).to_string();
-        let pack = json_of(&keeper.post(&format!("{at}/kit"), &[("csrf", &keeper.csrf()), ("now", &now)]).ok());
+        let pack = json_of(&keeper.call(&format!("{at}/kit"), &[("csrf", &keeper.csrf()), ("now", &now)]).ok());
         Self { town, pack, noted: Vec::new(), ahead }
     }
 
@@ -97,7 +97,6 @@ fn called(town: &Town, households: usize) -> (Visitor, String) {
     lane(town, households);
     let (committee, number) = topic(town);
     let called = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().is(303);
-    called.follow().ok().form_ending("/freeze").send().is(303);
     town.at("2026-04-16 19:30");
     (town.staff(StaffRole::Committee, town.village), address(&called))
 }
@@ -200,7 +199,7 @@ fn a_pass_opens_its_own_letterbox_until_it_ends() {
         let again =
             [("csrf", keeper.csrf()), ("kit", one.text("kit").to_owned()), ("pass", one.text("pass").to_owned())];
         let again =
-            keeper.post(&format!("{meeting}/kit"), &again.each_ref().map(|(name, value)| (*name, value.as_str())));
+            keeper.call(&format!("{meeting}/kit"), &again.each_ref().map(|(name, value)| (*name, value.as_str())));
         assert_eq!(json_of(&again.ok())["kit"], one.pack["kit"]);
         one.says("一句话");
         for pass in [other.text("pass"), "", "zz"] {
@@ -353,8 +352,10 @@ fn a_blank_talk_comes_by_file_with_its_photo_and_passes_the_check_of_public_text
         );
 
         let talk = settled(&join(&keeper, &meeting), &["leave_out"])
-            .forge("reason", "录音坏了")
             .send()
+            .form_ending("/join")
+            .set("reason", "录音坏了")
+            .press("do", "enter")
             .is(303)
             .location()
             .to_owned();

@@ -105,7 +105,11 @@ fn a_meeting_before_the_import_finds_its_people_and_its_frozen_roll_stays() {
         import(&who, ROLL, "2027-01-01").send().is(422).shows("refusal-membership-since");
         import(&who, &format!("{ROLL}2027-01-01"), "").send().is(422).says("第3行第5列");
         take(&import(&who, &format!("{ROLL}2026-04-06\n柳塆,北巷3号,葛北三,是,"), "2026-04-05"));
-        called.follow().says("2户").form_ending("/freeze").send().is(303);
+        who.get(&format!("{}/freeze", crate::meeting::address(&called)))
+            .says("2户")
+            .form_ending("/freeze")
+            .send()
+            .is(303);
 
         let home = || who.get("/roll?village=429990101201").click("北巷2号");
         let since = home().says("2026年4月6日").click("葛北二").form_ending("/since");
@@ -123,7 +127,7 @@ fn an_import_does_not_date_a_person_back_into_two_households() {
         let who = town.staff(StaffRole::Committee, town.village);
         let moved = ROLL.replace("北巷2号", "北巷1号");
         take(&import(&who, ROLL, "2026-01-01"));
-        take(&import(&who, &moved, "").set("extent", "whole").forge("same", "yes"));
+        take(&import(&who, &moved, "").set("extent", "whole").send().form("/roll/import").set("same", "yes"));
         import(&who, &moved, "2026-01-01").send().ok().says("葛北二换过户").omits("import-backdated");
     });
 }

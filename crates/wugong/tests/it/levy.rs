@@ -206,7 +206,6 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
 
         let called = call_form(&who, &number, "2026-04-12", "2026-04-20").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-20 19:30");
         open(&who, &meeting);
         come(&who, &meeting, 10);

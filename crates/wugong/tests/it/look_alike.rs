@@ -1,14 +1,14 @@
 //! Look-alikes by meaning and by place, and the search that shares their words.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::page_of;
 use crate::page::Page;
 use crate::resolution::{committee, photo};
 use crate::town::{Town, on_both};
 use bench::look_alikes::{HELD_OUT_CASES, SuggestionAccuracyCounts, TUNING_CASES};
 
 fn typing(town: &Town, what: &str) -> Page {
-    town.visitor().post("/needs/alike", &[("at", "429990101201-H01"), ("what", what)]).ok()
+    town.visitor().call("/needs/alike", &[("at", "429990101201-H01"), ("what", what)]).ok()
 }
 
 #[test]
@@ -70,14 +70,14 @@ fn a_rail_photographed_by_three_people_becomes_one_matter_with_three_answers() {
                 "image/jpeg",
                 &photo(10),
             );
-            let form = form.forge("map_point", point).set("reply", "sms").set("phone", phone);
+            let form = form.set_by_script("map_point", point).set("reply", "sms").set("phone", phone);
             row(town, code_of(&form.send().is(303)))
         };
         let first = report("塘边的护栏断了", "13900000001", "113.9123, 29.97");
-        sort(&chair, &first, "塘边护栏断裂", "护栏断了一截。").is(303);
+        crate::need_work::promise_work(&chair, &first, "塘边护栏断裂", "护栏断了一截。", "周五换新栏杆。").is(303);
         // Everybody finds the matter by its point only after a handler has published that.
         let pointing =
-            || town.visitor().post("/needs/alike", &[("at", "429990101201"), ("map_point", "113.9125,29.97")]).ok();
+            || town.visitor().call("/needs/alike", &[("at", "429990101201"), ("map_point", "113.9125,29.97")]).ok();
         pointing().hides("塘边护栏断裂");
         // One says it in other words. The other sends only a photo, twenty metres from the first.
         let others = [report("栏杆缺了一块", "13900000002", ""), report("", "13900000003", "113.9125, 29.97")];
@@ -93,7 +93,7 @@ fn a_rail_photographed_by_three_people_becomes_one_matter_with_three_answers() {
             .send()
             .is(303);
         pointing().says("塘边护栏断裂");
-        answer(&chair, &first, "周五换新栏杆。").is(303);
+
         let told: Vec<_> = town.messages().into_iter().filter(|one| one.text.contains("周五换新栏杆")).collect();
         let phones: std::collections::BTreeSet<_> = told.iter().map(|one| one.to.as_str()).collect();
         assert_eq!(phones, ["13900000001", "13900000002", "13900000003"].into());

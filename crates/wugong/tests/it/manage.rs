@@ -9,14 +9,13 @@ use crate::town::{Town, on_both};
 use civic::id::ResidentId;
 use civic::people::standing::StaffRole;
 
-/// Lets the condition before managing pass and opens the stage.
-pub fn open_manage(town: &Town, who: &Visitor, number: &str) {
+/// The township lets the condition before managing pass.
+pub fn waive_acceptance(town: &Town, number: &str) {
     let gate = format!("/m/{number}/stages/manage");
     let township = town.staff(StaffRole::Township, town.township);
     let form = township.get(&gate).ok().form_ending("/waive");
     let form = form.set("condition", "acceptance").set("name", "周林 副镇长").set("reason", "路先用起来，验收下周补");
     form.send().is(303);
-    crate::stage::open(town, who, &gate);
 }
 
 /// What the register says of the road.
@@ -26,7 +25,7 @@ pub fn told(form: Form) -> Form {
         .set("spot", "西巷口到祠堂")
         .set("owner", "竹溪村集体")
         .set("user", "西巷各户")
-        .forge("manager", "柳塆理事会")
+        .set("manager", "村委会")
         .set("contact", "村委会值班电话 0715-6300000")
         .set("standard", "路面干净，边沟通畅")
         .set("cost", "600")
@@ -37,7 +36,7 @@ pub fn told(form: Form) -> Form {
 /// The road of the story as a facility; its page.
 pub fn road(town: &Town) -> (Visitor, String, String) {
     let (who, passed, _) = building(town);
-    open_manage(town, &who, &passed.number);
+    waive_acceptance(town, &passed.number);
     let form = told(who.get(&format!("/m/{}/facility", passed.number)).ok().form_ending("/facility"));
     let sent = form.send().is(303);
     (who, passed.number, sent.location().split('?').next().unwrap().to_owned())
@@ -118,7 +117,7 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         let (who, passed, _) = building(town);
         // Nothing is kept before the stage is open: the page says why, in the place of its form.
         who.get(&format!("/m/{}/facility", passed.number)).ok().says("暂时不能登记管护").offers_no("/facility");
-        open_manage(town, &who, &passed.number);
+        waive_acceptance(town, &passed.number);
         let form = || told(who.get(&format!("/m/{}/facility", passed.number)).ok().form_ending("/facility"));
         form().set("cost", "几百").send().is(422).says("请写金额");
         form().set("cost_source", "").send().is(422).shows("refusal-facility-cost-half");
@@ -182,7 +181,8 @@ fn what_stood_there_before_is_entered_with_its_reason_and_the_register_shows_eac
         anybody.get("/facilities").ok().says("西巷水泥路");
         // Words are changed, photos come without place and time, and it is closed, opened and gone, each with its reason.
         let edit = || who.get(&format!("{facility}/edit")).ok();
-        edit().form_ending("/edit").forge("manager", "西巷小组").send().is(303);
+        town.put_organisation(civic::people::organisation::OrganisationKind::VillagersCouncil, "西巷小组", town.hamlet);
+        edit().form_ending("/edit").set("manager", "西巷小组").send().is(303);
         anybody.get(&facility).ok().says("西巷小组");
         let photos = || edit().form_ending("/photos");
         photos().send().is(422);

@@ -2,7 +2,7 @@
 
 use crate::manage;
 use crate::need::{code_of, filled, row};
-use crate::need_work::{page_of, sort};
+use crate::need_work::page_of;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::{committee, photo};
 use crate::town::{Town, on_both};
@@ -45,7 +45,7 @@ fn opened(form: Form) -> Form {
 }
 
 fn tap(form: Form, x: &str, y: &str) -> Page {
-    form.forge("map_tap.x", x).forge("map_tap.y", y).send().is(422)
+    form.tap("map_tap", x, y).is(422)
 }
 
 fn pieces(town: &Town) -> i64 {
@@ -123,7 +123,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         let fine = tap(coarse.press("map_go", "east").need_form(), "144", "100").need_form();
         assert_eq!(fine.clone().press("map_go", "clear").need_form().value("map_point"), Some(""));
         for far in ["114.06,22.54", "2.35,48.85", "NaN"] {
-            fine.clone().forge("map_point", far).send().is(422).shows("map-pick-far");
+            fine.clone().set_by_script("map_point", far).send().is(422).shows("map-pick-far");
         }
         let need = row(town, code_of(&fine.send().is(303)));
         let point = need.point.unwrap();
@@ -134,7 +134,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
         );
 
         page_of(&who, &need).says(&point.to_string());
-        sort(&who, &need, "塘边护栏", "护栏断了一截。").is(303);
+        crate::need_work::take_up(&who, &need, "塘边护栏", "护栏断了一截。").is(303);
         anybody.get(MAP).ok().hides("塘边护栏");
         let publish = who.get(&format!("/needs/{}/publish", need.id)).form_ending("/publish");
         publish.tick("show_point", "1").send().is(303);
@@ -152,7 +152,7 @@ fn without_map_files_handlers_type_a_point_and_residents_pick_beside_it() {
     on_both(|town| {
         let ((who, facility), anybody) = (manage::old(town), town.visitor());
         let point = |page: &str| who.get(page).ok().choose("map-set").ok().form_ending("/point");
-        point(&facility).forge("map_point", "").send().is(303);
+        point(&facility).set_by_script("map_point", "").send().is(303);
         anybody.get(MAP).ok().shows("map-nothing");
         filled(&anybody, "", "").press("map_go", "open").shows("map-pick-none");
         point(&facility).set("numbers", "东头").send().is(422);
@@ -197,7 +197,7 @@ fn only_pages_with_tiles_may_load_from_the_countys_tile_server() {
         );
         assert_eq!(policy(MAP), usual.replace("img-src", "img-src https://tiles.example"));
         assert_eq!(policy("/need?at=429990101201&door=need"), usual);
-        anybody.post("/map/picker", &[("map_go", "open")]).is(204);
+        anybody.call("/map/picker", &[("map_go", "open")]).is(204);
         sent.follow().form("/layers/remove").send().is(303);
         assert_eq!(policy(MAP), usual);
     });

@@ -2,7 +2,7 @@
 
 use crate::harm_quiet_hours::sent_at;
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::page_of;
 use crate::page::Visitor;
 use crate::program::Place;
 use crate::resolution::committee;
@@ -29,8 +29,7 @@ fn get_answered(town: &Town, raiser: &Visitor, words: &str, phone: &str) -> Need
     let sent = filled(raiser, words, "村口").set("reply", "sms").set("phone", phone).send().is(303);
     let need = row(town, code_of(&sent));
 
-    sort(&committee(town), &need, "村口的路灯", "灯坏了。").is(303);
-    answer(&committee(town), &need, "明天换。").is(303);
+    crate::need_work::promise_work(&committee(town), &need, "村口的路灯", "灯坏了。", "明天换。").is(303);
     need
 }
 

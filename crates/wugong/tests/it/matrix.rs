@@ -323,7 +323,6 @@ const TABLE: &[Row] = &[
     // Gates between the stages
     get("/p/{code}/stages/{stage}", Who::Anybody),
     get("/m/{number}/stages/{stage}", Who::Anybody),
-    post("/m/{number}/stages/{stage}/open", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/stages/{stage}/kind", Who::Here(&[StaffRole::Committee, StaffRole::Township, StaffRole::County])),
     post("/m/{number}/stages/{stage}/waive", Who::Here(&[StaffRole::Township, StaffRole::County])),
     get("/waivers", Who::Anybody),
@@ -1142,8 +1141,6 @@ const TABLE: &[Row] = &[
     get("/postings/{id}/answers", Who::Anybody),
     get("/postings/{id}/correct", Who::Here(&[StaffRole::Committee])),
     post("/postings/{id}/correct", Who::Here(&[StaffRole::Committee])),
-    get("/postings/{id}/take-down", Who::Here(&[StaffRole::Committee])),
-    post("/postings/{id}/take-down", Who::Here(&[StaffRole::Committee])),
     get("/postings/{id}/object", Who::Anybody),
     post("/postings/{id}/object", Who::Anybody),
     get(
@@ -2260,7 +2257,7 @@ fn everybody_gets_at_every_route_what_the_table_says() {
 fn ask(row: &Row, path: &str, visitor: &Visitor) -> Page {
     match row.method {
         "GET" => visitor.get(path),
-        _ => visitor.post(path, &[("csrf", &visitor.csrf())]),
+        _ => visitor.call(path, &[("csrf", &visitor.csrf())]),
     }
 }
 

@@ -99,9 +99,7 @@ fn a_meeting_is_called_with_its_notice_and_everybody_reads_when_and_by_which_rul
         early.says("要隔满3天，最早4月16日").shows("call-venue-hint");
         let called = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().is(303);
         let id = address(&called);
-        let freeze = called.follow().ok().says("48户");
-        assert!(!freeze.text().contains("西巷1号"), "nobody is left out, so nobody is named");
-        freeze.form_ending("/freeze").send().is(303).follow().ok();
+        assert_eq!(called.location(), id, "nobody is left out, so the call freezes the roll");
 
         let visitor = town.visitor();
         let page = visitor.get(&id).ok().says("4月16日周四19:30").says("葛家院子").shows("meeting-who-household");
@@ -305,7 +303,6 @@ fn from_the_yard_to_the_vote_and_everybody_reads_why_it_passed() {
         crate::topic::hold_talk(&committee, &number);
         let called = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().is(303);
         let id = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         let visitor = town.visitor();
         // What is to be printed: the notice names nobody, the sheet to sign on names every household of the roll and is the keeper's.
         let notice =

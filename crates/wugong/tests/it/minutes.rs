@@ -76,7 +76,6 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
         let called =
             call.set("title", "四月的小组会").set("held_on", "2026-04-18").set("venue", "葛家院子").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         let visitor = town.visitor();
         visitor.get(&format!("{meeting}/notice")).ok().says("表决：西巷一下雨就淹").says("表决：晒场要搭棚");
 
@@ -120,7 +119,7 @@ fn several_matters_share_one_notice_and_one_roll_and_each_gets_its_own_decision(
             [(&drain, "换大管", "装六盏灯"), (&lamps, "装六盏灯", "换大管")].into_iter().enumerate()
         {
             let form = keeper.get(&format!("/m/{number}/resolve")).ok().hides(other).form_ending("/resolve");
-            let made = form.forge("who_acts", "理事会").send().is(303);
+            let made = form.set("who_acts", "村委会").send().is(303);
             let resolution = made.location().split('?').next().unwrap().to_owned();
             let posting = crate::resolution::post(&keeper, &resolution, "2026-04-18");
             visitor.get(&posting).ok().says(own).hides(other);
@@ -186,7 +185,7 @@ fn ballots_bear_the_last_amendment_even_if_an_earlier_one_is_recounted() {
         let form = motion_form(&keeper, &meeting, "construction");
         let main = put(form.set("text", "每户200元").set("ballot_mode", "secret").send());
         let count = |id: &str, yes| {
-            let form = hands(form_of(&keeper, &meeting, id, "count"), yes, "0").forge("on_paper_ballots", "1");
+            let form = hands(form_of(&keeper, &meeting, id, "count"), yes, "0").tick("on_paper_ballots", "1");
             form.set("teller", "熊家").set("scrutineer", "杜家")
         };
         let amendments = ["每户300元", "每户500元"].map(|text| {
@@ -243,7 +242,7 @@ fn an_amendment_is_voted_on_first_and_changes_the_text_that_is_resolved() {
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
 
         let resolve =
-            keeper.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").forge("who_acts", "理事会");
+            keeper.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve").set("who_acts", "村委会");
         assert_eq!(resolve.values("motion"), [main.as_str()]);
         assert!(resolve.page.text().contains("每户出三成"));
         resolve.clone().forge("motion", &third).send().is(422).shows("refusal-resolution-amendment");
@@ -328,7 +327,6 @@ fn members_of_a_collective_take_part_online_and_are_shown_apart() {
         let form = form.set("mode", "collective_assembly.person").set("convener", "collective_board");
         let called = form.set("held_on", "2026-04-23").set("venue", "村部").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-23 19:30");
         open(&keeper, &meeting);
         come(&keeper, &meeting, 1);

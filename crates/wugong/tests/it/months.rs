@@ -555,7 +555,7 @@ impl Village {
             }
             Deed::Answer if !self.raised.is_empty() => {
                 let need = row(&self.town, self.raised.remove(0));
-                crate::need_work::sort(&who, &need, "西巷排水", "西巷一下雨就淹。").is(303);
+                crate::need_work::sort(&who, &need, "西巷排水").is(303);
                 promise::answer(&self.town, need.code, self.almanac.text(today + 7)).send().is(303);
                 self.promised(Some(need.code), today + 7);
                 self.owed.remove(&need.id.uuid());
@@ -603,7 +603,7 @@ impl Village {
             Deed::Ask { counted } => self.ask(&who, today, counted),
             Deed::Thank { agrees } => {
                 let passed = self.town.passed(DecisionBody::GroupMeeting, self.almanac.text(today), 35);
-                crate::survey::opened(&self.town, &who, &passed.number, "share", &["acceptance", "account"]);
+                crate::survey::waive(&self.town, &passed.number, "share", &["acceptance", "account"]);
                 let at = crate::honour::asked(&self.town, &who, &passed.number);
                 let id = Uuid::try_parse(at.rsplit('/').next().unwrap()).unwrap();
                 // Sixty days for a yes, a year after it.
@@ -744,7 +744,7 @@ impl Village {
 
     fn ask(&mut self, who: &Visitor, today: usize, counted: bool) {
         let passed = self.town.passed(DecisionBody::GroupMeeting, self.almanac.text(today), 35);
-        crate::survey::opened(&self.town, who, &passed.number, "evaluate", &["acceptance"]);
+        crate::survey::waive(&self.town, &passed.number, "evaluate", &["acceptance"]);
         let form = who.get(&format!("/m/{}/survey", passed.number)).ok().form_ending("/survey");
         let until = today + 10;
         let form =

@@ -189,8 +189,7 @@ fn the_manual_names_real_pages_and_covers_every_menu_entry() {
 fn one_form_triages_several_needs_and_leaves_out_dangers_and_accusations() {
     on_both(|town| {
         let clerk = committee(town);
-        let raise =
-            |words| row(town, code_of(&filled(&town.visitor(), words, "").forge("asked", "staff").send().is(303)));
+        let raise = |words| row(town, code_of(&filled(&town.visitor(), words, "").send().is(303)));
         let needs = ["村口的路灯不亮", "西巷的水沟堵了", "东头的路面破了", "柳主任不办事", "电线冒火花"].map(raise);
         let form = clerk.get("/needs/sort").ok().hides("不办事").hides("冒火花").form("/needs/sort");
         form.send().is(422).shows("needs-batch-none-chosen");

@@ -40,17 +40,16 @@ impl Page {
 }
 
 impl Form {
-    /// Names the desk as a released need form did. That needs nobody to sit there yet.
-    pub fn at_desk(self, desk: &str) -> Self {
-        self.forge("concern", "").forge("desk", desk)
+    /// Makes it a complaint about the village's staff, and gives the township a reader for it.
+    pub fn to_township(self, town: &Town) -> Self {
+        town.staff_account(StaffRole::Township, town.township);
+        self.set("concern", "staff")
     }
 }
 
 /// The form of a visitor with its two needed fields.
 pub fn filled(visitor: &Visitor, what: &str, spot: &str) -> Form {
-    let form = named(visitor.get(HERE).ok().need_form()).set("what", what).set("where", spot);
-    // As if the form had asked, and the resident had said that nobody is in danger.
-    if app::intake::need::find_danger_words(what).is_some() { form.forge("danger", "no") } else { form }
+    named(visitor.get(HERE).ok().need_form()).set("what", what).set("where", spot)
 }
 
 /// Answers the question about the name, which only a known resident gets.

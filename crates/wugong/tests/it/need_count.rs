@@ -1,7 +1,7 @@
 //! The kept counts of needs follow every change, and the lists that read partial indexes show what the full lists show.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::{answer, page_of};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
 use civic::id::{MatterId, NeedId, PlaceId};
@@ -71,9 +71,7 @@ fn kept_counts_of_needs_equal_a_recount_after_every_kind_of_change() {
         assert_eq!(heard_in(town, 2026), [(Water, 4)]);
 
         // Sorted, then given two other categories.
-        let form =
-            page_of(&keeper, &first).ok().form_ending("/sort").forge("sorting", "project").set("title", "西巷缺水");
-        form.set("public_text", "西巷缺水。").send().is(303);
+        crate::need_work::sort(&keeper, &first, "西巷缺水").is(303);
         change_matter(town, first.matter, |own| Matter { categories: vec![Care, Road], ..own });
         assert_eq!(heard_in(town, 2026), [(Road, 1), (Water, 3)]);
 
@@ -85,8 +83,8 @@ fn kept_counts_of_needs_equal_a_recount_after_every_kind_of_change() {
         assert_eq!(heard_in(town, 2026), [(Road, 1), (Water, 3)]);
 
         // Made private, in both ways.
-        let form = page_of(&keeper, &dispute).ok().form_ending("/sort").forge("sorting", "mediation");
-        form.forge("referred_to", "镇司法所").send().is(303);
+        let form = page_of(&keeper, &dispute).ok().form_ending("/hand-over").set("sorting", "mediation");
+        form.set("referred_to", "镇司法所").send().is(303);
         let id = complaint.id;
         town.deed(move |deed| {
             let passed = Need { desk: GovernmentLevel::Township, ..deed.get(id)? };
@@ -112,7 +110,7 @@ fn kept_counts_of_needs_equal_a_recount_after_every_kind_of_change() {
         let late = row(town, code_of(&filled(&town.visitor(), "有件事", "西巷").send()));
         let village = town.village;
         change_matter(town, late.matter, move |own| Matter { place: village, ..own });
-        sort(&keeper, &late, "西巷积水", "西巷积水。").is(303);
+        crate::need_work::sort(&keeper, &late, "西巷积水").is(303);
         assert_eq!(heard_in(town, 2026), [(Road, 1), (Water, 1)]);
         assert_eq!(heard_in(town, 2027), [(Drainage, 1)]);
 

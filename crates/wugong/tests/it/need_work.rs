@@ -1,7 +1,7 @@
 //! Needs before the committee: sorted, merged, answered, and the answer on its way to each raiser.
 
 use crate::need::{code_of, filled, row, sound};
-use crate::page::{Page, Visitor};
+use crate::page::{Form, Page, Visitor};
 use crate::town::{Town, on_both};
 use civic::intake::answer::AnswerDeliveryState;
 use civic::intake::need::{Need, NeedState};
@@ -14,17 +14,46 @@ pub fn page_of(who: &Visitor, need: &Need) -> Page {
     who.get(&format!("/needs/{}", need.id))
 }
 
-/// Sorts a need without answering it, by the fields of the released form.
-pub fn sort(who: &Visitor, need: &Need, title: &str, text: &str) -> Page {
-    let form = page_of(who, need).ok().form_ending("/sort").forge("sorting", "project").set("title", title);
-    form.set("public_text", text).tick("category", "drainage").send()
+/// The form on which the committee says what becomes of a need.
+pub fn outcome_form(who: &Visitor, need: &Need) -> Form {
+    page_of(who, need).ok().forms().into_iter().find(|form| form.asks().contains(&"outcome")).unwrap()
 }
 
-/// Answers a need by the fields of the released form: it will be done.
+/// That form, filled in to make the need a public matter for a talk.
+pub fn taking_up(who: &Visitor, need: &Need, title: &str, text: &str) -> Form {
+    let form = outcome_form(who, need).set("outcome", "discuss").set("title", title).set("public_text", text);
+    let form = if form.asks().contains(&"safe") { form.tick("safe", "1") } else { form };
+    form.tick("category", "drainage")
+}
+
+pub fn take_up(who: &Visitor, need: &Need, title: &str, text: &str) -> Page {
+    taking_up(who, need, title, text).send()
+}
+
+/// Makes a need public, and answers that it will be done.
+pub fn promise_work(who: &Visitor, need: &Need, title: &str, text: &str, reply: &str) -> Page {
+    taking_up(who, need, title, text).set("outcome", "do").set("reply", reply).send()
+}
+
+/// Makes a need public without an answer. Only the page for many needs does that, and only for plain ones in writing.
+pub fn sort(who: &Visitor, need: &Need, title: &str) -> Page {
+    sort_as(who, need, title, "at_once")
+}
+
+pub fn sort_as(who: &Visitor, need: &Need, title: &str, sorting: &str) -> Page {
+    let field = |name: &str| format!("{name}-{}", need.id.uuid().as_u128());
+    let form = who.get("/needs/sort").ok().form("/needs/sort").set(&field("sorting"), sorting);
+    form.set(&field("title"), title).set(&field("category"), "drainage").send()
+}
+
+/// Answers a public need: it will be done.
 pub fn answer(who: &Visitor, need: &Need, reply: &str) -> Page {
-    let mut form = page_of(who, need).ok().forms().into_iter().find(|form| form.asks().contains(&"outcome")).unwrap();
-    form.action = format!("/needs/{}/answer", need.id);
-    form.forge("adoption", "adopted").set("reply", reply).send()
+    outcome_form(who, need).set("outcome", "do").set("reply", reply).send()
+}
+
+/// The form that hands a need to mediation or to the legal channel.
+pub fn handing_over(who: &Visitor, need: &Need, way: &str, body: &str) -> Form {
+    page_of(who, need).ok().form_ending("/hand-over").set("sorting", way).set("referred_to", body)
 }
 
 fn number_of(town: &Town, need: &Need) -> String {
@@ -39,17 +68,19 @@ fn arrival(town: &Town, need: &Need) -> civic::intake::answer::AnswerDelivery {
 
 /// Raises what a helper heard, to be answered on paper.
 pub fn helped(town: &Town) -> ReceiptCode {
+    code_of(&helpers_form(town).upload("say", "v.wav", "audio/wav", &sound()).send().is(303))
+}
+
+fn helpers_form(town: &Town) -> Form {
     let helper = town.staff(StaffRole::Facilitator, town.village);
     let form = helper.get("/need/help?at=429990101201-H01&door=need").need_form();
     let form = form.set("what", "一下雨西巷就淹，过不了人").set("where", "西巷口").set("name", "葛婆婆");
-    let form = form.tick("helped", "1").tick("show_surname", "1").set("reply", "printed_list");
-    code_of(&form.upload("say", "v.wav", "audio/wav", &sound()).send().is(303))
+    form.tick("helped", "1").tick("show_surname", "1").set("reply", "printed_list")
 }
 
 #[test]
-fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
+fn the_committee_reads_and_hears_what_a_helper_entered() {
     on_both(|town| {
-        // Step 1: a resident without a phone tells a helper.
         let first = helped(town);
         let committee = town.staff(StaffRole::Committee, town.village);
         let one = row(town, first);
@@ -65,25 +96,39 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         assert_eq!(heard.header("content-disposition"), Some("inline; filename=\"voice.wav\""));
         assert_eq!(page.open("/needs/{id}/voice").ok().bytes, heard.bytes);
         assert!(heard.bytes.starts_with(b"RIFF"));
+    });
+}
 
-        // Sorted: the number is there, the words are the committee's.
-        sort(&committee, &one, "西巷雨天积水", "西巷口雨天积水，行人过不去。").is(303).follow().ok().says("已受理");
+#[test]
+fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
+    on_both(|town| {
+        // Step 1: a resident without a phone tells a helper. It is sorted with others, in the committee's words.
+        let first = code_of(&helpers_form(town).send().is(303));
+        let (committee, one) = (town.staff(StaffRole::Committee, town.village), row(town, first));
+        sort(&committee, &one, "西巷雨天积水").is(303);
         let number = number_of(town, &one);
         assert!(number.starts_with("ZX-2026-"), "{number}");
         let visitor = town.visitor();
         let public = visitor.get(&format!("/m/{number}")).ok();
-        public.says("西巷口雨天积水，行人过不去").says("葛家").hides("葛婆婆").hides("过不了人");
+        public.says("西巷雨天积水").says("葛家").hides("葛婆婆").hides("过不了人");
         visitor.get(&format!("/s/{}", first.to_digit_string())).ok().says("已受理").says("西巷雨天积水");
 
         // Step 2: a look-alike comes in from a phone, and the form suggests the public matter while it is typed.
         town.at("2026-04-14 8:00");
         let typed = [("at", "429990101201-H02"), ("what", "西巷口雨天积水走不过去")];
-        visitor.post("/needs/alike", &typed).ok().says("西巷雨天积水").says(&number);
+        visitor.call("/needs/alike", &typed).ok().says("西巷雨天积水").says(&number);
         let form = visitor.get("/need?at=429990101201-H02&door=need").need_form();
         let form = form.set("what", "西巷口雨天积水走不过去").set("where", "西巷").set("reply", "sms");
-        let sent = form.set("phone", "13900001234").forge("same", &number).send().is(303);
+        let sent = form.set("phone", "13900001234").send().is(303);
         let second = code_of(&sent);
-        sent.follow().ok().says("您说和这件是同一回事：西巷雨天积水");
+        sent.follow()
+            .ok()
+            .form_ending("/same")
+            .set("same", &number)
+            .send()
+            .is(303)
+            .follow()
+            .says("您说和这件是同一回事：西巷雨天积水");
         let two = row(town, second);
         let page = page_of(&committee, &two).ok().shows("needs-same-said");
         page.form_ending("/merge").send().is(303).follow().ok().shows("need-state-merged");
@@ -106,7 +151,8 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         assert!(slip.html().contains("rail ask wait"));
         visitor.get("/p/429990101201").ok().says("已超3天");
         page_of(&committee, &one).says("这次答复将按各户所选的方式告知2户");
-        answer(&committee, &one, "四月底前清沟，五月开会商量换大管。").is(303).follow().ok().says("已答复");
+        let discuss = outcome_form(&committee, &one).set("outcome", "discuss");
+        discuss.set("reply", "四月底前清沟，五月开会商量换大管。").send().is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
             slip.says("已答复").says("四月底前清沟").hides("我们来办").hides("已超");
@@ -146,8 +192,8 @@ fn an_answer_by_phone_is_noted_with_its_day_and_the_number_goes() {
         let form = filled(&visitor, "路灯不亮", "村口").set("reply", "phone").set("phone", "13900005678");
         let code = code_of(&form.send());
         let committee = town.staff(StaffRole::Committee, town.village);
-        sort(&committee, &row(town, code), "村口路灯", "村口路灯不亮。").is(303);
-        answer(&committee, &row(town, code), "明天换灯泡。").is(303);
+        crate::need_work::promise_work(&committee, &row(town, code), "村口路灯", "村口路灯不亮。", "明天换灯泡。")
+            .is(303);
         committee.get("/needs/answers").ok().says("13900005678");
         town.at("2026-04-14 9:00");
         let page = page_of(&committee, &row(town, code)).ok();
@@ -182,8 +228,8 @@ fn a_message_that_was_sent_is_noted_and_one_that_failed_waits_for_somebody() {
         for phone in ["13900000001", "13900000002"] {
             let form = filled(&visitor, "沟堵了", "西巷口").set("reply", "sms").set("phone", phone);
             let code = code_of(&form.send());
-            sort(&committee, &row(town, code), "西巷沟堵", "西巷的沟堵了。").is(303);
-            answer(&committee, &row(town, code), "本周清沟。").is(303);
+            crate::need_work::promise_work(&committee, &row(town, code), "西巷沟堵", "西巷的沟堵了。", "本周清沟。")
+                .is(303);
             codes.push(code);
         }
         for (message, taken) in town.messages().into_iter().zip([true, false]) {
@@ -212,12 +258,7 @@ fn what_goes_to_mediation_or_the_legal_channel_is_never_public() {
             let code = code_of(&form.send());
             let need = row(town, code);
             page_of(&facilitator, &need).ok().says("滴水檐沟");
-            let form = page_of(&committee, &need)
-                .form_ending("/sort")
-                .forge("sorting", way)
-                .forge("referred_to", "镇司法所")
-                .set("title", "占沟");
-            form.set("public_text", "隔壁占沟").send().is(303).follow().ok().says("这件不公开");
+            handing_over(&committee, &need, way, "镇司法所").send().is(303).follow().ok().says("这件不公开");
             // In the village only the committee reads it. The township sees that it exists.
             let register = town.staff(StaffRole::Township, town.township).get("/complaints").ok().hides("滴水檐沟");
             assert_eq!(register.text().matches("移交给镇司法所").count(), at + 1);
@@ -232,7 +273,7 @@ fn what_goes_to_mediation_or_the_legal_channel_is_never_public() {
             for path in ["/p/429990101201", "/p/429990101201/matters", "/p/429990000000/matters"] {
                 visitor.get(path).ok().hides("占沟").hides("滴水");
             }
-            let found = visitor.post("/needs/alike", &[("at", "429990101201"), ("what", "隔壁占了我家滴水檐沟")]).ok();
+            let found = visitor.call("/needs/alike", &[("at", "429990101201"), ("what", "隔壁占了我家滴水檐沟")]).ok();
             assert_eq!(found.text(), "");
             // It merges with nothing.
             assert!(!page_of(&committee, &need).html().contains("/merge"));
@@ -260,40 +301,25 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         let page = page_of(&committee, &need).ok();
         let form = page.form_ending("/sort");
         form.send().is(422).says("请选择一项");
-        form.clone().forge("sorting", "at_once").set("title", "").send().is(422).says("请填写这一项");
-        let form = form.forge("sorting", "government").set("title", &"长".repeat(41));
+        form.clone().set("outcome", "do").set("title", "").send().is(422).says("请填写这一项");
+
+        let form = form.set("outcome", "refused").set("own_affair", "0").set("title", &"长".repeat(41));
+        form.send().is(422).shows("refusal-need-reason-missing");
+        let form = form.set("reply", "不是村里的沟");
         let form =
             form.tick("category", "road").tick("category", "water").tick("category", "light").tick("category", "waste");
-        let again = form.send().is(422);
-        for said in ["请写转给哪个单位", "太长了，最多40个字", "最多选3"] {
-            again.clone().says(said);
-        }
-        let form = again.form_ending("/sort");
+        let form = form.send().is(422).says("太长了，最多40个字").says("最多选3").form_ending("/sort");
         assert_eq!(form.value("title"), Some("长".repeat(41).as_str()));
-        let form = form
-            .forge("sorting", "government")
-            .untick("category", "waste")
-            .untick("category", "light")
-            .forge("referred_to", "镇水利站")
-            .set("title", "沟堵了");
-        let sent = form.set("public_text", "西巷沟堵了。").send().is(303);
+
+        let form = form.untick("category", "waste").untick("category", "light").set("title", "沟堵了");
+        form.send().is(303).follow().ok().says("不办");
         // A refused form takes no number.
         assert!(number_of(town, &need).ends_with("-001"));
-        sent.follow().ok().says("镇水利站");
-        // Whoever has the page still open is told that it was done.
-        let late =
-            page.form_ending("/sort").forge("sorting", "project").set("title", "再来").set("public_text", "再来");
-        late.forge("form", &town.id::<()>().to_string()).send().is(409).says("当前状态为“已受理”");
 
-        let page = page_of(&committee, &need).ok();
-        let form = page.form_ending("/answer");
-        form.send().is(422).says("请选择一项");
-        let form = form.forge("adoption", "not_adopted").set("reply", "归水利站管。");
-        form.send().is(422).shows("refusal-need-reason-missing");
-        form.clone().forge("reason", "不是村里的沟").send().is(303).follow().ok().says("不办");
-        let late = form.forge("reason", "晚了").forge("form", &town.id::<()>().to_string());
-        late.send().is(409).shows("refusal-need-already-answered");
-        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("归水利站管").says("不是村里的沟");
+        // Whoever has the page still open is told that it was done.
+        let late = page.form_ending("/sort").set("outcome", "do").set("title", "再来");
+        late.in_second_tab(town).send().is(409).says("当前状态为“已答复”");
+        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("不是村里的沟");
     });
 }
 
@@ -306,7 +332,7 @@ fn two_who_merge_the_same_two_in_opposite_directions_leave_one_matter_and_one_is
         let mut needs = Vec::new();
         for what in ["西巷积水", "西巷口淹水"] {
             let code = code_of(&filled(&visitor, what, "西巷").send());
-            sort(&committee, &row(town, code), what, what).is(303);
+            crate::need_work::sort(&committee, &row(town, code), what).is(303);
             needs.push(row(town, code));
         }
         let numbers: Vec<String> = needs.iter().map(|need| number_of(town, need)).collect();
@@ -390,12 +416,12 @@ fn lists_show_what_is_late_first_page_after_page_and_as_a_table() {
         let (_, many) = town.statements(|| committee.get("/needs?v=429990101201-H01").ok());
         assert_eq!(few, many, "the number of statements does not grow with the list");
 
-        sort(&committee, &row(town, last.unwrap()), "=塘边", "塘边的事。").is(303);
-        let table = committee.get("/needs?tab=taken&as=csv").ok();
+        take_up(&committee, &row(town, last.unwrap()), "=塘边", "").is(303);
+        let table = committee.get("/needs?tab=answered&as=csv").ok();
         assert_eq!(table.header("content-type"), Some("text/csv; charset=utf-8"));
         let text = table.html();
         assert!(text.contains("'=塘边") && text.contains("ZX-2026-001") && !text.contains("第3天"), "{text}");
-        let rows = crate::workbook::rows(&committee.get("/needs?tab=taken&as=xlsx").ok().bytes);
+        let rows = crate::workbook::rows(&committee.get("/needs?tab=answered&as=xlsx").ok().bytes);
         assert!(rows.iter().flatten().any(|cell| cell == "=塘边"), "a workbook keeps it as text: {rows:?}");
         assert!(rows.len() == text.lines().count());
         // The supervision committee reads along, a committee elsewhere sees its own.
@@ -431,18 +457,16 @@ fn an_open_well_stays_first_on_the_desk_until_it_is_mended() {
     on_both(|town| {
         let staff = crate::resolution::committee(town);
         for what in ["想添几条凳子", "老井没盖子"] {
-            crate::need::filled(&town.visitor(), what, "村口").forge("asks", "").send().is(303);
+            crate::need::filled(&town.visitor(), what, "村口").send().is(303);
         }
         let is_first = || {
             let desk = staff.get("/work").says("老井").text();
             desk.find("老井") < desk.find("凳子")
         };
         let sort = staff.get("/work").open("/needs/{id}").form_ending("/sort");
-        let sorted = sort.clone().forge("sorting", "at_once").set("title", "老井没盖子").send().is(303).follow();
         assert!(is_first());
-        sorted
-            .form_ending("/answer")
-            .forge("adoption", "adopted")
+        sort.set("outcome", "do")
+            .set("title", "老井没盖子")
             .set("reply", "去配")
             .set("due", "2026-06-30")
             .send()

@@ -164,14 +164,14 @@ fn course(place: &Place, url: &str, places: &str) {
     let slip = sent.location().split('?').next().unwrap().to_owned();
     wait(1);
     let page = committee.get("/needs").ok().click("一下雨西巷就淹").ok();
-    let sort = page.form_ending("/sort").forge("sorting", "project").set("title", "西巷雨天积水");
+    let sort = page.form_ending("/sort").set("outcome", "discuss").set("title", "西巷雨天积水");
     sort.set("public_text", "西巷口雨天积水。")
         .tick("category", "drainage")
         .send()
         .is(303)
         .follow()
         .ok()
-        .says("已受理");
+        .says("已答复");
     let number = anybody.get(&slip).ok().links("西巷雨天积水")[0]
         .rsplit('/')
         .next()
@@ -189,7 +189,6 @@ fn course(place: &Place, url: &str, places: &str) {
     let form = form.set("notice_on", &today).set("held_on", &today).set("minute", "19:30").set("venue", "葛家院子");
     let called = form.send().is(303);
     let meeting = crate::meeting::address(&called);
-    called.follow().ok().says("6户").form_ending("/freeze").send().is(303);
     anybody.get(&format!("{meeting}/notice")).ok().says("开会通知").says("到4户才能表决");
     let room = committee.get(&format!("{meeting}/roll")).ok();
     room.form_ending("/open").set("chair", "葛家老大").set("recorder", "王芳").send().is(303);

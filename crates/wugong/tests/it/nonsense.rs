@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 76] = [
+const LATER: [(&str, &str); 75] = [
     ("/steps/{id}", "until the next entry of its thing: sent in the stories of steps"),
     ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
@@ -81,7 +81,6 @@ const LATER: [(&str, &str); 76] = [
     ("/operator/mended", "only during a fault: typed in the story of the clock"),
     ("/s/{code}/unpublish", "once a raiser has allowed a photo: pressed in the story of its consent"),
     ("/layers/remove", "once there is a layer: pressed in the stories of the map"),
-    ("/m/{number}/stages/{stage}/open", "only released clients send it"),
     ("/projects/{id}/rest", "once ended works hold money: wind_up.rs"),
     ("/r/{id}/payments", "after an overturn: wind_up.rs"),
     ("/projects/{id}/tender/end", "once a contract runs: wind_up.rs"),
@@ -222,8 +221,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let resolution = crate::resolution::resolve(&keeper, &passed());
     pages.push(keeper.get(&format!("{resolution}/post")).ok());
     let long_ago = town.passed(DecisionBody::GroupMeeting, "2026-03-20", 35);
-    let posting = crate::resolution::post(&keeper, &crate::resolution::resolve(&keeper, &long_ago), "2026-03-20");
-    pages.push(keeper.get(&format!("{posting}/take-down")).ok());
+    crate::resolution::post(&keeper, &crate::resolution::resolve(&keeper, &long_ago), "2026-03-20");
 
     pages.extend([town.visitor().get("/danger?at=429990101201").ok(), crate::idea::option_page(town)]);
     pages.extend(crate::follow_up::asking(town));
@@ -291,7 +289,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     // Works: a project that may begin, and one that has begun.
     let project = || crate::project::publish(&keeper, &crate::project::draft(&keeper, &decided.number, ""));
     let (planned, building) = (project(), project());
-    crate::survey::opened(town, &keeper, &decided.number, "build", &["notice", "funding"]);
+    crate::survey::waive(town, &decided.number, "build", &["notice", "funding"]);
     keeper.get(&format!("{building}/state")).ok().form_ending("/begin").send().is(303);
     pages.extend([&planned, &building].map(|one| keeper.get(&format!("{one}/state")).ok()));
     pages.extend(crate::procedure::every_form(town, &project));
@@ -356,7 +354,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(supervision.get(&noted).ok());
     pages.extend(["case", "benefit", "survey", "rectify"].map(|part| keeper.get(&format!("/m/{number}/{part}")).ok()));
     let kept = town.public_matter(town.hamlet, "西巷路灯");
-    crate::manage::open_manage(town, &keeper, &kept);
+    crate::manage::waive_acceptance(town, &kept);
     pages.push(keeper.get(&format!("/m/{kept}/facility")).ok());
     let honour = format!("/m/{number}/honour");
     let thanks = keeper.get(&honour).ok().form(&honour).set("whom", "resident").set("name", "柳南一");
@@ -375,7 +373,7 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let sorted = |what: &str| {
         let form = crate::need::filled(&town.visitor(), what, "村口").set("reply", "phone").set("phone", "13900007777");
         let need = crate::need::row(town, crate::need::code_of(&form.send()));
-        crate::need_work::sort(&keeper, &need, what, what).is(303);
+        crate::need_work::sort(&keeper, &need, what).is(303);
         need
     };
     let (waits, answered) = (sorted("路灯不亮"), sorted("井盖松了"));
@@ -406,7 +404,6 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     let call =
         |notice: &str, held: &str| crate::meeting::call_form(&keeper, &topic, notice, held).tick("on_paper", "1");
     let called = call("2026-04-01", "2026-04-05").send().is(303);
-    called.follow().ok().form_ending("/freeze").send().is(303);
     pages.push(keeper.get(&format!("{}/roll", crate::meeting::address(&called))).ok());
     let failed = call("2026-04-12", "2026-04-13").tick("short", "1").send().is(303);
     pages.push(keeper.get(&crate::meeting::address(&failed)).ok());
@@ -484,7 +481,7 @@ pub fn send(town: &Town, form: &Form) -> Page {
         tx.execute("DELETE FROM rate_limit WHERE county_id = $1", &[])?;
         Ok(tx.commit_unaudited(store::UnauditedWriteReason::Limit, ()))
     });
-    form.clone().forge("form", &town.id::<()>().to_string()).send()
+    form.clone().in_second_tab(town).send()
 }
 
 #[test]
@@ -594,7 +591,7 @@ fn all_fields(town: &Town, form: &Form, wrong: &mut Vec<String>) {
         }
         if turn == 0 {
             for name in own(form.picked()) {
-                odd = odd.forge(&name, "no_such_thing");
+                odd = odd.smuggle(&name, "no_such_thing");
             }
         }
         form.visitor().set_cookie("lang", if turn == 1 { "en" } else { "zh-CN" });
@@ -637,7 +634,7 @@ fn all_fields(town: &Town, form: &Form, wrong: &mut Vec<String>) {
 
 /// The same form once more is answered as before; other words under its key are never taken for it.
 fn again(town: &Town, form: &Form, wrong: &mut Vec<String>) {
-    let form = form.clone().forge("form", &town.id::<()>().to_string());
+    let form = form.clone().in_second_tab(town);
     let (first, second) = (form.send(), form.send());
     let to = |page: &Page| page.header("location").map(str::to_owned);
     // A card's code is shown once and kept nowhere, so the second press leads back to the person.

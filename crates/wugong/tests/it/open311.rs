@@ -1,6 +1,6 @@
 //! The Open311 server: a hotline's ticket comes in, and its answer goes back. `docs/reference/sources.md` credits the examples.
 
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::page_of;
 use crate::page::{Page, Visitor};
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -55,7 +55,7 @@ fn get(town: &Town, path: &str) -> Value {
 fn post(town: &Town, more: &[(&str, &str)]) -> Page {
     let usual =
         [("api_key", KEY), ("service_code", "drainage"), ("description", WORDS), ("address_string", "竹溪村柳塆7号")];
-    town.visitor().post("/open311/v2/requests.json", &[more, &usual[..]].concat())
+    town.visitor().call("/open311/v2/requests.json", &[more, &usual[..]].concat())
 }
 
 fn sent(town: &Town, more: &[(&str, &str)]) -> String {
@@ -74,7 +74,7 @@ fn own(town: &Town, id: &str) -> Value {
 pub fn update(town: &Town, id: &str, nth: &str, status: &str, text: &str) -> Page {
     let form =
         [("api_key", KEY), ("service_request_id", id), ("update_id", nth), ("status", status), ("description", text)];
-    town.visitor().post("/open311/v2/servicerequestupdates.json", &form)
+    town.visitor().call("/open311/v2/servicerequestupdates.json", &form)
 }
 
 /// The names of the elements of an XML answer, in order.
@@ -112,7 +112,7 @@ fn answers_have_the_shapes_of_the_published_examples() {
             shape(&format!("servicerequestupdates.xml?api_key={KEY}")),
             "service_request_updates request_update update_id service_request_id status updated_datetime description media_url"
         );
-        let refused = town.visitor().post("/open311/v2/requests.xml", &[("api_key", "xyz")]).is(403);
+        let refused = town.visitor().call("/open311/v2/requests.xml", &[("api_key", "xyz")]).is(403);
         assert_eq!(elements(&refused), "errors error code description");
         assert!(
             town.visitor()
@@ -154,7 +154,7 @@ fn the_published_post_is_taken_and_nothing_of_its_caller_is_kept() {
             ("attribute[WHISPAWN]", "123456"),
             ("attribute[WHISDORN]", "COISL001"),
         ];
-        let send = || town.visitor().post("/open311/v2/requests.xml", &example);
+        let send = || town.visitor().call("/open311/v2/requests.xml", &example);
         send().is(400).says("attribute[place]");
         let county = town.staff(StaffRole::County, town.root);
         county.get(&page).ok().form_ending("/fallback").set("fallback", &town.village.to_string()).send().is(303);
@@ -191,7 +191,7 @@ fn a_hotline_ticket_comes_in_and_goes_back_by_open311() {
         assert_eq!(json(&update(town, &id, "u1", "OPEN", "来电人又催了一次").ok()), noted);
         let reply = |text: &str| {
             let page = office.get(&format!("/referrals/{}", need.id)).ok().says("工单号：QD-1").says("又催了一次");
-            page.form_ending("/answer").forge("adoption", "adopted").set("reply", text).send().is(303);
+            page.form_ending("/answer").set("adoption", "adopted").set("reply", text).send().is(303);
         };
         town.at("2026-04-13 10:00");
         let since = format!("servicerequestupdates.json?api_key={KEY}&start_date=2026-04-13T09:00:00+08:00");
@@ -252,13 +252,12 @@ fn without_a_key_only_public_matters_are_listed_and_the_filters_hold() {
         let keeper = committee(town);
         let [first, second, _unsorted] =
             [0; 3].map(|_| need_of(town, &sent(town, &[("lat", "29.97"), ("long", "113.91")])));
-        sort(&keeper, &first, "屋后排水", "屋后的沟要清。").is(303);
-        sort(&keeper, &second, "巷口排水", "巷口的沟要清。").is(303);
+        crate::need_work::sort(&keeper, &first, "屋后排水").is(303);
         town.wait_minutes(5);
-        answer(&keeper, &second, "清好了。").is(303);
+        crate::need_work::promise_work(&keeper, &second, "巷口排水", "巷口的沟要清。", "清好了。").is(303);
         let all = town.visitor().get("/open311/v2/requests.json").ok().hides("发臭").hides("7号").hides("113.91");
         let all = json(&all);
-        assert_eq!([&all[0]["status_notes"], &all[1]["description"]], ["清好了。", "屋后排水\n屋后的沟要清。"]);
+        assert_eq!([&all[0]["status_notes"], &all[0]["description"]], ["清好了。", "巷口排水\n巷口的沟要清。"]);
         assert_eq!(all[0]["requested_datetime"], "2026-04-11T16:00:00Z");
         let number = all[1]["service_request_id"].as_str().unwrap();
         assert_eq!(get(town, &format!("requests/{number}.json"))[0], all[1]);
@@ -322,8 +321,8 @@ fn a_ticket_that_becomes_a_dispute_tells_its_sender_nothing_more() {
         hotline(town);
         let (keeper, id) = (committee(town), sent(town, &[]));
         let need = need_of(town, &id);
-        let form = page_of(&keeper, &need).ok().form_ending("/sort");
-        form.forge("sorting", "mediation").forge("referred_to", "司法所").send().is(303);
+        let form = page_of(&keeper, &need).ok().form_ending("/hand-over");
+        form.set("sorting", "mediation").set("referred_to", "司法所").send().is(303);
         let told = own(town, &id);
         assert!(told["status"] == "closed" && told["description"].is_null() && told["agency_responsible"].is_null());
         town.wait_minutes(60);
@@ -361,7 +360,7 @@ fn a_key_is_shown_once_opens_only_its_own_tickets_and_can_be_revoked() {
         assert_eq!(json(&ask(&first).ok()), json!([]));
         town.visitor().get(&format!("/open311/v2/requests/{ticket}.json?api_key={first}")).is(404);
         let foreign = [("api_key", first.as_str()), ("service_request_id", &ticket), ("status", "CLOSED")];
-        town.visitor().post("/open311/v2/servicerequestupdates.json", &foreign).is(404);
+        town.visitor().call("/open311/v2/servicerequestupdates.json", &foreign).is(404);
 
         page.form_ending("/revoke").send().is(303);
         ask(&first).is(403);

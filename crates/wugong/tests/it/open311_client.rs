@@ -1,7 +1,7 @@
 //! The Open311 client, against a mock that answers as the published examples do, and against our own server. Both listen on loopback.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{answer, page_of, sort};
+use crate::need_work::{answer, page_of};
 use crate::open311::{KEY, hotline, json, need_of, update};
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::committee;
@@ -115,7 +115,8 @@ impl<'t> Link<'t> {
     fn mocked(town: &'t Town, code: &str, updates: &str) -> (Self, Mock) {
         let (mock, origin) = Mock::start(town);
         let link = Self::new(town, &origin);
-        link.endpoint(&format!("{origin}/v2/")).forge("updates", updates).send().is(303);
+        let form = link.endpoint(&format!("{origin}/v2/"));
+        if updates.is_empty() { form.untick("updates", "1") } else { form.tick("updates", updates) }.send().is(303);
         link.page().says("Cans left out 24x7").form_ending("/codes").set("offer_other", code).send().is(303);
         (link, mock)
     }
@@ -142,9 +143,11 @@ impl<'t> Link<'t> {
     fn referred(&self) -> Need {
         let form = filled(&self.town.visitor(), WORDS, "坡上第三家").set("name", "葛春兰");
         let need = row(self.town, code_of(&form.set("reply", "sms").set("phone", "13900001234").send().is(303)));
-        let form = page_of(&committee(self.town), &need).ok().form_ending("/sort").forge("sorting", "government");
-        let form = form.forge("office", &self.station.to_string()).set("title", "坡上停水");
-        form.set("public_text", "坡上几户停水。").send().is(303);
+        let clerk = committee(self.town);
+        crate::need_work::sort(&clerk, &need, "坡上停水").is(303);
+
+        let form = clerk.get(&format!("/referrals/{}", need.id)).ok().form_ending("/hand-on");
+        form.set("office", &self.station.to_string()).send().is(303);
         need
     }
 
@@ -167,7 +170,7 @@ fn a_referred_need_is_posted_once_and_the_closing_note_is_the_offices_answer() {
             [THEIR_KEY, "city.gov", "001"]
         );
         let all = format!("{:?}", form.pairs());
-        assert!(all.contains("坡上几户停水") && all.contains("4月17日") && all.contains("官桥镇竹溪村"), "{all}");
+        assert!(all.contains("坡上停水") && all.contains("4月17日") && all.contains("官桥镇竹溪村"), "{all}");
         for private in [WORDS, "第三家", "葛", "13900001234", &need.code.to_digit_string(), "attribute["] {
             assert!(!all.contains(private), "{private}");
         }
@@ -341,8 +344,7 @@ fn our_client_and_our_server_understand_each_other() {
         assert_eq!((link.after(0), link.after(0)), (1, 0));
         let there = copy();
         assert_eq!(there.place, need.place);
-        sort(&keeper, &there, "停水", "查水泵。").is(303);
-        answer(&keeper, &there, "水泵换好了。").is(303);
+        crate::need_work::promise_work(&keeper, &there, "停水", "查水泵。", "水泵换好了。").is(303);
         link.after(10);
         link.slip(&need).says("水管站答复了").says("水泵换好了");
 

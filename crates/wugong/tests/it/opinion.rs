@@ -1,7 +1,6 @@
 //! Opinions and complaints: a way to them on every page, answered in public (limit AF13).
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::answer;
 use crate::town::on_both;
 use civic::lifecycle::matter::Category;
 use civic::people::standing::StaffRole;
@@ -21,7 +20,7 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
             Some(format!("事项 {number}").as_str()),
             "what it is about stands there already"
         );
-        let sent = form.at_desk("village").set("what", "这件事拖了半年没人说一声").send().is(303);
+        let sent = form.set("concern", "ordinary").set("what", "这件事拖了半年没人说一声").send().is(303);
         sent.follow().ok().says("收到了").says("还有5天");
 
         let need = row(town, code_of(&sent));
@@ -33,9 +32,8 @@ fn an_opinion_on_a_page_comes_before_the_committee_and_is_answered_in_public() {
             .says(&format!("事项 {number}"));
         let form = page.form_ending("/sort");
         assert_eq!(form.value("category"), Some("affairs"), "what it is about is ticked");
-        let form = form.forge("sorting", "at_once").set("title", "办事进度没人说");
+        let form = form.set("outcome", "do").set("title", "办事进度没人说").set("reply", "以后每周五贴出来。");
         form.set("public_text", "有户人家说，事情办到哪一步没人告诉。").send().is(303);
-        answer(&committee, &need, "以后每周五贴出来。").is(303);
 
         let matter = need.matter;
         let matter = town.read(move |tx| tx.get(matter));

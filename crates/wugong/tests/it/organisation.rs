@@ -14,7 +14,16 @@ pub fn enter(staff: &Visitor, at: &str, kind: &str, name: &str) -> String {
 /// Moves an organisation on, from that day.
 pub fn move_on(staff: &Visitor, page: &str, to: &str, since: &str) -> Page {
     let form = staff.get(&format!("{page}/keep")).ok().form_ending("/move");
-    form.forge("state", to).set("since", since).send()
+    form.insist("state", to).set("since", since).send()
+}
+
+/// Marks an organisation as running, as its first activity does, without one that would count.
+pub fn start_running(town: &Town, page: &str) {
+    let id = civic::id::OrganisationId::parse(page.trim_start_matches("/organisations/")).unwrap();
+    town.deed(move |uow| {
+        let running = uow.get(id)?.mark_active().unwrap();
+        uow.update(&running, civic::record::AuditVerb::Change)
+    });
 }
 
 /// An association of the county at work, and its branch in 竹溪村 that is at work too.
@@ -28,7 +37,7 @@ pub fn association(town: &Town) -> (Visitor, String, String) {
     let branch = form.set("parent", &id).tick("branch", "1").send().is(303).location().to_owned();
     for page in [&whole, &branch] {
         move_on(&county, page, "established", "2026-04-12").is(303);
-        move_on(&county, page, "running", "2026-04-12").is(303);
+        start_running(town, page);
     }
     (committee, whole, branch)
 }

@@ -24,7 +24,7 @@ pub fn confirm(preview: &Page) -> Page {
         .into_iter()
         .find(|form| form.value("confirm").is_some() || form.buttons().contains(&("confirm", "1")))
         .unwrap()
-        .forge("confirm", "1")
+        .insist("confirm", "1")
         .send()
 }
 
@@ -49,7 +49,8 @@ pub fn eighteen_branches(town: &Town) -> (OrganisationId, Vec<OrganisationId>) {
 
 fn past_talk(who: &Visitor, owner: &str) -> Form {
     let form = who.get("/talks/new?at=429990101201-H01").ok().form("/talks/new").set("talk_form", "yard");
-    form.set("point_0", "借一台抽水机").forge("taken_by_0", owner).set("due_on_0", "2026-04-20")
+    let owner = form.values("taken_by_0").into_iter().find(|name| name.contains(owner)).unwrap_or(owner).to_owned();
+    form.set("point_0", "借一台抽水机").insist("taken_by_0", &owner).set("due_on_0", "2026-04-20")
 }
 
 #[test]
@@ -187,7 +188,7 @@ fn a_lead_is_not_offered_the_correction_of_a_published_case() {
         let (staff, number) = (committee(town), town.public_matter(town.village, "村口修桥"));
         let (lead_id, lead) = town.office("公路站", town.township);
         assign(&staff, &format!("/m/{number}"), "lead", lead_id).is(303);
-        crate::survey::opened(town, &staff, &number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, &number, "share", &["acceptance", "account"]);
         let form = format!("/m/{number}/case");
         lead.get(&form).ok().form_ending("/case");
 
@@ -262,7 +263,9 @@ fn the_leading_group_keeps_the_plan_and_only_a_related_record_finishes_a_task() 
         close.send().is(422).shows("programme-has-open-tasks");
         crate::organisation::activity(&chamber, &format!("/organisations/{id}"), "service", "").is(303);
         let show = chamber.get("/work/organisation").click("下村服务一次").form_ending("/show").set("way", "whole");
-        show.clone().tick("ticked_links", &record(&show)).forge("warns", "").send().is(303);
+        let warned = show.clone().tick("ticked_links", &record(&show)).send().is(422).form_ending("/show");
+        let (name, value) = *warned.boxes().last().unwrap();
+        warned.clone().tick(name, value).send().is(303);
         group
             .get(&programme)
             .open("/programmes/{id}/matters")

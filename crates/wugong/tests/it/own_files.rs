@@ -208,7 +208,7 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
         let form = form
             .set(&format!("if-{}-0", keys[0]), "2")
             .tick(&format!("keep-{}", keys[2]), "1")
-            .forge(&format!("keep-{}", keys[3]), "1");
+            .smuggle(&format!("keep-{}", keys[3]), "1");
         form.send()
             .is(303)
             .follow()

@@ -42,9 +42,9 @@ fn raise(town: &Town, what: &str) -> Need {
 
 fn raise_private_case(town: &Town, what: &str) -> Need {
     let need = raise(town, what);
-    let form = need_work::page_of(&town.staff(StaffRole::Committee, town.village), &need).form_ending("/sort");
+    let form = need_work::page_of(&town.staff(StaffRole::Committee, town.village), &need).form_ending("/hand-over");
 
-    form.forge("sorting", "mediation").forge("referred_to", "司法所").send().is(303);
+    form.set("sorting", "mediation").set("referred_to", "司法所").send().is(303);
     need
 }
 
@@ -79,8 +79,7 @@ fn fifteen_working_days_of_needs_take_one_sign_in() {
             phone.get("/needs").ok().says(&what);
             phone.get(&format!("/needs/{}/voice", need.id)).ok();
             phone.get(&format!("/needs/{}/photo", need.id)).ok();
-            need_work::sort(&phone, &need, &what, &what).is(303).follow().ok();
-            need_work::answer(&phone, &need, "下个月换。").is(303).follow().ok();
+            crate::need_work::promise_work(&phone, &need, &what, &what, "下个月换。").is(303).follow().ok();
         }
 
         assert_eq!(sign_ins, 1);
@@ -121,7 +120,7 @@ fn every_route_that_does_not_opt_in_treats_the_phone_as_a_visitors_on_sqlite() {
 
         for way in samples {
             let ask = |who: &Visitor| {
-                if is_page { who.get(&way.path) } else { who.post(&way.path, &[("csrf", &phone.csrf())]) }
+                if is_page { who.get(&way.path) } else { who.call(&way.path, &[("csrf", &phone.csrf())]) }
             };
             let hers = ask(&phone);
             let anybodys = ask(&visitor);
@@ -153,7 +152,7 @@ fn whoever_finds_the_phone_reads_no_complaint_private_case_or_money() {
 
         raise(town, "路灯不亮");
         let case = raise_private_case(town, "两兄弟争宅基地");
-        let complaint = filled(&town.visitor(), "组长多分了地", "").at_desk("township").send().is(303);
+        let complaint = filled(&town.visitor(), "组长多分了地", "").to_township(town).send().is(303);
         let complaint = row(town, code_of(&complaint));
         let handler = town.staff(StaffRole::Committee, town.village);
         bill::sent(&bill::form(town, &handler, book.id, "", "317").set("witness", "任师傅"));
@@ -165,7 +164,7 @@ fn whoever_finds_the_phone_reads_no_complaint_private_case_or_money() {
         let desk = phone.get("/work").ok().says("路灯不亮").hides("317元").hides("争宅基地");
         assert_eq!(desk.links("我的全部待办").len(), 1, "her township post adds nothing");
         assert!(!desk.html().contains(&case.id.to_string()));
-        assert!(asks_for_password(&desk.open("/work?kind=bill_check")));
+        assert!(asks_for_password(&phone.get("/work?kind=bill_check")));
         assert!(asks_for_password(&phone.get("/needs?as=csv")));
         assert!(asks_for_password(&phone.get(&format!("/complaints/{}", complaint.id))));
 
@@ -309,7 +308,7 @@ fn it_takes_the_tick_a_village_post_and_a_county_without_an_idle_time() {
         let strict = site::build_router(town.app_with(|setup| setup.staff_access.idle_minutes = Some(20)));
         let [new, older] = [(); 2].map(|()| Visitor::new(strict.clone(), town.runtime.clone(), HOST));
         new.get("/sign-in?by=staff").ok().hides("保持登录");
-        let signed = fill_sign_in(&new, &clerk).forge("own_phone", "1").send().is(303);
+        let signed = fill_sign_in(&new, &clerk).smuggle("own_phone", "1").send().is(303);
         assert!(!signed.header("set-cookie").unwrap().contains("Max-Age"));
         older.set_cookie(web::SESSION_COOKIE, &phone.cookie(web::SESSION_COOKIE).unwrap());
 

@@ -1,13 +1,14 @@
 //! A browser as far as a story needs one: cookies, pages read as people read them, forms filled in and sent as browsers send them.
 
 use crate::simulator::recorder;
-use crate::town::Scene;
+use crate::town::{Scene, Town};
 use crate::watch::{self, ShownRefusal};
 use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Request, StatusCode, header};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
+use std::panic::Location;
 use std::sync::{Arc, Mutex};
 use testkit::html::{self, Token};
 use testkit::text::contains_substring;
@@ -69,8 +70,13 @@ impl Visitor {
     pub fn get(&self, path: &str) -> Page {
         self.ask(Request::get(path), Body::empty())
     }
-    /// Sends fields as a form would, without a page: for what no page of ours sends. `form` and `csrf` are not added.
+    /// Sends fields without a page, to see them refused. `form` and `csrf` are not added.
+    #[track_caller]
     pub fn post(&self, path: &str, fields: &[(&str, &str)]) -> Page {
+        self.call(path, fields).refused(Location::caller())
+    }
+    /// Sends fields as a page's script, the outbox or a partner's program does.
+    pub fn call(&self, path: &str, fields: &[(&str, &str)]) -> Page {
         let body = encode_form(fields.iter().copied());
         let request = Request::post(path)
             .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded")
@@ -78,10 +84,23 @@ impl Visitor {
         self.ask(request, Body::from(body))
     }
 
-    /// Sends a form that no page offers, with keys that are valid.
+    /// Like `post`, with keys that are valid.
+    #[track_caller]
     pub fn force(&self, path: &str, fields: &[(&str, &str)]) -> Page {
         let key = uuid::Uuid::from_bytes(Sha256::digest(format!("{path} {fields:?}"))[..16].try_into().unwrap());
         self.post(path, &[fields, &[("csrf", &self.csrf()), ("form", &key.to_string())]].concat())
+    }
+
+    /// For a builder that serves both cases: sends the form if `page` offers it, and otherwise forces it.
+    #[track_caller]
+    pub fn insist(&self, town: &Town, page: &str, action: &str, fields: &[(&str, &str)]) -> Page {
+        let offered = self.get(page).forms().into_iter().find(|form| form.writes() && form.action == action);
+        let Some(mut form) = offered else { return crate::stage::by_hand(town, self, action, fields) };
+
+        for (name, value) in fields {
+            form = form.insist(name, value);
+        }
+        form.send()
     }
 
     /// The bytes that a page weighs when it is sent compressed.
@@ -188,6 +207,12 @@ impl Page {
     }
     fn shown(&self) -> String {
         format!("{} ({})", self.path, self.status)
+    }
+
+    /// A story builds its state only with what pages send. Otherwise it would test a path that nobody takes.
+    fn refused(self, forged_at: &Location<'_>) -> Self {
+        assert!(self.status.as_u16() >= 400, "{forged_at} sends what no page sends, and {} took it", self.shown());
+        self
     }
 
     /// Expects that status.
@@ -339,6 +364,7 @@ pub struct Form {
     pub files: Vec<Upload>,
     /// The names of the fields that the story has filled in.
     pub touched: BTreeSet<String>,
+    forged_at: Option<&'static Location<'static>>,
 }
 
 #[derive(Clone, serde::Serialize, serde::Deserialize)]
@@ -409,6 +435,11 @@ impl Form {
         });
         self
     }
+    /// Sends it, and after the question about a named post sends it to the village all the same.
+    #[track_caller]
+    pub fn send_to_village(self) -> Page {
+        self.send().is(422).shows("named-staff-choice").form(&self.action).send()
+    }
     /// Sends it by the button of that name and value, where several do different things.
     #[track_caller]
     pub fn press(self, name: &str, value: &str) -> Page {
@@ -423,8 +454,57 @@ impl Form {
         self.touched.insert(name.to_owned());
         self
     }
-    /// Changes a field as no browser would: a hidden one, or one that is not there.
-    pub fn forge(mut self, name: &str, value: &str) -> Self {
+    /// Changes a field as no browser would: a hidden one, or one that is not there. The form must then be refused.
+    #[track_caller]
+    pub fn forge(self, name: &str, value: &str) -> Self {
+        Self { forged_at: Some(Location::caller()), ..self.smuggle(name, value) }
+    }
+    /// For a builder that serves both cases: types, picks, ticks or presses the value where the form offers it, and
+    /// forges it elsewhere.
+    #[track_caller]
+    pub fn insist(self, name: &str, value: &str) -> Self {
+        let offered =
+            self.fields.iter().find(|field| field.name == name && (field.kind == Kind::Typed || field.value == value));
+        match offered.map(|field| field.kind) {
+            Some(Kind::Typed | Kind::Radio | Kind::Option) => self.set(name, value),
+            Some(Kind::Box) => self.tick(name, value),
+            Some(Kind::Button) => self.pressed(name, value),
+            Some(Kind::Hidden) => self,
+            Some(Kind::File) | None => self.forge(name, value),
+        }
+    }
+    /// Picks the option whose value contains `part`.
+    #[track_caller]
+    pub fn pick_like(self, name: &str, part: &str) -> Self {
+        let value = self.values(name).into_iter().find(|value| value.contains(part)).unwrap_or(part).to_owned();
+        self.set(name, &value)
+    }
+    /// Fills a hidden field, as the page's script does.
+    #[track_caller]
+    pub fn set_by_script(self, name: &str, value: &str) -> Self {
+        if !self.fields.iter().any(|f| f.name == name && f.kind == Kind::Hidden) {
+            self.lacks(name);
+        }
+        self.smuggle(name, value)
+    }
+    /// Adds a field that only the page's script sends.
+    pub fn add_by_script(self, name: &str, value: &str) -> Self {
+        self.smuggle(name, value)
+    }
+    /// Taps a picture that is a button.
+    #[track_caller]
+    pub fn tap(self, name: &str, x: &str, y: &str) -> Page {
+        if !self.fields.iter().any(|f| f.name == name && f.kind == Kind::Button) {
+            self.lacks(name);
+        }
+        self.smuggle(&format!("{name}.x"), x).smuggle(&format!("{name}.y"), y).send()
+    }
+    /// The same input on the same page, opened a second time.
+    pub fn in_second_tab(self, town: &Town) -> Self {
+        self.smuggle("form", &town.id::<()>().to_string())
+    }
+    /// Like `forge`, for a guard that drops the field and saves the rest. The story must show that it had no effect.
+    pub fn smuggle(mut self, name: &str, value: &str) -> Self {
         self.touched.insert(name.to_owned());
         self.fields.retain(|f| f.name != name);
         self.fields.push(Field { name: name.to_owned(), value: value.to_owned(), kind: Kind::Hidden, on: true });
@@ -535,6 +615,7 @@ impl Form {
         }
 
         let answer = recorder::record(self, || self.post());
+        let answer = self.forged_at.into_iter().fold(answer, Page::refused);
         Page { answers: Some(Arc::new(self.clone())), ..answer }
     }
 
@@ -604,6 +685,7 @@ fn forms(page: &Page) -> Vec<Form> {
                     fields: Vec::new(),
                     files: Vec::new(),
                     touched: BTreeSet::new(),
+                    forged_at: None,
                 });
             }
             Token::Close(name) if name == "form" => open = false,

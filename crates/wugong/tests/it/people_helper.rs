@@ -1,7 +1,6 @@
 //! Helper mode: found where one stands, agreed to once, shown on every page, ended by either side, never locking anybody out.
 
 use crate::need::{code_of, row};
-use crate::need_work::answer;
 use crate::page::Visitor;
 use crate::town::{Town, on_both};
 use civic::id::ResidentId;
@@ -164,8 +163,8 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         // While the helper is still at it, the person's own sign-in sees it.
         own.get("/mine").ok().says("一下雨巷子就淹").hides("您正在替");
         let committee = town.staff(StaffRole::Committee, town.village);
-        crate::need_work::sort(&committee, &row(town, code), "西巷积水", "西巷口雨天积水。").is(303);
-        answer(&committee, &row(town, code), "月底前清沟。").is(303);
+        crate::need_work::promise_work(&committee, &row(town, code), "西巷积水", "西巷口雨天积水。", "月底前清沟。")
+            .is(303);
         own.get(&format!("/s/{}", code.to_digit_string())).ok().says("月底前清沟");
 
         // What the person raises alone is nothing of the helper's.

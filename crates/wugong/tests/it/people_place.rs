@@ -40,12 +40,14 @@ fn a_hamlet_is_renamed_and_merged_and_old_links_lead_on() {
         let page = committee.get(VILLAGE).ok();
         form_of(&page, "石埠", "/name").set("name", "石埠头").send().is(303).follow().ok().says("石埠头");
         // Somebody lives in one of them.
-        let end = |place, became: &str| {
-            crate::stage::by_hand(town, &committee, &format!("/places/{place}/end"), &[("became", became)])
-        };
-        end(town.hamlet, "").is(422).says("1户在册");
-        let other = town.hamlet.to_string();
-        end(town.hamlet_2, &other).is(303);
+        let end = |place| committee.get(&format!("/places/{place}/end")).ok().form_ending("/end");
+        end(town.hamlet).forge("became", "none").send().is(422).says("1户在册");
+        end(town.hamlet_2)
+            .set("became", &town.hamlet.to_string())
+            .set("day", "2026-04-12")
+            .set("document", "村民会议决议")
+            .send()
+            .is(303);
         town.at("2026-04-13 9:00");
         committee.get(VILLAGE).ok().hides("石埠头");
         let old = town.visitor().get("/p/429990101201-H02").ok();

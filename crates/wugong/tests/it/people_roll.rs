@@ -185,7 +185,7 @@ fn a_table_with_faults_is_refused_whole_with_row_and_column() {
         list(&visitor).says("在册0户");
         import(&visitor, "", "additions").is(422).shows("import-nothing");
         import(&visitor, "姓名\n葛长山\n", "additions").is(422).shows("table-ask-homes");
-        import(&visitor, "户,姓名,成年\n1,葛\u{0}山,是\n", "additions").is(422).shows("row-error-characters");
+        import(&visitor, "户,姓名,成年\n1,葛\u{1}山,是\n", "additions").is(422).shows("row-error-characters");
         import(&visitor, &format!("户,姓名,成年\n1,{},是\n", "长".repeat(201)), "additions").is(422).says("太长");
         let large = format!("户,姓名,成年\n{}", "1,葛长山,是\n".repeat(20_001));
         let form = visitor.get(&format!("/roll/import?village={VILLAGE}")).form("/roll/import");

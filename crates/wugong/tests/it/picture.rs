@@ -1,7 +1,7 @@
 //! Photos of needs, faults and matters: private at first, published by a handler, taken down again.
 
 use crate::need::{code_of, filled, row, sound};
-use crate::need_work::{page_of, sort};
+use crate::need_work::page_of;
 use crate::page::{Form, Visitor};
 use crate::resolution::{committee, photo};
 use crate::town::{Town, on_both};
@@ -42,7 +42,7 @@ fn sorted(town: &Town, who: &Visitor, form: Form) -> (Need, String) {
         ..sent(town, &with(form.tick("show_media", "1"), &photo(10)))
     };
     let one = town.deed(move |deed| deed.update(&one, AuditVerb::Change));
-    sort(who, &one, "塘边护栏", "护栏断了一截。").is(303);
+    crate::need_work::take_up(who, &one, "塘边护栏", "护栏断了一截。").is(303);
     let id = one.matter;
     (one, format!("/m/{}", town.read(move |tx| tx.get(id)).number.unwrap()))
 }
@@ -191,19 +191,14 @@ fn the_photo_of_a_complaint_or_a_dispute_is_never_published() {
                 &[("form", &key), ("csrf", &who.csrf()), ("show_photo", "1")],
             )
         };
-        let complaint = sent(town, &with(blank(town), &photo(1)).at_desk("township"));
+        let complaint = sent(town, &with(blank(town), &photo(1)).to_township(town));
         who.get(&format!("/needs/{}/photo", complaint.id)).is(404);
         publish(&complaint).is(404);
         town.staff(StaffRole::Township, town.township).get(&format!("/complaints/{}/photo", complaint.id)).ok();
 
         let dispute = sent(town, &with(blank(town), &photo(2)));
         publish(&dispute).is(409);
-        page_of(&who, &dispute)
-            .form_ending("/sort")
-            .forge("sorting", "mediation")
-            .forge("referred_to", "调解室")
-            .send()
-            .is(303);
+        crate::need_work::handing_over(&who, &dispute, "mediation", "调解室").send().is(303);
         publish(&dispute).is(409);
         town.staff(StaffRole::Facilitator, town.village).get(&format!("/needs/{}/photo", dispute.id)).is(404);
     });

@@ -154,7 +154,6 @@ fn a_bad_photo_ends_in_one_sentence_and_the_good_one_beside_it_is_kept() {
         let (keeper, number) = topic(town);
         let called = || {
             let called = call_form(&keeper, &number, "2026-04-12", "2026-04-16").send().is(303);
-            called.follow().ok().form_ending("/freeze").send().is(303);
             address(&called)
         };
         let meeting = called();

@@ -253,7 +253,7 @@ fn a_consent_that_the_approver_types_for_supervision_counts_for_nothing() {
 
         let form = step(&clerk, &bill, "agreed");
         assert!(!form.values("body").contains(&"supervision"));
-        form.forge("body", "supervision").set("minutes", "记录本第12页").send().is(303);
+        form.smuggle("body", "supervision").set("minutes", "记录本第12页").send().is(303);
 
         clerk.get(&bill).says("监督委员会尚未").offers_no("/pay");
         supervision(town).get(&bill).form_ending("/check").set("reason", "不同意").press("step", "back").is(303);

@@ -233,9 +233,8 @@ fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty(
         let stale = outcome_form(town, &need).set("outcome", "answered").set("reply", "说过了");
         stale.send().is(303);
         come_back(town, &need, "not_settled");
-        let again = stale.forge("form", &town.id::<()>().to_string());
+        let again = stale.in_second_tab(town);
         assert!(again.send().status.is_client_error());
-        assert!(again.forge("adoption", "adopted").send().status.is_client_error(), "nor by the released field");
         assert!(row(town, need.code).is_open());
 
         assert!(township.get("/work").ok().html().contains(&need.id.to_string()));
@@ -257,8 +256,8 @@ fn a_request_that_concerns_the_neighbours_ends_only_in_public() {
         assert_eq!(form.values("outcome"), ["do", "discuss", "refused"]);
         form.clone().forge("outcome", "answered").send().is(422).says("关系到邻居");
         form.clone().set("outcome", "refused").forge("own_affair", "1").send().is(422).says("关系到邻居");
-        let hand_over = form.clone().forge("sorting", "mediation").forge("referred_to", "调委会");
-        assert!(hand_over.send().status.is_client_error());
+        committee(town)
+            .force(&format!("/needs/{}/hand-over", need.id), &[("sorting", "mediation"), ("referred_to", "调委会")]);
 
         let mut merge = form.clone().forge("number", &town.public_matter(town.hamlet, "换灯泡"));
         merge.action = format!("/needs/{}/merge", need.id);
@@ -298,7 +297,7 @@ fn what_is_settled_on_the_spot_is_one_form_and_supervision_hears_its_raiser_with
 fn counts_by_subject_include_private_answers_from_five_on() {
     on_both(|town| {
         let answer_one = |n: usize| {
-            let form = outcome_form(town, &raise(town, &format!("我家第{n}个水龙头没水"))).forge("category", "water");
+            let form = outcome_form(town, &raise(town, &format!("我家第{n}个水龙头没水"))).tick("category", "water");
             form.set("outcome", "answered").set("reply", "阀门没开").send().is(303);
         };
         let counts = || supervision(town).get(&format!("/heard?at={VILLAGE}&by=subject")).ok();

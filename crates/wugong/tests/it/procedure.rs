@@ -149,7 +149,6 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
         let project = publish(&who, &edit);
         let (page, state) = (format!("{project}/procedure"), format!("{project}/state"));
         disclosed(town);
-        crate::stage::open(town, &who, &format!("/m/{}/stages/build", passed.number));
         let begin = || {
             let key = town.id::<()>().to_string();
             who.post(&format!("{project}/begin"), &[("csrf", &who.csrf()), ("form", &key), ("day", "2026-04-29")])

@@ -29,7 +29,7 @@ pub fn task(county: &Visitor, programme: &str) -> String {
 }
 
 #[test]
-fn a_programme_has_days_and_places_with_a_text_of_their_own() {
+fn a_programme_has_days_and_places() {
     on_both(|town| {
         let county = town.staff(StaffRole::County, town.root);
         let form = county.get("/programmes/new").ok().form("/programmes/new").set("at", "429990000000");
@@ -40,15 +40,11 @@ fn a_programme_has_days_and_places_with_a_text_of_their_own() {
         let (county, page) = programme(town);
         let join = || county.get(&format!("{page}/keep")).ok().form_ending("/join");
         join().send().is(422);
-        join().tick("at", "429990101201").forge("text", "一村一口井台，旧井边上说事").send().is(303);
+        join().tick("at", "429990101201").send().is(303);
         join().tick("at", "429990101201").send().is(422).shows("refusal-programme-takes-part");
         join().tick("at", "429990101000").send().is(303);
         let shown = town.visitor().get("/programmes?skip=1").follow().ok().says("同心聚力，共同缔造");
-        shown
-            .open("/programmes/{id}?list=tasks")
-            .says("参加的地方，2处")
-            .says("旧井边上说事")
-            .says("嘉共缔〔方案〕1号");
+        shown.open("/programmes/{id}?list=tasks").says("参加的地方，2处").says("嘉共缔〔方案〕1号");
         for post in [StaffRole::Committee, StaffRole::Facilitator, StaffRole::Auditor] {
             town.staff(post, town.village).get("/programmes/new").is(403);
         }

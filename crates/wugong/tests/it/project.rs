@@ -13,7 +13,7 @@ pub fn said(form: Form) -> Form {
     form.set("title", "西巷水泥路")
         .set("what", "修西巷水泥路180米，两边做排水沟")
         .set("spot", "西巷口到祠堂")
-        .forge("lead", "竹溪村委会")
+        .set("lead", "村委会")
         .set("nature", "new")
         .set("scale", "长180米，宽3.5米")
         .set("from", "2026-05-06")
@@ -85,7 +85,6 @@ pub fn building(town: &Town) -> (Visitor, Passed, String) {
     let (who, passed) = resolved(town);
     let project = publish(&who, &draft(&who, &passed.number, "嘉财农〔2026〕8号"));
     disclosed(town);
-    crate::stage::open(town, &who, &format!("/m/{}/stages/build", passed.number));
     town.at("2026-05-06 8:00");
     who.get(&format!("{project}/state")).ok().form_ending("/begin").send().is(303);
     (who, passed, project)
@@ -135,17 +134,12 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         refused.says("不能立项").shows("project-no-cause");
 
         let (who, passed) = resolved(town);
-        let open = || {
-            who.post(
-                &format!("/m/{}/stages/build/open", passed.number),
-                &[("csrf", &who.csrf()), ("form", &town.id::<()>().to_string())],
-            )
-        };
-        open().is(422).says("还缺2个条件");
+        let count_missing = || gate(&passed.number).text().matches("未满足").count();
+        assert_eq!(count_missing(), 2);
         // The notice is over, the money is not there: an award that was only asked for pays nothing.
         disclosed(town);
         let project = publish(&who, &draft(&who, &passed.number, ""));
-        open().is(422).says("还缺1个条件").shows("condition-funding");
+        assert_eq!(count_missing(), 1);
         town.at("2026-05-06 8:00");
         who.get(&format!("{project}/state")).ok().shows("project-gate-text");
         let forged = [("csrf", who.csrf()), ("form", town.id::<()>().to_string()), ("day", "2026-05-06".to_owned())];
@@ -158,7 +152,7 @@ fn the_gate_to_building_is_refused_once_for_each_condition_that_is_missing() {
         let form =
             form.set("condition", "funding").set("name", "周林 副镇长").set("reason", "奖补批文下月到，汛期不等人");
         form.send().is(303);
-        open().is(303);
+        assert_eq!(count_missing(), 0);
         town.visitor().get("/waivers").ok().says("周林 副镇长").says("汛期不等人");
         let state = who.get(&format!("{project}/state")).ok();
         state.form_ending("/begin").set("day", "2026-05-07").send().is(422).says("这个日期还没有到");

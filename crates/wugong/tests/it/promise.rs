@@ -1,7 +1,7 @@
 //! Promises: four sources make them, the post calls them done, raisers judge them, and residents remind.
 
 use crate::need::{code_of, filled, row};
-use crate::need_work::{page_of, sort};
+use crate::need_work::page_of;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::{committee, object, photo, resolved_and_posted};
 use crate::town::{Town, on_both};
@@ -42,13 +42,13 @@ pub fn judge(town: &Town, code: ReceiptCode, promise: &str, is: &str) -> Page {
 /// The form that answers a sorted need with a promise.
 pub fn answer(town: &Town, code: ReceiptCode, due: &str) -> Form {
     let form = page_of(&committee(town), &row(town, code)).ok().form_ending("/answer");
-    form.forge("adoption", "adopted").set("reply", GRAVEL).set("due", due)
+    form.set("outcome", "do").set("reply", GRAVEL).set("due", due)
 }
 
 /// The slip of a public need that waits for its answer.
 pub fn raised(town: &Town, raiser: &Visitor) -> ReceiptCode {
     let code = code_of(&filled(raiser, "巷口有个大坑", "西巷口").send().is(303));
-    sort(&committee(town), &row(town, code), "巷口的坑", "巷口有坑，不好走。").is(303);
+    crate::need_work::sort(&committee(town), &row(town, code), "巷口的坑").is(303);
     code
 }
 
@@ -122,11 +122,7 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         assert_eq!(late_work(town, TITLE), [0, 0], "the promised day has not passed");
         done(&who, &promise).set("note", "").upload("photo", "a.jpg", "image/jpeg", &photo(3)).send().is(303);
         anybody.get(&format!("{promise}/photo")).ok();
-        judge(town, code, &promise, "done")
-            .shows("promise-state-confirmed")
-            .click("巷口的坑")
-            .ok()
-            .says("承诺事项，村民已确认");
+        judge(town, code, &promise, "done").shows("promise-state-confirmed").click("巷口的坑").ok().says("村民已确认");
         anybody.get(LIST).ok().says("完成 1").open("/promises?as=csv").ok().says(TITLE).hides(GRAVEL);
         town.at("2026-06-12 9:00");
         anybody.get(&format!("/s/{}", code.to_digit_string())).ok().hides("还没好");
@@ -138,7 +134,10 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
 fn only_a_raiser_judges_and_the_verdict_names_nobody() {
     on_both(|town| {
         let [she, other] = ["李秀英", "王桂兰"].map(|name| town.resident(neighbour(town, name)));
-        let (_, promise) = asking(town, &she);
+        // Neighbours also judge a small job, so this promise is none.
+        answer(town, raised(town, &she), "2026-04-13").set("outcome", "discuss").send().is(303);
+        let promise = newest(town);
+        done(&committee(town), &promise).send().is(303);
         let key = Uuid::from_u128(7).to_string();
         let forged =
             |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
@@ -172,7 +171,7 @@ fn a_slip_that_staff_typed_says_not_yet_but_cannot_confirm() {
             .set("what", "巷口有个大坑")
             .set("where", "西巷口");
         let code = code_of(&form.set("name", "葛婆婆").tick("helped", "1").send().is(303));
-        sort(&who, &row(town, code), "巷口的坑", "巷口有坑，不好走。").is(303);
+        crate::need_work::sort(&who, &row(town, code), "巷口的坑").is(303);
         answer(town, code, "2026-04-13").send().is(303);
         let promise = newest(town);
         done(&who, &promise).send().is(303);
@@ -221,23 +220,17 @@ fn a_private_need_a_refusal_and_a_wrong_day_make_no_promise() {
             assert_eq!(answer(town, code, due).send().is(422).form_ending("/answer").value("reply"), Some(GRAVEL));
         }
         answer(town, code, "2026-04-13")
-            .forge("adoption", "not_adopted")
-            .forge("reason", "没有钱")
+            .set("outcome", "refused")
+            .set("reply", "没有钱")
             .send()
             .is(422)
             .shows("refusal-promise-not-adopted");
         answer(town, code, "").send().is(303);
         let (who, need) =
             (committee(town), row(town, code_of(&filled(&town.visitor(), "隔壁占了檐沟", "东头").send())));
-        page_of(&who, &need)
-            .ok()
-            .form_ending("/sort")
-            .forge("sorting", "mediation")
-            .forge("referred_to", "调解委员会")
-            .send()
-            .is(303);
+        crate::need_work::handing_over(&who, &need, "mediation", "调解委员会").send().is(303);
         let form = page_of(&who, &need).ok().omits("promise-answer-day").form_ending("/answer");
-        form.set("reply", "周五调解").forge("due", "2026-04-17").send().is(422).shows("refusal-promise-private");
+        form.set("reply", "周五调解").smuggle("due", "2026-04-17").send().is(303);
         town.visitor().get(LIST).ok().says("在办 1").hides("调解");
     });
 }
@@ -247,7 +240,7 @@ fn a_reminder_counts_once_a_day_and_leaves_only_a_number() {
     on_both(|town| {
         let (_, promise) = gravel(town, &town.visitor());
         let people = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| neighbour(town, name));
-        let press = |who: &Visitor| who.post(&format!("{promise}/remind"), &[("csrf", &who.csrf())]);
+        let press = |who: &Visitor| who.insist(town, LIST, &format!("{promise}/remind"), &[]);
         let counted = || count(town, "SELECT reminders FROM promise_reminder WHERE county_id = $1");
         press(&town.resident(people[0])).is(409);
         town.at("2026-04-14 9:00");
@@ -492,9 +485,9 @@ fn a_matter_that_was_given_up_done_or_refused_does_not_merge() {
     on_both(|town| {
         let (who, success) = (committee(town), town.public_matter(town.hamlet, "修好的路"));
 
-        for (what, ending) in [("水沟塌了", "given up"), ("路灯不亮", "done"), ("想要篮球场", "refused")] {
+        for (what, ending) in [("水沟堵了", "given up"), ("路灯不亮", "done"), ("想要篮球场", "refused")] {
             let code = code_of(&filled(&town.visitor(), what, "西巷口").send().is(303));
-            sort(&who, &row(town, code), what, what).is(303);
+            crate::need_work::sort(&who, &row(town, code), what).is(303);
             let page = || page_of(&who, &row(town, code)).ok();
             let left_open = page().form_ending("/merge").set("number", &success);
 

@@ -46,17 +46,11 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
         settle(town, 45);
         let (slip, page) = shown(town, &proposal_form(&people[0], "", "公开水塘承包款"));
         let need = format!("/needs/{}", ids(town, "SELECT need_id FROM idea WHERE county_id = $1")[0]);
+        staff.get(&need).ok().hides("柳春1").offers_no("/hand-over");
         staff
-            .get(&need)
-            .ok()
-            .hides("柳春1")
-            .form_ending("/sort")
-            .forge("sorting", "mediation")
-            .forge("referred_to", "调解委员会")
-            .send()
-            .is(422)
-            .shows("refusal-proposal-public");
-        crate::need_work::sort(
+            .force(&format!("{need}/hand-over"), &[("sorting", "mediation"), ("referred_to", "调解委员会")])
+            .shows("proposal-stays");
+        crate::need_work::take_up(
             &staff,
             &crate::need::row(town, civic::lifecycle::code::ReceiptCode::parse(&slip[3..15]).unwrap()),
             "感谢村委会",
@@ -218,7 +212,7 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
         let far = form.clone().set("held_on", "2026-12-20").send().is(303);
         town.visitor().get(&page).says("应在");
         town.visitor().get(&format!("{}/notice", crate::meeting::address(&far))).says("2位村民联名");
-        form.forge("form", &town.id::<()>().to_string()).send().is(303);
+        form.in_second_tab(town).send().is(303);
         town.visitor().get(&page).shows("petition-called").hides("应在");
         assert_eq!(town.verify().problems, []);
     });
@@ -267,7 +261,6 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
         let staff = committee(town);
         let called = crate::meeting::call_form(&staff, &number, &town.today().to_string(), "2026-04-26").send().is(303);
         let meeting = crate::meeting::address(&called);
-        called.follow().form_ending("/freeze").send().is(303);
         town.visitor().get(&meeting).shows("proposal-missing");
         town.at("2026-04-26 19:30");
         let room = || staff.get(&format!("{meeting}/roll")).ok();
@@ -329,8 +322,11 @@ fn no_word_refuses_a_critic_and_the_reviewer_masks_private_persons() {
         for name in ["柳建平", "柳村官"] {
             town.villager(town.hamlet, home, name);
         }
-        let propose =
-            |at: usize, words| proposal_form(&people[at], "", "请改一改").set("words", words).forge("anyway", "1");
+        let propose = |at: usize, words: &str| {
+            let form = proposal_form(&people[at], "", "请改一改").set("words", words);
+            let names_staff = words.contains("柳村官");
+            if names_staff { form.send().is(422).form(&form.action).tick("anyway", "1") } else { form }
+        };
 
         for (at, words) in
             ["柳村官乱罚款，应该把钱退给大家", "卫生评比搞红黑榜伤人，建议取消", "村里说不交钱就停水，这样做合法吗"]

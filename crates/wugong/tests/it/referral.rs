@@ -74,18 +74,14 @@ fn raised(town: &Town, door: NeedEntryPoint) -> Need {
     })
 }
 
-fn sorting(town: &Town, need: &Need) -> Form {
-    page_of(&committee(town), need)
-        .ok()
-        .form_ending("/sort")
-        .set("title", "坡上停水")
-        .set("public_text", "坡上几户停水。")
-}
-
-/// A need that the committee referred by the routing table, as released clients do, and its number.
+/// A public need that the committee handed to the office for water, and its number.
 fn referred(town: &Town) -> (Need, String) {
-    let need = raised(town, NeedEntryPoint::Need);
-    sorting(town, &need).forge("sorting", "government").forge("asks", "").send().is(303);
+    let (need, clerk) = (raised(town, NeedEntryPoint::Need), committee(town));
+    crate::need_work::sort(&clerk, &need, "坡上停水").is(303);
+    let form = open(&clerk, &need).form_ending("/hand-on");
+    let office =
+        town.read(|tx| tx.fetch_one::<(uuid::Uuid,)>("SELECT organisation_id FROM remit WHERE county_id = $1", &[])).0;
+    form.set("office", &office.to_string()).send().is(303);
     let matter = need.matter;
     (need, town.read(move |tx| tx.get(matter)).number.unwrap().to_string())
 }
@@ -157,7 +153,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
         open(&office, &second).ok().hides("13900001234").hides("龙头不出水");
         open(&town.office("供电所", town.township).1, &first).is(404);
 
-        let page = page_of(&office, &first).is(303).follow().ok().says("坡上几户停水").hides(WORDS).hides("葛");
+        let page = page_of(&office, &first).is(303).follow().ok().says("坡上停水").hides(WORDS).hides("葛");
         reply(&page).set("adoption", "not_adopted").send().is(422).says("水泵换好了");
         let form = reply(&page).upload("photo", "pump.jpg", "image/jpeg", &crate::resolution::photo(5));
         form.send().is(303).follow().ok().hides("地点：");
@@ -241,7 +237,7 @@ fn a_silent_committee_climbs_too_and_the_township_reassigns() {
             page_of(&town.staff(StaffRole::Township, town.township), &need).follow().ok().says(WORDS).hides("葛");
         page.form_ending("/hand-on").set("office", &to.to_string()).set("why", "她屋里等着用").send().is(303);
         slip(town, &need).says("乡镇转给水管站").says("她屋里等着用").says("已超1天");
-        sorting(town, &need).forge("sorting", "government").forge("office", &to.to_string()).send().is(303);
+        crate::need_work::take_up(&committee(town), &need, "坡上停水", "坡上几户停水。").is(303);
         slip(town, &need).click("坡上停水").ok().says("乡镇转给水管站").hides("她屋里");
         let id = need.id;
         town.deed(move |deed| deed.get(id).and_then(|one| need::erase_personal_data(deed, &one)));
@@ -284,7 +280,7 @@ fn complaints_and_disputes_reach_no_office_and_never_climb() {
         let dispute = raised(town, NeedEntryPoint::Danger);
         let id = dispute.id;
         town.deed(move |deed| referral::route_to_office(deed, TicketId::Need(id), Category::Water)).unwrap();
-        sorting(town, &dispute).forge("sorting", "mediation").forge("referred_to", "调解委员会").send().is(303);
+        crate::need_work::handing_over(&committee(town), &dispute, "mediation", "调解委员会").send().is(303);
         for need in [dispute, crate::harm_complaint::at_township(town)] {
             for who in [&office, &town.staff(StaffRole::County, town.root)] {
                 open(who, &need).is(404);
@@ -300,7 +296,7 @@ fn a_typed_name_replaces_the_preset_office() {
     on_both(|town| {
         let (_, office) = station(town);
         let need = raised(town, NeedEntryPoint::Need);
-        sorting(town, &need).forge("sorting", "government").forge("referred_to", "市水务集团").send().is(303);
+        page_of(&committee(town), &need).form_ending("/pass-on").set("referred_to", "市水务集团").send().is(303);
         slip(town, &need).says("转给了市水务集团").shows("place-answer-due");
         open(&office, &need).is(404);
     });
@@ -358,7 +354,6 @@ fn a_guessed_office_is_only_a_hint_until_a_person_chooses_it() {
         slip(town, &need).hides("水管站");
         page_of(&committee(town), &need).says("可能由水管站负责");
 
-        sorting(town, &need).send().is(422);
         let form = page_of(&committee(town), &need).choose("referral-hand").ok().form_ending("/hand-on");
         form.send().is(422);
         open(&office, &need).is(404);

@@ -29,7 +29,7 @@ fn a_son_speaks_for_his_mother_and_nothing_else_until_she_ends_it() {
             assert!(son.get(path).status.is_client_error(), "{path}");
         }
         let form = son.get("/need?door=need").follow().ok().need_form().set("who", "named").set("what", "路灯不亮");
-        let need = row(town, code_of(&form.forge("raised", "2026-04-01").send().is(303)));
+        let need = row(town, code_of(&form.smuggle("raised", "2026-04-01").send().is(303)));
         assert_eq!((need.resident, need.raised), (Some(id), town.today()));
         assert!(town.messages().iter().any(|one| one.to == MOTHER && one.text.contains("尾号5678")));
         son.get("/mine").ok().click("路灯不亮").ok().says(&need.code.to_string());
@@ -106,7 +106,7 @@ fn a_relative_confirms_the_result_unless_he_holds_a_post_in_the_village() {
 
             let promise = crate::promise::newest(town);
             let slip = son.get(&format!("/s/{}", code.to_digit_string())).ok();
-            let verdict = slip.form_ending(&promise).forge("is", "done").send();
+            let verdict = slip.form_ending(&promise).insist("is", "done").send();
             assert_eq!(verdict.status == 303, !holds_post, "{}", verdict.text());
             assert_eq!(town.visitor().get(&promise).ok().text().contains("村民已确认"), !holds_post);
         });

@@ -371,14 +371,3 @@ fn a_month_that_9f6e041d_left_open_keeps_its_ties_and_is_asked_about_its_red_ink
     let month = ties.set("link-3", "line:1").send().is(303).follow();
     month.open("/month-ends/{id}/sheet").says("支出810元").says("51,410元");
 }
-
-#[test]
-fn every_released_chapter_of_the_manual_keeps_its_address_on_sqlite() {
-    let town = Town::on_sqlite();
-    let reader = town.visitor();
-
-    let gone: Vec<_> =
-        include_str!("released-help.txt").lines().filter(|path| reader.get(path).status != 200).collect();
-    assert_eq!(gone, [""; 0], "name each under `formerly:` in the chapter that took its place");
-    reader.get("/help/open-a-stage").says("特批");
-}

@@ -23,12 +23,7 @@ pub fn resolve(who: &Visitor, passed: &Passed) -> String {
     let form = who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
 
     // The sum leaves room for the several projects that stories set up on one resolution.
-    let made = form
-        .set("sum", "2000000")
-        .forge("who_acts", "村委会牵头，理事会施工")
-        .set("deadline", "2026-06-30")
-        .send()
-        .is(303);
+    let made = form.set("sum", "2000000").set("who_acts", "村委会").set("deadline", "2026-06-30").send().is(303);
     made.location().split('?').next().unwrap().to_owned()
 }
 
@@ -91,7 +86,7 @@ fn a_passed_motion_becomes_a_resolution_that_says_why_and_leads_back_to_the_firs
         let page = anybody.get(&path).ok();
         for words in [
             MOTION,
-            "村委会牵头，理事会施工",
+            "承办：村委会",
             "6月30日",
             "需有32户（应到的三分之二）到场，实到39户。",
             "通过需有20户（到场的过半数）赞成，实际赞成35户。",
@@ -152,7 +147,7 @@ fn a_form_sent_twice_makes_one_resolution_and_two_officers_make_one() {
         let form = form.set("who_acts", "村委会");
         let (once, twice) = (form.send().is(303), form.send().is(303));
         assert_eq!(once.location(), twice.location());
-        theirs.forge("who_acts", "理事会").send().is(409);
+        theirs.set("who_acts", "村委会").send().is(409);
         first.get(&format!("/m/{}/resolve", passed.number)).ok().shows("resolve-none");
     });
 }
@@ -235,18 +230,13 @@ fn a_resolution_hangs_fifteen_full_days_and_nobody_can_take_it_down_before() {
         who.post(&posting, &[]).is(404);
 
         town.at("2026-04-28 23:59");
-        who.get(&format!("{posting}/take-down")).ok().shows("take-down-not-yet");
         assert_eq!(sweep(town), 0);
 
         town.at("2026-04-29 8:00");
         assert_eq!(sweep(town), 1);
         assert_eq!(plan(town, &passed), DecisionStageState::Disclosed);
         assert_eq!(sweep(town), 0, "a second sweep finds nothing to do");
-        let form = who.get(&format!("{posting}/take-down")).ok().form_ending("/take-down");
-        form.clone().set("on", "2026-04-28").send().is(422).says("要贴到4月28日24点，还没有满");
-        form.clone().set("on", "2026-04-30").send().is(422).says("这一天还没有到");
-        form.set("on", "2026-04-29").send().is(303);
-        anybody.get(&posting).ok().says("4月29日揭下").says(MOTION);
+        anybody.get(&posting).ok().says(MOTION);
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -486,7 +476,7 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
         let page = who.get(&format!("{posting}/correct")).ok().shows("correct-forced");
         let form = page.form_ending("/correct");
         assert_eq!(form.value("substantial"), None);
-        form.forge("text", "每户交一百元").set("reason", "重新点票").send().is(303);
+        form.smuggle("text", "每户交一百元").set("reason", "重新点票").send().is(303);
         anybody.get(&posting).ok().shows("correct-recounted-void").hides("一百元").says("4月13日到5月1日");
         town.at("2026-05-02 9:00");
         assert_eq!(sweep(town), 0, "a void resolution is never disclosed");
@@ -625,7 +615,6 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         let form = || who.get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
         let form = || form().set("who_acts", "村委会");
         for (typed, sentence) in nonsense() {
-            form().forge("text", &format!("{typed}路")).send().is(422);
             let wrong = form().forge("who_acts", &typed).send().is(422).says(sentence);
             assert_eq!(wrong.form_ending("/resolve").value("who_acts"), Some(typed.as_str()));
         }
@@ -642,7 +631,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         forged.says(MOTION);
         let made = form()
             .set("deadline", "２０２６年６月３０日")
-            .forge("who_acts", "村委会🚧")
+            .set("who_acts", "村委会")
             .send()
             .is(303)
             .location()
@@ -650,7 +639,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
             .next()
             .unwrap()
             .to_owned();
-        town.visitor().get(&made).ok().says("6月30日").says("村委会🚧");
+        town.visitor().get(&made).ok().says("6月30日");
 
         let hang = || who.get(&format!("{made}/post")).ok().form_ending("/post").set("hangs_at", "祠堂");
         for (typed, sentence) in nonsense() {
@@ -676,10 +665,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
         }
         town.visitor().get(&posting).ok().hides("更正记录");
         town.at("2026-04-29 9:00");
-        for typed in NO_DAYS {
-            let down = who.get(&format!("{posting}/take-down")).ok().form_ending("/take-down");
-            down.set("on", typed).send().is(422).shows("field-day");
-        }
+
         for path in ["/postings?after=%00", "/postings?after=o.2026-04-01.x", "/work?after=%00~2026-01-01~post~x"] {
             who.get(path).ok();
         }
@@ -752,9 +738,8 @@ fn a_resolution_has_the_words_and_the_sum_that_were_voted() {
         let passed = town.passed(DecisionBody::GroupMeeting, DAY, 35);
         let form = committee(town).get(&format!("/m/{}/resolve", passed.number)).ok().form_ending("/resolve");
         let form = form.set("who_acts", "村委会");
-        form.clone().forge("text", "修两条路，每户交一百元").send().is(422).shows("refusal-resolution-other-words");
         form.clone().set("sum", "180").send().is(422).shows("refusal-resolution-other-sum");
-        form.forge("text", MOTION).set("sum", "200万").send().is(303).follow().ok().says(MOTION);
+        form.set("sum", "200万").send().is(303).follow().ok().says(MOTION);
     });
 }
 

@@ -163,7 +163,7 @@ fn only_an_organisation_offers_a_buyer_or_words_of_its_own() {
 
         let resident = crate::survey::households(town, 1).remove(0);
         offer(&resident, "labour", "1").forge("trade", "investor").send().is(422).shows("resource-not-for-residents");
-        offer(&resident, "labour", "1").forge("description", "找我").send().is(303).follow().hides("找我");
+        offer(&resident, "labour", "1").smuggle("description", "找我").send().is(303).follow().hides("找我");
         assert_eq!(town.verify().problems, []);
     });
 }

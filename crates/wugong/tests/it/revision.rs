@@ -4,7 +4,7 @@ use crate::meeting::motion_form;
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::photo;
 use crate::town::{Town, on_both};
-use crate::{announcement, harm_pillory, manage, need, need_work, project, topic, works};
+use crate::{announcement, harm_pillory, manage, need, project, topic, works};
 use civic::intake::need::Need;
 use civic::people::standing::StaffRole;
 
@@ -23,8 +23,7 @@ pub fn correction(who: &Visitor, page: &str, item: &str) -> Form {
 fn answered(town: &Town) -> (Visitor, Need, String) {
     let who = town.staff(StaffRole::Committee, town.village);
     let one = need::row(town, need::code_of(&need::filled(&town.visitor(), "沟堵了", "村口").send()));
-    need_work::sort(&who, &one, "石桥清淤", "桥下的沟堵了。").is(303);
-    need_work::answer(&who, &one, "下周去清。").is(303);
+    crate::need_work::promise_work(&who, &one, "石桥清淤", "桥下的沟堵了。", "下周去清。").is(303);
     let id = one.matter;
     (who, one, format!("/m/{}", town.read(move |tx| tx.get(id)).number.unwrap()))
 }
@@ -154,7 +153,6 @@ fn wording_that_went_to_a_vote_stays() {
         let page = format!("/m/{number}");
         let early = ["议题：议题名称", topic::OPTIONS[0][0]].map(|item| correction(&who, &page, item).set("text", "Q"));
         let called = crate::meeting::call_form(&who, &number, "2026-04-01", "2026-04-05").tick("on_paper", "1").send();
-        called.follow().form_ending("/freeze").send().is(303);
         let meeting = crate::meeting::address(&called);
         who.get(&format!("{meeting}/roll"))
             .form_ending("/open")

@@ -112,7 +112,10 @@ fn send_marked(clerk: &Visitor, layout: &Layout) -> Page {
         form = form.set(&format!("ask-column-{at}"), meaning);
     }
     for (field, value) in &layout.marks {
-        form = form.forge(field, value);
+        form = match field.strip_prefix("ask-all-") {
+            Some(meaning) => form.set("ask-new-meaning", meaning).set("ask-new-value", value),
+            None => form.set(field, value),
+        };
     }
 
     // The button of a preview would save marks that are right already.

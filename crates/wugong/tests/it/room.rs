@@ -11,7 +11,6 @@ pub fn opened(town: &Town, households: usize) -> (Visitor, String, String) {
     let (committee, number) = topic(town);
     let called = call_form(&committee, &number, "2026-04-12", "2026-04-16").send().is(303);
     let meeting = address(&called);
-    called.follow().ok().form_ending("/freeze").send().is(303);
     town.at("2026-04-16 19:30");
     let room = committee.get(&format!("{meeting}/roll")).ok();
     room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);
@@ -84,7 +83,7 @@ fn nobody_but_an_adult_of_the_household_stands_in_for_it() {
         let refused = doors[0].clone().forge("resident", &neighbour).send().is(422);
         refused.shows("refusal-attendance-not-of-household");
         doors[0].send().is(303);
-        let again = doors[0].clone().forge("form", &town.id::<()>().to_string()).send();
+        let again = doors[0].clone().in_second_tab(town).send();
         again.is(422).shows("refusal-attendance-already-there");
         assert_eq!(town.verify().problems, []);
     });
@@ -173,7 +172,6 @@ fn nonsense_in_the_room_is_said_beside_its_field_and_nothing_typed_is_lost() {
         let (keeper, number) = topic(town);
         let called = call_form(&keeper, &number, "2026-04-12", "2026-04-16").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         let (room, motions) = (format!("{meeting}/roll"), format!("{meeting}/motions"));
         // Before its day it does not begin.
         keeper.get(&room).ok().says("4月16日才开，还不能开始").offers_no("/open");
@@ -298,7 +296,6 @@ fn households_of_one_label_in_two_hamlets_are_told_apart_at_the_door_and_on_pape
         let call = call_form(&keeper, &number, "2026-04-12", "2026-04-23").set("mode", "villagers_assembly.household");
         let called = call.send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-23 19:30");
         keeper.get(&format!("{meeting}/sign-in")).ok().says("1 柳塆 王家 2 柳塆 西巷2号 3 石埠 王家");
         let room = keeper.get(&format!("{meeting}/roll")).ok().says("石埠 王家");
@@ -322,7 +319,6 @@ fn a_numbered_household_has_its_heads_name_at_the_roll_call_and_nowhere_in_publi
 
         let called = call_form(&keeper, &number, "2026-04-12", "2026-04-16").send().is(303);
         let meeting = address(&called);
-        called.follow().ok().form_ending("/freeze").send().is(303);
         town.at("2026-04-16 19:30");
         let room = keeper.get(&format!("{meeting}/roll")).ok();
         room.form_ending("/open").set("chair", "葛家老大").set("recorder", "柳会计").send().is(303);

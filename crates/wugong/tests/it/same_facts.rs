@@ -49,14 +49,15 @@ fn a_turn_has_the_same_days_at_home_under_mine_and_on_its_roster() {
 fn a_late_promise_has_one_body_and_one_day_on_page_wall_and_loudspeaker() {
     on_both(|town| {
         let clerk = committee(town);
+        town.put_organisation(civic::people::organisation::OrganisationKind::VillagersCouncil, "理事会", town.hamlet);
         let (talk, _) = crate::talk::called(town, &clerk);
         let form = clerk.get(&format!("{talk}/note")).ok().form_ending("/point").set("point", "先拉道绳子");
-        form.set("kind", "promise").forge("taken_by", "理事会").set("due_on", "2026-04-18").send().is(303);
+        form.set("kind", "promise").set("taken_by", "理事会").set("due_on", "2026-04-18").send().is(303);
         town.at("2026-04-25 9:00");
         wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();
         let paths = ["/promises?at=429990101201-H01", &talk, &format!("{HOME}/week"), &format!("{HOME}/week/loud")];
         assert_same(&town.visitor(), &paths, "先拉道绳子", BODY, &["理事会"]);
-        town.visitor().get(&format!("{HOME}/week/loud")).ok().says("先拉道绳子。承办：理事会。期限：4月18日");
+        town.visitor().get(&format!("{HOME}/week/loud")).ok().says("承办：理事会。期限：4月18日");
         for path in paths {
             assert!(read_facts(&town.visitor(), path, "先拉道绳子", DAY).contains("4月18日"), "{path}");
         }

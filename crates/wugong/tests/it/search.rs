@@ -11,7 +11,7 @@ fn raised(town: &Town, what: &str, title: &str, text: &str) -> String {
     let need = row(town, code);
     let committee = town.staff(StaffRole::Committee, town.village);
     let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
-    form.forge("sorting", "at_once").set("title", title).set("public_text", text).send().is(303);
+    form.set("outcome", "discuss").set("title", title).set("public_text", text).send().is(303);
     let matter = need.matter;
     let number = town.read(move |tx| Ok(tx.get(matter)?.number));
     number.unwrap().to_string()
@@ -85,13 +85,8 @@ fn what_is_not_public_is_never_found_and_what_went_under_another_matter_no_more(
         let code = code_of(&filled(&visitor, "隔壁占了我家滴水檐沟", "东头").send());
         look(&visitor, &[("q", "檐沟")]).ok().shows("error-missing-title");
         let need = row(town, code);
-        let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/sort");
-        form.forge("sorting", "mediation")
-            .forge("referred_to", "调委会")
-            .set("title", "檐沟")
-            .set("public_text", "檐沟")
-            .send()
-            .is(303);
+        let form = committee.get(&format!("/needs/{}", need.id)).ok().form_ending("/hand-over");
+        form.set("sorting", "mediation").set("referred_to", "调委会").send().is(303);
         for who in [&visitor, &committee] {
             look(who, &[("q", "檐沟")]).ok().shows("error-missing-title").hides("滴水");
         }

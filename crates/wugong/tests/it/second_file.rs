@@ -107,9 +107,8 @@ fn a_meetings_roll_ends_the_way_back_even_of_a_new_label() {
         take(import(&clerk, "户号,姓名,年龄\n71,麦冬青,66\n71,蒲小满,64\n", "additions"));
         let step = find_latest(&clerk);
 
-        let called = meeting::call_for_the_next_days(&clerk, &number);
         clerk.get(&step).ok().form(&step);
-        clerk.get(&format!("{called}/freeze")).form_ending("/freeze").send().is(303);
+        meeting::call_for_the_next_days(&clerk, &number);
         assert_closed(&clerk, &step, "不能撤回");
     });
 }

@@ -74,10 +74,7 @@ fn a_row_with_a_remark_or_an_odd_title_gets_no_account_unless_somebody_chooses_i
         let (officer, path) = (town.staff(StaffRole::Township, town.township), "/standings/import");
         let table = "村,姓名,职务,备注\n竹溪村,钱老,主任,已故\n竹溪村,任兰,纪检委员,\n竹溪村,空缺,会计,\n429990101000,孙强,镇长,\n";
         let asked = preview(&officer, path, table).is(422);
-        // The fields of a released preview still answer.
-        let released = asked.form(path).forge("row-2", "").forge("row-3", "supervision").forge("row-4", "");
-        released.clone().forge("row-5", "township").send().is(422);
-        released.forge("row-5", "").send().ok().says("任兰");
+
         answer_questions(asked, &["skip", "supervision", "skip", "skip"]).ok().form(path).send().is(303);
         officer.get("/standings?at=429990101201").ok().says("任兰").hides("钱老").hides("空缺");
     });

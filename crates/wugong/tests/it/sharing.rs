@@ -174,7 +174,6 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let call = call.set("accounts_on", "2027-01-02");
     call.clone().set("held_on", "2027-01-14").send().is(422).shows("refusal-sharing-too-early");
     let called = call.send().is(303);
-    called.follow().form_ending("/freeze").send().is(303);
     town.at("2027-01-15 19:30");
     let (who, meeting) = (committee(town), crate::meeting::address(&called));
     bodies::open(&who, &meeting);
@@ -193,7 +192,7 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     who.get(&format!("/m/{number}/resolve"))
         .ok()
         .form_ending("/resolve")
-        .forge("who_acts", "理事会")
+        .set("who_acts", "村委会")
         .set("deadline", "2027-03-01")
         .send()
         .is(303);

@@ -71,7 +71,11 @@ impl Member {
     }
 
     pub fn confirm(&self) {
-        self.browser.post("/factors/confirm", &[("csrf", &self.browser.csrf()), ("password", PASSWORD)]).is(303);
+        if let Some(form) =
+            self.browser.get("/factors").forms().into_iter().find(|form| form.action == "/factors/confirm")
+        {
+            form.set("password", PASSWORD).send().is(303);
+        }
     }
 
     /// Adds an app, and answers its key and the recovery codes that came with it.
@@ -86,7 +90,12 @@ impl Member {
 
     /// Sends name and password from a browser.
     pub fn password_in(&self, browser: &Visitor) -> Page {
-        browser.post("/sign-in/staff", &[("csrf", &browser.csrf()), ("login", &self.login), ("password", PASSWORD)])
+        browser
+            .get("/sign-in?by=staff")
+            .form("/sign-in/staff")
+            .set("login", &self.login)
+            .set("password", PASSWORD)
+            .send()
     }
 
     pub fn remove_first(&self) -> Page {

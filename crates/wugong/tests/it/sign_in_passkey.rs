@@ -57,7 +57,7 @@ fn with_answer(page: &Page, answer: &Value) -> Form {
         .into_iter()
         .find(|form| !form.values("answer").is_empty())
         .unwrap()
-        .forge("answer", &answer.to_string())
+        .set_by_script("answer", &answer.to_string())
 }
 
 fn create(page: &Page, key: &EcdsaKeyPair, change: impl Fn(&mut Ceremony)) -> Form {

@@ -148,7 +148,7 @@ impl<'t> Road<'t> {
             .send(question.set("affair", "construction"), &[])
             .form("/meetings/new")
             .set("mode", "group_meeting.household");
-        let meeting = self.send(call.pressed("freeze", "1"), &[("held_on", "2026-04-27"), ("venue", "葛家院子")]).path;
+        let meeting = self.send(call, &[("held_on", "2026-04-27"), ("venue", "葛家院子")]).path;
 
         self.town.at("2026-04-27 19:30");
         let room = self.send(
@@ -465,7 +465,7 @@ fn no_result_settles_a_promise_with_a_residents_no() {
 
         let form = attach(take_task(&road.clerk, "/doorstep/").form_ending("/done"), "after", 2);
         assert_eq!(form.values("also"), [""; 0]);
-        form.forge("also", other.trim_start_matches("/promises/")).send().is(303);
+        form.smuggle("also", other.trim_start_matches("/promises/")).send().is(303);
 
         road.public(&other).shows("promise-disputed");
         assert_eq!(road.count_open_promises(), 1);

@@ -6,6 +6,7 @@ use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 
 /// A form that no page shows to that reader.
+#[track_caller]
 pub fn by_hand(town: &Town, who: &Visitor, path: &str, fields: &[(&str, &str)]) -> Page {
     let (csrf, form) = (who.csrf(), town.id::<()>().to_string());
     let mut all = vec![("csrf", csrf.as_str()), ("form", form.as_str())];
@@ -32,8 +33,7 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
             .shows("condition-missing");
         committee.get(&gate).ok().shows("gate-missing-note");
         crate::resolution::resolve(&committee, &passed);
-        let refused = by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422);
-        refused.says("还缺2个条件").shows("condition-notice");
+        committee.get(&gate).ok().shows("gate-missing-note").shows("condition-notice");
 
         // The committee is held by the gate; the township lets pass, each condition by itself and with its reason.
         by_hand(town, &committee, &format!("{gate}/waive"), &[("condition", "notice")]).is(403);
@@ -52,36 +52,23 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         let register = town.visitor().get("/waivers").ok().says("李国平 副镇长").says("镇里先垫");
         assert_eq!(register.text().matches("汛期到了").count(), 1, "one form, one waiver");
 
-        // A released client still opens a stage, also one that is open already.
-        by_hand(town, &committee, &format!("{gate}/open"), &[]).is(303);
-        let page = town.visitor().get(&matter).ok();
-        page.says("进行中").says("当时没做到，李国平 副镇长特批先往下走：决议公示期满");
-        by_hand(town, &committee, &format!("{gate}/open"), &[]).is(303);
+        let page = town.visitor().get(&gate).ok();
+        page.says("李国平 副镇长").says("汛期到了").omits("condition-missing");
         assert_eq!(town.verify().problems, []);
     });
 }
 
 #[test]
-fn the_later_stages_stay_shut_for_a_form_sent_by_hand_and_nothing_of_it_is_kept() {
+fn the_later_stages_say_that_they_wait_for_the_acceptance() {
     on_both(|town| {
         let committee = town.staff(StaffRole::Committee, town.village);
         let passed = town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
         crate::resolution::resolve(&committee, &passed);
-        let kept = || {
-            let id = passed.matter;
-            town.read(move |tx| {
-                let entries = tx.fetch_number("SELECT COUNT(*) FROM entry WHERE county_id = $1", &[])?;
-                Ok((tx.get(id)?, entries))
-            })
-        };
-        let before = kept();
-        for (stage, missing) in [("manage", 1), ("evaluate", 1), ("share", 2)] {
-            let gate = format!("/m/{}/stages/{stage}", passed.number);
-            committee.get(&gate).ok().says("未开始").shows("condition-acceptance");
-            let refused = by_hand(town, &committee, &format!("{gate}/open"), &[]).is(422);
-            refused.says(&format!("还缺{missing}个条件，头一个是：工程验收合格")).says("未开始");
+
+        for stage in ["manage", "evaluate", "share"] {
+            let gate = committee.get(&format!("/m/{}/stages/{stage}", passed.number)).ok();
+            gate.says("未开始").shows("condition-acceptance").shows("condition-missing");
         }
-        assert_eq!(kept(), before);
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -127,9 +114,4 @@ fn the_register_of_waivers_is_filtered_paged_and_taken_as_a_file() {
         }
         assert!(anybody.get("/waivers?as=xlsx").ok().bytes.starts_with(b"PK"));
     });
-}
-
-/// Opens a stage as a released client does.
-pub fn open(town: &Town, who: &Visitor, gate: &str) {
-    by_hand(town, who, &format!("{gate}/open"), &[]).is(303);
 }

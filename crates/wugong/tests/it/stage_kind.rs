@@ -5,17 +5,23 @@ use crate::need_work::{answer, page_of};
 use crate::page::{Page, Visitor};
 use crate::passed::Passed;
 use crate::resolution::{committee, post, resolve, resolved_and_posted, sweep};
-use crate::stage::by_hand;
 use crate::survey;
 use crate::town::{Town, on_both};
 use civic::lifecycle::matter::Matter;
 use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
-use civic::stage::{MatterKind, StageState, StageStates};
+use civic::stage::{Stage, StageState, StageStates};
+use civic::token::StrEnum;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 
 fn change_kind(town: &Town, who: &Visitor, number: &str, kind: &str) -> Page {
-    by_hand(town, who, &format!("/m/{number}/stages/build/kind"), &[("kind", kind)])
+    let gate = format!("/m/{number}/stages/build");
+    who.insist(town, &gate, &format!("{gate}/kind"), &[("kind", kind)])
+}
+
+/// Opens a stage as its first fact does, without such a fact.
+pub fn begin_stage(town: &Town, matter: civic::id::MatterId, stage: Stage) {
+    town.deed(move |uow| Ok(uow.enter_stage(matter, stage)?.unwrap()));
 }
 
 /// A matter that builds nothing, on its way through the stages.
@@ -56,7 +62,7 @@ impl<'t> Walk<'t> {
     /// A service whose only promise the committee gave up.
     fn given_up(town: &'t Town) -> Self {
         let walk = Self::disclosed(town, "service");
-        walk.open("build");
+        walk.begin(Stage::Build);
         walk.page("/stages/build")
             .open("/promises/{id}/done")
             .ok()
@@ -131,14 +137,18 @@ impl<'t> Walk<'t> {
     }
 
     fn shut(&self, stage: &str, missing: &str) {
-        let path = format!("/m/{}/stages/{stage}/open", self.passed.number);
-        by_hand(self.town, &committee(self.town), &path, &[]).is(422).says(&format!("头一个是：{missing}"));
+        let gate = committee(self.town).get(&format!("/m/{}/stages/{stage}", self.passed.number)).ok();
+        gate.says(missing).hides(&format!("{missing}已满足")).shows("gate-missing-note");
     }
 
-    fn open(&self, stage: &str) {
+    fn may_open(&self, stage: &str) {
+        committee(self.town).get(&format!("/m/{}/stages/{stage}", self.passed.number)).ok().omits("condition-missing");
         self.says_nothing_of_works();
-        crate::stage::open(self.town, &committee(self.town), &format!("/m/{}/stages/{stage}", self.passed.number));
-        self.says_nothing_of_works();
+    }
+
+    fn begin(&self, stage: Stage) {
+        self.may_open(stage.as_str());
+        begin_stage(self.town, self.passed.matter, stage);
     }
 
     fn says_nothing_of_works(&self) {
@@ -194,7 +204,7 @@ fn a_service_that_was_given_up_is_carried_out_after_all() {
             .omits("promise-later-day");
         walk.keep_promise();
         assert_eq!(walk.matter().stages.build, StageState::Done);
-        walk.open("manage");
+        walk.may_open("manage");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -206,7 +216,7 @@ fn a_waiver_ends_the_building_of_a_service_that_was_given_up() {
         walk.waive_promises();
         assert_eq!(walk.matter().stages.build, StageState::Done);
         walk.page("").shows("matter-given-up-waived").shows("promise-state-given_up");
-        walk.open("manage");
+        walk.may_open("manage");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -215,7 +225,7 @@ fn a_waiver_ends_the_building_of_a_service_that_was_given_up() {
 fn a_waiver_does_not_end_the_building_while_a_promise_is_owed() {
     on_both(|town| {
         let walk = Walk::disclosed(town, "service");
-        walk.open("build");
+        walk.begin(Stage::Build);
         walk.waive_promises();
         assert_eq!(walk.matter().stages.build, StageState::Open);
     });
@@ -240,7 +250,7 @@ fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
             .set("spot", "活动室")
             .set("owner", "村集体")
             .set("user", "有娃的各户");
-        let form = form.forge("manager", "理事会").set("contact", "村部").set("standard", "开到天黑");
+        let form = form.set("manager", "村委会").set("contact", "村部").set("standard", "开到天黑");
         form.send().is(303).follow().ok().says("课后照看");
         walk.surveyed();
         walk.shared(StageState::Open);
@@ -283,7 +293,7 @@ fn a_promise_kept_early_skips_no_gate() {
         town.at("2026-04-29 9:00");
         sweep(town);
         assert_eq!(walk.matter().stages.build, StageState::Done);
-        walk.open("build");
+        walk.may_open("build");
         assert_eq!(walk.matter().stages.build, StageState::Done);
     });
 }
@@ -327,20 +337,19 @@ fn a_service_that_turns_out_to_be_works_passes_the_gates_of_works() {
 }
 
 #[test]
-fn sorting_chooses_place_and_kind_and_lists_counts_and_search_follow() {
+fn sorting_chooses_the_place_and_lists_counts_and_search_follow() {
     on_both(|town| {
         let (who, anybody) = (committee(town), town.visitor());
         let need = row(town, code_of(&filled(&anybody, "娃放学没人管", "活动室").send().is(303)));
-        let form = page_of(&who, &need).ok().says("整个竹溪村").form_ending("/sort").forge("sorting", "project");
-        let form = form.set("title", "课后照看").set("public_text", "想让活动室开到天黑").forge("kind", "service");
-        for (name, wrong) in [("place", "429990101202"), ("kind", "other")] {
-            let again = form.clone().forge(name, wrong).send().is(422).says("请选择一项");
-            assert_eq!(again.form_ending("/sort").value("title"), Some("课后照看"));
-        }
+        let form = page_of(&who, &need).ok().says("整个竹溪村").form_ending("/sort").set("outcome", "discuss");
+        let form = form.set("title", "课后照看").set("public_text", "想让活动室开到天黑");
+        let again = form.clone().forge("place", "429990101202").send().is(422).says("请选择一项");
+        assert_eq!(again.form_ending("/sort").value("title"), Some("课后照看"));
+
         form.set("place", "429990101201-H02").send().is(303);
         let (id, village) = (need.matter, town.village);
         let sorted = town.read(move |tx| tx.get(id));
-        assert_eq!((need.place, sorted.place, sorted.kind), (town.hamlet, town.hamlet_2, MatterKind::Service));
+        assert_eq!((need.place, sorted.place), (town.hamlet, town.hamlet_2));
         let places = [
             PlaceListScope::Near(town.hamlet, village),
             PlaceListScope::Near(town.hamlet_2, village),
@@ -367,7 +376,7 @@ fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
         let walk = Walk::disclosed(town, "service");
         let shown = |page: Page| ["decide", "build"].map(|id| page.html().contains(&format!("<li id=\"{id}\"")));
         assert_eq!(shown(walk.page("").hides("查看全过程")), [true, false]);
-        walk.open("build");
+        walk.begin(Stage::Build);
         assert_eq!(shown(walk.page("")), [true, true], "the need has no answer");
         walk.answer_need();
         assert_eq!(shown(walk.page("").says("会上定的").says("前面还有：共谋")), [false, true]);
@@ -377,7 +386,7 @@ fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
         assert_eq!(shown(walk.page("")), [true, true], "a poll runs");
         town.at("2026-12-30 9:00");
         walk.waive_promises();
-        walk.open("manage");
+        walk.begin(Stage::Manage);
         assert_eq!(shown(walk.page("")), [true, true], "the promise is late");
     });
 }
@@ -385,9 +394,10 @@ fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
 #[test]
 fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
     on_both(|town| {
-        let (who, passed, ..) = resolved_and_posted(town);
+        let (_, passed, ..) = resolved_and_posted(town);
         let (township, matter) = (town.staff(StaffRole::Township, town.township), format!("/m/{}", passed.number));
-        for gate in ["build", "manage"].map(|stage| format!("{matter}/stages/{stage}")) {
+        for stage in [Stage::Build, Stage::Manage] {
+            let gate = format!("{matter}/stages/{}", stage.as_str());
             while let Some(form) = township.get(&gate).forms().into_iter().find(|form| form.action.ends_with("/waive"))
             {
                 form.clone()
@@ -397,7 +407,7 @@ fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
                     .send()
                     .is(303);
             }
-            crate::stage::open(town, &who, &gate);
+            begin_stage(town, passed.matter, stage);
         }
         let html = town.visitor().get(&matter).shows("matter-now-not-accepted").hides("用上了").hides("建好了").html();
         let later = html.split_once("<li id=\"build\"").unwrap().1;

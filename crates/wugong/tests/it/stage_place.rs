@@ -80,11 +80,15 @@ fn in_the_fifth_anybody_says_whom_it_helped_and_who_is_thanked_says_yes() {
     on_both(|town| {
         let form = stage(&town.visitor(), "share").open("/need").ok().need_form();
         assert_eq!(form.value("as"), Some("opinion"));
-        form.at_desk("village").set("what", "东头三户也用上了，没有写").set("where", "西巷水泥路").send().is(303);
+        form.set("concern", "ordinary")
+            .set("what", "东头三户也用上了，没有写")
+            .set("where", "西巷水泥路")
+            .send()
+            .is(303);
 
         let (passed, who) = (town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35), committee(town));
         let own = neighbour(town);
-        crate::survey::opened(town, &who, &passed.number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, &passed.number, "share", &["acceptance", "account"]);
         let at = format!("/m/{}/honour", passed.number);
         let thanks = who.get(&at).ok().form(&at).set("whom", "resident").set("name", "柳春生");
         thanks.set("words", "连着三天帮着抬石头").send().is(303);

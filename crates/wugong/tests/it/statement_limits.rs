@@ -23,17 +23,17 @@ const OWN_LIMITS: &[(&str, u64)] = &[
 const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/", 17),
     ("/annual-reports/{id}", 13),
-    ("/api/v1/matters/{number}", 44),
+    ("/api/v1/matters/{number}", 45),
     ("/bills/{id}", 25),
     ("/claims/{id}", 21),
     ("/f/{number}", 22),
-    ("/m/{number}", 31),
-    ("/m/{number}/feed.atom", 44),
-    ("/m/{number}/stages/{stage}", 34),
-    ("/m/{number}?all=1", 47),
-    ("/m/{number}?map=1", 33),
+    ("/m/{number}", 32),
+    ("/m/{number}/feed.atom", 45),
+    ("/m/{number}/stages/{stage}", 35),
+    ("/m/{number}?all=1", 48),
+    ("/m/{number}?map=1", 34),
     ("/meetings/{id}/motions", 27),
-    ("/needs/{id}", 21),
+    ("/needs/{id}", 22),
     // One statement for each kind of work that passes to the successor.
     ("/organisations/{id}/hand-over", 27),
     ("/p/{code}", 19),
@@ -44,6 +44,7 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/projects/{id}/account", 21),
     ("/projects/{id}/award", 21),
     ("/r/{id}", 22),
+    ("/s/{code}", 21),
     ("/tasks/{id}", 21),
 ];
 

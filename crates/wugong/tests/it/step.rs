@@ -83,7 +83,9 @@ fn the_steps_of_many_nouns_leave_no_row_and_no_duty_behind() {
         slip().shows("step-slip-notice");
 
         let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "路灯不亮", "村口").send()));
-        assert_round_trip(town, &clerk, || drop(need_work::sort(&clerk, &raised, "村口路灯", "路灯不亮").is(303)));
+        assert_round_trip(town, &clerk, || {
+            drop(crate::need_work::take_up(&clerk, &raised, "村口路灯", "路灯不亮").is(303))
+        });
 
         crate::procedure::adopt(town, &[("doorstep", "3000")]);
         let held = doorstep::held(&clerk);
@@ -208,7 +210,7 @@ fn booked_money_and_a_residents_words_leave_no_copies_and_an_erasure_deletes_the
         assert_eq!(count_copies(town), 0);
 
         let clerk = committee(town);
-        need_work::sort(&clerk, &need::row(town, code), "村口路灯", "路灯不亮").is(303);
+        crate::need_work::take_up(&clerk, &need::row(town, code), "村口路灯", "路灯不亮").is(303);
         assert_eq!(count_copies(town), 1);
 
         let stored: Vec<(String,)> =

@@ -8,7 +8,7 @@ use crate::page::Visitor;
 use crate::resolution::{object, photo, post, sweep};
 use crate::room::{come, count_form, doors};
 use crate::town::{Town, on_both};
-use crate::{acceptance, account, award, honour, manage, need_work, project, stage, survey, topic};
+use crate::{acceptance, account, award, honour, manage, need_work, project, survey, topic};
 use civic::id::{HouseholdId, ResidentId};
 use civic::lifecycle::code::ReceiptCode;
 use civic::people::standing::StaffRole;
@@ -47,12 +47,10 @@ impl<'t> Village<'t> {
         }
     }
 
-    /// What is missing keeps a stage shut, also for who sends by hand the form that no page shows.
+    /// A stage's page names what keeps it shut.
     fn refuses(&self, number: &str, stage: &str, missing: &str) {
-        let gate = format!("/m/{number}/stages/{stage}");
-        let refused = stage::by_hand(self.town, &self.committee, &format!("{gate}/open"), &[]).is(422);
-        refused.says(&format!("还缺1个条件，头一个是：{missing}"));
-        self.anybody.get(&gate).ok().says("未开始");
+        let gate = self.anybody.get(&format!("/m/{number}/stages/{stage}")).ok();
+        gate.says("未开始").says(missing).shows("condition-missing");
     }
 }
 
@@ -97,7 +95,8 @@ fn a_woman_without_a_phone_tells_a_helper(here: &Village<'_>) -> ReceiptCode {
 
 /// The public number of the matter, and the neighbour's own slip.
 fn a_neighbour_says_the_same_and_both_become_one(here: &Village<'_>, first: ReceiptCode) -> (String, ReceiptCode) {
-    need_work::sort(&here.committee, &row(here.town, first), TITLE, PUBLIC_TEXT).is(303);
+    let answer = need_work::taking_up(&here.committee, &row(here.town, first), TITLE, PUBLIC_TEXT);
+    answer.set("reply", "四月底前清沟，开会商量换大管。").send().is(303);
     let matter = here.anybody.get(&slip(first)).ok().links(TITLE).remove(0);
     let number = matter.trim_start_matches("/m/").to_owned();
     assert!(number.starts_with("ZX-2026-"), "{number}");
@@ -111,17 +110,14 @@ fn a_neighbour_says_the_same_and_both_become_one(here: &Village<'_>, first: Rece
     alike.send().is(303).follow().ok().says(&format!("您说和这件是同一回事：{TITLE}"));
 
     let asked = need_work::page_of(&here.committee, &row(here.town, second)).ok().shows("needs-same-said");
-    asked.form_ending("/merge").send().is(303).follow().ok().shows("need-state-merged");
+    asked.form_ending("/merge").send().is(303).follow().ok().says("已并入");
     here.anybody.get(&matter).ok().says(PUBLIC_TEXT).shows("matter-merged-credit");
     (number, second)
 }
 
 fn both_have_their_answer_in_time(here: &Village<'_>, [first, second]: [ReceiptCode; 2]) {
     here.town.at("2026-04-15 9:00");
-    here.anybody.get(&slip(first)).ok().says("还有2天");
-    here.anybody.get(&slip(second)).ok().says("还有5天");
     let asked = row(here.town, first);
-    need_work::answer(&here.committee, &asked, "四月底前清沟，开会商量换大管。").is(303);
     for code in [first, second] {
         here.anybody.get(&slip(code)).ok().says("已答复").says("四月底前清沟").hides("已超");
     }
@@ -166,7 +162,6 @@ fn every_household_is_called(here: &Village<'_>, number: &str) -> String {
     // The law leaves ten full days between the notice and the assembly.
     call("2026-04-26").send().is(422).says("要隔满10天，最早4月27日");
     let called = call("2026-04-27").send().is(303);
-    called.follow().ok().says("48户").form_ending("/freeze").send().is(303);
     let meeting = address(&called);
     here.anybody.get(&format!("{meeting}/notice")).ok().says("到32户才能表决").hides("西巷7号");
     meeting
@@ -206,7 +201,7 @@ fn the_village_raises_its_hands(here: &Village<'_>, meeting: &str) {
 fn the_decision_hangs_out(here: &Village<'_>, number: &str) -> String {
     here.town.at("2026-04-28 9:00");
     let form = here.committee.get(&format!("/m/{number}/resolve")).ok().form_ending("/resolve");
-    let made = form.forge("who_acts", "村委会牵头，理事会施工").set("deadline", "2026-07-31").send().is(303);
+    let made = form.set("who_acts", "村委会").set("deadline", "2026-07-31").send().is(303);
     let resolution = made.location().split('?').next().unwrap();
     here.anybody.get(resolution).ok().shows("resolution-state-recorded");
     let sheet = here.committee.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
@@ -286,9 +281,7 @@ fn the_road_is_built_and_looked_at_twice(here: &Village<'_>, number: &str, proje
         here.refuses(number, stage, "工程验收合格");
     }
     here.town.at("2026-06-23 10:00");
-    let found = acceptance::said(acceptance::form(&here.committee, project)).set("verdict", "conditional");
-    let found = found.forge("defect-1-what", "盖板缺两块").forge("defect-1-due", "2026-07-10");
-    found.forge("defect-1-owner", "施工队").send().is(303);
+    acceptance::with_a_defect(acceptance::said(acceptance::form(&here.committee, project))).send().is(303);
     let page = format!("{project}/acceptance");
     here.supervision.get(&page).ok().form_ending("/confirm").send().is(303);
     here.anybody.get(&page).ok().says("46人里40人满意").says("盖板缺两块").says("7月10日以前");
@@ -325,7 +318,7 @@ fn the_road_gets_a_plate_and_people_who_keep_it(here: &Village<'_>, number: &str
     let made = manage::told(form).send().is(303);
     let facility = made.location().split('?').next().unwrap().to_owned();
     let plate = here.anybody.get(&format!("{facility}/plate")).ok();
-    plate.says(facility.trim_start_matches("/f/")).shows("demo-text-council");
+    plate.says(facility.trim_start_matches("/f/")).says("管护方 村委会");
 
     let convention = manage::draft(&here.committee, &facility);
     here.committee.get(&convention).ok().form_ending("/force").send().is(303);

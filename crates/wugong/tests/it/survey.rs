@@ -8,20 +8,19 @@ use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 use uuid::Uuid;
 
-/// Opens a stage by a waiver for each of its conditions.
-pub fn opened(town: &Town, who: &Visitor, number: &str, stage: &str, conditions: &[&str]) {
+/// The township lets these conditions of a stage pass.
+pub fn waive(town: &Town, number: &str, stage: &str, conditions: &[&str]) {
     let gate = format!("/m/{number}/stages/{stage}");
     let township = town.staff(StaffRole::Township, town.township);
     for condition in conditions {
         let form = township.get(&gate).ok().form(&format!("{gate}/waive")).set("condition", condition);
         form.set("name", "李国平 副镇长").set("reason", "去年就修好了").send().is(303);
     }
-    crate::stage::open(town, who, &gate);
 }
 
 /// A survey of ten days that begins today; its path.
 pub fn made(town: &Town, who: &Visitor, number: &str) -> String {
-    opened(town, who, number, "evaluate", &["acceptance"]);
+    waive(town, number, "evaluate", &["acceptance"]);
     begun(who, number)
 }
 
@@ -42,7 +41,7 @@ pub fn noted(who: &Visitor, number: &str) -> String {
 
 /// A published case; its path.
 pub fn written(town: &Town, who: &Visitor, number: &str) -> String {
-    opened(town, who, number, "share", &["acceptance", "account"]);
+    waive(town, number, "share", &["acceptance", "account"]);
     published(who, number)
 }
 
@@ -409,7 +408,7 @@ fn one_tick_asks_about_belonging_and_achievement() {
         let who = town.staff(StaffRole::Committee, town.village);
         let number = town.public_matter(town.hamlet, "西巷排水");
         let people = households(town, 12);
-        opened(town, &who, &number, "evaluate", &["acceptance"]);
+        waive(town, &number, "evaluate", &["acceptance"]);
 
         let form = who.get(&format!("/m/{number}/survey")).form_ending("/survey").tick("belonging", "1");
         let sent =

@@ -281,9 +281,9 @@ fn no_mark_unmasks_a_private_column_on_sqlite() {
 
     let mut pages = vec![find_grid(&shown).press("review", "1").says("苹果")];
     for meaning in ["姓名", "户", "塆", "state"] {
-        pages.extend([4, 5, 6, 8].map(|at| find_grid(&shown).forge(&format!("ask-column-{at}"), meaning).send()));
+        pages.extend([4, 5, 6, 8].map(|at| find_grid(&shown).smuggle(&format!("ask-column-{at}"), meaning).send()));
     }
-    pages.extend(["headings", "subheading", "note"].map(|mark| find_grid(&shown).forge("ask-mark-2", mark).send()));
+    pages.extend(["headings", "subheading", "note"].map(|mark| find_grid(&shown).smuggle("ask-mark-2", mark).send()));
 
     for page in pages {
         page.hides("苗族").hides("党员").hides("1390000000").hides("139 0000").hides("肾炎");

@@ -79,7 +79,7 @@ fn the_reason_of_a_countys_task_leaves_the_void_promise_of_a_village() {
             crate::organisation::enter(&committee(town), "429990101201", "villagers_committee", "竹溪村村民委员会");
         crate::programme::task_form(&county, &programme, &owner).set("funding", "县财政局").send().is(303);
         let (task,): (uuid::Uuid,) = town.read(|tx| tx.fetch_one("SELECT id FROM task WHERE county_id = $1", &[]));
-        crate::stage::by_hand(town, &county, &format!("/tasks/{task}/drop"), &[("reason", reason)]).is(303);
+        county.get(&format!("/tasks/{task}")).ok().form_ending("/drop").set("reason", reason).send().is(303);
         let page = promise::newest(town);
         town.visitor().get(&page).ok().says(reason);
         take_down(town, &programme, reason);

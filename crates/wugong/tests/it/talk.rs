@@ -78,7 +78,7 @@ fn a_talk_about_two_matters_is_called_held_read_back_and_hung_on_the_wall() {
         anybody.get(&talk).ok().says("正在开");
         let struck = point_of(&talk, note(&keeper, &talk, "这句不该记").send());
         note(&keeper, &talk, "先拉道绳子").set("kind", "promise").send().is(422).says("请填写承办人");
-        let promise = note(&keeper, &talk, "先拉道绳子").set("kind", "promise").forge("taken_by", "理事会");
+        let promise = note(&keeper, &talk, "先拉道绳子").set("kind", "promise").set("taken_by", "村委会");
         let promise = point_of(&talk, promise.set("due_on", "2026-04-18").send());
         keeper.get(&wrong).form_ending("/correct").set("point", "沟要挖深").send().is(303);
         keeper.get(&promise).form_ending("/correct").set("due_on", "2026-04-20").send().is(303);
@@ -96,7 +96,8 @@ fn a_talk_about_two_matters_is_called_held_read_back_and_hung_on_the_wall() {
         }
         anybody.get(&format!("/promises?at={HAMLET}")).ok().says("先拉道绳子").says("4月20日");
         anybody.get(&format!("/m/{drain}")).ok().says("议过了").hides("要开屋场会");
-        keeper.get(&wrong).form_ending("/correct").forge("taken_by", "水利站").send().is(303);
+        town.put_organisation(civic::people::organisation::OrganisationKind::Office, "水利站", town.village);
+        keeper.get(&wrong).form_ending("/correct").set("taken_by", "水利站").send().is(303);
         anybody.get(&format!("/promises?at={HAMLET}")).ok().says("沟要挖深");
         assert_eq!(town.verify().problems, []);
     });
@@ -261,7 +262,7 @@ fn a_council_keeps_the_talks_that_it_called_and_no_others() {
         let council = town.put_organisation(OrganisationKind::VillagersCouncil, "柳塆理事会", town.hamlet);
         let council = town.signed_in(town.term_account(council));
         let talk = page_of(call_form(&council, "").send());
-        note(&council, &talk, "清一次沟").forge("taken_by", "理事会").send().is(303);
+        note(&council, &talk, "清一次沟").set("taken_by", "柳塆理事会").send().is(303);
         ending(&council, &talk)
             .set("kept_by", "理事长")
             .press("agreed", "1")
@@ -327,7 +328,7 @@ fn one_transcript_fills_the_title_the_public_words_and_the_point() {
         let form = clerk.get("/work").ok().open("/needs/{id}").ok().form_ending("/transcript");
         let form = form.set("heard", "村口的路灯不亮，晚上看不见。").send().is(303).follow().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
-        form.forge("sorting", "at_once").send().is(303);
+        form.set("outcome", "do").send().is(303);
         clerk.get(&format!("{talk}/note")).ok().says("晚上看不见").hides("照录音记");
         assert_eq!(town.verify().problems, []);
     });
@@ -346,8 +347,8 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
         );
         keeper.get(&format!("{point}/slip")).is(303).follow().shows("need-look-up-send");
         clerk.get(&format!("{point}/slip")).ok().hides("查询号");
-        let form = clerk.get(&point).open("/needs/{id}").form_ending("/sort").forge("sorting", "project");
-        form.forge("adoption", "adopted").set("reply", "周五换灯泡").send().is(303);
+        let form = clerk.get(&point).open("/needs/{id}").form_ending("/sort");
+        form.set("outcome", "do").set("reply", "周五换灯泡").send().is(303);
         town.visitor().get(&talk).ok().says("周五换灯泡");
         let (csrf, key) = (keeper.csrf(), town.id::<()>().to_string());
         keeper
@@ -362,11 +363,11 @@ fn the_desk_lists_todays_meetings_by_their_hour() {
     on_both(|town| {
         town.at("2026-04-12 7:00");
         let keeper = town.staff(StaffRole::Committee, town.village);
-        for hour in ["19:00", "9:05", "10:00"] {
-            call_form(&keeper, &format!("at={HAMLET}")).set("held_on", "2026-04-12").forge("hour", hour).send().is(303);
+        for hour in ["20:00", "19:00", "19:30"] {
+            call_form(&keeper, &format!("at={HAMLET}")).set("held_on", "2026-04-12").set("hour", hour).send().is(303);
         }
         let desk = keeper.get("/work").ok();
-        assert!(["9:05 葛家", "10:00 葛家", "19:00 葛家"].map(|text| desk.html().find(text).unwrap()).is_sorted());
+        assert!(["19:00 葛家", "19:30 葛家", "20:00 葛家"].map(|text| desk.html().find(text).unwrap()).is_sorted());
     });
 }
 

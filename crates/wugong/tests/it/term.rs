@@ -53,7 +53,7 @@ fn every_kind_of_organisation_is_registered_and_gets_a_term() {
         // The name of a person who acts for an association would say something about that person.
         let form = giving(&staff, &enter(&staff, VILLAGE, "intellectuals", "知联会"));
         assert!(!form.asks().contains(&"name"));
-        let term = form.forge("name", "葛长山").send().is(303).follow().ok().hides("葛长山");
+        let term = form.smuggle("name", "葛长山").send().is(303).follow().ok().hides("葛长山");
         opened(town, &term).1.says("您代表知联会办事").shows("work-none");
         assert_eq!(rows(town, "SELECT COUNT(*) FROM account WHERE county_id = $1 AND name = '葛长山'"), 0);
     });

@@ -81,7 +81,7 @@ fn a_day_of_works_is_taken_by_choice_left_without_a_trace_and_becomes_a_gift_onc
             .post(&form.action, &fields.each_ref().map(|(name, value)| (*name, value.as_str())))
             .says("您没有报这一次");
         form.send().is(303).follow().ok().says("等另一个人确认").says("没有可以记的日期");
-        form.clone().forge("form", &town.id::<()>().to_string()).send().says("这一天已经记过了");
+        form.clone().in_second_tab(town).send().says("这一天已经记过了");
         comes.get("/mine").ok().hides("可以记成出工");
         let supervision = town.staff(StaffRole::Supervision, town.village);
         crate::contribution::confirm(&supervision, &first(&supervision, &format!("{project}/gifts"), "抬石头"));

@@ -235,7 +235,7 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         let resolutions = || town.read(move |tx| store::decide::resolution::list_by_matter(tx, matter));
         let form = who.get(&meeting).ok().open("/meetings/{id}/resolve").ok().form_ending("/resolve");
         form.send().is(422).shows("resolve-all-empty");
-        let form = form.set("who_acts0", "村委会").forge("who_acts1", "理事会").set("hangs_at", "村部公开栏");
+        let form = form.set("who_acts0", "村委会").set("who_acts1", "村委会").set("hangs_at", "村部公开栏");
         let form = form.upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(1));
         for (name, wrong) in [("who_acts1", "村委会，每户交一百元"), ("deadline1", "2020-01-01")] {
             assert!(form.clone().forge(name, wrong).send().is(422).html().contains(&format!("href=\"#f-{name}\"")));

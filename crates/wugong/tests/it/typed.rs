@@ -163,10 +163,10 @@ fn what_this_site_did_not_give_out_is_not_offered_after_a_sign_in() {
         let text = r#"["/mine/erase","",false,[["what","all"],["sure","1"]]]"#;
         for forged in [text.to_owned(), "0".repeat(64) + text, "é".repeat(64)] {
             let visitor = town.visitor();
-            let page = visitor.post("/sign-in", &[("carried", &forged)]).ok();
+            let page = visitor.call("/sign-in", &[("carried", &forged)]).ok();
             assert!(!page.html().contains("/mine/erase"));
-            let page = page.form("/sign-in/phone").set("phone", PHONE).forge("carried", &forged).send().ok();
-            let form = page.form("/sign-in/code").set("code", &town.code()).forge("carried", &forged);
+            let page = page.form("/sign-in/phone").set("phone", PHONE).smuggle("carried", &forged).send().ok();
+            let form = page.form("/sign-in/code").set("code", &town.code()).smuggle("carried", &forged);
             assert_eq!(form.send().is(303).location(), "/");
             town.wait_minutes(2);
         }

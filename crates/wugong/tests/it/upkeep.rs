@@ -244,7 +244,7 @@ fn another_village_copies_a_roster_and_a_plan_from_a_case_as_a_draft() {
         let (who, number, facility) = crate::manage::road(town);
         crate::manage::roster(town, &who, &facility, "2");
         planned(&who, &facility);
-        crate::survey::opened(town, &who, &number, "share", &["acceptance", "account"]);
+        crate::survey::waive(town, &number, "share", &["acceptance", "account"]);
         assert!(who.get(&format!("/m/{number}/case")).form_ending("/case").value("process").unwrap().contains('1'));
         let (case, other) = (
             crate::survey::published(&who, &number),

@@ -20,7 +20,9 @@ fn statement_form(town: &Town) -> impl Fn(&str) -> Form {
     town.at("2026-05-02 9:00");
     let (who, path) = (committee(town), format!("{}/tills/{}", crate::month_end::open_month(town, cash), cash.bank));
     move |text| {
-        who.get(&path).form_ending("/export").forge("anew", "1").upload("file", "a.csv", "text/csv", text.as_bytes())
+        let form = who.get(&path).form_ending("/export");
+        let form = if form.asks().contains(&"anew") { form.tick("anew", "1") } else { form };
+        form.upload("file", "a.csv", "text/csv", text.as_bytes())
     }
 }
 

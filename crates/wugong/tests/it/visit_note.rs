@@ -75,8 +75,13 @@ fn either_reader_deletes_a_note_and_nobody_else() {
             form(&author, she).send().is(303);
             let remove = reader.get(page).form(action);
             let id = ("id", remove.value("id").unwrap());
-            send(town, &town.staff(StaffRole::Committee, town.village), "/visits", id).is(303);
-            send(town, &town.resident(person(town, action)), "/mine/visits", id).is(303);
+            let strangers = [
+                (town.staff(StaffRole::Committee, town.village), "/visits"),
+                (town.resident(person(town, action)), "/mine/visits"),
+            ];
+            for (stranger, path) in strangers {
+                stranger.call(path, &[("csrf", &stranger.csrf()), ("form", &town.id::<()>().to_string()), id]).is(303);
+            }
             assert_eq!(notes(town), 1);
             remove.send().is(303).follow().says("已删除");
             assert_eq!(notes(town), 0);

@@ -5,7 +5,7 @@ use crate::page::Visitor;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
 use crate::work_list::rows;
-use crate::{acceptance, contribution, conversation, need, need_work, panel, poll, project, survey};
+use crate::{acceptance, contribution, conversation, need, panel, poll, project, survey};
 use civic::id::{PlaceId, ResidentId};
 use civic::people::place::Place;
 use civic::people::standing::StaffRole;
@@ -139,18 +139,13 @@ fn an_urgent_need_comes_first_and_only_handlers_read_a_raisers_words() {
     on_both(|town| {
         town.at("2026-04-12 21:00");
         town.passed(DecisionBody::GroupMeeting, "2026-04-12", 35);
-        let raised = need::row(town, need::code_of(&need::filled(&town.visitor(), "电线掉在路上", "村口").send()));
+        need::filled(&town.visitor(), "电线掉在路上", "村口").send().is(303);
         let who = committee(town);
         assert!(own(&who, "need_sort")[0].contains("电线掉在路上"));
         assert!(!who.get("/work.csv?tab=all").ok().html().contains("电线"));
         town.staff(StaffRole::Township, town.township).get("/work?tab=all").ok().says("新反映").hides("电线");
-        let form = need_work::page_of(&who, &raised)
-            .ok()
-            .form_ending("/sort")
-            .forge("sorting", "project")
-            .set("title", "村口断线");
-        form.set("public_text", "村口断线").tick("category", "drainage").tick("pressing", "urgent").send().is(303);
-        assert!(rows(&who.get("/work?tab=soon").ok())[0].contains("村口断线"));
+        need::filled(&town.visitor(), "沟边塌了", "村口").set("concern", "danger").send().is(303);
+        assert!(rows(&who.get("/work?tab=soon").ok())[0].contains("沟边塌了"));
     });
 }
 

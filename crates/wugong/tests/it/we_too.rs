@@ -2,7 +2,7 @@
 
 use crate::harm_helper::{help, person};
 use crate::need::{code_of, filled, row};
-use crate::need_work::{page_of, sort};
+use crate::need_work::page_of;
 use crate::page::Visitor;
 use crate::resolution::committee;
 use crate::town::{Town, on_both};
@@ -56,7 +56,7 @@ fn taps_follow_a_merge_and_a_household_on_both_sides_counts_once() {
     on_both(|town| {
         let (chair, survivor) = (committee(town), matter(town));
         let need = row(town, code_of(&filled(&town.visitor(), "栏杆断了", "").send()));
-        sort(&chair, &need, "栏杆断了", "栏杆断了一截。").is(303);
+        crate::need_work::sort(&chair, &need, "栏杆断了").is(303);
         let other = page_of(&chair, &need).links("栏杆断了").into_iter().find(|to| to.starts_with("/m/")).unwrap();
         let all = neighbours(town, 0..5);
         all[..3].iter().for_each(|who| tap(who, &survivor));
@@ -77,7 +77,7 @@ fn a_card_that_staff_issue_later_neither_sees_nor_removes_a_tap() {
         let chair = town.visitor();
         chair.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(she)).send().is(303);
         chair.get("/mine").ok().hides("塘边护栏断裂");
-        chair.get(&page).hides("您点过").form_ending("/we-too").forge("back", "1").send().is(303);
+        chair.get(&page).hides("您点过").form_ending("/we-too").smuggle("back", "1").send().is(303);
         own.get(&page).says("您点过");
     });
 }

@@ -65,7 +65,7 @@ fn households_get_the_same_public_message_once_and_none_in_a_week_without_news()
         assert!(sent(town, "2026-04-16").is_empty());
         let texts = sent(town, FRIDAY);
         assert!(texts.len() == 2 && texts[0] == texts[1] && !texts[0].contains("低保"), "{texts:?}");
-        for words in ["停水一天", "巷口的坑", "已办完，待确认", &format!("{HOME} "), "/stop "] {
+        for words in ["停水一天", "巷口的坑", "办好了", &format!("{HOME} "), "/stop "] {
             assert!(texts[0].contains(words), "{words}: {texts:?}");
         }
         let own = town.resident(people[0]);

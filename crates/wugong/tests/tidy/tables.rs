@@ -3,8 +3,16 @@
 use crate::{finds, none, tree};
 
 /// Signs of a second reader.
-const READERS: &[&str] =
-    &["calamine", "csv::Reader", "encoding_rs", "from_utf16", "split('\\t')", "split(['\\t'", "'\"' if quoted"];
+const READERS: &[&str] = &[
+    "calamine",
+    "chardetng",
+    "csv::Reader",
+    "encoding_rs",
+    "from_utf16",
+    "split('\\t')",
+    "split(['\\t'",
+    "'\"' if quoted",
+];
 /// Splitting is honest for a header of HTTP or a list in one cell, but not for a line or a row.
 const SPLITS: &[&str] = &["line.split(',')", "line.split(';')", "row.split(',')", "row.split(';')"];
 
@@ -13,14 +21,9 @@ const TYPED_LINES: &str = "crates/civic/src/decide/poll.rs";
 
 /// A grid inside pasted prose has no quoting, and its empty last cells count.
 const PASTED_GRIDS: &str = "crates/surveys/src/import/blocks.rs";
-/// The text and the attribute tables of map files are no tables that people save.
-const MAP_FILES: &str = "crates/atlas/src/encoding.rs";
 
 fn breaches(path: &str, text: &str) -> Vec<String> {
-    if !path.contains("/src/")
-        || path.starts_with("crates/table/")
-        || [TYPED_LINES, PASTED_GRIDS, MAP_FILES].contains(&path)
-    {
+    if !path.contains("/src/") || path.starts_with("crates/table/") || [TYPED_LINES, PASTED_GRIDS].contains(&path) {
         return Vec::new();
     }
     let code = text.lines().take_while(|line| !line.starts_with("mod tests {"));

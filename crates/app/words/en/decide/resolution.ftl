@@ -71,7 +71,6 @@ resolve-gaps-text = Enter the steps that were taken. If one was not taken, take 
 resolve-gaps-go = Enter the steps
 resolve-motion = What passed
 resolve-text-hint = The resolution has the very words that were voted on. Other words need a new vote.
-refusal-resolution-other-words = These are not the words that were voted on. Other words need a new vote.
 refusal-resolution-other-sum = The motion does not name this sum. Enter the sum that it names, or leave this empty.
 resolve-deadline = To be done by (may stay empty)
 resolve-effective = Takes effect on (may stay empty)

@@ -68,7 +68,6 @@ resolve-gaps-text = 已履行的程序请先补记。尚未履行的，须履行
 resolve-gaps-go = 去补记程序
 resolve-motion = 已通过的表决事项
 resolve-text-hint = 决议采用表决原文，如需修改须重新表决。
-refusal-resolution-other-words = 与表决原文不一致。如需修改，须重新表决。
 refusal-resolution-other-sum = 表决原文中没有这个金额，或者它只是单价。请按原文中的总额填写，没有则不填。
 resolve-deadline = 完成期限（选填）
 resolve-effective = 生效日期（选填）

@@ -280,8 +280,6 @@ impl HasPersonalData for Need {
 
 refusals! {
     pub enum NeedRefusal {
-        /// An answer would end the referral that the same form makes.
-        AnswersReferred => Invalid("needs-reply-referred").field("reply"),
         NeedsOwnAnswer(field: &'static str) => Conflict("refusal-need-came-back").field(*field),
         DangerUnsettled => Invalid("needs-danger-unsettled").field("safe"),
         /// A need that goes to an empty desk would be buried there.

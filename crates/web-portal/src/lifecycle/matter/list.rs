@@ -134,7 +134,7 @@ fn list_views(w: &Locale) -> Vec<(String, String)> {
         .collect()
 }
 
-/// The label of a value of the `state` filter that is no view. Home pages and released links use these.
+/// The label of a value of the `state` filter that is no view. Home pages link to these.
 fn name_other_state(state: &str, w: &Locale) -> Option<String> {
     match state {
         "talking" | "settled" => Some(w.t(&format!("place-{state}"))),

@@ -121,8 +121,7 @@ pub(super) async fn show_rest(ctx: RequestContext, Path(id): Path<String>) -> Re
     build_page(&ctx, loaded, FormState::empty(&ctx.app)).await?.render_ok()
 }
 
-/// Writes one bill for the gifts and one for a subsidy. The released fields for account, day and reference are
-/// ignored, because the bill's payment asks for them.
+/// Writes one bill for the gifts and one for a subsidy.
 pub(super) async fn return_rest(ctx: RequestContext, Path(id): Path<String>, mut form: FormState) -> Result<Response> {
     let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let project = loaded.project.clone();

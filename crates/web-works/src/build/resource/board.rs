@@ -99,8 +99,6 @@ pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<
     let counts = VIEWS.map(|(side, _)| RowCount::of_length(rows.iter().filter(|row| is_in(row, side)).count()));
     rows.retain(|row| is_in(row, side));
     let total = RowCount::of_length(rows.len());
-    // Released links skip rows with `from`.
-    rows.drain(..rows.len().min(asked.value("from").parse().unwrap_or(0)));
     let found = ListQuery::parse(&asked).without_export().select(rows, &|row| row.title.clone());
 
     let area = find_area(&ancestors)?;

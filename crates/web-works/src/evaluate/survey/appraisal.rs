@@ -218,8 +218,7 @@ pub(super) async fn record_votes(ctx: &RequestContext, data: &SurveyData, mut fo
     if data.survey.subjects.iter().any(|one| one.account == ctx.account().ok()) {
         return Err(Error::Forbidden);
     }
-    let present =
-        count_present(ctx, appraisal).await?.ok_or(SurveyRefusal::MeetingNotHeld).refuse_as_unprocessable()?;
+    let present = count_present(ctx, appraisal).await?.ok_or(SurveyRefusal::MeetingNotHeld).refuse()?;
     let mut rows: Vec<(AppraisalVotes, Option<bool>)> = Vec::new();
     for fields in list_holder_fields(&data.survey, &w).into_iter().filter(|_| present > 0) {
         let votes = fields.votes.each_ref().map(|(name, _)| form.parse_count(name, 99_999, &w).unwrap_or(0));

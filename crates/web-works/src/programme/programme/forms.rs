@@ -56,7 +56,6 @@ pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>
     build_manage_page(&ctx, &loaded, form, g).await?.render_ok()
 }
 
-/// A selection chooses the brand. Only a released form still sends one as `text`.
 pub(super) async fn add_participating_place(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -71,13 +70,12 @@ pub(super) async fn add_participating_place(
     if ticked.is_empty() {
         form.add_error("at", w.t("field-choose"));
     } else {
-        let (id, text) = (loaded.noun.id, form.value("text").to_owned());
+        let id = loaded.noun.id;
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let others: Vec<ParticipatingPlace> =
                 programme::list_brands(uow.tx, id)?.into_iter().map(|line| line.brand).collect();
             for at in ticked.iter().copied() {
-                let joined =
-                    uow.get(id)?.add_participating_place(uow.new_id(), at, &text, &others, uow.today).refuse()?;
+                let joined = uow.get(id)?.add_participating_place(uow.new_id(), at, "", &others, uow.today).refuse()?;
                 uow.insert(&joined, AuditVerb::Create)?;
             }
             Ok(super::plan::format_href(id))

@@ -57,7 +57,7 @@ pub(super) async fn list_programmes(ctx: RequestContext, asked: FormState) -> Re
         })
         .await?;
 
-    // Only the menu skips a list of one. The released address keeps its answer.
+    // Only the menu skips a list of one.
     if let ([only], true) = (found.rows.as_slice(), asked.has_value("skip", "1") && !found.is_export()) {
         return Ok(redirect_see_other(&format!("/programmes/{}", only.programme.id)));
     }

@@ -127,10 +127,9 @@ pub(super) async fn create_task(ctx: RequestContext, Path(id): Path<String>, mut
     let id = loaded.noun.id;
     let w = ctx.locale();
 
-    // A released request may name any organisation of the county.
     let offered =
         load_owners(&ctx, loaded.noun.place).await?.into_iter().find(|one| form.has_value("owner", &one.form_value()));
-    let owner = offered.map(|one| one.owner).or(OrganisationId::parse(form.value("owner")).map(TaskOwner::from));
+    let owner = offered.map(|offered| offered.owner);
     if owner.is_none() {
         form.add_error("owner", w.t("field-choose"));
     }

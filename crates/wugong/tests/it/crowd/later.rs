@@ -20,19 +20,16 @@ pub fn lay(town: &Town) {
         })
         .collect();
     disclosed(town);
-    for (who, number, _) in &roads {
-        crate::stage::open(town, who, &format!("/m/{number}/stages/build"));
-    }
+
     town.at("2026-05-06 8:00");
     for (who, _, project) in &roads {
         who.get(&format!("{project}/state")).ok().form_ending("/begin").send().is(303);
     }
     town.at("2026-06-22 10:00");
     let supervision = town.staff(StaffRole::Supervision, town.village);
-    for (who, number, project) in &roads[1..] {
+    for (who, _, project) in &roads[1..] {
         who.get(&format!("{project}/state")).ok().form_ending("/built").set("day", "2026-06-20").send().is(303);
         crate::award::accepted(who, &supervision, project, "75000");
-        crate::stage::open(town, who, &format!("/m/{number}/stages/manage"));
     }
     for (who, number, _) in &roads[2..] {
         let form = who.get(&format!("/m/{number}/facility")).ok().form_ending("/facility");
@@ -40,9 +37,8 @@ pub fn lay(town: &Town) {
         crate::manage::roster(town, who, facility.location().split('?').next().unwrap(), "2");
     }
     let (who, number, _) = &roads[3];
-    crate::survey::opened(town, who, number, "evaluate", &[]);
     crate::survey::begun(who, number);
-    crate::survey::opened(town, who, number, "share", &["account"]);
+    crate::survey::waive(town, number, "share", &["account"]);
 }
 
 /// What there is to go on with.

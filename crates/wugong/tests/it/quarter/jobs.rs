@@ -40,7 +40,7 @@ pub fn call_formal_meeting(village: &Village, job: Job, day: &str) -> String {
     let call = clerk.send(question.set("affair", "construction")).form("/meetings/new");
     let call = call.set("mode", "group_meeting.household").set("held_on", day).set("venue", "葛家院子");
 
-    clerk.send(call.pressed("freeze", "1")).path.split('?').next().unwrap().to_owned()
+    clerk.send(call).path.split('?').next().unwrap().to_owned()
 }
 
 pub fn hold_formal_meeting(village: &Village, meeting: &str) {

@@ -164,16 +164,12 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ReportPublish => by(&["/annual-reports/{id}"]),
         K::MatterTalk => by(&["/talks/call"]),
         K::MatterDecide => by(&["/meetings/new", "/m/{number}/body"]),
-        K::MatterBuild => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/job", "/m/{number}/project"])
+        K::MatterBuild => by(&["/m/{number}/job", "/m/{number}/project"])
             .or_says(&["gate-missing-note"])
             .or_follows(&[K::PromiseKeep]),
-        K::MatterManage => {
-            by(&["/m/{number}/stages/{stage}/open", "/m/{number}/facility"]).or_says(&["gate-missing-note"])
-        }
-        K::MatterEvaluate => {
-            by(&["/m/{number}/stages/{stage}/open", "/m/{number}/survey"]).or_says(&["gate-missing-note"])
-        }
-        K::MatterShare => by(&["/m/{number}/stages/{stage}/open", "/m/{number}/case"]).or_says(&["gate-missing-note"]),
+        K::MatterManage => by(&["/m/{number}/facility"]).or_says(&["gate-missing-note"]),
+        K::MatterEvaluate => by(&["/m/{number}/survey"]).or_says(&["gate-missing-note"]),
+        K::MatterShare => by(&["/m/{number}/case"]).or_says(&["gate-missing-note"]),
         K::ProposalReview => by(&["/ideas/{id}/review"]),
         K::ProposalTakeUp => by(&["/ideas/{id}/option"]),
         K::PetitionConvene => by(&["/ideas/{id}/option", "/meetings/new", "/m/{number}/body"])

@@ -15,7 +15,6 @@ const UNRECORDED: &[(&str, &str)] = &[
     ("/held-access", "it follows a restore, whose database a state does not hold"),
     ("/kit/{kit}/files/{sha256}", "the kit's script uploads it, without a page"),
     ("/kit/{kit}/jottings", "the kit's script sends its notes, without a page"),
-    ("/m/{number}/stages/{stage}/open", "no page offers it; it stays for released clients"),
     ("/map/picker", "the map's script asks it, and it writes nothing"),
     ("/meetings/{id}/kit", "the kit's script asks for its pack, without a page"),
     ("/needs/alike", "the script asks it while somebody types, and it writes nothing"),

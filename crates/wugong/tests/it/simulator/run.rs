@@ -96,6 +96,8 @@ fn list_obstacles(form: &Form, answer: &Page) -> Vec<String> {
     }
 
     refusals.retain(|shown| shown.kind != RefusalKind::Invalid && !is_unforeseen(&shown.key));
+    // The question of what is decided offers every answer, so that it pushes nobody to a false one.
+    refusals.retain(|shown| !(form.asks().contains(&"affair") && shown.key == "refusal-body-other-affair"));
     let mut causes: Vec<_> = refusals.into_iter().map(|shown| shown.key).collect();
     // A 401 leads through the sign-in and back.
     if answer.refusals.is_empty() && matches!(answer.status.as_u16(), 400 | 403..=409) {

@@ -51,11 +51,6 @@ fn is_allowed_endpoint_url(address: &str, origins: &[String]) -> bool {
     origins.iter().any(|origin| address.strip_prefix(origin.as_str()).is_some_and(plain))
 }
 
-/// Percent-encodes a partner's id as one path segment.
-fn encode_path_segment(id: &str) -> String {
-    form_urlencoded::byte_serialize(id.as_bytes()).collect::<String>().replace('+', "%20")
-}
-
 /// A blocking client for one endpoint.
 pub struct Open311Client<'e> {
     transport: &'e dyn Transport,
@@ -142,6 +137,6 @@ mod tests {
         for rest in [".two.invalid/v2", "@two.invalid", ":8443/v2", "/v2?x=", "/v2#", "/a/../b", "/a b"] {
             assert!(!is_allowed_endpoint_url(&format!("https://one.invalid{rest}"), &origins), "{rest}");
         }
-        assert_eq!(encode_path_segment("a/b c?"), "a%2Fb%20c%3F");
+        assert_eq!(crate::percent::percent_encode("a/b c?"), "a%2Fb%20c%3F");
     }
 }

@@ -3,8 +3,9 @@
 
 use super::outgoing::{OutgoingRequest, build_outgoing_request};
 use super::records::XmlRecord;
-use super::{CallFailure, Open311Client, encode_path_segment};
+use super::{CallFailure, Open311Client};
 use crate::intake::open311::settle::apply_partner_closing_note;
+use crate::percent::percent_encode;
 use crate::{App, Error, Lang, Result};
 use civic::id::OutboundRequestId;
 use civic::intake::open311::outbound::{EndpointProblem, OutboundRequest, OutboundState, POLL_INTERVAL_MS, RetryState};
@@ -146,12 +147,8 @@ fn run_sync_attempt(app: &App, county: &County, work: &RequestClaimedForSync) ->
     match (request.state, reference) {
         (OutboundState::Waiting, _) => post_request(&client()?, request, outgoing, app.now()),
         (OutboundState::Accepted, Some(token)) => {
-            let found = client()?.fetch_records(
-                false,
-                &format!("tokens/{}", encode_path_segment(token)),
-                &[],
-                REQUEST_XML_TAGS,
-            )?;
+            let found =
+                client()?.fetch_records(false, &format!("tokens/{}", percent_encode(token)), &[], REQUEST_XML_TAGS)?;
             let id = found.first().and_then(|one| one.parse_id_field("service_request_id"));
             Ok(id.map_or(SyncAttemptOutcome::Nothing, |id| SyncAttemptOutcome::Moved(OutboundState::Sent, Some(id))))
         }
@@ -192,7 +189,7 @@ fn post_request(
     let attributes = if offer.metadata {
         client.fetch_records(
             false,
-            &format!("services/{}", encode_path_segment(&offer.code)),
+            &format!("services/{}", percent_encode(&offer.code)),
             &[],
             ("service_definition", "attribute"),
         )?
@@ -236,12 +233,12 @@ fn poll_status(client: &Open311Client<'_>, id: &str, since: Timestamp, now: Time
     let read = |one: &XmlRecord, note: &str| {
         Some((RemoteStatus::parse(one.child_text("status"))?, one.child_text(note).to_owned()))
     };
-    let own = client
-        .fetch_records(false, &format!("requests/{}", encode_path_segment(id)), &[], REQUEST_XML_TAGS)
-        .and_then(|found| {
+    let own = client.fetch_records(false, &format!("requests/{}", percent_encode(id)), &[], REQUEST_XML_TAGS).and_then(
+        |found| {
             let ours = found.iter().find(|one| one.child_text("service_request_id") == id);
             ours.and_then(|one| read(one, "status_notes")).ok_or_else(|| EndpointProblem::Unreadable.into())
-        });
+        },
+    );
     let settled = match &own {
         Ok((status, note)) => *status == RemoteStatus::Open || !note.is_empty(),
         Err(failure) => failure.problem == EndpointProblem::Unreachable,

@@ -1,0 +1,62 @@
+//! Bytes become text.
+
+use encoding_rs::{BIG5, GBK, WINDOWS_1252};
+use table::{Book, Error, Limits, decode};
+
+/// A hundred invented names, a fifth of them with a character that GB 2312 lacks.
+fn list_names() -> Vec<String> {
+    let surnames = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗郑".chars();
+    let given_names =
+        ["伟", "秀英", "建国", "桂兰", "喆", "芳", "志强", "玉梅", "军", "堃", "小平", "德华", "丽", "长山", "玥"];
+
+    let names = surnames.cycle().enumerate().map(|(at, surname)| format!("{surname}{}", given_names[at / 3 % 15]));
+    names.take(100).collect()
+}
+
+/// Two hundred tables under this heading: half with one name, and half with two.
+fn list_misread_tables(heading: &str) -> Vec<String> {
+    let names = list_names();
+    let pairs = names.iter().zip(names.iter().rev()).map(|(first, second)| format!("{first},1\r\n{second},2\r\n"));
+    let rows = names.iter().map(|name| format!("{name},1\r\n")).chain(pairs);
+
+    let tables = rows.map(|rows| format!("{heading}{rows}"));
+    tables.filter(|text| decode(&GBK.encode(text).0).ok().as_deref() != Some(text)).collect()
+}
+
+#[test]
+fn tiny_tables_in_gbk_are_read_rightly() {
+    assert_eq!(list_misread_tables("姓名,户号\r\n"), [""; 0]);
+
+    // Two characters alone can be valid UTF-8 by chance.
+    let misread = list_misread_tables("name,household\r\n");
+    assert!(misread.len() <= 2, "{misread:?}");
+}
+
+#[test]
+fn other_code_pages_are_read_as_what_they_are() {
+    for (text, encoding) in [("name\nMüller, Jörg\nWeiß, Käthe", WINDOWS_1252), ("姓名,戶號\n陳秀英,1\n劉建國,2", BIG5)]
+    {
+        assert_eq!(decode(&encoding.encode(text).0).as_deref(), Ok(text));
+    }
+}
+
+#[test]
+fn malformed_bytes_are_refused_with_their_line() {
+    let cut = ["姓名,金额\n葛春,3\n".as_bytes(), b"\xe8\x91"].concat();
+    assert_eq!(decode(&cut), Err(Error::Encoding { line: 3 }));
+
+    let marked = ["\u{feff}姓名,金额\n".as_bytes(), &GBK.encode("葛春,3\n").0].concat();
+    assert_eq!(decode(&marked), Err(Error::Encoding { line: 2 }));
+
+    let long = ["葛春,3\n".repeat(5000).as_bytes(), &GBK.encode("柳兰,4\n").0].concat();
+    assert_eq!(decode(&long), Err(Error::Encoding { line: 5001 }));
+}
+
+#[test]
+fn a_photo_and_utf16_without_its_mark_are_no_tables() {
+    let wide: Vec<u8> = "姓名,金额\r\n葛春,3\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+
+    for bytes in [&wide[..], b"\xff\xd8\xff\xe0\0\x10JFIF\0\x01", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"] {
+        assert!(matches!(Book::read(bytes, Limits::OFFICE), Err(Error::Encoding { .. } | Error::Broken)), "{bytes:?}");
+    }
+}
