@@ -51,7 +51,7 @@ pub(super) const DRAINAGE_DEMO_STORIES: &[DemoStory] = &[
         ground: VillageTerrain::Any,
         households: 4..=25,
         says: &["门前那摊水，一个礼拜不干，蚊子起堆，走路要跳。", "下过雨水都积在我们这几家前面，路是平的，水没处去。"],
-        wheres: &["葛家院子前", "篮球场边"],
+        wheres: &["礼堂门口", "篮球场边"],
         title: "院子前一摊水，一个礼拜不干",
         answer: "那一块比路低15厘米，要垫高，还要开一个口子接到沟。我们量了，要三车碎石。先垫最低的一角。",
         points: &[

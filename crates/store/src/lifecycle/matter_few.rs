@@ -56,18 +56,18 @@ pub(super) fn list_by_partial_index(
             list_unclosed(tx, township, page).map(Some)
         }
         ProgressFilter::In(stage) => list_in_stage(tx, township, stage, page).map(Some),
-        ProgressFilter::OpenIn(_) => list_in_progress(tx, township, page).map(Some),
+        ProgressFilter::OpenIn(_) => list_in_progress(tx, township, page, true).map(Some),
         ProgressFilter::Open => list_open(tx, township, page).map(Some),
     }
 }
 
-/// Above the village no index holds all open matters, so this merges the pages of two.
+/// Above the village no index holds all open matters, so this merges the pages of two. They must not overlap, because a
+/// list's total adds up its statements.
 fn list_open(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
     let mut rows = list_unclosed(tx, township, page)?;
-    rows.extend(list_in_progress(tx, township, page)?);
+    rows.extend(list_in_progress(tx, township, page, false)?);
 
     rows.sort_by_key(|row| std::cmp::Reverse((row.moved_at, row.matter.id)));
-    rows.dedup_by_key(|row| row.matter.id);
     Ok(rows.into_iter().take(usize::try_from(page.rows_max).unwrap_or(usize::MAX)).collect())
 }
 
@@ -132,16 +132,22 @@ fn list_in_stage(
 }
 
 /// Lists matters with an open stage after the first, through the index `matter_at_work`.
-fn list_in_progress(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
+fn list_in_progress(
+    tx: &mut Tx<'_>,
+    township: Option<PlaceId>,
+    page: MatterPage<'_>,
+    includes_unclosed: bool,
+) -> Result<Vec<ListedMatter>> {
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND (m.build = 'open' OR m.manage = 'open' OR m.evaluate = 'open' OR m.share = 'open')
+               AND ($9 OR m.plan IN ('raised', 'closed'))
                AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
                    || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
                AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
-        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states],
+        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states, includes_unclosed],
     )
 }

@@ -151,9 +151,10 @@ pub fn list_recently_repaired_facilities(
 ) -> Result<Vec<(String, Day)>> {
     tx.fetch_all(
         sql!(
-            "SELECT DISTINCT f.name, i.settled_on FROM inspection i CROSS JOIN facility f CROSS JOIN place p
-             WHERE i.county_id = $1 AND i.settled_on >= $4 AND i.state <> 'dismissed' AND f.county_id = $1 AND f.id = i.facility_id AND f.state = 'in_service'
-                 AND p.county_id = $1 AND p.id = i.place_id AND ($2 IN (p.id, p.village_id, p.township_id, p.root_id) OR p.id = $3)
+            "SELECT DISTINCT f.name, i.settled_on FROM place p CROSS JOIN inspection i CROSS JOIN facility f
+             WHERE p.county_id = $1 AND (p.id = $2 OR p.village_id = $2 OR p.township_id = $2 OR p.root_id = $2 OR p.id = $3)
+                 AND i.county_id = $1 AND i.place_id = p.id AND COALESCE(i.settled_on >= $4, FALSE) AND i.state <> 'dismissed'
+                 AND f.county_id = $1 AND f.id = i.facility_id AND f.state = 'in_service'
              ORDER BY 2 DESC, 1 LIMIT 20"
         ),
         args![place, village, from],
