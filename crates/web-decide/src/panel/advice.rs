@@ -21,16 +21,28 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 const POINTS_PER_SITTING: usize = 5;
 
-pub(super) async fn is_member(ctx: &RequestContext, one: &Panel) -> Result<bool> {
+async fn is_member(ctx: &RequestContext, one: &Panel) -> Result<bool> {
     let (reader, one) = (ctx.clone(), one.clone());
     ctx.read_transaction(move |tx| Ok(find_own_panel_number(tx, &reader, &one)?.is_some())).await
 }
 
 /// The committee receives the advice, so none of its members writes it down.
-pub(super) fn is_facilitator(ctx: &RequestContext, loaded: &PanelData) -> bool {
+fn is_facilitator(ctx: &RequestContext, loaded: &PanelData) -> bool {
     let holds =
         |role| ctx.principal().standings.iter().any(|one| one.role == role && loaded.place_path().contains(&one.place));
     holds(StaffRole::Facilitator) && !holds(StaffRole::Committee)
+}
+
+/// Whether `load_for_keeper` lets the reader in.
+pub(super) async fn may_record_advice(ctx: &RequestContext, loaded: &PanelData) -> Result<bool> {
+    if !is_member(ctx, &loaded.panel).await? {
+        return Ok(is_facilitator(ctx, loaded));
+    }
+
+    let (reader, panel) = (ctx.clone(), loaded.panel.clone());
+    let refusal =
+        ctx.read_transaction(move |tx| app::error::find_refusal(check_sign_in_predates_draw(tx, &reader, &panel)));
+    Ok(refusal.await?.is_none())
 }
 
 pub(super) async fn load_delegates(ctx: &RequestContext, one: &Panel) -> Result<Vec<(String, String)>> {

@@ -177,8 +177,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
     let done = [("join", "panel-done-join"), ("leave", "panel-done-leave")];
     let page = PanelPage {
         delegates: super::advice::load_delegates(&ctx, one).await?,
-        keeps_talk: one.on(today).allows(PanelStep::Sit)
-            && (super::advice::is_facilitator(&ctx, &loaded) || super::advice::is_member(&ctx, one).await?),
+        keeps_talk: one.on(today).allows(PanelStep::Sit) && super::advice::may_record_advice(&ctx, &loaded).await?,
         form: FormState::empty(&ctx.app),
         number: loaded.about.number(),
         place: format_full_place_name(&loaded.about.ancestors),
