@@ -15,7 +15,8 @@ help() {
 ./x test             unit tests, repository rules, and on SQLite the store, the stories and the permission matrix
                      it needs only Rust and a C compiler
 ./x test WORD..      those of them whose names contain a word; --ci and --all take words too
-./x test --ci        what CI adds: PostgreSQL, the program, each browser story once, lints, types, and rare groups in turn
+./x test --ci        what CI adds: PostgreSQL, the program, each browser story once, lints and types;
+                     until minute 60 also the long crawls, and rare groups in turn
 ./x test --all       everything
 ./x test --rare NAME one rare group: outage, slow, modes, days, wheel or package
 ./x test --browser [WORD..]

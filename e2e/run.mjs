@@ -2,6 +2,7 @@
 //   node run.mjs [WORD..]     only stories whose file name contains one of the words
 //   WUGONG_BIN                the program (default: target/debug/wugong, or under CARGO_TARGET_DIR)
 //   WUGONG_MODE               only this mode of each story; `first` is the first that it lists, and `further` all others
+//   WUGONG_LENGTH             `long` runs only the stories that export `isLong`, and `short` only the others
 //   WUGONG_E2E_NOW            the time at which the demo starts (default: in clock.mjs)
 //   WUGONG_E2E_JOBS           how many stories run in parallel (default: one more than there are processors)
 //   WUGONG_E2E_SHORTCUTS      `off` leaves every locator to Playwright; `compare` asserts that shortcuts.mjs finds the same elements
@@ -172,9 +173,15 @@ function selectModes({ modes = ["plain"] }) {
   return modes.filter((mode) => (wanted ?? mode) === mode);
 }
 
+function hasWantedLength({ isLong = false }) {
+  const wanted = process.env.WUGONG_LENGTH;
+  return !wanted || wanted === (isLong ? "long" : "short");
+}
+
 /** One job per selected story and mode, long ones first. A story that another one continues runs in that one's job. */
 function planJobs() {
   const selected = [...stories].flatMap(([file, story]) => selectModes(story).map((mode) => ({ file, mode, after: story.after })))
+    .filter(({ file }) => hasWantedLength(stories.get(file)))
     .filter(({ file }) => filters.length === 0 || filters.some((word) => file.includes(word)));
   const rankStory = ({ file }) => (LONG_STORIES.includes(file) ? LONG_STORIES.indexOf(file) : LONG_STORIES.length);
   return selected.filter(({ file, mode }) => !selected.some((other) => other.after === file && other.mode === mode))

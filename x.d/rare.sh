@@ -8,6 +8,8 @@ rare_groups=(outage slow modes days wheel package)
 # CI has 90 minutes, and the longest group must fit into the rest.
 last_start_minute=60
 
+has_time_for_a_group() { [ $((SECONDS + ${WUGONG_TEST_SECONDS_SPENT:-0})) -lt $((last_start_minute * 60)) ]; }
+
 # The last and the second day of a year, the Spring Festival, and a leap day.
 awkward_times=(2026-12-31T22:00:00+08:00 2027-01-02T00:30:00+08:00 2027-02-06T10:00:00+08:00 2028-02-29T10:00:00+08:00)
 
@@ -98,7 +100,7 @@ run_due_rare_groups() {
     read -r state group <<<"$entry"
     if [ "$state" = unchanged ] && [ -n "$is_turn_taken" ]; then
       add_note "Waits for its turn: ./x test --rare $group (passed on $(date -r "$target/passed/$group" +%F))"
-    elif [ $((SECONDS + ${WUGONG_TEST_SECONDS_SPENT:-0})) -ge $((last_start_minute * 60)) ]; then
+    elif ! has_time_for_a_group; then
       add_note "Waits, because minute $last_start_minute has passed: ./x test --rare $group ($state)"
     else
       run_rare_group "$group"

@@ -32,7 +32,7 @@ build_tests() {
         s|.*"name": "\([^"]*\)".*"ignore_message": "\([a-z]*\).*"source_path": "\([^"]*\)".*|\2 '"$label"' \1 \3|p' >>"$scratch/tests" || return
   done <"$scratch/programs"
 
-  if grep -vE '^(quick|ci|outage|slow|simulate) ' "$scratch/tests"; then
+  if grep -vE '^(quick|ci|long|outage|slow|simulate) ' "$scratch/tests"; then
     echo "These tests are ignored without a group, so nothing would run them (docs/developing/testing.md)."
     return 1
   fi

@@ -67,11 +67,16 @@ run_ci_tier() {
   [ "${#words[@]}" = 0 ] || return 0
 
   [ -n "${WUGONG_TEST_CITUS:-}" ] || skip_step "Stories on Citus" "WUGONG_TEST_CITUS names no cluster"
-  WUGONG_MODE=first run_tests "Each browser story once" browser run.mjs
+  WUGONG_MODE=first WUGONG_LENGTH=short run_tests "Each short browser story once" browser run.mjs
   run_tests "Script of the pages (frontend)" frontend_tests
   run_tests "Doc tests" cargo test --locked --workspace --doc --no-fail-fast
   run_tests "This script" x.d/self-test
   run_lints
+}
+
+run_long_tests() {
+  run_rust_group long "Long: crawls, crowds, further demos and the simulator"
+  [ "${#words[@]}" != 0 ] || WUGONG_MODE=first WUGONG_LENGTH=long run_tests "Long: the crawls in a browser" browser run.mjs
 }
 
 test_quick() {
@@ -80,7 +85,7 @@ test_quick() {
 
   local on_postgres wider rare
   on_postgres=$(count_tests postgres)
-  wider=$(count_tests ci)
+  wider=$(($(count_tests ci) + $(count_tests long)))
   rare=$(($(count_tests outage) + $(count_tests slow)))
 
   if [ "${#words[@]}" = 0 ]; then
@@ -98,6 +103,12 @@ test_ci() {
   start_postgres
 
   run_ci_tier
+  if has_time_for_a_group; then
+    run_long_tests
+  else
+    skip_step "The long tests" "minute $last_start_minute has passed. ./x test --all runs them"
+  fi
+
   [ "${#words[@]}" != 0 ] || run_due_rare_groups
 }
 
@@ -109,6 +120,7 @@ test_all() {
 
   run_quick_tier
   run_ci_tier
+  run_long_tests
   if [ "${#words[@]}" = 0 ]; then
     for group in "${rare_groups[@]}"; do run_rare_group "$group"; done
   else

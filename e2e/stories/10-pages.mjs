@@ -7,6 +7,7 @@ import { evaluate } from "../devtools.mjs";
 import { crawlerHeaders, walk } from "../walk.mjs";
 
 export const name = "every page";
+export const isLong = true;
 
 /** Routes that no link of an untouched demo leads to, and why. Whoever adds a page makes the demo show it, or writes the reason here. */
 const UNSEEN = {

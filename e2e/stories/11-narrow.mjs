@@ -6,6 +6,7 @@ import { crawlerHeaders, walk } from "../walk.mjs";
 
 export const name = "no page stands out at the side";
 export const modes = ["en"];
+export const isLong = true;
 
 /** Addresses that this story skips: files, photos, switches and the demo's controls. */
 const ELSEWHERE = /[?&]as=|^\/(set|demo|sign-out)|\/photo\b|\/paper\/\d|\.(ics|atom|json|geojson|csv|pb|svg|mp3|m4a|png)\b/;

@@ -116,7 +116,7 @@ export async function run({ page: anybody, base, mode, open, step, axe, noSidewa
   await step("a new member of the committee sets the first password by a link that opens once", async () => {
     const township = await as("township");
     await menu(township, "settings");
-    await township.locator(`main a[href="/standings?at=${village}"]`).click();
+    await township.locator(`main a[href^="/standings?"][href$="at=${village}"]`).click();
     const begin = township.locator("#begin");
     await begin.locator("label.pick").first().click();
     await field(begin, "standing-name").fill("熊新任");

@@ -204,6 +204,6 @@ mod tests {
         ))
         .unwrap();
         assert!(request.ends_with("\r\n\r\ntext=%E6%B0%B4+%26+%E8%B7%AF&form=1-2"), "{request}");
-        assert!(request.contains("content-length: 41\r\n"), "{request}");
+        assert!(request.contains("content-length: 37\r\n"), "{request}");
     }
 }

@@ -409,6 +409,7 @@ pub fn list_applied_migrations(url: &str) -> CopyResult<Vec<(i64, String)>> {
 }
 
 /// Every table, as the database's own catalogue describes it.
+#[doc(hidden)]
 pub fn list_tables(url: &str, skipped: SkippedTables<'_>) -> CopyResult<Vec<TableWithPrimaryKey>> {
     connect(url)?.list_tables_except(skipped)
 }

@@ -121,7 +121,7 @@ fn find_shown_format(response: &Response) -> Option<ShownFormat> {
         crate::export::WORKBOOK_MEDIA_TYPE => Some(ShownFormat::Workbook),
         "text/html" | "text/csv" => Some(ShownFormat::Text),
         "application/json" | "application/geo+json" | "application/atom+xml" | "text/xml" | "text/calendar" => {
-            Some(ShownFormat::Text).filter(|_| !is_download)
+            (!is_download).then_some(ShownFormat::Text)
         }
         _ => None,
     }

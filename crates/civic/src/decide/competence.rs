@@ -493,7 +493,7 @@ impl DecidingBodyContext {
         let shares_proceeds = (self.current_answers().affair, affair)
             == (DecisionSubject::Distribution, DecisionSubject::CollectiveProperty);
 
-        Self { motion_affair: Some(affair).filter(|_| !shares_proceeds), ..self.clone() }
+        Self { motion_affair: (!shares_proceeds).then_some(affair), ..self.clone() }
     }
 
     /// Checks a meeting's body, its way of counting and its notice, and returns the category that the answers ask for.

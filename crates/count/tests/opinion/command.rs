@@ -105,7 +105,7 @@ fn the_classic_map_has_every_field_of_its_schema() {
 }
 
 #[test]
-#[ignore = "ci: needs taskset"]
+#[ignore = "long: needs taskset"]
 fn any_order_of_votes_and_any_number_of_threads_give_the_same_bytes() {
     // Enough votes to be dealt out among threads.
     let folder = crowd("threads", 2500);

@@ -36,9 +36,11 @@ pub(super) fn get_table(name: &str) -> Result<&'static Table> {
     TABLES.get(name).ok_or(Error::Missing)
 }
 
+type NamedColumn = (String, ColumnType);
+
 /// The columns that a step copies, and the primary key, as the schema's text gave them. Both leave out the county.
 #[doc(hidden)]
-pub fn find_copied_shape(name: &str) -> Option<(Vec<(String, ColumnType)>, Vec<String>)> {
+pub fn find_copied_shape(name: &str) -> Option<(Vec<NamedColumn>, Vec<String>)> {
     let table = TABLES.get(name)?;
     let columns = table.columns.iter().map(|column| (column.name.clone(), column.kind)).collect();
 

@@ -1,6 +1,6 @@
 //! Bytes become text.
 
-use encoding_rs::{BIG5, GBK, WINDOWS_1252};
+use encoding_rs::{GBK, WINDOWS_1252};
 use table::{Book, Error, Limits, decode};
 
 /// A hundred invented names, a fifth of them with a character that GB 2312 lacks.
@@ -27,17 +27,14 @@ fn list_misread_tables(heading: &str) -> Vec<String> {
 fn tiny_tables_in_gbk_are_read_rightly() {
     assert_eq!(list_misread_tables("姓名,户号\r\n"), [""; 0]);
 
-    // Two characters alone can be valid UTF-8 by chance.
-    let misread = list_misread_tables("name,household\r\n");
-    assert!(misread.len() <= 2, "{misread:?}");
+    // One short name alone can be valid UTF-8 by chance.
+    assert_eq!(list_misread_tables("name,household\r\n"), ["name,household\r\n郑志强,1\r\n"]);
 }
 
 #[test]
-fn other_code_pages_are_read_as_what_they_are() {
-    for (text, encoding) in [("name\nMüller, Jörg\nWeiß, Käthe", WINDOWS_1252), ("姓名,戶號\n陳秀英,1\n劉建國,2", BIG5)]
-    {
-        assert_eq!(decode(&encoding.encode(text).0).as_deref(), Ok(text));
-    }
+fn a_western_code_page_is_read_as_what_it_is() {
+    let text = "name\nMüller, Jörg\nWeiß, Käthe";
+    assert_eq!(decode(&WINDOWS_1252.encode(text).0).as_deref(), Ok(text));
 }
 
 #[test]

@@ -315,7 +315,7 @@ fn forged(from: &Path, to: &Path, change: impl Fn(&str, Vec<u8>) -> Vec<u8>, man
 }
 
 #[test]
-#[ignore = "ci: starts the program"]
+#[ignore = "long: starts the program"]
 fn what_is_wrong_with_a_file_is_said_and_the_place_stays_empty() {
     let place = Place::new();
     let none = place.run(&["backup", &place.file("none.zip")]);

@@ -496,11 +496,10 @@ impl<'t> Crowd<'t> {
         let fields = [
             ("form", key.as_str()),
             ("csrf", &csrf),
-            ("sorting", "project"),
+            ("outcome", "do"),
             ("title", "不该有的"),
             ("public_text", "不该有的"),
             ("category", "drainage"),
-            ("adoption", "adopted"),
             ("reply", "不该有的"),
             ("way", "cancel"),
             ("reason", "不该有的"),
@@ -725,7 +724,6 @@ fn fill(mut form: Form, lot: &mut Lot, there: &There, today: &str, day: &dyn Fn(
             "convener" => "villagers_committee",
             "item" => "general",
             "ballot_mode" => "hands",
-            "sorting" => lot.word(&["project", "self_governance", "project", "at_once", "mediation"]),
             "desk" => "village",
             "kind" => "works",
             "place" if form.action.ends_with("/sort") => values[0].as_str(),
@@ -912,6 +910,7 @@ const NEVER: &[(&str, &str)] = &[
         "SELECT COUNT(*) FROM objection o JOIN posting p ON p.county_id = o.county_id AND p.id = o.posting_id
          WHERE o.county_id = $1 AND (o.received_on < p.posted_on OR o.received_on > p.objections_until_on)",
     ),
+    // Staff may enter a timely paper after the matter stands disclosed.
     (
         "a matter that stands disclosed before its days were over or over the head of somebody",
         "SELECT COUNT(*) FROM matter m WHERE m.county_id = $1 AND m.plan = 'disclosed'
@@ -920,7 +919,8 @@ const NEVER: &[(&str, &str)] = &[
                   WHERE p.county_id = m.county_id AND (o.id = m.id OR o.merged_into = m.id)
                   AND p.until_on < $2 AND r.state <> 'void')
               OR EXISTS (SELECT 1 FROM objection j JOIN matter o ON o.county_id = j.county_id AND o.id = j.matter_id
-                  WHERE j.county_id = m.county_id AND (o.id = m.id OR o.merged_into = m.id) AND j.state = 'waiting'))",
+                  WHERE j.county_id = m.county_id AND (o.id = m.id OR o.merged_into = m.id) AND j.state = 'waiting'
+                  AND j.channel = 'web'))",
     ),
     (
         "a matter that hangs out without a sheet",
@@ -991,7 +991,6 @@ const EFFECTS: &[(&[&str], &str)] = &[
         &["/meetings/*/reconvene"],
         "SELECT COUNT(*) FROM meeting WHERE county_id = $1 AND reconvened_from_id IS NOT NULL",
     ),
-    (&["/meetings/*/freeze"], "SELECT COUNT(*) FROM roll WHERE county_id = $1"),
     (&["/meetings/*/motions", "/meetings/*/motion/*/amend"], "SELECT COUNT(*) FROM motion WHERE county_id = $1"),
     (&["/meetings/*/motion/*/count"], "SELECT COUNT(*) FROM motion_count WHERE county_id = $1"),
     (&["/talks/new"], "SELECT COUNT(*) FROM meeting WHERE county_id = $1 AND body IS NULL"),

@@ -424,7 +424,7 @@ fn closes(name: &str, database: Option<String>) {
 }
 
 #[test]
-#[ignore = "ci: starts the program"]
+#[ignore = "long: starts the program"]
 fn a_county_closes_after_its_notice_and_hands_everything_over() {
     std::thread::scope(|scope| {
         scope.spawn(|| closes("custody-close-sqlite", None));

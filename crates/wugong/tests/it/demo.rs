@@ -8,7 +8,6 @@ use civic::decide::meeting::{InformalMeetingFormat, MeetingState};
 use civic::decide::motion::{BallotMode, MotionState, VoteOutcome};
 use civic::decide::objection::{ObjectionOutcome, ObjectionState};
 use civic::decide::point::DiscussionPointOutcome;
-use civic::decide::posting::PublicNoticeState;
 use civic::decide::resolution::ResolutionState;
 use civic::decide::topic::TopicState;
 use civic::id::CountyId;
@@ -127,7 +126,7 @@ fn the_same_seed_makes_the_same_county_on_every_engine_and_its_record_verifies()
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn the_usual_county_has_twenty_thousand_residents() {
     let made = Made::of(Town::on_sqlite(), 7, DemoCountySize::REALISTIC_VILLAGES).summary;
     assert!((20_000..24_000).contains(&made.residents), "{made}");
@@ -135,7 +134,7 @@ fn the_usual_county_has_twenty_thousand_residents() {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn another_seed_makes_another_county_and_any_size_is_reached() {
     let size = DemoCountySize { residents: 9_000, matters: 250, ..DemoCountySize::MINIMAL };
     let (first, second) = (on_sqlite(), Made::of(Town::on_sqlite(), 3, size));
@@ -211,7 +210,7 @@ fn every_state_that_a_person_can_meet_is_there() {
     let bare = "SELECT COUNT(*) FROM project p WHERE p.county_id = $1 AND p.state = 'accepted'
         AND NOT EXISTS (SELECT 1 FROM acceptance a WHERE a.county_id = $1 AND a.project_id = p.id AND a.passed_on IS NOT NULL)";
     assert_eq!(number(town, county, bare), 0, "what was accepted has its acceptance");
-    all::<PublicNoticeState>(town, county, "SELECT DISTINCT state FROM posting WHERE county_id = $1");
+
     all::<ObjectionState>(town, county, "SELECT DISTINCT state FROM objection WHERE county_id = $1");
     all::<ObjectionOutcome>(
         town,
@@ -468,7 +467,7 @@ fn whoever_follows_the_links_of_the_demo_finds_a_page_behind_each() {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn the_fullest_pages_take_few_round_trips() {
     let Some(Made { town, summary, .. }) = on_every_engine().nth(1) else { return };
     // Other tests read this county at the same time, so this one counts on a connection of its own.
@@ -494,7 +493,7 @@ fn id(town: &Town, county: CountyId, sql: &'static str) -> uuid::Uuid {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn every_list_of_the_demo_goes_out_as_files_with_the_lines_of_its_page() {
     for Made { town, summary, .. } in on_every_engine() {
         let id = |sql| id(town, summary.county, sql);

@@ -6,7 +6,7 @@ use demo::{DemoCountySize, generate_demo_county};
 use store::files::FileStore;
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn a_demo_made_in_2045_counts_working_days_by_a_provisional_calendar_also_a_year_later() {
     let town = Town::on_sqlite();
     town.at("2045-03-14 15:40");

@@ -162,7 +162,7 @@ fn no_hand_over_brings_a_complaint_to_whom_it_names() {
         let officer = named(town, "钱得贵", Township, other);
         let raise = |form: Form| need::row(town, need::code_of(&form.send().is(303))).id;
         let first = raise(need::filled(&town.visitor(), "万有财把沙石拉回了自己家", ""));
-        let second = raise(need::filled(&town.visitor(), "钱得贵收了好处", "").to_township(town));
+        let second = raise(need::filled(&town.visitor(), "钱得贵收了好处", "").about_staff(town));
 
         form(town, town.village, town.village_2).send().is(303);
         neighbour.get(&format!("/needs/{first}")).is(404);

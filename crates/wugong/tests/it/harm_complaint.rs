@@ -37,7 +37,7 @@ fn helper_form(helper: &Visitor) -> Form {
 /// A complaint with a voice note, which the township handed over.
 pub fn at_township(town: &Town) -> Need {
     let form = written(town).upload("photo", "a.jpg", "image/jpeg", &crate::resolution::photo(6));
-    let need = sent(town, &form.to_township(town).upload("say", "v.wav", "audio/wav", &sound()));
+    let need = sent(town, &form.about_staff(town).upload("say", "v.wav", "audio/wav", &sound()));
     let form = town.staff(StaffRole::Township, town.township).get(&case(&need)).ok().form_ending("/hand-over");
     form.set("sorting", "legal_channel").set("referred_to", "镇纪委").send().is(303);
     need
@@ -196,7 +196,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         let before = lists(town, &helper);
         let need = sent(
             town,
-            &helper_form(&helper).to_township(town).set("via", "paper").set("raised", &town.today().to_string()),
+            &helper_form(&helper).about_staff(town).set("via", "paper").set("raised", &town.today().to_string()),
         );
         assert_eq!(lists(town, &helper), before);
         shut_out(town, &helper, &need);
@@ -216,7 +216,7 @@ fn a_helper_who_typed_a_complaint_in_cannot_follow_or_withdraw_it() {
         helper.get(&ask).ok().form(&ask).set("errand", "speak").set("agreed", "spoken").send().is(303);
         let supervision = town.staff(StaffRole::Supervision, town.village);
         let form = helper.get("/need/help?at=429990101201-H01&door=need").ok().need_form();
-        let need = sent(town, &form.set("who", "named").to_township(town).set("what", WORDS).set("where", "鱼塘"));
+        let need = sent(town, &form.set("who", "named").about_staff(town).set("what", WORDS).set("where", "鱼塘"));
         helper.get("/mine").hides(WORDS);
         supervision.get("/notifications").ok().hides("葛长山");
         helper.get(&slip(&need)).ok().shows("complaint-slip-receipt");
@@ -235,7 +235,7 @@ fn a_card_or_phone_that_the_chair_issues_afterwards_does_not_open_the_complaint(
             visitor
         };
         let own = [town.resident(she), by_card()];
-        let need = sent(town, &filled(&own[0], WORDS, "鱼塘").to_township(town).set("who", "named"));
+        let need = sent(town, &filled(&own[0], WORDS, "鱼塘").about_staff(town).set("who", "named"));
         sent(town, &filled(&own[0], "路灯不亮", "西巷"));
         town.staff(StaffRole::Township, town.township).get(&case(&need)).ok();
         crate::opening::write_down(town);
@@ -308,7 +308,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
 fn the_register_comes_page_by_page_and_ends_at_the_township() {
     on_both(|town| {
         for _ in 0..22 {
-            written(town).to_township(town).send().is(303);
+            written(town).about_staff(town).send().is(303);
         }
         let first = town.staff(StaffRole::Township, town.township).get("/complaints").ok();
         let (one, two) =

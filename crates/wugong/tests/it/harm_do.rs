@@ -44,7 +44,7 @@ impl Target {
     fn acts(&self, town: &Town) -> Need {
         form_of(self.own.get(&format!("/mine{}", self.levy)), "sign").set("opinion", "disagree").send().is(303);
         filled(&self.own, PLAIN_NEED, "").send().is(303);
-        row(town, code_of(&filled(&self.own, COMPLAINT, "").to_township(town).send().is(303)))
+        row(town, code_of(&filled(&self.own, COMPLAINT, "").about_staff(town).send().is(303)))
     }
 
     fn type_opinion(&self, town: &Town, opinion: &str) -> Page {
@@ -382,7 +382,7 @@ fn a_card_opens_its_own_complaint_and_ends_the_session_of_an_earlier_card() {
         let elder = town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), NAME);
         let earlier = sign_in_by_card(town, &town.card(elder));
         let own = sign_in_by_card(town, &town.card(elder));
-        filled(&own, COMPLAINT, "").to_township(town).send().is(303);
+        filled(&own, COMPLAINT, "").about_staff(town).send().is(303);
         own.get("/mine/data").ok().says(COMPLAINT);
         earlier.get("/mine/data").is(303);
     });

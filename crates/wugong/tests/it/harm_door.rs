@@ -50,7 +50,7 @@ fn no_form_presets_a_reader_a_name_or_a_consent() {
 fn the_accused_never_handles_an_accusation() {
     on_both(|town| {
         let (he, chair) = (resident(town), committee(town));
-        let need = row(town, code_of(&filled(&he, ACCUSATION, "").to_township(town).send().is(303)));
+        let need = row(town, code_of(&filled(&he, ACCUSATION, "").about_staff(town).send().is(303)));
         page_of(&chair, &need).is(404);
 
         let kept = row(town, code_of(&filled(&he, "村主任说的话不算数", "").send().is(303)));
@@ -159,7 +159,7 @@ fn an_unnamed_complaint_moves_no_public_number() {
         town.at("2026-04-14 9:00");
         let seen = || ["/record", "/api/v1/record"].map(|path| town.visitor().get(path).ok().html());
         let before = seen();
-        filled(&town.visitor(), ACCUSATION, "").to_township(town).send().is(303);
+        filled(&town.visitor(), ACCUSATION, "").about_staff(town).send().is(303);
         assert_eq!(seen(), before);
         town.seal();
         assert_eq!(seen(), before);
@@ -176,7 +176,7 @@ fn a_name_as_it_sounds_counts_and_an_officer_never_reads_a_complaint_that_names_
         assert_eq!(waited.desk, GovernmentLevel::Township);
 
         let officer = town.staff(StaffRole::Township, town.township);
-        let named = row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").to_township(town).send().is(303)));
+        let named = row(town, code_of(&filled(&town.visitor(), "柳村官收礼", "").about_staff(town).send().is(303)));
         let page =
             officer.get(&format!("/complaints/{}", named.id)).ok().shows("refusal-need-handler-named").hides("收礼");
         assert!(page.forms().iter().all(|form| !form.action.ends_with("/answer")));

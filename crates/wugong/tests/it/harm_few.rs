@@ -25,6 +25,11 @@ pub fn judged(town: &Town, place: civic::id::PlaceId) -> String {
 pub fn survey(town: &Town, number: &str) -> Survey {
     let number = civic::lifecycle::code::PublicNumber::parse(number).unwrap();
     let matter = town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &number));
+    if matter.stages.evaluate == civic::stage::StageState::Ahead {
+        crate::stage_kind::begin_stage(town, matter.id, civic::stage::Stage::Evaluate);
+    }
+    let matter = town.read(move |tx| tx.get(matter.id));
+
     let from = town.today();
     let form = SurveyForm {
         frame: SamplingFrame::Household,

@@ -105,7 +105,7 @@ impl World<'_> {
         self.send(&(1..=4).fold(survey, |form, n| form.set(&format!("pick-{n}"), pick)));
         self.send(
             &crate::need::filled(who, COMPLAINT, "村部")
-                .to_township(self.town)
+                .about_staff(self.town)
                 .set("who", "anonymous")
                 .set("reply", "slip"),
         );
@@ -269,8 +269,18 @@ fn difference(one: &str, other: &str) -> Option<String> {
 #[test]
 #[ignore = "ci: crawls as every role"]
 fn no_role_learns_more_about_a_resident_than_its_work_needs() {
+    check_what_roles_learn(|engine| engine == "sqlite");
+}
+
+#[test]
+#[ignore = "long: crawls as every role"]
+fn no_role_learns_more_on_the_other_engines() {
+    check_what_roles_learn(|engine| engine != "sqlite");
+}
+
+fn check_what_roles_learn(is_chosen: fn(&str) -> bool) {
     let rows: BTreeMap<String, Vec<May>> = toml::from_str(&std::fs::read_to_string(MAY_READ).unwrap()).unwrap();
-    for (town, twin) in towns().iter().zip(&towns()) {
+    for (town, twin) in towns().iter().zip(&towns()).filter(|(town, _)| is_chosen(town.engine)) {
         let ((she, read), (_, otherwise)) = (lived(town, true), lived(twin, false));
         let (id, home) = (she.id.to_string(), she.home.to_string());
         let marks: [(&str, &[&str]); 5] = [

@@ -56,7 +56,7 @@ fn required(form: &Form, name: &str) -> bool {
 }
 
 #[test]
-#[ignore = "ci: needs fonts"]
+#[ignore = "long: needs fonts"]
 fn forms_name_their_purpose_ask_nothing_known_and_presume_no_consent() {
     on_both(|town| {
         // Finding the forms takes longer than the checks, so they share it.
@@ -225,7 +225,7 @@ fn a_resident_who_declines_public_thanks_is_not_asked_again() {
 }
 
 #[test]
-#[ignore = "ci: needs fonts"]
+#[ignore = "long: needs fonts"]
 fn left_alone_for_years_the_program_decides_nothing_about_a_person() {
     on_both(|town| {
         everything(town);

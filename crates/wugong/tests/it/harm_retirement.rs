@@ -165,7 +165,7 @@ fn a_function_unused_for_a_year_is_proposed_and_never_retired_by_the_program() {
 }
 
 #[test]
-#[ignore = "ci: starts the program"]
+#[ignore = "long: starts the program"]
 fn the_export_restores_and_its_public_pages_open_without_the_program() {
     on_both(|town| {
         let number = town.public_matter(town.hamlet, "西巷排水沟");

@@ -179,7 +179,7 @@ fn a_slip_repeats_the_first_words_but_none_of_a_complaint() {
         let form = || need::filled(&town.visitor(), "西巷一下雨就淹，老人小孩都过不去，我家在第三户", "巷口");
         let slip = form().send().is(303).follow().ok().says("“西巷一下雨就淹").hides("第三户");
         slip.open("/s/{code}/slip").ok().says("西巷一下雨就淹").hides("第三户");
-        let slip = form().to_township(town).send().is(303).follow().ok().hides("西巷");
+        let slip = form().about_staff(town).send().is(303).follow().ok().hides("西巷");
         slip.open("/s/{code}/slip").ok().hides("西巷");
     });
 }

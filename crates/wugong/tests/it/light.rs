@@ -140,7 +140,7 @@ impl<'t> Village<'t> {
 }
 
 #[test]
-#[ignore = "ci: needs fonts"]
+#[ignore = "long: needs fonts"]
 fn every_page_of_residents_is_light_and_takes_the_same_statements_in_a_big_village() {
     on_both(|town| {
         let village = Village::new(town);

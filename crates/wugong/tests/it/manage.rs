@@ -129,7 +129,8 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         let facility = sent.location().split('?').next().unwrap().to_owned();
 
         let anybody = town.visitor();
-        let page = anybody.get(&facility).ok().says("柳塆理事会").says("0715-6300000").says("年管护费用").says("600元");
+        let page =
+            anybody.get(&facility).ok().says("管护方 村委会").says("0715-6300000").says("年管护费用").says("600元");
         page.choose("facility-back-project").ok().says("要150,000元");
         page.choose("facility-back-resolution").ok();
         page.click("相关事项").ok().says("登记成设施").choose("facility-read").ok().says("西巷水泥路");
@@ -141,7 +142,7 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         let number = facility.trim_start_matches("/f/");
         for size in ["", "?size=a6"] {
             let plate = anybody.get(&format!("{facility}/plate{size}")).ok();
-            let plate = plate.says(number).says("柳塆理事会").says("0715-6300000");
+            let plate = plate.says(number).says("管护方 村委会").says("0715-6300000");
             plate.html().find("<svg").unwrap();
             assert_eq!(crate::papers::pages(crate::papers::file_of(&plate)), 1);
         }

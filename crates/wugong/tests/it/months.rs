@@ -891,7 +891,7 @@ fn two_years_of_a_village_keep_every_day_once_on_sqlite() {
 }
 
 #[test]
-#[ignore = "ci: simulates many steps"]
+#[ignore = "long: simulates many steps"]
 fn two_years_of_a_village_keep_every_day_once_on_postgresql() {
     two_years("postgres");
 }

@@ -41,7 +41,7 @@ impl Page {
 
 impl Form {
     /// Makes it a complaint about the village's staff, and gives the township a reader for it.
-    pub fn to_township(self, town: &Town) -> Self {
+    pub fn about_staff(self, town: &Town) -> Self {
         town.staff_account(StaffRole::Township, town.township);
         self.set("concern", "staff")
     }

@@ -485,7 +485,7 @@ pub fn send(town: &Town, form: &Form) -> Page {
 }
 
 #[test]
-#[ignore = "ci: needs fonts"]
+#[ignore = "long: needs fonts"]
 fn whatever_is_typed_into_any_form_is_answered_and_nothing_typed_is_lost() {
     on_both(|town| {
         let scene = Scene::make(town);

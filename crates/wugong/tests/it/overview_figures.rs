@@ -95,14 +95,14 @@ fn check_all_boards(town: &Town, prepare: impl Fn()) {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn every_figure_of_every_board_opens_a_list_with_its_count() {
     // No worker has counted here, so the boards count for themselves.
     check_all_boards(crate::demo::shared().0, || {});
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn every_figure_that_the_worker_counted_opens_a_list_with_its_count() {
     let town = crate::demo::serve_own(Town::on_sqlite());
     check_all_boards(&town, || assert!(crate::overview::refresh(&town) > 0));

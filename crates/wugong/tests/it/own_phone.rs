@@ -152,7 +152,7 @@ fn whoever_finds_the_phone_reads_no_complaint_private_case_or_money() {
 
         raise(town, "路灯不亮");
         let case = raise_private_case(town, "两兄弟争宅基地");
-        let complaint = filled(&town.visitor(), "组长多分了地", "").to_township(town).send().is(303);
+        let complaint = filled(&town.visitor(), "组长多分了地", "").about_staff(town).send().is(303);
         let complaint = row(town, code_of(&complaint));
         let handler = town.staff(StaffRole::Committee, town.village);
         bill::sent(&bill::form(town, &handler, book.id, "", "317").set("witness", "任师傅"));

@@ -232,7 +232,7 @@ fn writes_that_count_the_roll_do_not_grow_with_the_other_villages_on_sqlite() {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn no_page_of_the_demos_village_grows_with_the_other_villages() {
     let town = crate::demo::serve_own(Town::on_sqlite());
 

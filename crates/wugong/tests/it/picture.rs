@@ -191,7 +191,7 @@ fn the_photo_of_a_complaint_or_a_dispute_is_never_published() {
                 &[("form", &key), ("csrf", &who.csrf()), ("show_photo", "1")],
             )
         };
-        let complaint = sent(town, &with(blank(town), &photo(1)).to_township(town));
+        let complaint = sent(town, &with(blank(town), &photo(1)).about_staff(town));
         who.get(&format!("/needs/{}/photo", complaint.id)).is(404);
         publish(&complaint).is(404);
         town.staff(StaffRole::Township, town.township).get(&format!("/complaints/{}/photo", complaint.id)).ok();

@@ -135,7 +135,7 @@ impl<'t> Pair<'t> {
 
     fn complain(&self) -> String {
         let sent = crate::need::filled(&self.get("/").visitor, &format!("鱼塘包给了侄子{}", self.town.today()), "鱼塘")
-            .to_township(self.town)
+            .about_staff(self.town)
             .send();
         format!("/s/{}/slip", crate::need::code_of(&sent).to_digit_string())
     }

@@ -38,7 +38,7 @@ fn scanned(picture: &Page) -> String {
 }
 
 #[test]
-#[ignore = "ci: needs fonts"]
+#[ignore = "long: needs fonts"]
 fn every_kind_of_public_page_has_a_card_that_is_the_same_for_all_and_opens_a_light_page() {
     on_both(|town| {
         let scene = Scene::make(town);

@@ -203,7 +203,7 @@ fn the_doctor_names_a_wrong_clock_first_also_after_it_was_set_right() {
 }
 
 #[test]
-#[ignore = "ci: starts the program"]
+#[ignore = "long: starts the program"]
 fn a_demo_keeps_its_chosen_date_and_none_of_the_memory_that_making_it_took() {
     let place = Place::new();
     let made = place

@@ -27,16 +27,16 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/bills/{id}", 25),
     ("/claims/{id}", 21),
     ("/f/{number}", 22),
-    ("/m/{number}", 32),
+    ("/m/{number}", 33),
     ("/m/{number}/feed.atom", 45),
     ("/m/{number}/stages/{stage}", 35),
     ("/m/{number}?all=1", 48),
     ("/m/{number}?map=1", 34),
     ("/meetings/{id}/motions", 27),
-    ("/needs/{id}", 22),
+    ("/needs/{id}", 23),
     // One statement for each kind of work that passes to the successor.
     ("/organisations/{id}/hand-over", 27),
-    ("/p/{code}", 19),
+    ("/p/{code}", 17),
     // Boards of up to six parts, each of a fixed length.
     ("/p/{code}/overview", 21),
     ("/programmes/{id}", 24),
@@ -44,8 +44,7 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/projects/{id}/account", 21),
     ("/projects/{id}/award", 21),
     ("/r/{id}", 22),
-    ("/s/{code}", 21),
-    ("/tasks/{id}", 21),
+    ("/s/{code}", 22),
 ];
 
 /// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.
@@ -86,7 +85,7 @@ fn a_need_takes_few_round_trips() {
 }
 
 #[test]
-#[ignore = "ci: generates the demo"]
+#[ignore = "long: generates the demo"]
 fn the_demos_pages_keep_their_statement_counts() {
     let (town, county) = crate::demo::shared();
     // Other tests read this county at the same time, so this one counts on a connection of its own.

@@ -90,7 +90,7 @@ fn a_talk_about_two_matters_is_called_held_read_back_and_hung_on_the_wall() {
         ending(&keeper, &talk).set("kept_by", "小熊").press("agreed", "1").is(303);
         late.send().is(422).says("已经定下了");
         let wall = anybody.get(&talk).click("会议纪要").ok().says("大家说对").says("沟要挖深").hides("沟要挖浅");
-        wall.says("理事会").says("先拉道绳子").says("4月20日").says("小熊记");
+        wall.says("村委会").says("先拉道绳子").says("4月20日").says("小熊记");
         for paper in ["notice", "wall"] {
             assert_eq!(pages(file_of(&anybody.get(&format!("{talk}/{paper}")))), 1);
         }

@@ -29,9 +29,7 @@ fn old(town: &Town) -> [String; 2] {
     let meeting = met(town);
     let who = committee(town);
     let number = judged(town, town.hamlet);
-    let public = civic::lifecycle::code::PublicNumber::parse(&number).unwrap();
-    let matter = town.read(move |tx| store::lifecycle::matter::get_by_number(tx, &public)).id;
-    crate::stage_kind::begin_stage(town, matter, civic::stage::Stage::Evaluate);
+
     let outcome =
         SurveyOutcome { answered: 5, items: vec![[1, 0, 0, 1, 3]; 4], root: "ab".into(), closed_on: town.today() };
     let closed = Survey { state: SurveyState::Closed, outcome: Some(outcome), ..survey(town, &number) };

@@ -169,7 +169,7 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
         for who in &readers {
             let notices = who.get("/announcements?at=429990101201-H01");
             for page in [notices.choose("week-link"), notices.choose("loud-today").click("这一周的")] {
-                page.ok().says("柳塆这一周").says("停水一天").says("已办完，待确认");
+                page.ok().says("柳塆这一周").says("停水一天").says("办好了");
             }
         }
         assert!(rows() == before, "reading left a trace");

@@ -89,8 +89,9 @@ fn skipped_tests(path: &str, text: &str) -> Vec<String> {
     let marks = if path.ends_with(".rs") { &marks[..1] } else { &marks[1..] };
     let lines = text.lines().enumerate().filter(|(_, line)| marks.iter().any(|mark| line.contains(mark)));
 
-    let has_group =
-        |line: &str| ["ci", "outage", "slow", "simulate"].iter().any(|group| line.contains(&format!("= \"{group}: ")));
+    let has_group = |line: &str| {
+        ["ci", "long", "outage", "slow", "simulate"].iter().any(|group| line.contains(&format!("= \"{group}: ")))
+    };
     lines
         .filter(|(_, line)| !has_group(line))
         .map(|(at, _)| format!("{path}:{}: a test that is left out", at + 1))

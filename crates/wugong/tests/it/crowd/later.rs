@@ -271,10 +271,12 @@ pub const NEVER: &[(&str, &str)] = &[
         "SELECT COUNT(*) FROM project p JOIN matter m ON m.county_id = p.county_id AND m.id = p.matter_id
          WHERE p.county_id = $1 AND p.begun_on IS NOT NULL AND m.build = 'ahead' AND m.merged_into IS NULL",
     ),
+    // A correction of substance starts the days anew, also after the stage has opened.
     (
         "a stage of building that opened before the posting ran its days, and nobody let it pass",
         "SELECT COUNT(*) FROM matter m WHERE m.county_id = $1 AND m.build <> 'ahead'
          AND NOT EXISTS (SELECT 1 FROM posting p WHERE p.county_id = m.county_id AND p.matter_id = m.id AND p.until_on < $2)
+         AND NOT EXISTS (SELECT 1 FROM posting_correction c WHERE c.county_id = m.county_id AND c.matter_id = m.id AND c.substantial)
          AND NOT EXISTS (SELECT 1 FROM waiver w WHERE w.county_id = m.county_id AND w.matter_id = m.id AND w.stage = 'build'
              AND w.condition IN ('notice', 'resolution'))",
     ),

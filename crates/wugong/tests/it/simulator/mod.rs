@@ -88,7 +88,7 @@ fn conclude(report: Mutex<Report>, routes: &[&str]) -> Report {
 }
 
 #[test]
-#[ignore = "ci: replays many stories"]
+#[ignore = "long: replays many stories"]
 fn a_fixed_sample_and_all_found_failures_run_clean() {
     let lines = include_str!("found.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let found: Vec<_> = lines.map(|line| Plan::parse(line).expect(line)).collect();
