@@ -57,3 +57,28 @@ fn a_photo_and_utf16_without_its_mark_are_no_tables() {
         assert!(matches!(Book::read(bytes, Limits::OFFICE), Err(Error::Encoding { .. } | Error::Broken)), "{bytes:?}");
     }
 }
+
+#[test]
+fn a_roll_and_a_journal_read_the_same_in_every_ordinary_saving() {
+    let roll = "户号,姓名,与户主关系,出生年\n007,葛长山,户主,1956\n007,柳堃,孙女,2015\n";
+    let journal = "日期,凭证号,摘要,借方,贷方,余额\n2026-04-03,记-001,收水塘承包款,18000.00,,21500.50\n2026-04-09,记-002,付修路灯款,,280.00,21220.50\n";
+    let read = |bytes: &[u8]| Book::read(bytes, Limits::OFFICE).unwrap().sheets.remove(0).rows;
+
+    for text in [roll, journal] {
+        let windows = text.replace('\n', "\r\n");
+        let unicode_text = format!("\u{feff}{}", windows.replace(',', "\t"));
+        let savings = [
+            format!("\u{feff}{windows}").into_bytes(),
+            GBK.encode(&windows).0.into_owned(),
+            GBK.encode(&windows.replace(',', "\t")).0.into_owned(),
+            unicode_text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            unicode_text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        ];
+
+        let expected = read(text.as_bytes());
+        assert_eq!(expected.len(), 3);
+        for bytes in savings {
+            assert_eq!(read(&bytes), expected);
+        }
+    }
+}
