@@ -142,7 +142,10 @@ fn from_the_plate_on_the_road_one_walks_back_to_the_first_slip() {
         let number = facility.trim_start_matches("/f/");
         for size in ["", "?size=a6"] {
             let plate = anybody.get(&format!("{facility}/plate{size}")).ok();
-            let plate = plate.says(number).says("管护方 村委会").says("0715-6300000");
+            let plate = plate
+                .says(number)
+                .says(if size.is_empty() { "管护方 村委会" } else { "管护：村委会" })
+                .says("0715-6300000");
             plate.html().find("<svg").unwrap();
             assert_eq!(crate::papers::pages(crate::papers::file_of(&plate)), 1);
         }
