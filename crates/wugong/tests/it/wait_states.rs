@@ -178,7 +178,7 @@ fn waits_in(page: &str, nth: usize, state: &str) -> bool {
 #[test]
 #[ignore = "ci: generates the demo"]
 fn every_state_waits_or_is_final() {
-    let (mut waiting, mut silent) = (BTreeSet::new(), BTreeSet::new());
+    let mut silent = BTreeSet::new();
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference")).unwrap() {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
         for marked in text.split("<!-- diagram: ").skip(1) {
@@ -190,12 +190,18 @@ fn every_state_waits_or_is_final() {
             let steps: Vec<(&str, &str)> = arrows.map(|(from, to)| (from.trim(), to.trim())).collect();
             let states: BTreeSet<&str> = steps.iter().flat_map(|(from, to)| [*from, *to]).collect();
             for state in states.into_iter().filter(|state| *state != "[*]" && !steps.contains(&(*state, "[*]"))) {
-                let found = if waits_in(page, nth, state) { &mut waiting } else { &mut silent };
-                found.insert(format!("{page}.{state}"));
+                if !waits_in(page, nth, state) {
+                    silent.insert(format!("{page}.{state}"));
+                }
             }
         }
     }
-    assert!(THROUGH.iter().all(|(_, other)| waiting.contains(*other)), "{waiting:?}");
+
+    // A final state can wait too: a posting is open to objections until its days are over.
+    for (page, state) in THROUGH.iter().filter_map(|(_, other)| other.split_once('.')) {
+        assert!(waits_in(page, 0, state), "{page}.{state} waits for nobody");
+    }
+
     let excused: BTreeSet<String> =
         THROUGH.iter().chain(LASTING).flat_map(|(states, _)| states.split(' ')).map(str::to_owned).collect();
     let wrong: Vec<_> = silent.symmetric_difference(&excused).collect();
