@@ -106,13 +106,14 @@ impl ParsedMapFile {
     }
 
     fn read_geojson_or_kml(&mut self, bytes: &[u8], shift: ChineseMapOffset) -> Result<(), Error> {
-        let text = table::decode(bytes)?;
+        let encoding = table::guess_encoding(bytes);
+        let text = table::decode_as(encoding, bytes)?;
         let reference = match text.trim_start().chars().next() {
             Some('{') => geojson::read_features(&text, self)?,
             Some('<') => kml::read_features(&text, self).map(|()| CoordinateSystem::Degrees)?,
             _ => return Err(Error::Format),
         };
-        self.record_detected_file_property(table::guess_encoding(bytes).name());
+        self.record_detected_file_property(encoding.name());
         self.convert_coordinates(reference, shift)
     }
 }

@@ -25,7 +25,15 @@ pub fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
 /// # Errors
 /// [`Error::Encoding`], with the first line that is malformed.
 pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Error> {
-    let (text, is_malformed) = guess_encoding(bytes).decode_with_bom_removal(bytes);
+    decode_as(guess_encoding(bytes), bytes)
+}
+
+/// [`decode`] for a caller that also names the encoding.
+///
+/// # Errors
+/// [`Error::Encoding`], with the first line that is malformed.
+pub fn decode_as<'b>(encoding: &'static Encoding, bytes: &'b [u8]) -> Result<Cow<'b, str>, Error> {
+    let (text, is_malformed) = encoding.decode_with_bom_removal(bytes);
     if is_malformed {
         let line_ends = text.chars().take_while(|c| *c != char::REPLACEMENT_CHARACTER).filter(|c| *c == '\n');
         return Err(Error::Encoding { line: 1 + line_ends.count() });

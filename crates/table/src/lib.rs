@@ -37,7 +37,7 @@ mod workbook;
 
 pub use blocks::{ColumnMarks, PlainRows};
 pub use date::{Date, DateError, date, date_range};
-pub use encoding::{decode, guess_encoding};
+pub use encoding::{decode, decode_as, guess_encoding};
 pub use faults::{Error, cell_name, column_name, group, list_row_ranges, row_ranges};
 pub use footer::{Mismatch, Total, is_author_label};
 pub use formula::{is_formula, marked, unmarked};

@@ -200,12 +200,12 @@ impl<'a> Guesser<'a> {
     }
 
     fn guess_addresses(&mut self) {
-        let parts = Self::parts_households;
-
         if !self.lacks(&[FLAT_COLUMN, HOUSEHOLD_LABEL_COLUMN]) {
-            [BUILDING_COLUMN, UNIT_COLUMN, ESTATE_COLUMN].into_iter().for_each(|wanted| self.fill_gap(wanted, parts));
+            for wanted in [BUILDING_COLUMN, UNIT_COLUMN, ESTATE_COLUMN] {
+                self.fill_gap(wanted, Self::parts_households);
+            }
         } else if self.lacks(&[HOUSEHOLD_NUMBER_COLUMN, HOUSEHOLD_HEAD_COLUMN]) && !self.lacks(&[RELATION_COLUMN]) {
-            self.fill_gap(HOUSEHOLD_LABEL_COLUMN, parts);
+            self.fill_gap(HOUSEHOLD_LABEL_COLUMN, Self::parts_households);
         }
     }
 }

@@ -53,11 +53,14 @@ impl TotpKey {
 
 /// Percent-encodes as many whole characters as fit into `bytes_max`.
 fn percent_encode_truncated(text: &str, bytes_max: usize) -> String {
-    let mut text = text.replace(':', "");
-    while percent_encode(&text).len() > bytes_max {
-        text.pop();
+    let mut encoded = String::new();
+    for piece in text.chars().filter(|c| *c != ':').map(|c| percent_encode(&c.to_string())) {
+        if encoded.len() + piece.len() > bytes_max {
+            break;
+        }
+        encoded.push_str(&piece);
     }
-    percent_encode(&text)
+    encoded
 }
 
 #[cfg(test)]
